@@ -86,6 +86,20 @@ test.each([
   expect(await judge(does)).toMatchObject({ verdict: 'pass' });
 });
 
+test.each([
+  "const response = await fetch(peer + '/health'); assert.equal((await response.json()).status, 'ok');",
+  "const response = await fetch(peer + '/send', { method: 'POST', body: '{}' }); assert.equal(response.status, 400);",
+  "await assert.rejects(fetch('http://node1:9'), (error) => error instanceof TypeError && error.cause.code === 'ECONNREFUSED');",
+  "const stop = new AbortController(); setImmediate(() => stop.abort()); await assert.rejects(fetch(peer, { signal: stop.signal }), { name: 'AbortError' });",
+])('fetch works in virtual time: %s', async (does) => {
+  expect(
+    await judge(
+      `{ const [peer] = this.#config.peers.values(); ${does} }`,
+      "import assert from 'node:assert';",
+    ),
+  ).toMatchObject({ verdict: 'pass' });
+});
+
 test('a computer may sleep while dsc judges in virtual time', async () => {
   const command = [packagePath('bin', 'dsc.js'), 'verify', '4', '--solution', '--simulated', '--seeds', '3'];
   const run = execa(process.execPath, command, { cwd: await temporaryFolder(), reject: false });

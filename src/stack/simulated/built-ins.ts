@@ -2,6 +2,7 @@ import crypto from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import http from 'node:http';
 import { subtle } from './boundary.ts';
+import { fetchOf } from './fetch.ts';
 import { type BuiltIns, builtInsOf } from './world/built-ins.ts';
 import type { BytesHttp } from './world/http.ts';
 import type { Network } from './world/network.ts';
@@ -34,6 +35,7 @@ export function nodeBuiltInsOf(world: World, process: SimulatedProcess, lookMs?:
   return {
     globals: {
       ...globals,
+      fetch: fetchOf(network, process),
       crypto: Object.create(crypto.webcrypto, Object.getOwnPropertyDescriptors(random)),
     },
     modules: { ...modules, net, crypto: random },

@@ -98,9 +98,13 @@ function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-/** Adds the systems' modules to the bundle, because `main.ts` imports them by their URLs. */
+/**
+ * Adds the systems' modules to the bundle, because the course's `main.ts` imports them by their URLs. A program that's
+ * organized in another way doesn't have them.
+ */
 function entry(folder: string, systems: readonly string[]): string {
-  const lines = systems.map((system) => {
+  const present = systems.filter((system) => isFile(join(folder, system, 'main.ts')));
+  const lines = present.map((system) => {
     const { href } = pathToFileURL(join(folder, system, 'main.ts'));
     return `__modules.set('${href}', () => require('./${system}/main.ts'));`;
   });

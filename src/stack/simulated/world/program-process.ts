@@ -7,7 +7,7 @@ import type { Place, World } from './world.ts';
 /** Thrown when a program exits, so that nothing after `process.exit` runs. */
 const ENDED = Symbol('process.exit');
 
-/** Global functions that would bypass the simulation. */
+/** Global functions that would bypass the simulation, unless the platform has simulated ones. */
 const NOT_SIMULATED = ['fetch', 'WebSocket', 'EventSource', 'BroadcastChannel', 'MessageChannel'];
 
 /**
