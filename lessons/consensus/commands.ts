@@ -4,9 +4,6 @@ import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { NODES } from './nodes.ts';
 
-/** How long a client waits after a request that didn't succeed, ms. */
-const PAUSE_MS = 20;
-
 /** The node that acknowledged a command, and how long that took, ms. */
 export interface Acknowledgement extends Acknowledged {
   node: string;
@@ -105,6 +102,5 @@ export function startCommandClients(
     believed = nodes.includes(told) ? told : undefined;
     return false;
   }
-  const pauses = { pauseMs, refusedPauseMs: PAUSE_MS };
-  return { acknowledged, ...startClients(trial, clients, 'commands are acknowledged', send, pauses) };
+  return { acknowledged, ...startClients(trial, clients, 'commands are acknowledged', send, pauseMs) };
 }

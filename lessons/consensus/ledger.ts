@@ -40,7 +40,7 @@ export function startLedgerClients(
     return true;
   }
   return {
-    ...startClients(trial, clients, 'requests are done', append, { pauseMs, refusedPauseMs: 10 }),
+    ...startClients(trial, clients, 'requests are done', append, pauseMs),
     async expectOnce() {
       const done = await new KeyValues(trial).readWords(nodes[0]!, key);
       for (const [client, last] of numbers) {

@@ -28,5 +28,5 @@ export function startLoad(
     accepted.set(id, data);
     return true;
   }
-  return { accepted, ...startClients(trial, clients, 'tasks are accepted', post, { refusedPauseMs: 20 }) };
+  return { accepted, ...startClients(trial, clients, 'tasks are accepted', post) };
 }

@@ -7,25 +7,25 @@ export interface RunningClients {
   stop(): Promise<void>;
 }
 
-export interface Pauses {
-  /** The pause between a success and the client's next request, ms. Default: 0. */
-  pauseMs?: number;
-  /** The pause after a request that didn't succeed, ms. */
-  refusedPauseMs: number;
-}
+/**
+ * The pause after a request that didn't succeed doubles from the first of these to the second, ms. Asking more often
+ * during an outage only makes learners wait for hundreds of refusals.
+ */
+const BACKOFF_MS = [20, 160] as const;
 
 /**
  * Starts clients. If one of them finds a broken promise, all of them stop, and `more` and `stop` throw the error.
  *
  * @param what names the successes: "writes are acknowledged"
  * @param request sends a client's n-th request, and returns whether it succeeded; both numbers start at 1
+ * @param pauseMs the shortest pause between two requests of a client
  */
 export function startClients(
   trial: Trial,
   clients: number,
   what: string,
   request: (client: number, n: number) => Promise<boolean>,
-  { pauseMs = 0, refusedPauseMs }: Pauses,
+  pauseMs = 0,
 ): RunningClients {
   let succeeded = 0;
   let stopped = false;
@@ -36,10 +36,13 @@ export function startClients(
   const waiting = new Map<number, () => void>();
   async function run(client: number): Promise<void> {
     if (client > 1 && trial.leavesOut(`client ${client}`)) return;
+    const [first, longest] = BACKOFF_MS;
+    let failures = 0;
     for (let n = 1; !stopped; n++) {
       const ok = await request(client, n);
       if (ok) waiting.get(++succeeded)?.();
-      const pause = ok ? pauseMs : refusedPauseMs;
+      failures = ok ? 0 : failures + 1;
+      const pause = Math.max(pauseMs, ok ? 0 : Math.min(first * 2 ** (failures - 1), longest));
       if (!stopped && pause > 0) await trial.elapse(pause);
     }
   }

@@ -12,8 +12,6 @@ const BUDGET_MS = 5_000;
 const PAUSE_MS = 5;
 /** After this long without a response, a client tries another node, ms. Its request may still take effect. */
 const IMPATIENCE_MS = 300;
-/** The pause after a refusal, ms. */
-const REFUSED_PAUSE_MS = 25;
 
 /** What a store's clients request, and how to read its responses. */
 export interface Workload {
@@ -64,9 +62,8 @@ export function startRecordedClients(
   }
 
   const what = 'operations succeed';
-  const pauses = { pauseMs, refusedPauseMs: REFUSED_PAUSE_MS };
   return {
-    ...startClients(trial, clients, what, operation, pauses),
+    ...startClients(trial, clients, what, operation, pauseMs),
     expectLinearizable: () => expectLinearizable(trial, workload, history),
   };
 }

@@ -3,9 +3,6 @@ import type { Acknowledged } from '../shared/acknowledged.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { pathOf } from './key-values.ts';
 
-/** How long a writer waits before it tries again after a refusal, ms. */
-const PAUSE_MS = 20;
-
 /** Clients that write until they are stopped, each time to a new key. */
 export interface Writers extends RunningClients {
   readonly acknowledged: readonly Acknowledged[];
@@ -34,6 +31,5 @@ export function startWriters(
     if (response.status === 200) acknowledged.push({ key, value: key, index: response.body?.version });
     return response.status === 200;
   }
-  const pauses = { pauseMs, refusedPauseMs: PAUSE_MS };
-  return { acknowledged, ...startClients(trial, clients, 'writes are acknowledged', write, pauses) };
+  return { acknowledged, ...startClients(trial, clients, 'writes are acknowledged', write, pauseMs) };
 }

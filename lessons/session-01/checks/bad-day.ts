@@ -81,6 +81,5 @@ function startSenders(trial: Trial, sent: Sent[]): RunningClients {
     message.succeeded = response?.status === 200;
     return message.succeeded;
   }
-  const pauses = { pauseMs: PAUSE_MS, refusedPauseMs: PAUSE_MS };
-  return startClients(trial, CLIENTS, 'messages are handled', send, pauses);
+  return startClients(trial, CLIENTS, 'messages are handled', send, PAUSE_MS);
 }

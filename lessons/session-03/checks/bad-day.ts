@@ -73,8 +73,7 @@ function startWriters(trial: Trial, nodes: readonly string[], keys: Map<string, 
     else if (response?.status !== 503 && silence?.kind !== 'refused') possible.maybe.push(value);
     return response?.status === 200;
   }
-  const pauses = { pauseMs: PAUSE_MS, refusedPauseMs: PAUSE_MS };
-  return startClients(trial, CLIENTS, 'writes are acknowledged', write, pauses);
+  return startClients(trial, CLIENTS, 'writes are acknowledged', write, PAUSE_MS);
 }
 
 /** Expects all nodes to return the same value, which must be a possible one. */

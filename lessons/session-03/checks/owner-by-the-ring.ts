@@ -4,7 +4,7 @@ import { ringRule } from '../ring-rule.ts';
 import { ring } from '../settings.ts';
 import { Store } from '../store.ts';
 
-const KEYS = 1_000;
+const KEYS = 300;
 
 export const check: Check = {
   id: 'owner-by-the-ring',

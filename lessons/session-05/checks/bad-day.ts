@@ -78,6 +78,5 @@ function startTraveler(trial: Trial, nodes: readonly string[]): RunningClients {
     token = response.headers['x-session-token'] ?? token;
     return true;
   }
-  const pauses = { pauseMs: PAUSE_MS, refusedPauseMs: PAUSE_MS };
-  return startClients(trial, 1, 'requests of a session succeed', request, pauses);
+  return startClients(trial, 1, 'requests of a session succeed', request, PAUSE_MS);
 }

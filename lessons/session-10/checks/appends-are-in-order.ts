@@ -25,21 +25,15 @@ export const check: Check = {
     const key = trial.unique('list');
     const acknowledged = new Map<string, number>();
     const maybe = new Set<string>();
-    const clients = startClients(
-      trial,
-      CLIENTS,
-      'appends are acknowledged',
-      async (client, n) => {
-        const node = NODES[(client + n) % NODES.length]!;
-        const token = `${client}.${n}`;
-        const { response } = await trial.node(node).try('POST', pathOf(key), { append: `${token} ` });
-        if (response) trial.expectStatus(response, [200, 503, 504], `POST ${pathOf(key)} at ${node}`);
-        if (response?.status === 200) acknowledged.set(token, n);
-        else if (response?.status !== 503) maybe.add(token);
-        return response?.status === 200;
-      },
-      { refusedPauseMs: 20 },
-    );
+    const clients = startClients(trial, CLIENTS, 'appends are acknowledged', async (client, n) => {
+      const node = NODES[(client + n) % NODES.length]!;
+      const token = `${client}.${n}`;
+      const { response } = await trial.node(node).try('POST', pathOf(key), { append: `${token} ` });
+      if (response) trial.expectStatus(response, [200, 503, 504], `POST ${pathOf(key)} at ${node}`);
+      if (response?.status === 200) acknowledged.set(token, n);
+      else if (response?.status !== 503) maybe.add(token);
+      return response?.status === 200;
+    });
     await clients.more(APPENDS);
     await clients.stop();
     const list = await store.readWords('node2', key);
