@@ -1,88 +1,30 @@
-"""Starts nodes quickly, as copies of a process that has already loaded what they need.
+"""Runs `forking` in a process whose objects have the same addresses in every run."""
 
-    python3 -m simulation <folder>
-
-This process loads the course's packages. On request, it forks one that loads a learner's program,
-which in turn forks the nodes. A request is a line of JSON with the paths of two named pipes,
-`inbox` and `outbox`, and the arguments of `Node.load` or `Node.run`. The process that gets it
-creates the pipes, and responds with a line that has the id of the new process. Requests for
-programs come from stdin. The folder is for the pipes, and is removed at the end.
-"""
-
-import gc
-import json
+import ctypes
 import os
-import shutil
-import signal
 import sys
-from os import _exit as end_process
-from typing import IO, Any
 
-from simulation.identity import fix_addresses
-from simulation.node import Node
-
-# How long the other side has to open a new process's pipes, in s.
-OPEN_WITHIN_S = 60
+ADDR_NO_RANDOMIZE = 0x0040000
+"""From Linux's sys/personality.h."""
 
 
-def main(folder: str) -> None:
-    requests: IO[bytes] = os.fdopen(os.dup(0), "rb")
-    responses: IO[bytes] = os.fdopen(os.dup(1), "wb")
-    # Whatever a program prints while it's being loaded must not end up among the responses.
-    nothing = os.open(os.devnull, os.O_RDWR)
-    os.dup2(nothing, 0)
-    os.dup2(nothing, 1)
-    # This way, the system cleans up processes that have ended.
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
-    node = Node()
-    node.load_packages()
-    forked = fork_on_request(requests, responses)
-    if forked is None:
-        shutil.rmtree(folder, ignore_errors=True)
-        return
-    requests, responses, program = forked
-    node.load(**program)
-    forked = fork_on_request(requests, responses)
-    if forked is None:
-        end_process(0)
-    inbox, outbox, start = forked
-    gc.set_threshold(50_000)
-    gc.enable()
-    if "args" in start:
-        node.run(inbox, outbox, **start)
-    node.perform(inbox, outbox, **start)
-
-
-def fork_on_request(requests: IO[bytes], responses: IO[bytes]) -> tuple[IO[bytes], IO[bytes], Any] | None:
-    """Forks a process for each request.
-
-    Returns:
-        In the new process, its ends of the pipes and its arguments. In this one, None once there are no more
-        requests.
+def fix_addresses() -> None:
+    """Restarts this process without random addresses, if the system can do that. Numbering objects isn't
+    enough, because it doesn't cover functions, or the addresses that `id` and `repr` show.
     """
-    # Keep the garbage collector away from existing objects, so that the processes can share them.
-    gc.disable()
-    gc.collect()
-    gc.freeze()
-    for line in requests:
-        request = json.loads(line)
-        inbox, outbox = request.pop("inbox"), request.pop("outbox")
-        os.mkfifo(inbox)
-        os.mkfifo(outbox)
-        process = os.fork()
-        if process == 0:
-            requests.close()
-            responses.close()
-            # Opening a pipe waits for its other end. If that's gone, this alarm ends the process.
-            signal.alarm(OPEN_WITHIN_S)
-            pipes = open(inbox, "rb"), open(outbox, "wb")
-            signal.alarm(0)
-            return *pipes, request
-        responses.write(b"%d\n" % process)
-        responses.flush()
-    return None
+    if sys.platform != "linux":
+        return
+    personality = ctypes.CDLL(None).personality
+    current = personality(0xFFFFFFFF)
+    if current == -1 or current & ADDR_NO_RANDOMIZE or personality(current | ADDR_NO_RANDOMIZE) == -1:
+        return
+    if personality(0xFFFFFFFF) & ADDR_NO_RANDOMIZE:
+        os.execv(sys.executable, sys.orig_argv)
 
 
 if __name__ == "__main__":
     fix_addresses()
+    # Loaded only now, because the restart would have to load it again.
+    from simulation.forking import main
+
     main(*sys.argv[1:])

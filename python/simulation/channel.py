@@ -48,6 +48,7 @@ Event = list[Any]
 PRECISION_S = 1e-9
 
 _encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+_decode = json.JSONDecoder().raw_decode
 
 
 class Simulation(Protocol):
@@ -75,7 +76,7 @@ class Pipes:
         line = self._inbox.readline()
         if not line:
             raise SimulationEnded
-        now, events = json.loads(line)
+        now, events = _decode(line.decode())[0]
         return now, events
 
 

@@ -6,33 +6,16 @@ An object's hash is its address by default, so the order of a set would be diffe
 import asyncio
 import builtins
 import contextlib
-import ctypes
 import dataclasses
 import itertools
-import os
-import sys
 import weakref
 from typing import Any
 
 _numbers = itertools.count()
 _known: dict[int, tuple[weakref.ref[object], int]] = {}
 
-ADDR_NO_RANDOMIZE = 0x0040000
-"""From Linux's sys/personality.h."""
-
-
-def fix_addresses() -> None:
-    """Restarts this process without random addresses, if the system can do that. Numbering objects isn't
-    enough, because it doesn't cover functions, or the addresses that `id` and `repr` show.
-    """
-    if sys.platform != "linux":
-        return
-    personality = ctypes.CDLL(None).personality
-    current = personality(0xFFFFFFFF)
-    if current == -1 or current & ADDR_NO_RANDOMIZE or personality(current | ADDR_NO_RANDOMIZE) == -1:
-        return
-    if personality(0xFFFFFFFF) & ADDR_NO_RANDOMIZE:
-        os.execv(sys.executable, sys.orig_argv)
+address_of = object.__hash__
+"""Like `id`, but much faster here, because Python reports every call of `id` to the audit hook."""
 
 
 def number_objects() -> None:
@@ -61,13 +44,13 @@ def _numbered(made: Any) -> Any:
 
 
 def _number(self: object) -> int:
-    key = id(self)
+    key = address_of(self)
     known = _known.get(key)
     if known is None:
         try:
             reference = weakref.ref(self, lambda _: _known.pop(key))
         except TypeError:  # Its class has slots.
-            return object.__hash__(self)
+            return key
         known = _known[key] = reference, next(_numbers)
     return known[1]
 

@@ -131,7 +131,9 @@ class Node:
         functions = Functions(self._clock, self._entropy, output)
 
         def answer(**why: Any) -> NoReturn:
-            outbox.write(json.dumps({"outcomes": functions.outcomes, **why}).encode() + b"\n")
+            outbox.write(
+                json.dumps({"outcomes": functions.outcomes, **why}, check_circular=False).encode() + b"\n"
+            )
             outbox.flush()
             _end_process(0)
 

@@ -19,6 +19,8 @@ from collections.abc import Callable, Mapping
 from collections.abc import Set as AbstractSet
 from typing import Any
 
+from simulation.identity import address_of
+
 _PLAIN = {types.NoneType, bool, int, str}
 
 
@@ -68,7 +70,7 @@ class Values:
     def give(self, name: str, value: Any) -> None:
         """Names an object of the scenario, so that calls can refer to it."""
         self.given[name] = value
-        self._names.setdefault(id(value), name)
+        self._names.setdefault(address_of(value), name)
 
     def make_args(self, function: Any, args: list[Any]) -> list[Any]:
         # Use the function itself, because the cache wouldn't recognize a bound method.
@@ -86,7 +88,7 @@ class Values:
             if hint is inspect.Parameter.empty:
                 raise NotCallable("its type hints are missing")
             return self._make_dict(value, hint)
-        if value is None or hint is Any:
+        if value is None or hint is Any or hint is type(value):
             return value
         hint = _without_none(hint)
         if isinstance(value, list):
@@ -103,16 +105,16 @@ class Values:
             return value
         if kind is float:
             return value if math.isfinite(value) else str(value)
-        if id(value) in self._names:
-            return self._names[id(value)]
-        if isinstance(value, list | tuple):
+        if name := self._names.get(address_of(value)):
+            return name
+        if isinstance(value, (list, tuple)):
             return [self.plain(item) for item in value]
         if isinstance(value, dict):
             return {str(key): self.plain(item) for key, item in value.items()}
+        if hasattr(kind, "__dataclass_fields__"):
+            return {outside: self.plain(getattr(value, name)) for name, outside, _, _ in _fields(kind)}
         if isinstance(value, AbstractSet):
             return sorted((self.plain(item) for item in value), key=str)
-        if dataclasses.is_dataclass(value):
-            return {outside: self.plain(getattr(value, name)) for name, outside, _ in _fields(kind)}
         if inspect.isawaitable(value):
             return "a coroutine that was never awaited"
         return value.value if isinstance(value, enum.Enum) else None
@@ -146,9 +148,9 @@ class Values:
         if dataclasses.is_dataclass(origin or hint):
             given = {
                 name: self.make(value.get(outside), item)
-                for name, outside, item in _fields(hint)
+                for name, outside, item, is_optional in _fields(hint)
                 # What's undefined in TypeScript is missing in JSON.
-                if outside in value or types.NoneType in typing.get_args(item)
+                if outside in value or is_optional
             }
             return hint(**given)
         if isinstance(origin, type) and issubclass(origin, Mapping):
@@ -175,14 +177,19 @@ def _parameters(function: Any) -> tuple[list[Any], int]:
 
 
 @functools.cache
-def _fields(kind: Any) -> list[tuple[str, str, Any]]:
-    """The fields of a dataclass: their names in Python and in scenarios, and their types."""
+def _fields(kind: Any) -> list[tuple[str, str, Any, bool]]:
+    """The fields of a dataclass: their names in Python and in scenarios, their types, and whether None is allowed."""
     owner = typing.get_origin(kind) or kind
     hints = _hints(owner)
     # What `Data` means in `Message[RequestVote]`.
     meant = dict(zip(getattr(owner, "__parameters__", ()), typing.get_args(kind), strict=False))
-    names = [field.name for field in dataclasses.fields(owner)]
-    return [(name, in_scenario(name), meant.get(hints[name], hints[name])) for name in names]
+    kinds = {
+        field.name: meant.get(hints[field.name], hints[field.name]) for field in dataclasses.fields(owner)
+    }
+    return [
+        (name, in_scenario(name), hint, types.NoneType in typing.get_args(hint))
+        for name, hint in kinds.items()
+    ]
 
 
 def _hints(owner: Any) -> dict[str, Any]:

@@ -18,6 +18,9 @@ const COMPLETE = 'complete';
 
 const CANDIDATES = ['python3', 'python3.14', 'python3.13', 'python3.12', 'python3.11', 'python'];
 
+/** The machine's Python. Finding it takes a tenth of a second if a version manager is in between. */
+let found: Awaited<ReturnType<typeof findPython>> | undefined;
+
 /**
  * Finds or creates a virtual environment with the course's Python packages, in the user's cache.
  * @returns absolute path of the environment's `python3`
@@ -25,7 +28,8 @@ const CANDIDATES = ['python3', 'python3.14', 'python3.13', 'python3.12', 'python
  */
 export async function pythonEnvironment(report: Report): Promise<string> {
   const requirements = packagePath('python/solutions/requirements.txt');
-  const base = await findPython();
+  found ??= await findPython();
+  const base = found;
   const key = createHash('sha256')
     .update(await readFile(requirements))
     .update(base.version + base.path)

@@ -1,4 +1,5 @@
 /** A thread that judges checks in virtual time. Once it has started, its clocks show simulated time. */
+import { flushCompileCache } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import { languageOf } from '../../course/lessons/languages.ts';
 import { runningNode, stopClockForFiles } from '../../stack/simulated/host.ts';
@@ -68,13 +69,14 @@ async function prepare(
   await earlierTask;
   (await earlier?.catch(() => undefined))?.python?.close();
   const { number } = setup.lesson;
+  const pythonPath = process.platform !== 'win32' && setup.python;
+  // Python loads its packages while this thread loads the checks.
+  if (pythonPath) interpreter ??= new PythonInterpreter(pythonPath);
   const checks = await loadChecks(number);
-  let python: PythonProgram | undefined;
-  if (setup.python && process.platform !== 'win32') {
-    interpreter ??= new PythonInterpreter(setup.python);
-    python = interpreter.load(setup.code.python, setup.lesson.system);
-  }
   const functions = setup.functions ? await loadFunctions(number, setup.languages[0]!) : [];
+  // Node would do this when the thread ends, but not if it's terminated.
+  flushCompileCache();
+  const python = pythonPath ? interpreter!.load(setup.code.python, setup.lesson.system) : undefined;
   return { setup, checks, functions, python, makeNode: nodesOf(setup, python) };
 }
 
