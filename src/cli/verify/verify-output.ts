@@ -43,7 +43,7 @@ export interface Checklist {
 
 /**
  * Prints each check with its result. In a terminal, also shows the current one. All functions that work share
- * a line.
+ * a line, except that in watch mode, the ones that were just saved don't wait for the others.
  */
 export async function liveChecklist(job: VerifyJob): Promise<Checklist> {
   const { target, functions, checks, options, context } = job;
@@ -53,6 +53,8 @@ export async function liveChecklist(job: VerifyJob): Promise<Checklist> {
   const progress = await ProgressLine.create(context, !context.isTTY);
   let isFirst = true;
   const isFunction = (id: string) => checks.length > 0 && functions.some((each) => each.id === id);
+  const justSaved = options.watch ? functions.filter(({ file }) => file === functions[0]!.file) : [];
+  const endsLine = [justSaved.at(-1)?.id, functions.at(-1)?.id];
   let right: CheckResult[] = [];
   const showRight = () => {
     if (right.length > 0) print(functionsLine(right, context));
@@ -70,10 +72,12 @@ export async function liveChecklist(job: VerifyJob): Promise<Checklist> {
     } else if (event.type === 'check-started') {
       progress.step(inline(event.promise).replaceAll('`', ''));
     } else if (event.type === 'check-finished') {
-      if (isFunction(event.result.id) && event.result.verdict === 'pass')
-        return void right.push(event.result);
+      const isRight = isFunction(event.result.id) && event.result.verdict === 'pass';
+      if (isRight) right.push(event.result);
+      if (isRight && !endsLine.includes(event.result.id)) return;
       progress.stop();
       showRight();
+      if (isRight) return;
       print(checkLine(event.result, context));
       // Live nodes will judge all promises again, so the summary won't explain this one.
       const { problem } = event.result;

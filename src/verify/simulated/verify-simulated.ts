@@ -39,12 +39,16 @@ export async function verifySimulated(options: SimulatedOptions): Promise<Verify
   onEvent({ type: 'started', session: lesson.number, runtime: 'simulated', seed, checks: names });
   const results: CheckResult[] = [];
   let done = 0;
-  const judging = await begin(options, all);
+  /** Aborts if an exercise isn't written yet. Learners should hear that before earlier sessions are judged again. */
+  const review = new AbortController();
+  const judging = await begin(options, review.signal);
   for (const [index, check] of all.entries()) {
     options.signal.throwIfAborted();
+    done += 1;
+    if (review.signal.aborted && isReview(check, options)) continue;
     onEvent({ type: 'check-started', id: check.id, promise: check.promise });
     const run = await unlessAborted(judging[index]!, options.signal);
-    done += 1;
+    if (run.judged.failure?.unwritten && checks.length > 0) review.abort();
     if (checks.length > 0 && index < functions.length && isLeftToChecks(run.judged)) continue;
     // One reason to judge the code on live nodes is enough. The remaining checks can still show that it's wrong.
     const isLiveOnly = run.judged.problem?.code === LIVE_ONLY;
@@ -84,27 +88,34 @@ function isLeftToChecks({ failure, problem }: Judged): boolean {
   return !isWritten || problem?.code === NOT_CALLABLE;
 }
 
-/** Gives all functions and checks to the workers. @returns a result for each, in the same order */
-async function begin(
-  options: SimulatedOptions,
-  all: readonly (FunctionCheck | Check)[],
-): Promise<Promise<Done>[]> {
-  const { seed, workers } = options;
+/** Whether it's a function that isn't written in this session. */
+function isReview(item: FunctionCheck | Check, { lesson }: SimulatedOptions): boolean {
+  return 'scenarios' in item && !lesson.exercises.some(({ id }) => id === item.exercise);
+}
+
+/**
+ * Gives all functions and checks to the workers.
+ * @param review drops the functions of earlier sessions that haven't begun
+ * @returns a result for each, in the same order
+ */
+async function begin(options: SimulatedOptions, review: AbortSignal): Promise<Promise<Done>[]> {
+  const { functions = [], checks, seed, workers } = options;
+  const all = [...functions, ...checks];
   try {
-    const [setup, functions] = await Promise.all([
+    const [setup, programs] = await Promise.all([
       prepare(options),
-      options.functions?.length ? prepareFunctions(options) : undefined,
+      functions.length > 0 ? prepareFunctions(options) : undefined,
     ]);
-    workers.setUp({ ...setup, functions });
+    workers.setUp({ ...setup, functions: programs });
   } catch (error) {
     if (!(error instanceof NodeDidNotStart)) throw error;
     const failure = explainStart(error, Date.now());
     const judged: Judged = { verdict: 'fail', facts: [], failure, ms: 0, virtualMs: 0, events: [] };
     return all.map(async ({ id }) => ({ judged, task: { id, seed } }));
   }
-  // If the checks that take longest began last, the other workers would have nothing left to do.
-  const inOrder = [...all].sort((one, other) => rankOf(one) - rankOf(other));
-  const started = new Map(inOrder.map((check) => [check, judgeItem(check, options)]));
+  // Functions come first, because they're the quickest to say what's wrong.
+  const inOrder = [...functions, ...fromBothEnds(checks)];
+  const started = new Map(inOrder.map((check) => [check, judgeItem(check, options, review)]));
   const judging = all.map((check) => started.get(check)!);
   // After a failure, the remaining results don't matter, even if they're errors.
   for (const done of judging) done.catch(() => {});
@@ -112,23 +123,24 @@ async function begin(
 }
 
 /**
- * Functions come first, because they're the quickest to say what's wrong. Next are the checks that repeat what narrower
- * ones show, because most of the long ones are among them.
+ * The first check, the last, the second, and so on. Learners need the first ones soonest. The last ones take longest,
+ * and if they also began last, the other workers would have nothing left to do.
  */
-function rankOf(item: FunctionCheck | Check): number {
-  if ('scenarios' in item) return 0;
-  return item.stands === undefined ? 2 : 1;
+function fromBothEnds(checks: readonly Check[]): Check[] {
+  return checks.map((_, place) => checks.at(place % 2 === 0 ? place / 2 : -(place + 1) / 2)!);
 }
 
 /** @returns the item's first run that failed, or else didn't pass, or its very first one if they all passed */
 async function judgeItem(
   item: FunctionCheck | Check,
-  { seed, inputs, workers }: SimulatedOptions,
+  options: SimulatedOptions,
+  review: AbortSignal,
 ): Promise<Done> {
+  const { seed, inputs, workers } = options;
   const { id } = item;
   if ('scenarios' in item) {
     const task = { id, isFunction: true, seed, ...(inputs && { inputs }) };
-    return { judged: await workers.judge(task), task };
+    return { judged: await workers.judge(task, isReview(item, options) ? review : undefined), task };
   }
   const { seeds = 1 } = item;
   const tasks = Array.from({ length: seeds }, (_, more): Task => ({ id, seed: seed + more }));

@@ -54,9 +54,14 @@ export class Workers {
     for (const worker of this.#all) tell(worker, { type: 'setup', setup });
   }
 
-  async judge(task: Task): Promise<Judged> {
+  /** @throws the signal's reason if it aborts before the task has begun */
+  async judge(task: Task, signal?: AbortSignal): Promise<Judged> {
     let worker =
       this.#idle.shift() ?? (await new Promise<JudgingThread>((resolve) => this.#waiting.push(resolve)));
+    if (signal?.aborted) {
+      this.#release(worker);
+      throw signal.reason;
+    }
     const endless = [...(task.endless ?? [])];
     try {
       for (;;) {
@@ -71,14 +76,18 @@ export class Workers {
       worker = this.#replace(worker);
       throw error;
     } finally {
-      const next = this.#waiting.shift();
-      if (next) next(worker);
-      else this.#idle.push(worker);
+      this.#release(worker);
     }
   }
 
   async close(): Promise<void> {
     await Promise.all([...this.#all].map((worker) => worker.terminate()));
+  }
+
+  #release(worker: JudgingThread): void {
+    const next = this.#waiting.shift();
+    if (next) next(worker);
+    else this.#idle.push(worker);
   }
 
   /** Runs a task. @returns the event during which a node hangs, if one does */
