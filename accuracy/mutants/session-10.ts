@@ -7,7 +7,7 @@ const SHELL = 'consensus/shell.ts';
 const API = 'consensus/kv-api.ts';
 const WAITING = 'consensus/waiting-clients.ts';
 
-const FITS = 'expected === null ? !held.exists : held.exists && sameValue(held.value, expected)';
+const FITS = 'expected === null ? !held.exists : held.exists && sameJson(held.value, expected)';
 
 export const typescript: Mutant[] = [
   {
@@ -108,7 +108,7 @@ export const typescript: Mutant[] = [
     ignores:
       'cas writes only if the key holds the expected value, and an expected null means that the key must not exist.',
     file: MACHINE,
-    replace: [[FITS, 'true || sameValue(held.value, expected)']],
+    replace: [[FITS, 'true || sameJson(held.value, expected)']],
   },
   {
     id: 'delete-needs-a-key',
@@ -126,13 +126,13 @@ export const typescript: Mutant[] = [
     id: 'null-is-a-value',
     mistake: 'treats expected null as a value, so it never creates a key',
     file: MACHINE,
-    replace: [[FITS, 'held.exists && sameValue(held.value, expected)']],
+    replace: [[FITS, 'held.exists && sameJson(held.value, expected)']],
   },
   {
     id: 'null-is-always-right',
     mistake: 'treats expected null as "write in any case"',
     file: MACHINE,
-    replace: [[FITS, 'expected === null || (held.exists && sameValue(held.value, expected))']],
+    replace: [[FITS, 'expected === null || (held.exists && sameJson(held.value, expected))']],
   },
   {
     id: 'mismatch-shows-the-new-value',
@@ -147,8 +147,8 @@ export const typescript: Mutant[] = [
     file: MACHINE,
     replace: [
       [
-        'sameValue(held.value, expected)',
-        '(sameValue, JSON.stringify(held.value) === JSON.stringify(expected))',
+        'sameJson(held.value, expected)',
+        '(sameJson, JSON.stringify(held.value) === JSON.stringify(expected))',
       ],
     ],
   },
@@ -415,7 +415,7 @@ export const typescript: Mutant[] = [
   {
     id: 'compares-loosely',
     mistake: 'compares with ==, so true equals 1, and "1" does, too',
-    file: 'consensus/same-value.ts',
+    file: 'shared/json-body.ts',
     replace: [['return one === other;', 'return one == other;']],
   },
   {
@@ -559,18 +559,18 @@ export const typescript: Mutant[] = [
       "compares with isDeepStrictEqual, for which -0 isn't 0, although JSON.stringify writes 0 for both",
     file: MACHINE,
     replace: [
-      ["import { sameValue } from './same-value.ts';\n", ''],
+      ["import { sameJson } from '../shared/json-body.ts';\n", ''],
       [
         "import type { Command, LogEntry } from './messages.ts';\n",
         "import { isDeepStrictEqual } from 'node:util';\nimport type { Command, LogEntry } from './messages.ts';\n",
       ],
-      ['sameValue(held.value, expected)', 'isDeepStrictEqual(held.value, expected)'],
+      ['sameJson(held.value, expected)', 'isDeepStrictEqual(held.value, expected)'],
     ],
   },
   {
     id: 'accents-are-all-the-same',
     mistake: "treats an ë as the same text whether it's one character or two",
-    file: 'consensus/same-value.ts',
+    file: 'shared/json-body.ts',
     replace: [
       [
         '  if (!isObject(one) ||',
@@ -692,8 +692,8 @@ export const python: Mutant[] = [
     file: PY_MACHINE,
     replace: [
       [
-        'not held.exists if expected is None else held.exists and same_value(held.value, expected)',
-        'held.exists and same_value(held.value, expected)',
+        'not held.exists if expected is None else held.exists and same_json(held.value, expected)',
+        'held.exists and same_json(held.value, expected)',
       ],
     ],
   },
@@ -773,7 +773,7 @@ export const python: Mutant[] = [
   {
     id: 'one-is-true',
     mistake: 'compares with ==, so True equals 1',
-    file: 'consensus/same_value.py',
+    file: 'shared/json_body.py',
     replace: [
       [
         'return isinstance(one, bool) == isinstance(other, bool) and bool(one == other)',
@@ -809,8 +809,8 @@ export const python: Mutant[] = [
     mistake: 'compares the types of two values, but not inside lists and objects, where True still equals 1',
     file: PY_MACHINE,
     replace: [
-      ['from consensus.same_value import same_value\n', ''],
-      ['same_value(held.value, expected)', 'type(held.value) is type(expected) and held.value == expected'],
+      ['from shared.json_body import same_json\n', ''],
+      ['same_json(held.value, expected)', 'type(held.value) is type(expected) and held.value == expected'],
     ],
   },
   {
@@ -841,8 +841,11 @@ export const python: Mutant[] = [
     mistake: "compares values as JSON text, where 1.0 isn't 1, so copies in TypeScript decide differently",
     file: PY_MACHINE,
     replace: [
-      ['from consensus.same_value import same_value\n', 'from shared.json_body import same_json\n'],
-      ['same_value(held.value, expected)', 'same_json(held.value, expected)'],
+      ['from shared.json_body import same_json\n', 'import json\n'],
+      [
+        'same_json(held.value, expected)',
+        'json.dumps(held.value, sort_keys=True) == json.dumps(expected, sort_keys=True)',
+      ],
     ],
   },
   {

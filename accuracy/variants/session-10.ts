@@ -145,7 +145,7 @@ export const typescript: Variant[] = [
       ],
       [
         'if (last?.requestId === requestId) return last.outcome;',
-        'if (last?.requestId === requestId && sameValue(last.command, command)) return last.outcome;',
+        'if (last?.requestId === requestId && sameJson(last.command, command)) return last.outcome;',
       ],
       ['requestId < last.requestId', 'requestId <= last.requestId'],
       [

@@ -336,7 +336,7 @@ const hintsForCommands: Record<string, Hints> = {
   delete: alwaysFits,
   cas: [
     'The client says what it expects. Does the key hold exactly that?',
-    'If expected is null, the key must not exist. Otherwise, it must exist, and sameValue compares the two values.',
+    'If expected is null, the key must not exist. Otherwise, it must exist, and sameJson compares the two values.',
   ],
   append: [
     'The key can hold a text, something else, or nothing at all. What can a client append to?',

@@ -68,7 +68,7 @@ export class Connection {
     // @since 7
     // A long history isn't the client's fault, so count only what arrived while it was being sent.
     if (this.#isSendingHistory) {
-      return this.#held.slice(this.#heldBefore).reduce((sum, { text }) => sum + text.length, 0);
+      return this.#held.slice(this.#heldBefore).reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);
     }
     if (this.#catchingUp > 0) return 0;
     // @end
@@ -110,7 +110,7 @@ export class Connection {
    * Called when a history has been sent, or won't be. Once no other history is pending, sends what was held
    * back, except for messages that were in a history.
    *
-   * @param sequenceNumber the number of the last message in the history
+   * @param sequenceNumber the history's own `sequenceNumber`, or 0 if it couldn't be read
    */
   release(roomId: string, sequenceNumber: number): void {
     this.#catchingUp--;

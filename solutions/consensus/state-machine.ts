@@ -1,5 +1,5 @@
+import { sameJson } from '../shared/json-body.ts';
 import type { Command, LogEntry } from './messages.ts';
-import { sameValue } from './same-value.ts';
 
 /** What a key holds. */
 export interface Held {
@@ -73,7 +73,7 @@ export class StateMachine {
       case 'delete':
         return this.#write(key, { value: null, exists: false, version });
       case 'cas': {
-        const fits = expected === null ? !held.exists : held.exists && sameValue(held.value, expected);
+        const fits = expected === null ? !held.exists : held.exists && sameJson(held.value, expected);
         return fits ? this.#write(key, { value, exists: true, version }) : { result: 'mismatch', held };
       }
       case 'append': {

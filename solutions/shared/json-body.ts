@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { HttpError } from './http-error.ts';
 
 /** Deeper nesting would exhaust the stack when the JSON is written later. */
@@ -62,11 +61,18 @@ export function numberField(
  * `JSON.stringify` writes both as 0.
  */
 export function sameJson(one: unknown, other: unknown): boolean {
-  const [first, second] = JSON.parse(JSON.stringify([one, other]));
-  return isDeepStrictEqual(first, second);
+  if (!isObject(one) || !isObject(other)) return one === other;
+  if (Array.isArray(one) !== Array.isArray(other)) return false;
+  const names = Object.keys(one);
+  if (names.length !== Object.keys(other).length) return false;
+  return names.every((name) => Object.hasOwn(other, name) && sameJson(one[name], other[name]));
+}
+
+function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null;
 }
 
 function isDeeperThan(value: unknown, levels: number): boolean {
-  if (typeof value !== 'object' || value === null) return false;
+  if (!isObject(value)) return false;
   return levels === 0 || Object.values(value).some((inner) => isDeeperThan(inner, levels - 1));
 }

@@ -10,6 +10,8 @@ import { TaskTable } from './task-table.ts';
 
 const MAX_WAIT_MS = 30_000;
 const DEFAULT_LIMIT = 1000;
+/** A result can be longer than the request that brought its payload, because a worker writes it in its own way. */
+const MAX_REPORT_BYTES = 8 * 1024 * 1024;
 
 /** The broker's HTTP interface. */
 export class BrokerServer {
@@ -90,6 +92,7 @@ function writeRoutes(broker: Broker): Route[] {
     change: (id: string, leaseId: string, fields: Record<string, unknown>) => Promise<unknown>,
   ): Route => ({
     method: 'POST',
+    maxBodyBytes: MAX_REPORT_BYTES,
     path: `/task/:id/${action}`,
     handle: async ({ params, body }) => {
       const fields = objectBody(body);

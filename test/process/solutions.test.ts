@@ -127,6 +127,21 @@ describe.each(LANGUAGES)('the nodes in %s', (language) => {
     expect(before).toHaveLength(2);
   });
 
+  it('know that 1.0 is the same payload as 1', async () => {
+    const { url } = await node(language, SOLUTIONS[language], ['workqueue', 'broker']);
+    const enqueue = async (data: string) =>
+      (await fetch(`${url}/task`, { method: 'POST', body: `{"id": "a", "data": ${data}}` })).status;
+    expect([await enqueue('[1]'), await enqueue('[1.0]'), await enqueue('[true]')]).toEqual([201, 200, 409]);
+  });
+
+  it('accept the longest payload as a result', async () => {
+    const { post } = await node(language, SOLUTIONS[language], ['workqueue', 'broker']);
+    const data = 'x'.repeat(2 ** 20 - JSON.stringify({ id: 'a', data: '' }).length);
+    expect((await post('/task', { id: 'a', data })).status).toBe(201);
+    await post('/lease', { worker: 'w' });
+    expect((await post('/task/a/complete', { leaseId: 'a:1', result: data })).status).toBe(200);
+  });
+
   it("ignore Raft messages from another cluster that got a peer's port", async () => {
     const other = LANGUAGES.find((each) => each !== language)!;
     const blue = await node(language, SOLUTIONS[language], ['consensus'], {

@@ -116,7 +116,7 @@ class Connection:
         what was held back, except for messages that were in a history.
 
         Args:
-            sequence_number: The number of the last message in the history.
+            sequence_number: The history's own `sequence_number`, or 0 if it couldn't be read.
         """
         self._catching_up -= 1
         self._held = [each for each in self._held if not _is_in(each.message, room_id, sequence_number)]

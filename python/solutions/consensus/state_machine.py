@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from consensus.messages import Command, LogEntry
-from consensus.same_value import same_value
+from shared.json_body import same_json
 
 
 @dataclass(slots=True)
@@ -83,7 +83,7 @@ class StateMachine:
                 return self._write(key, Held(None, False, version))
             case "cas":
                 fits = (
-                    not held.exists if expected is None else held.exists and same_value(held.value, expected)
+                    not held.exists if expected is None else held.exists and same_json(held.value, expected)
                 )
                 return self._write(key, Held(value, True, version)) if fits else Outcome("mismatch", held)
             case "append":

@@ -61,7 +61,11 @@ def same_json(one: Any, other: Any) -> bool:
     """Whether two values are the same JSON, regardless of the order of their fields. (Python's `==`
     won't do, because `1 == True`.)
     """
-    return json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)
+    if isinstance(one, dict) and isinstance(other, dict):
+        return one.keys() == other.keys() and all(same_json(one[name], other[name]) for name in one)
+    if isinstance(one, list) and isinstance(other, list):
+        return len(one) == len(other) and all(map(same_json, one, other))
+    return isinstance(one, bool) == isinstance(other, bool) and bool(one == other)
 
 
 def _is_deeper_than(value: Any, levels: int) -> bool:

@@ -16,6 +16,8 @@ from workqueue.task_table import TaskTable
 
 MAX_WAIT_MS = 30_000
 DEFAULT_LIMIT = 1000
+# A result can be longer than the request that brought its payload, because a worker writes it in its own way.
+MAX_REPORT_BYTES = 8 * 1024 * 1024
 
 
 class BrokerServer:
@@ -96,7 +98,7 @@ def _write_routes(broker: Broker) -> list[Route]:
             broker.expire_due()
             return HttpAnswer(200, task_to_wire(await change(request.params["id"], lease_id, fields)))
 
-        return Route("POST", f"/task/:id/{action}", handle)
+        return Route("POST", f"/task/:id/{action}", handle, MAX_REPORT_BYTES)
 
     async def enqueue(request: HttpRequest) -> HttpAnswer:
         fields = object_body(request.body)
