@@ -5,19 +5,14 @@
  * Solutions and variants must pass with every seed. If they do, it exits with 0. For mutants, it prints which
  * ones the bad days catch on their own.
  */
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
-import { availableSessions, loadLesson } from '../src/course/lessons/sessions.ts';
-import { composeFile } from '../src/course/workspace/compose-folder.ts';
-import { packagePath } from '../src/machine/package-root.ts';
+import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { type Simulation, simulate } from '../src/verify/simulated/simulate.ts';
 import { Workers } from '../src/verify/simulated/workers.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
-import { type Alteration, alter, mutantsOf, type Of, variantsOf } from './alteration.ts';
+import { type Alteration, mutantsOf, type Of, variantsOf } from './alteration.ts';
 import { CHOICE, choose } from './choose.ts';
+import { withCode } from './solution.ts';
 
 const { values: args } = parseArgs({
   options: {
@@ -55,27 +50,16 @@ async function solutionsToTry(): Promise<{ name: string; session: number; altera
   return alterations.map((alteration) => ({ name: alteration.id, session: alteration.session, alteration }));
 }
 
-async function tryOut(session: number, alteration?: Of<Alteration>): Promise<Simulation> {
-  const home = await mkdtemp(join(tmpdir(), 'dsc-accuracy-'));
-  try {
-    await writeSolution(home, session);
-    if (alteration) {
-      const path = join(home, alteration.language, alteration.file);
-      await writeFile(path, alter(alteration, await readFile(path, 'utf8')));
-    }
-    const lesson = await loadLesson(session);
-    return await simulate({
-      lesson,
-      languages: alteration ? [alteration.language] : parseLanguages(args.lang ?? 'ts'),
-      code: { typescript: join(home, 'typescript'), python: join(home, 'python') },
-      composeFile: composeFile(packagePath(), lesson),
+function tryOut(session: number, alteration?: Of<Alteration>): Promise<Simulation> {
+  const languages = alteration ? [alteration.language] : parseLanguages(args.lang ?? 'ts');
+  return withCode({ session, languages, alteration }, (code) =>
+    simulate({
+      ...code,
       workers,
       firstSeed: Number(args.seed),
       seeds: Number(args.seeds),
       onProgress: () => {},
       signal: new AbortController().signal,
-    });
-  } finally {
-    await rm(home, { recursive: true, force: true });
-  }
+    }),
+  );
 }

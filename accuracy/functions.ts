@@ -1,10 +1,12 @@
 /**
- * Calls the functions of correct solutions (ours and the variants) with many inputs.
+ * Calls the functions of correct solutions with many inputs: all of ours, and those in the file that a variant changes.
  *   node accuracy/functions.ts [--inputs 1000] [--session n] [--lang ts|py] [--only id] [--seed n]
  * Exits with 1 if a function fails.
  */
 import { parseArgs } from 'node:util';
 import { LANGUAGES } from '../src/course/lessons/languages.ts';
+import { exerciseFile } from '../src/course/workspace/given-files.ts';
+import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { type Alteration, type Of, variantsOf } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import { CHOICE, choose } from './choose.ts';
@@ -24,6 +26,13 @@ async function solutionsOf(session: number): Promise<Of<Alteration>[]> {
   return [...own, ...(await variantsOf(session))];
 }
 
+/** @returns the ids of the functions in the altered file; undefined if it has none, because then any might use it */
+async function alteredFunctions({ session, language, file }: Of<Alteration>): Promise<string[] | undefined> {
+  const all = await loadFunctions(session, language);
+  const altered = all.filter((each) => exerciseFile(each.file, language) === file);
+  return altered.length > 0 ? altered.map(({ id }) => id) : undefined;
+}
+
 const chosen = await choose(solutionsOf, args);
 let failed = 0;
 await sideBySide(chosen, async (solution) => {
@@ -33,6 +42,7 @@ await sideBySide(chosen, async (solution) => {
     languages: [language],
     runtime: 'simulated',
     checks: [],
+    only: await alteredFunctions(solution),
     inputs: Number(args.inputs),
     seed: Number(args.seed),
     ...(id !== 'solution' && { alteration: solution }),

@@ -1,9 +1,8 @@
 /**
  * Looks for false failures: verifies the complete solutions over and over while every core is busy.
- *   node accuracy/soak.ts [--runs 50] [--session n] [--every n] [--runtime simulated|process|docker|both]
+ *   node accuracy/soak.ts [--runs 50] [--session n] [--every n] [--runtime process|docker|both]
  *     [--idle] [--stop] [--seed n]
- * The runs of a session alternate between languages, mixes of languages, and runtimes. In virtual time, each
- * run has a simulated world of its own, and it doesn't matter how busy the machine is. With --stop, dsc
+ * The runs of a session alternate between languages, mixes of languages, and runtimes. With --stop, dsc
  * itself is suspended again and again for 0.5 to 5 s, as if by Ctrl-Z, and checks can be inconclusive. Any
  * verdict other than `pass` is printed with its evidence, and the exit code is 1.
  */
@@ -12,9 +11,9 @@ import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
-import { sideBySide, todaysShare } from './batch.ts';
+import { todaysShare } from './batch.ts';
 import { burnEveryCore } from './burn-every-core.ts';
-import { endSimulations, verifySolution } from './verify-solution.ts';
+import { verifySolution } from './verify-solution.ts';
 
 const CLUSTERS = ['ts', 'py', 'ts,py', 'py,ts', 'ts,ts,py', 'py,py,ts'];
 
@@ -33,28 +32,22 @@ const { values: args } = parseArgs({
 const sessions = args.session
   ? [Number(args.session)]
   : todaysShare(await availableSessions(), Number(args.every));
-const isLive = args.runtime !== 'simulated';
-const helpers = [
-  ...(args.idle || !isLive ? [] : burnEveryCore()),
-  ...(args.stop ? [suspendAgainAndAgain()] : []),
-];
+const helpers = [...(args.idle ? [] : burnEveryCore()), ...(args.stop ? [suspendAgainAndAgain()] : [])];
 const runs = sessions.flatMap((session) => {
   return Array.from({ length: Number(args.runs) }, (_, run) => ({ session, run }));
 });
 const failures: string[] = [];
 let checks = 0;
 try {
-  if (isLive) for (const each of runs) await soakOnce(each);
-  else await sideBySide(runs, soakOnce);
+  for (const each of runs) await soakOnce(each);
 } finally {
   for (const helper of helpers) helper.kill('SIGKILL');
 }
-const machine = !isLive ? 'in virtual time' : args.idle ? 'on an idle machine' : 'with every core busy';
+const machine = args.idle ? 'on an idle machine' : 'with every core busy';
 console.log(
   `${runs.length} runs of correct solutions ${machine}, with ${checks} checks; ${failures.length} runs did not pass`,
 );
 for (const failure of failures) console.log(`  ${failure}`);
-await endSimulations();
 process.exitCode = failures.length > 0 ? 1 : 0;
 
 async function soakOnce({ session, run }: { session: number; run: number }): Promise<void> {

@@ -1,10 +1,4 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Language } from '../src/course/lessons/languages.ts';
-import { loadLesson } from '../src/course/lessons/sessions.ts';
-import { composeFile } from '../src/course/workspace/compose-folder.ts';
-import { packagePath } from '../src/machine/package-root.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../src/stack/session-stack.ts';
 import type { Check, Promised } from '../src/verify/check.ts';
@@ -15,29 +9,21 @@ import { verify } from '../src/verify/runner.ts';
 import { type SimulatedOptions, verifySimulated } from '../src/verify/simulated/verify-simulated.ts';
 import { Workers } from '../src/verify/simulated/workers.ts';
 import type { VerifyResult } from '../src/verify/verdict.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
-import { type Alteration, alter, type Of } from './alteration.ts';
+import { type Solution, withCode } from './solution.ts';
 
-export interface VerifySolutionOptions {
-  session: number;
-  /** The nodes' languages, in order. The last one applies to all remaining nodes. */
-  languages: readonly Language[];
+export interface VerifySolutionOptions extends Solution {
   /** `simulated` judges in virtual time. */
   runtime: RuntimeName;
   /** Default: 1. */
   seed?: number;
   /** Stops at the first check that doesn't pass. Default: all checks run. */
   untilFailure?: boolean;
-  /** Default: none. */
-  alteration?: Of<Alteration>;
-  /** The folder of another system to verify instead of the solution. */
-  code?: string;
   /** Default: the session's checks. */
   checks?: readonly Check[];
   /** Whether to judge the session's functions before the checks. Only in virtual time. Default: true. */
   functions?: boolean;
-  /** The id of the only function or check to judge. Default: all of them. */
-  only?: string | undefined;
+  /** The ids of the only functions and checks to judge. Default: all of them. */
+  only?: string | string[] | undefined;
   /** How many inputs each function gets. Default: as many as in `dsc verify`. */
   inputs?: number;
   onEvent?: (event: VerifyEvent) => void;
@@ -57,42 +43,26 @@ let clusters = 0;
  * Verifies a session's complete solution, or the code given instead, on a separate cluster.
  * @throws Error if the alteration doesn't fit the solution
  */
-export async function verifySolution(options: VerifySolutionOptions): Promise<VerifyResult> {
-  const { session, languages, runtime, alteration, code, only } = options;
-  const isWanted = ({ id }: Promised) => only === undefined || id === only;
-  const home = await mkdtemp(join(tmpdir(), 'dsc-accuracy-'));
-  try {
-    if (!code) await writeSolution(home, session);
-    if (alteration) await alterFile(join(home, alteration.language, alteration.file), alteration);
-    const lesson = await loadLesson(session);
+export function verifySolution(options: VerifySolutionOptions): Promise<VerifyResult> {
+  const { session, languages, runtime, only, inputs } = options;
+  const isWanted = ({ id }: Promised) => only === undefined || [only].flat().includes(id);
+  return withCode(options, async (code, home) => {
     const run = {
-      lesson,
+      ...code,
       checks: (options.checks ?? (await loadChecks(session))).filter(isWanted),
-      languages,
-      code: { typescript: code ?? join(home, 'typescript'), python: code ?? join(home, 'python') },
       seed: options.seed ?? 1,
       all: !options.untilFailure,
       onEvent: options.onEvent ?? (() => {}),
       signal: interruption.signal,
     };
     if (runtime === 'simulated') {
-      const isForeign = code !== undefined;
-      const hasFunctions = !isForeign && options.functions !== false;
+      const hasFunctions = options.code === undefined && options.functions !== false;
       const functions = hasFunctions ? (await loadFunctions(session, languages[0]!)).filter(isWanted) : [];
-      const { inputs } = options;
-      const more = { functions, composeFile: composeFile(packagePath(), lesson), ...(inputs && { inputs }) };
-      return await simulate({ ...run, ...more });
+      return simulate({ ...run, functions, ...(inputs && { inputs }) });
     }
-    return await verifyLive({
-      ...run,
-      home: join(home, '.dsc'),
-      project: `dsc-accuracy-${process.pid}-${++clusters}`,
-      runtime,
-      report: () => {},
-    });
-  } finally {
-    await rm(home, { recursive: true, force: true });
-  }
+    const project = `dsc-accuracy-${process.pid}-${++clusters}`;
+    return verifyLive({ ...run, home: join(home, '.dsc'), project, runtime, report: () => {} });
+  });
 }
 
 /** Verifies code on a stack of its own, which is always removed afterward. */
@@ -126,8 +96,4 @@ async function simulate(options: Omit<SimulatedOptions, 'workers'>): Promise<Ver
 /** Stops the threads that ran the simulations, so that this process can exit. */
 export async function endSimulations(): Promise<void> {
   await Promise.all([...threads].map((workers) => workers.close()));
-}
-
-async function alterFile(path: string, alteration: Of<Alteration>): Promise<void> {
-  await writeFile(path, alter(alteration, await readFile(path, 'utf8')));
 }

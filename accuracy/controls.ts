@@ -1,0 +1,43 @@
+/**
+ * Verifies the controls: whole systems whose authors knew only the contract. If one fails a check, either the check or
+ * the contract is probably wrong.
+ *   node accuracy/controls.ts [--session n] [--only check] [--seed n] [--runtime simulated|process]
+ * Exits with 1 if a check doesn't pass.
+ */
+import { parseArgs } from 'node:util';
+import type { RuntimeName } from '../src/stack/runtime.ts';
+import { sideBySide } from './batch.ts';
+import { CONTROLS } from './controls/index.ts';
+import { endSimulations, verifySolution } from './verify-solution.ts';
+
+const { values: args } = parseArgs({
+  options: {
+    session: { type: 'string' },
+    only: { type: 'string' },
+    seed: { type: 'string', default: '1' },
+    runtime: { type: 'string', default: 'simulated' },
+  },
+});
+const chosen = CONTROLS.filter(({ session }) => !args.session || session === Number(args.session));
+let failed = 0;
+await sideBySide(chosen, async ({ id, session, code }) => {
+  const { results, ms } = await verifySolution({
+    session,
+    languages: ['typescript'],
+    runtime: args.runtime as RuntimeName,
+    code,
+    only: args.only,
+    seed: Number(args.seed),
+  });
+  const broken = results.filter(({ verdict }) => verdict !== 'pass');
+  if (broken.length > 0) failed += 1;
+  const verdict = broken.length === 0 ? `${results.length} checks pass` : 'FAILED';
+  console.log(`session ${session} ${id}: ${verdict} in ${(ms / 1000).toFixed(1)} s`);
+  for (const { id, promise, failure, problem } of broken) {
+    const lines = failure ? [failure.expected, failure.seen, ...failure.evidence] : [problem!.why];
+    console.log([`  ${id}: ${promise}`, ...lines].join('\n    '));
+  }
+});
+console.log(`${chosen.length - failed} of ${chosen.length} controls pass`);
+await endSimulations();
+process.exitCode = failed > 0 || chosen.length === 0 ? 1 : 0;

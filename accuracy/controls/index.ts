@@ -1,0 +1,24 @@
+import { packagePath } from '../../src/machine/package-root.ts';
+
+/** A whole system whose author knew only the contract. */
+export interface Control {
+  id: string;
+  /** A session whose promises it keeps. */
+  session: number;
+  /** Absolute path of its folder. */
+  code: string;
+}
+
+/** By folder. */
+const SESSIONS = {
+  messaging: [1],
+  workqueue: [2],
+  'partitioned-store': [3],
+  'replicated-store': [4, 5],
+  chat: [7],
+  consensus: [8, 9, 10],
+};
+
+export const CONTROLS: readonly Control[] = Object.entries(SESSIONS).flatMap(([id, sessions]) =>
+  sessions.map((session) => ({ id, session, code: packagePath('accuracy', 'controls', id) })),
+);

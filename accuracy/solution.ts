@@ -1,0 +1,47 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Language } from '../src/course/lessons/languages.ts';
+import { loadLesson } from '../src/course/lessons/sessions.ts';
+import { composeFile } from '../src/course/workspace/compose-folder.ts';
+import { packagePath } from '../src/machine/package-root.ts';
+import type { Code } from '../src/verify/simulated/prepare.ts';
+import { writeSolution } from '../src/verify/write-solution.ts';
+import { type Alteration, alter, type Of } from './alteration.ts';
+
+/** A session's complete solution, or something in its place. */
+export interface Solution {
+  session: number;
+  /** The nodes' languages, in order. The last one applies to all remaining nodes. */
+  languages: readonly Language[];
+  /** Default: none. */
+  alteration?: Of<Alteration> | undefined;
+  /** The folder of another system to use instead of the solution. */
+  code?: string;
+}
+
+/**
+ * Writes a solution to a temporary folder, which is removed once `work` has ended.
+ * @throws Error if the alteration doesn't fit the solution
+ */
+export async function withCode<T>(
+  { session, languages, alteration, code }: Solution,
+  work: (code: Code, home: string) => Promise<T>,
+): Promise<T> {
+  const home = await mkdtemp(join(tmpdir(), 'dsc-accuracy-'));
+  try {
+    if (!code) await writeSolution(home, session);
+    if (alteration) {
+      const path = join(home, alteration.language, alteration.file);
+      await writeFile(path, alter(alteration, await readFile(path, 'utf8')));
+    }
+    const lesson = await loadLesson(session);
+    const folders = { typescript: code ?? join(home, 'typescript'), python: code ?? join(home, 'python') };
+    return await work(
+      { lesson, languages, code: folders, composeFile: composeFile(packagePath(), lesson) },
+      home,
+    );
+  } finally {
+    await rm(home, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * Looks for false verdicts in virtual time. Runs every check on every correct solution (ours in each mix of languages,
+ * the variants, and the controls) with one seed after another. A run is one check in a world of its own.
+ *   node accuracy/worlds.ts [--seeds 45] [--session n] [--only id] [--every n] [--seed n]
+ * The default makes more than 100,000 runs. Exits with 1 if a run doesn't pass.
+ */
+import { parseArgs } from 'node:util';
+import { type Language, parseLanguages, spellLanguages } from '../src/course/lessons/languages.ts';
+import { availableSessions } from '../src/course/lessons/sessions.ts';
+import { loadChecks } from '../src/verify/load-checks.ts';
+import { prepare } from '../src/verify/simulated/prepare.ts';
+import { LIVE_ONLY } from '../src/verify/simulated/tasks.ts';
+import { Workers } from '../src/verify/simulated/workers.ts';
+import { variantsOf } from './alteration.ts';
+import { sideBySide, todaysShare } from './batch.ts';
+import { CONTROLS } from './controls/index.ts';
+import { type Solution, withCode } from './solution.ts';
+
+/** Python takes many times as long, so its clusters get only one in this many seeds. */
+const PYTHON_EVERY = 15;
+
+const { values: args } = parseArgs({
+  options: {
+    seeds: { type: 'string', default: '45' },
+    session: { type: 'string' },
+    only: { type: 'string' },
+    every: { type: 'string', default: '1' },
+    seed: { type: 'string', default: String(Date.now() % 1_000_000) },
+  },
+});
+const sessions = args.session ? [Number(args.session)] : await availableSessions();
+const all = (await Promise.all(sessions.map(correctSolutions))).flat();
+const wanted = all.filter(({ id }) => !args.only || id === args.only);
+const counts = { runs: 0, inPython: 0, wrong: 0 };
+let nextSeed = Number(args.seed);
+await sideBySide(todaysShare(wanted, Number(args.every)), async (solution) => {
+  const workers = new Workers(1);
+  await withCode(solution, async (code) => {
+    workers.setUp(await prepare(code));
+    await tryOut(solution, workers);
+  }).finally(() => workers.close());
+});
+console.log(
+  `${counts.runs} runs, ${counts.inPython} of them with Python nodes; ${counts.wrong} did not pass`,
+);
+process.exitCode = counts.wrong > 0 || counts.runs === 0 ? 1 : 0;
+
+async function correctSolutions(session: number): Promise<(Solution & { id: string })[]> {
+  const typescript: Language[] = ['typescript'];
+  return [
+    ...['ts', 'py', 'ts,py', 'py,ts'].map((mix) => ({
+      id: 'solution',
+      session,
+      languages: parseLanguages(mix),
+    })),
+    ...(await variantsOf(session)).map((alteration) => {
+      return { id: alteration.id, session, languages: [alteration.language], alteration };
+    }),
+    ...CONTROLS.filter((control) => control.session === session).map((control) => {
+      return { ...control, languages: typescript };
+    }),
+  ];
+}
+
+async function tryOut(
+  { id, session, languages }: Solution & { id: string },
+  workers: Workers,
+): Promise<void> {
+  const name = `session ${session} ${spellLanguages(languages)} ${id}`;
+  const hasPython = languages.includes('python');
+  const seeds = Math.ceil(Number(args.seeds) / (hasPython ? PYTHON_EVERY : 1));
+  // Each solution has seeds of its own, because most of them would do the same in the same world.
+  const first = nextSeed;
+  nextSeed += seeds;
+  for (const check of await loadChecks(session)) {
+    for (let seed = first; seed < first + seeds; seed++) {
+      const { verdict, failure, problem } = await workers.judge({ id: check.id, seed });
+      if (problem?.code === LIVE_ONLY) return console.log(`${name}: ${problem.why}`);
+      counts.runs += 1;
+      if (hasPython) counts.inPython += 1;
+      if (verdict === 'pass') continue;
+      counts.wrong += 1;
+      const why = failure ? `${failure.expected}; seen: ${failure.seen}` : problem!.why;
+      console.log(`${name}: ${check.id} with seed ${seed} ends in ${verdict.toUpperCase()}: ${why}`);
+    }
+  }
+  console.log(`${name}: ${seeds} seeds from ${first} on (${counts.runs} runs so far)`);
+}
