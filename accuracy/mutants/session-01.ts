@@ -301,7 +301,7 @@ export const typescript: Mutant[] = [
   {
     id: 'forgets-after-response',
     mistake: "remembers a message only while it's being handled",
-    ignores: 'Forget replies only through #forgetOldest, which you can call after you add an id.',
+    ignores: 'Forget successful replies only through #forgetOldest, which you can call after you add an id.',
     file: INBOX,
     replace: [
       [
@@ -1028,6 +1028,40 @@ export const python: Mutant[] = [
         `            return await asyncio.wait_for(known, timeout=5)
 `,
       ],
+    ],
+  },
+  {
+    id: 'ids-of-each-sender',
+    mistake: 'remembers replies by sender and id, so a known id from another sender is handled again',
+    file: INBOX_PY,
+    replace: [
+      [
+        'known = self._replies.get(message.id)',
+        'key = f"{message.from_} {message.id}"\n        known = self._replies.get(key)',
+      ],
+      ['self._replies[message.id] = reply', 'self._replies[key] = reply'],
+      ['self._replies.pop(message.id, None)', 'self._replies.pop(key, None)'],
+    ],
+  },
+  {
+    id: 'changes-the-timing',
+    mistake: 'stores the shortened timeout in the timing that all messages share',
+    file: RETRY_PY,
+    replace: [
+      [
+        '            reply = await attempt(message, min(timing.attempt_timeout_ms, time_left))',
+        '            timing.attempt_timeout_ms = min(timing.attempt_timeout_ms, time_left)\n            reply = await attempt(message, timing.attempt_timeout_ms)',
+      ],
+    ],
+  },
+  {
+    id: 'every-copy-forgets',
+    mistake: 'lets every waiting copy delete the id after a failure, so the second one gets a KeyError',
+    file: INBOX_PY,
+    replace: [
+      ['        if known is not None:\n            return await asyncio.shield(known)\n', ''],
+      ['reply = asyncio.create_task(', 'reply = known or asyncio.create_task('],
+      ['self._replies.pop(message.id, None)', 'del self._replies[message.id]'],
     ],
   },
 ];

@@ -1450,4 +1450,15 @@ export const python: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'repeat-replaces-the-result',
+    mistake: 'stores the result even if the task is already completed',
+    file: BROKER_PY,
+    replace: [
+      [
+        '        if entry.completed_by != lease_id:\n',
+        '        if entry.completed_by == lease_id:\n            entry.task.result = result\n        else:\n',
+      ],
+    ],
+  },
 ];

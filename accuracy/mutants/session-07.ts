@@ -1212,4 +1212,16 @@ export const python: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'releases-only-after-frame-errors',
+    mistake: 'releases the connection after a FrameError, but not after any other error',
+    file: 'chat/catch_up.py',
+    replace: [
+      ['from chat.room_log import', 'from chat.frames import FrameError\nfrom chat.room_log import'],
+      [
+        '    finally:\n        connection.release(room_id, last)',
+        '    except FrameError:\n        connection.release(room_id, 0)\n        raise\n    connection.release(room_id, last)',
+      ],
+    ],
+  },
 ];

@@ -133,6 +133,7 @@ export const typescript: Mutant[] = [
   {
     id: 'counts-refusals',
     mistake: 'counts every response as a vote',
+    ignores: 'Count only votes that were granted.',
     file: ELECTION,
     replace: [['  if (!data.voteGranted) return;\n', '  void data;\n']],
   },
@@ -361,6 +362,7 @@ export const typescript: Mutant[] = [
   {
     id: 'keeps-old-votes',
     mistake: 'starts another election with the votes from the last one',
+    ignores: "Votes from earlier elections don't count.",
     file: ELECTION,
     replace: [['  node.votes = new Set([node.id]);\n', '  node.votes.add(node.id);\n']],
   },

@@ -227,7 +227,8 @@ export const typescript: Mutant[] = [
   {
     id: 'old-refusal-moves-on',
     mistake: 'raises nextIndex after an old refusal, and so skips entries',
-    ignores: 'An old refusal changes nothing.',
+    ignores:
+      'A refusal is old if nextIndex has already gone back since its request, and then it changes nothing.',
     file: REPLICATION,
     replace: [['    if (earlier >= node.nextIndex.get(from)!) return;\n', '']],
   },
@@ -462,6 +463,21 @@ export const typescript: Mutant[] = [
       [
         "import type { RaftState } from './state.ts';",
         "import type { RaftState } from './state.ts';\n\nconst refusals = new WeakMap<RaftState, { term: number; by: Set<string> }>();",
+      ],
+    ],
+  },
+  {
+    id: 'same-length-is-no-change',
+    mistake: 'writes the log to disk only if its length has changed',
+    file: REPLICATION,
+    replace: [
+      [
+        '  for (const entry of entries) {\n',
+        '  const { length } = node.log;\n  for (const entry of entries) {\n',
+      ],
+      [
+        '    effects.persist = true;\n  }\n',
+        '  }\n  if (node.log.length !== length) effects.persist = true;\n',
       ],
     ],
   },

@@ -11,7 +11,17 @@ import {
   type Scenario,
   type Special,
 } from '../../src/verify/functions/scenario.ts';
-import { ids, int, json, LONGEST_WAIT_MS, MONTH_MS, mostly, named, refusalStatus } from '../shared/inputs.ts';
+import {
+  ids,
+  int,
+  json,
+  LONGEST_WAIT_MS,
+  MONTH_MS,
+  mostly,
+  named,
+  orRarely,
+  refusalStatus,
+} from '../shared/inputs.ts';
 
 const RETRY = 'messaging/retry';
 
@@ -284,6 +294,24 @@ function judgeAttempts({ calls, fakes }: Outcome, scenario: Scenario): Fault | u
   return undefined;
 }
 
+/** All messages of a node share its timing. */
+function judgeArguments({ calls }: Outcome, scenario: Scenario): Fault | undefined {
+  const index = scenario.calls.findLastIndex(({ of }) => of === RETRY);
+  const given = scenario.calls[index]!.args.find((arg: any) => arg?.backoffBaseMs) as Timing;
+  const now: Timing | undefined = calls[index]!.args.find((arg) => arg?.backoffBaseMs !== undefined);
+  const changed = now && (Object.keys(given) as (keyof Timing)[]).find((name) => now[name] !== given[name]);
+  return (
+    changed && {
+      expected: `timing.${changed} should still be ${given[changed]} afterward`,
+      seen: `yours changes it to ${Math.round(now[changed])}`,
+      hints: [
+        'The node has only one timing. What does its next message find there?',
+        'Leave timing as it is, and keep what you calculate in a variable of your own.',
+      ],
+    }
+  );
+}
+
 /** The pauses are random, so some of these messages have time for another attempt. */
 function judgeHurry({ fakes }: Outcome, scenario: Scenario): Fault | undefined {
   if (scenario !== amongMany || fakes.filter(({ name }) => name === HURRIED).length !== IN_A_HURRY)
@@ -383,8 +411,45 @@ const manyMessages: Scenario = (() => {
   };
 })();
 
+/** Messages that have only their id in common. A node can take the later ones for copies, or refuse them. */
+const sameId: Scenario = {
+  given: { inbox: create('messaging/inbox#Inbox', fake('handle', { returns: 'ok', after: 1 })) },
+  calls: [
+    message('m1'),
+    { ...message('m1'), from: 'node3' },
+    { ...message('m1', 'add'), data: { n: 1 } },
+  ].map((each, n) => {
+    return { of: 'inbox', name: 'receive', args: [each], at: 5 * n };
+  }),
+};
+
+function judgeSameId(fakes: Outcome['fakes']): Fault | undefined {
+  if (fakes.length <= 1) return undefined;
+  return {
+    expected: 'only the first message with the id "m1" should be handled',
+    seen: 'yours also handles one that has this id, but another sender or content',
+    hints: [
+      'What makes a message a copy of an earlier one?',
+      'Only the id counts. Use it as the key of #replies, and add nothing to it.',
+    ],
+  };
+}
+
+/** Copies wait for a message that's then refused. They can share its error or have their own try, but they can't crash. */
+const refusedMeanwhile: Scenario = {
+  given: {
+    inbox: create(
+      'messaging/inbox#Inbox',
+      fake('handle', { throws: create('shared/http-error#HttpError', 400, 'unknown_type', 'no'), after: 10 }),
+    ),
+  },
+  calls: [0, 2, 4].map((at) => ({ of: 'inbox', name: 'receive', args: [message('m1')], at })),
+};
+
 /** A message is handled until that succeeds, and then never again. */
 function judgeHandling({ calls, fakes }: Outcome, scenario: Scenario): Fault | undefined {
+  if (scenario === sameId) return judgeSameId(fakes);
+  if (scenario === refusedMeanwhile) return undefined;
   const { answers } = (scenario.given!.inbox as any).args[0] as { answers: Answer[] };
   const handledById = Map.groupBy(fakes, ({ args }) => args[0].id);
   const copiesById = Map.groupBy(calls.keys(), (index) => (scenario.calls[index]!.args[0] as any).id);
@@ -460,7 +525,7 @@ export const functions: FunctionCheck[] = [
     scenarios: fc.tuple(failures, timing).map((args) => ({
       calls: Array.from({ length: PAUSES }, () => ({ of: RETRY, name: 'backoffMs', args })),
     })),
-    fault: judgePauses,
+    fault: (outcome, scenario) => judgePauses(outcome, scenario) ?? judgeArguments(outcome, scenario),
   },
   {
     id: 'sendWithRetry',
@@ -520,7 +585,8 @@ export const functions: FunctionCheck[] = [
         };
       }),
     largest: amongMany,
-    fault: (outcome, scenario) => judgeAttempts(outcome, scenario) ?? judgeHurry(outcome, scenario),
+    fault: (outcome, scenario) =>
+      judgeAttempts(outcome, scenario) ?? judgeHurry(outcome, scenario) ?? judgeArguments(outcome, scenario),
   },
   {
     id: 'receive',
@@ -532,41 +598,44 @@ export const functions: FunctionCheck[] = [
       'Put the promise of the reply into #replies before you await anything, and return it for every copy. They all get the same reply.',
     ],
     chapter: 'fundamentals/02-message-passing.md#duplicates',
-    scenarios: fc
-      .record({
-        // A failure is over before the next copy arrives, because the exercise doesn't say what a waiting
-        // copy gets.
-        answers: fc.array(
-          fc.oneof(
-            refusal,
-            fc
-              .tuple(json, fc.constantFrom(12, 900, LONGEST_WAIT_MS))
-              .map(([returns, after]): Answer => ({ returns, after })),
+    scenarios: orRarely<Scenario>(
+      [sameId, refusedMeanwhile],
+      fc
+        .record({
+          // A failure is over before the next copy arrives, because the exercise doesn't say what a waiting
+          // copy gets.
+          answers: fc.array(
+            fc.oneof(
+              refusal,
+              fc
+                .tuple(json, fc.constantFrom(12, 900, LONGEST_WAIT_MS))
+                .map(([returns, after]): Answer => ({ returns, after })),
+            ),
+            { minLength: 1, maxLength: 5 },
           ),
-          { minLength: 1, maxLength: 5 },
-        ),
-        ids,
-        // How long a node remembers a message depends on the number of later messages, not on time.
-        copies: fc.array(fc.tuple(int(0, 2), fc.constantFrom(5, 10, 15, 20, MONTH_MS)), {
-          minLength: 1,
-          maxLength: 8,
-        }),
-      })
-      .map(({ answers, ids, copies }) => {
-        let at = 0;
-        return {
-          given: { inbox: create('messaging/inbox#Inbox', fake('handle', ...answers)) },
-          calls: copies.map(([id, gap]) => {
-            at += gap;
-            return { of: 'inbox', name: 'receive', args: [message(ids[id]!)], at };
+          ids,
+          // How long a node remembers a message depends on the number of later messages, not on time.
+          copies: fc.array(fc.tuple(int(0, 2), fc.constantFrom(5, 10, 15, 20, MONTH_MS)), {
+            minLength: 1,
+            maxLength: 8,
           }),
-        };
-      }),
+        })
+        .map(({ answers, ids, copies }) => {
+          let at = 0;
+          return {
+            given: { inbox: create('messaging/inbox#Inbox', fake('handle', ...answers)) },
+            calls: copies.map(([id, gap]) => {
+              at += gap;
+              return { of: 'inbox', name: 'receive', args: [message(ids[id]!)], at };
+            }),
+          };
+        }),
+    ),
     largest: manyMessages,
     fault: judgeHandling,
-    view: (outcome) => ({
-      timesHandled: count(outcome.fakes.map(({ args }) => args[0].id)),
-      calls: resultsOf(outcome),
+    view: (outcome, scenario) => ({
+      timesHandled: scenario !== refusedMeanwhile && count(outcome.fakes.map(({ args }) => args[0].id)),
+      calls: resultsOf(outcome).slice(0, scenario === sameId ? 1 : undefined),
     }),
   },
 ];

@@ -14,7 +14,7 @@ import {
   type Scenario,
   systemError,
 } from '../../src/verify/functions/scenario.ts';
-import { ids, int, json, LONGEST_WAIT_MS, lookalikes, mostly, named } from '../shared/inputs.ts';
+import { ids, int, json, LONGEST_WAIT_MS, lookalikes, mostly, named, orRarely } from '../shared/inputs.ts';
 
 const NOW = 1_700_000_000_000;
 
@@ -298,6 +298,14 @@ const extended = inSteps([
   [10, 'lease', 'w2'],
 ]);
 
+/** A worker reports another result under the same lease. The broker can take that for a repeat, or refuse it. */
+const reportsTwice = inSteps([
+  [0, 'enqueue', 'a', 1],
+  [1, 'lease', 'w1'],
+  [2, 'complete', 'a', 'a:1', 'first'],
+  [3, 'complete', 'a', 'a:1', 'second'],
+]);
+
 /** A lease runs out before the disk has written it. */
 const overtaken = inSteps(
   [
@@ -376,6 +384,19 @@ function judgeLeases({ calls }: Outcome, scenario: Scenario): Fault | undefined 
   return undefined;
 }
 
+function judgeResult({ calls }: Outcome, scenario: Scenario): Fault | undefined {
+  const isReplaced = scenario === reportsTwice && calls.at(-1)!.returned.at(-1).result === 'second';
+  if (!isReplaced) return undefined;
+  return {
+    expected: 'a completed task should keep its result if complete is called again',
+    seen: 'yours replaces it',
+    hints: [
+      'A client has already read the result. What can a second report change?',
+      'If completedBy is this lease, change nothing at all: just wait for sync, and return the task.',
+    ],
+  };
+}
+
 const TASK_FIELDS = 'id payload status createdAt retries availableAt worker result error'.split(' ');
 
 /**
@@ -399,7 +420,8 @@ function view(outcome: Outcome, scenario: Scenario): { calls: any[]; [record: st
   const { calls } = scenario;
   const { syncMs, fullAt } = diskOf(scenario);
   // The contract doesn't say whether a lease begins before or after the disk write.
-  if (scenario === overtaken) return { calls: [] };
+  // Nor does it say how to respond to a second result.
+  if (scenario === overtaken || scenario === reportsTwice) return { calls: [] };
   const results = resultsOf(outcome).map((result: any, index) => {
     // What a broker does with a full disk is up to the learner, as long as it doesn't promise anything.
     if (calls[index]!.at! >= fullAt || calls[index]!.name === 'get') return 'open';
@@ -535,7 +557,7 @@ const records = fc.array(
 const about = {
   file: 'workqueue/broker',
   fault: (outcome: Outcome, scenario: Scenario) =>
-    judgeSync(outcome, scenario) ?? judgeLeases(outcome, scenario),
+    judgeSync(outcome, scenario) ?? judgeLeases(outcome, scenario) ?? judgeResult(outcome, scenario),
   view,
   hintsFor,
 };
@@ -576,7 +598,7 @@ export const functions: FunctionCheck[] = [
       'requireLease compares the lease, and completedBy remembers which lease completed the task. A result can be 0, false, or null.',
     ],
     chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
-    scenarios: requests(['enqueue', 'lease', 'complete']),
+    scenarios: orRarely([reportsTwice], requests(['enqueue', 'lease', 'complete'])),
     largest: amongMany(['enqueue', 'lease', 'complete']),
   },
   {

@@ -185,6 +185,8 @@ const joining = fc.record({
     fc.constantFrom<[number, number]>([5, LONGEST_WAIT_MS], [LONGEST_WAIT_MS, 5]),
   ),
   isRead: fc.constantFrom(false, true, true, true),
+  /** If it isn't: whether that's because the room is unavailable, or because of the server itself. */
+  isUnavailable: fc.boolean(),
   live: fc.array(fc.tuple(int(-2, 2), int(0, 20)), { maxLength: 4 }),
 });
 
@@ -216,7 +218,7 @@ function callsOfJoiner({ window, roomId, isMember, last, joins }: Joiner): Call[
 }
 
 function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): Call[] {
-  const { window, roomId, isMember, last, missed, took, isRead, live } = joining;
+  const { window, roomId, isMember, last, missed, took, isRead, isUnavailable, live } = joining;
   const [readMs, sendMs] = took;
   const first = Math.max(1, last - missed + 1);
   const messages = Array.from({ length: last - first + 1 }, (_, n) => message(first + n, roomId));
@@ -225,7 +227,7 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
     after: readMs,
   };
   const failure: Answer = {
-    throws: create('chat/frames#FrameError', 'room_unavailable', 'no'),
+    throws: isUnavailable ? create('chat/frames#FrameError', 'room_unavailable', 'no') : systemError('EIO'),
     after: readMs,
   };
   const member = [given(window), roomId];
@@ -268,7 +270,14 @@ function joiningAtOnce(cast: Cast, joiners: readonly Joiner[]): Scenario {
 function joiningAfterMany(): Scenario {
   const crowd = crowdOf(120);
   const [last, ...silent] = Object.keys(crowd.windows).toReversed();
-  const join: Joining = { more: 0, missed: 0, took: [1, LONGEST_WAIT_MS], isRead: true, live: [] };
+  const join: Joining = {
+    more: 0,
+    missed: 0,
+    took: [1, LONGEST_WAIT_MS],
+    isRead: true,
+    isUnavailable: false,
+    live: [],
+  };
   const joiner = { roomId: 'r1', isMember: false, last: 1_500 };
   return joiningAtOnce(crowd, [
     ...silent.map((window) => ({ ...joiner, window, joins: [join] })),
@@ -405,9 +414,12 @@ export const functions: FunctionCheck[] = [
     largest: joiningAfterMany(),
     fault: judgeEnd,
     view: (outcome, scenario) => ({
-      calls: resultsOf(outcome).map((result, index) =>
-        ['catchUp', 'sendLive'].includes(scenario.calls[index]!.name) ? result : {},
-      ),
+      calls: resultsOf(outcome).map((result: any, index) => {
+        if (!['catchUp', 'sendLive'].includes(scenario.calls[index]!.name)) return {};
+        // Each language has errors of its own, and the learner can turn them into a FrameError.
+        const isOwn = result.threw && result.threw.code !== 'room_unavailable';
+        return isOwn ? { threw: true } : result;
+      }),
       roomIds: stateOf('roomIds', outcome, scenario),
       silentMs: stateOf('silentMs', outcome, scenario),
       // Things that happen at the same moment can be in any order. They're sorted, so that outcomes can be

@@ -72,6 +72,23 @@ const appendEntries = fc
     return raftCall('replication', 'onAppendEntries', node, { term, from, to: node.id, data });
   });
 
+/**
+ * The leader's entries replace the end of a follower's log, which then has as many entries as before, one more, or one
+ * fewer. So its length doesn't show whether it has changed.
+ */
+const replacing = fc.tuple(raftNode('follower'), int(1, 3), int(-1, 1)).map(([follower, wrong, more]) => {
+  const term = follower.currentTerm + 1;
+  const kept = Math.max(follower.commitIndex, follower.log.length - wrong);
+  const entries = Array.from({ length: Math.max(1, follower.log.length - kept + more) }, (_, n) => {
+    return { index: kept + 1 + n, term, command: n === 0 ? null : { key: 'y', value: n } };
+  });
+  const from = follower.peers[0]!;
+  const node = { ...follower, currentTerm: term, votedFor: null, leader: from };
+  const prevLogTerm = node.log[kept - 1]?.term ?? 0;
+  const data = { prevLogIndex: kept, prevLogTerm, entries, leaderCommit: node.commitIndex, round: 1 };
+  return raftCall('replication', 'onAppendEntries', node, { term, from, to: node.id, data });
+});
+
 /** A leader can send a whole log at once. */
 const allEntries = (() => {
   const node = largeNode('follower', 0);
@@ -324,7 +341,7 @@ export const functions: FunctionCheck[] = [
       return length < Math.min(should, before.log.length) ? removesTooMuch : undefined;
     },
     chapter: 'consensus/14-log-replication.md#repairing-a-log',
-    scenarios: mostly(alsoInNewTerm(appendEntries), sentAgain),
+    scenarios: mostly(alsoInNewTerm(appendEntries), fc.oneof(sentAgain, replacing)),
     largest: allEntries,
     fault: replacedByItself,
     view: viewOfAppend,

@@ -103,3 +103,11 @@ export function named(returned: any, ...names: string[]): any {
   if (!Array.isArray(returned)) return returned;
   return Object.fromEntries(names.map((name, index) => [name, returned[index]]));
 }
+
+/** Mostly the usual inputs, but each special one comes up several times in a run. */
+export function orRarely<T>(special: readonly T[], usual: fc.Arbitrary<T>): fc.Arbitrary<T> {
+  return fc.oneof(
+    { arbitrary: usual, weight: 20 },
+    { arbitrary: fc.constantFrom(...special), weight: special.length },
+  );
+}

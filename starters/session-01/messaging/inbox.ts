@@ -25,8 +25,8 @@ export class Inbox {
    */
   async receive(message: Message): Promise<unknown> {
     // TODO(session 1): Look the id up in #replies before you call #handle, and remember the reply. If two
-    // copies arrive at the same moment, what does each of them find there? Forget replies only through
-    // #forgetOldest, which you can call after you add an id.
+    // copies arrive at the same moment, what does each of them find there? Forget successful replies only
+    // through #forgetOldest, which you can call after you add an id.
     throw new Error('not implemented: receive');
   }
 

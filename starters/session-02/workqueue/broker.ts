@@ -131,7 +131,7 @@ export class Broker {
     return entry.task;
   }
 
-  /** Calls `expireLeases` if any lease has run out: on a timer, and before every request. */
+  /** Calls `expireLeases` if any lease has run out: on a timer, and before requests that depend on it. */
   expireDue(): void {
     const now = nowMs();
     if (expiredEntries(this.#tasks.all(), now).length > 0) this.expireLeases(now);

@@ -26,7 +26,7 @@ export function becomeFollower(node: RaftState, term: number, effects: Effects):
 export function onElectionTimeout(node: RaftState, effects: Effects): void {
   // TODO(session 8):
   // 1. Become a candidate in the next term.
-  // 2. Vote for yourself.
+  // 2. Vote for yourself. Votes from earlier elections don't count.
   // 3. All of that must be on disk before you ask for votes.
   // 4. Restart the election timer, because this election may fail.
   // 5. Send each peer a RequestVote.
@@ -62,7 +62,7 @@ export function onRequestVoteResponse(
 ): void {
   // TODO(session 8):
   // 1. Drop the response if the node is no longer a candidate, or if the response is from another term.
-  // 2. Count each voter once.
+  // 2. Count only votes that were granted. Count each voter once.
   // 3. With a majority of all nodes, call becomeLeader.
   throw new Error('not implemented: count-votes');
 }

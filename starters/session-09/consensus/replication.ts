@@ -47,7 +47,8 @@ export function onAppendEntriesResponse(
   // 2. After a success, matchIndex is the last entry that was sent, but it never goes down, and nextIndex
   //    comes right after it. A majority may now have a new entry, so call advanceCommitIndex.
   // 3. After a refusal, lower nextIndex by at least one, or to conflictIndex if the peer names one, but
-  //    never into the part that's known to match. An old refusal changes nothing.
+  //    never into the part that's known to match. A refusal is old if nextIndex has already gone back since
+  //    its request, and then it changes nothing.
   // 4. If the peer is still missing entries, call sendAppendEntries.
   throw new Error('not implemented: append-entries-response');
 }

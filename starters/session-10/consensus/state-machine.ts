@@ -1,5 +1,5 @@
+import { sameJson } from '../shared/json-body.ts';
 import type { Command, LogEntry } from './messages.ts';
-import { sameValue } from './same-value.ts';
 
 /** What a key holds. */
 export interface Held {

@@ -28,8 +28,8 @@ class Inbox:
             The reply. Raises whatever `_handle` raises.
         """
         # TODO(session 1): Look the id up in _replies before you call _handle, and remember the reply. If two
-        # copies arrive at the same moment, what does each of them find there? Forget replies only through
-        # _forget_oldest, which you can call after you add an id.
+        # copies arrive at the same moment, what does each of them find there? Forget successful replies only
+        # through _forget_oldest, which you can call after you add an id.
         raise NotImplementedError("not implemented: receive")
 
     def _forget_oldest(self) -> None:

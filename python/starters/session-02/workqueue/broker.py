@@ -128,7 +128,7 @@ class Broker:
         return entry.task
 
     def expire_due(self) -> None:
-        """Calls `expire_leases` if any lease has run out: on a timer, and before every request."""
+        """Calls `expire_leases` if any lease has run out: on a timer, and before requests that depend on it."""
         now = now_ms()
         if expired_entries(self._tasks.all(), now):
             self.expire_leases(now)

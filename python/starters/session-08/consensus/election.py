@@ -26,7 +26,7 @@ def on_election_timeout(node: RaftState, effects: Effects) -> None:
     """
     # TODO(session 8):
     # 1. Become a candidate in the next term.
-    # 2. Vote for yourself.
+    # 2. Vote for yourself. Votes from earlier elections don't count.
     # 3. All of that must be on disk before you ask for votes.
     # 4. Restart the election timer, because this election may fail.
     # 5. Send each peer a RequestVote.
@@ -56,6 +56,6 @@ def on_request_vote_response(
     """A response to a RequestVote. With votes from a majority of all nodes, the candidate leads."""
     # TODO(session 8):
     # 1. Drop the response if the node is no longer a candidate, or if the response is from another term.
-    # 2. Count each voter once.
+    # 2. Count only votes that were granted. Count each voter once.
     # 3. With a majority of all nodes, call become_leader.
     raise NotImplementedError("not implemented: count-votes")

@@ -46,6 +46,7 @@ def on_append_entries_response(
     # 2. After a success, match_index is the last entry that was sent, but it never goes down, and
     #    next_index comes right after it. A majority may now have a new entry, so call advance_commit_index.
     # 3. After a refusal, lower next_index by at least one, or to conflict_index if the peer names one, but
-    #    never into the part that's known to match. An old refusal changes nothing.
+    #    never into the part that's known to match. A refusal is old if next_index has already gone back since
+    #    its request, and then it changes nothing.
     # 4. If the peer is still missing entries, call send_append_entries.
     raise NotImplementedError("not implemented: append-entries-response")

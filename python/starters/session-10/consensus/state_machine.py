@@ -2,7 +2,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from consensus.messages import Command, LogEntry
-from consensus.same_value import same_value
+from shared.json_body import same_json
 
 
 @dataclass(slots=True)
