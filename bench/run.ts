@@ -1,33 +1,31 @@
 /**
  * Runs the benchmarks. Where possible, results are ratios to another program in the same run.
- *   node bench/run.ts [start-up] [stack] [watch] [verify] [chat] [raft] [book] [clusters] [live]     (default: all)
+ *   node bench/run.ts [start-up] [stack] [watch] [verify] [simulation] [chat] [raft] [book] [clusters] [live]
+ * By default, it runs all parts. DSC_BENCH_SESSIONS=3,9 limits `watch`, `verify`, and `simulation` to these sessions.
  * For `live`, DSC_BENCH_CHAOS_S=60 shortens the ten minutes of random faults, and DSC_BENCH_PAIRS=3 reduces
  * the number of comparisons. Updates only the sections of bench/RESULTS.md that were measured.
  */
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { spawnSync } from 'node:child_process';
+import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { cpus, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
-import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { findEngine } from '../src/stack/docker/engine.ts';
 import { until } from '../src/stack/until.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
 import { median } from './median.ts';
+import { DSC, inWorkspace, timed } from './workspace.ts';
 
-const DSC = packagePath('bin/dsc.js');
 const RESULTS = packagePath('bench/RESULTS.md');
 const engine = await findEngine(process.env);
-const runtimes = engine.found ? ['process', 'docker'] : ['process'];
 const wanted = process.argv.slice(2);
-/** The results of the current part. */
+/** The results of the current part. It can add rows to the usual table, or replace it. */
 let rows: string[] = [];
 const parts: Record<string, () => Promise<void>> = {
   'start-up': startUp,
   stack,
   watch,
   verify,
+  simulation,
   chat,
   raft,
   book,
@@ -38,7 +36,7 @@ const unknown = wanted.find((name) => !Object.hasOwn(parts, name));
 if (unknown) throw new Error(`There's no part ${unknown}, only ${Object.keys(parts).join(', ')}.`);
 for (const [name, measure] of Object.entries(parts)) {
   if (wanted.length > 0 && !wanted.includes(name)) continue;
-  rows = [];
+  rows = ['| what | measured | budget |', '| --- | --- | --- |'];
   await measure();
   const section = describe(name);
   console.log(section);
@@ -55,8 +53,6 @@ function describe(part: string): string {
     '',
     `${new Date().toISOString().slice(0, 10)}, ${machine}, Node ${process.version}, ${python}, ${docker}.`,
     '',
-    '| what | measured | budget |',
-    '| --- | --- | --- |',
     ...rows,
     '',
   ].join('\n');
@@ -144,84 +140,22 @@ async function untilHealthy(folder: string): Promise<number> {
   return performance.now() - began;
 }
 
-/** The time from a save to the first verdict of `dsc verify --watch`. */
+/** How soon `dsc verify --watch` responds to a save. */
 async function watch(): Promise<void> {
-  for (const runtime of runtimes) {
-    await inWorkspace({ runtime }, async (workspace) => {
-      const child = spawn(process.execPath, [DSC, 'verify', '--watch'], { cwd: workspace });
-      let output = '';
-      const collect = (text: Buffer) => {
-        output += text;
-      };
-      child.stdout.on('data', collect);
-      child.stderr.on('data', collect);
-      try {
-        const times: number[] = [];
-        await until(() => output.includes('Watching'), { withinMs: 120_000, what: 'the first dsc verify' });
-        for (let round = 0; round < 5; round++) {
-          output = '';
-          const began = performance.now();
-          await appendFile(join(workspace, 'typescript', 'messaging', 'retry.ts'), `// saved ${round}\n`);
-          await until(() => /✔|✖/.test(output), { withinMs: 60_000, what: 'a verdict', everyMs: 5 });
-          times.push(performance.now() - began);
-          await until(() => output.includes('Watching'), { withinMs: 60_000, what: 'the end of dsc verify' });
-        }
-        const budget = runtime === 'process' ? 2 : 4;
-        rows.push(
-          `| file saved to first verdict in \`verify --watch\`, ${runtime} | ${seconds(median(times))} | <= ${budget} s |`,
-        );
-      } finally {
-        child.kill('SIGINT');
-        await new Promise((resolve) => child.once('exit', resolve));
-      }
-    });
-  }
+  const { measureWatch } = await import('./watch.ts');
+  rows = await measureWatch();
 }
 
-/** How long learners with correct code and running nodes wait for the verdict of `dsc verify`. */
+/** How long learners wait for the verdict of `dsc verify`. */
 async function verify(): Promise<void> {
-  for (const session of await availableSessions()) {
-    for (const lang of ['ts', 'py']) {
-      const name = `session ${session}, ${lang}`;
-      let allLive = 0;
-      const measure = async (workspace: string, what: string, budget: number, ...options: string[]) => {
-        const ms = await timeToVerdict(workspace, ...options);
-        rows.push(
-          `| ${name}: ${what} | ${seconds(ms)}, ${(ms / allLive).toFixed(2)} of all checks live | <= ${budget} s |`,
-        );
-      };
-      await inWorkspace({ session, lang, runtime: 'process' }, async (workspace) => {
-        await writeSolution(workspace, session);
-        allLive = await timeToVerdict(workspace, '--live');
-        await measure(workspace, 'first act', lang === 'ts' ? 3 : 8, '--simulated');
-        await measure(workspace, 'both acts on processes', 10);
-      });
-      if (!engine.found) continue;
-      await inWorkspace({ session, lang, runtime: 'docker' }, async (workspace) => {
-        await writeSolution(workspace, session);
-        await measure(workspace, 'both acts in Docker', 18);
-      });
-    }
-  }
+  const { measureVerify } = await import('./verify.ts');
+  rows = await measureVerify(engine.found);
 }
 
-/**
- * Runs `dsc verify`, which restarts the learner's nodes after it has printed the result.
- * @returns ms until the result
- * @throws Error if the code doesn't pass
- */
-async function timeToVerdict(workspace: string, ...options: string[]): Promise<number> {
-  const began = performance.now();
-  const child = spawn(process.execPath, [DSC, 'verify', '--json', ...options], {
-    cwd: workspace,
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  const ended = once(child, 'exit');
-  await once(child.stdout.resume(), 'data');
-  const ms = performance.now() - began;
-  const [status] = await ended;
-  if (status !== 0) throw new Error(`verify ${options.join(' ')} ended with ${status}.`);
-  return ms;
+/** How fast virtual time passes. */
+async function simulation(): Promise<void> {
+  const { measureSimulation } = await import('./simulation.ts');
+  rows = await measureSimulation();
 }
 
 /** A chat server under load, compared with Socket.IO's. */
@@ -301,45 +235,4 @@ async function book(): Promise<void> {
     delete process.env.NODE_COMPILE_CACHE;
     await rm(folder, { recursive: true, force: true });
   }
-}
-
-/** Runs `work` in a course folder where this session has been started. */
-async function inWorkspace(
-  { session = 1, lang = 'ts', runtime }: { session?: number; lang?: string; runtime: string },
-  work: (workspace: string) => Promise<void>,
-): Promise<void> {
-  const workspace = await mkdtemp(join(tmpdir(), 'dsc-bench-'));
-  const args = [
-    'start',
-    String(session),
-    '--lang',
-    lang,
-    '--runtime',
-    runtime,
-    '--dir',
-    workspace,
-    '--yes',
-    '--no-book',
-    '--json',
-  ];
-  try {
-    timed(process.execPath, [DSC, ...args]);
-    await work(workspace);
-  } finally {
-    spawnSync(process.execPath, [DSC, 'stop'], { cwd: workspace });
-    await rm(workspace, { recursive: true, force: true });
-  }
-}
-
-/** Runs a program. @returns its wall time, ms @throws Error if it fails */
-function timed(command: string, args: string[], cwd = tmpdir()): number {
-  const began = performance.now();
-  const { status, stderr, stdout } = spawnSync(command, args, { encoding: 'utf8', cwd });
-  if (status !== 0)
-    throw new Error(`${args.join(' ')} ended with ${status}: ${stderr} ${stdout.slice(-2000)}`);
-  return performance.now() - began;
-}
-
-function seconds(ms: number): string {
-  return `${(ms / 1000).toFixed(1)} s`;
 }

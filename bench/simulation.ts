@@ -1,0 +1,41 @@
+/** Measures the simulation itself, on one thread: how fast time passes, and what a bad day costs. */
+import { withCode } from '../accuracy/solution.ts';
+import { parseLanguages } from '../src/course/lessons/languages.ts';
+import { prepare } from '../src/verify/simulated/prepare.ts';
+import { Workers } from '../src/verify/simulated/workers.ts';
+import { eachSession, seconds, table } from './sessions.ts';
+
+/** By language. The first seed isn't counted, because it has to load the code. */
+const SEEDS = { ts: 20, py: 5 };
+
+/** @returns the lines of the report */
+export async function measureSimulation(): Promise<string[]> {
+  const rows = await eachSession((session, lang) =>
+    withCode({ session, languages: parseLanguages(lang) }, async (code) => {
+      const workers = new Workers(1);
+      workers.setUp(await prepare(code));
+      const total = { ms: 0, virtualMs: 0 };
+      let bytes = 0;
+      for (let seed = 0; seed <= SEEDS[lang]; seed++) {
+        const { ms, virtualMs } = await workers.judge({ id: 'bad-day', seed });
+        if (seed === 0) continue;
+        total.ms += ms;
+        total.virtualMs += virtualMs;
+        bytes = Math.max(bytes, process.memoryUsage.rss());
+      }
+      await workers.close();
+      const speed = (total.virtualMs / total.ms).toFixed(0);
+      return [speed, seconds(total.ms / SEEDS[lang]), `${(bytes / 2 ** 20).toFixed(0)} MiB`];
+    }),
+  );
+  const columns = [
+    'virtual seconds in a second',
+    'one more seed',
+    "dsc's memory, without Python's processes",
+  ];
+  return [
+    'Bad days on one thread. A live run has one virtual second in a second.',
+    '',
+    ...table(columns, rows),
+  ];
+}

@@ -1,0 +1,69 @@
+/** Measures how long learners wait for the verdict of `dsc verify`, as a whole command, with their nodes running. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { ExitCode } from '../src/machine/user-error.ts';
+import { writeSolution } from '../src/verify/write-solution.ts';
+import { eachSession, seconds, table } from './sessions.ts';
+import { DSC, inWorkspace } from './workspace.ts';
+
+/** @returns the lines of the report */
+export async function measureVerify(hasDocker: boolean): Promise<string[]> {
+  const rows = await eachSession(async (session, lang) => {
+    const onProcesses = await inWorkspace({ session, lang, runtime: 'process' }, async (workspace) => {
+      const starter = await timeToVerdict(workspace, [], ExitCode.checksFailed);
+      await writeSolution(workspace, session);
+      const live = await timeToVerdict(workspace, ['--live']);
+      const first = await timeToVerdict(workspace, ['--simulated']);
+      return { starter, live, first, both: await timeToVerdict(workspace, []) };
+    });
+    const { starter, live, first, both } = onProcesses;
+    const show = (ms: number, budgetMs: number) => `${seconds(ms, budgetMs)} (${(ms / live).toFixed(2)})`;
+    const inDocker = () =>
+      inWorkspace({ session, lang, runtime: 'docker' }, async (workspace) => {
+        await writeSolution(workspace, session);
+        return show(await timeToVerdict(workspace, []), 18_000);
+      });
+    return [
+      seconds(live),
+      show(starter, 2_000),
+      show(first, lang === 'ts' ? 3_000 : 8_000),
+      show(both, 10_000),
+      hasDocker ? await inDocker() : '-',
+    ];
+  });
+  const columns = [
+    'all checks live',
+    'untouched starter, <= 2 s',
+    'first act, <= 3 s (py: 8 s)',
+    'both acts on processes, <= 10 s',
+    'both acts in Docker, <= 18 s',
+  ];
+  return [
+    'In parentheses: the ratio to all checks on live nodes, which is how dsc used to verify.',
+    '',
+    ...table(columns, rows),
+  ];
+}
+
+/**
+ * Runs `dsc verify`, which restarts the learner's nodes after it has printed the result.
+ * @returns ms until the result
+ * @throws Error if it ends with another exit code
+ */
+async function timeToVerdict(
+  workspace: string,
+  options: string[],
+  expected: ExitCode = ExitCode.ok,
+): Promise<number> {
+  const began = performance.now();
+  const child = spawn(process.execPath, [DSC, 'verify', '--json', ...options], {
+    cwd: workspace,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const ended = once(child, 'exit');
+  await once(child.stdout.resume(), 'data');
+  const ms = performance.now() - began;
+  const [status] = await ended;
+  if (status !== expected) throw new Error(`verify ${options.join(' ')} ended with ${status}.`);
+  return ms;
+}

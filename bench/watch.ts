@@ -1,0 +1,65 @@
+/** Measures how soon `dsc verify --watch` responds to a save. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Language } from '../src/course/lessons/languages.ts';
+import { exerciseFile } from '../src/course/workspace/given-files.ts';
+import { until } from '../src/stack/until.ts';
+import { loadFunctions } from '../src/verify/functions/load-functions.ts';
+import { writeSolution } from '../src/verify/write-solution.ts';
+import { median } from './median.ts';
+import { eachSession, seconds, table } from './sessions.ts';
+import { DSC, inWorkspace } from './workspace.ts';
+
+const SAVES = 3;
+
+/** @returns the lines of the report */
+export async function measureWatch(): Promise<string[]> {
+  const rows = await eachSession((session, lang) =>
+    inWorkspace({ session, lang, runtime: 'process' }, async (workspace) => {
+      await writeSolution(workspace, session);
+      const saves = await timeSaves(workspace, session, lang === 'ts' ? 'typescript' : 'python');
+      const [first, all] = [median(saves.map(({ first }) => first)), median(saves.map(({ all }) => all))];
+      return [seconds(first, lang === 'ts' ? 1_000 : 1_500), seconds(all, lang === 'ts' ? 1_000 : 2_000)];
+    }),
+  );
+  const columns = ['first verdict, <= 1 s (py: 1.5 s)', 'all functions, <= 1 s (py: 2 s)'];
+  return [`From the save of a correct solution; the median of ${SAVES} saves.`, '', ...table(columns, rows)];
+}
+
+/** @returns for each save, the ms until the first verdict, and until all functions have theirs */
+async function timeSaves(workspace: string, session: number, language: Language) {
+  const functions = await loadFunctions(session, language);
+  const path = join(workspace, language, exerciseFile(functions[0]!.file, language));
+  const child = spawn(process.execPath, [DSC, 'verify', '--watch', '--simulated'], { cwd: workspace });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', (text) => {
+      output += text;
+    });
+  }
+  const printed = (...texts: string[]) =>
+    until(() => texts.every((text) => output.includes(text)), {
+      withinMs: 60_000,
+      what: texts.join(),
+      everyMs: 5,
+    });
+  try {
+    const saves: { first: number; all: number }[] = [];
+    while (saves.length < SAVES) {
+      await printed('Watching');
+      output = '';
+      const began = performance.now();
+      await appendFile(path, '\n');
+      await printed('✔');
+      const first = performance.now() - began;
+      await printed(...functions.map(({ id }) => ` ${id}`));
+      saves.push({ first, all: performance.now() - began });
+    }
+    return saves;
+  } finally {
+    child.kill('SIGINT');
+    await once(child, 'exit');
+  }
+}
