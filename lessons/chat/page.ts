@@ -5,7 +5,7 @@ export async function expectPage(trial: Trial, node: string): Promise<void> {
   const page = await trial.node(node).call('GET', '/');
   trial.expectStatus(page, 200, `GET / at ${node}`);
   const type = page.headers['content-type'] ?? 'nothing';
-  trial.expect(type.startsWith('text/html') && /<(!doctype )?html/i.test(String(page.body)), {
+  trial.expect(type.startsWith('text/html') && /<(!doctype\s)?html/i.test(String(page.body)), {
     expected: `GET / at ${node} returns an HTML page`,
     seen: `content-type ${type}, ${String(page.body).slice(0, 80)}`,
   });

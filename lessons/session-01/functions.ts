@@ -608,7 +608,7 @@ export const functions: FunctionCheck[] = [
             fc.oneof(
               refusal,
               fc
-                .tuple(json, fc.constantFrom(12, 900, LONGEST_WAIT_MS))
+                .tuple(mostly(json, fc.boolean()), fc.constantFrom(12, 900, LONGEST_WAIT_MS))
                 .map(([returns, after]): Answer => ({ returns, after })),
             ),
             { minLength: 1, maxLength: 5 },

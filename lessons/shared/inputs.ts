@@ -107,7 +107,7 @@ export function named(returned: any, ...names: string[]): any {
 /** Mostly the usual inputs, but each special one comes up several times in a run. */
 export function orRarely<T>(special: readonly T[], usual: fc.Arbitrary<T>): fc.Arbitrary<T> {
   return fc.oneof(
-    { arbitrary: usual, weight: 20 },
+    { arbitrary: usual, weight: 10 },
     { arbitrary: fc.constantFrom(...special), weight: special.length },
   );
 }

@@ -1,10 +1,13 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { composeFile } from '../../src/course/workspace/compose-folder.ts';
 import { createWorkspace } from '../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
+import { writeTree } from '../../src/machine/write-tree.ts';
+import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
 import { type Judged, LIVE_ONLY, type Setup, type Task } from '../../src/verify/simulated/tasks.ts';
 import { type SimulatedOptions, verifySimulated } from '../../src/verify/simulated/verify-simulated.ts';
@@ -95,4 +98,25 @@ test('of several seeds, the first one that fails is reported', async () => {
   const run = await dsc(['verify', '--simulated', '--seed', '7', '--seeds', '3', '--json'], workspace);
   await dsc(['stop'], workspace);
   expect(json(run)).toMatchObject({ verdict: 'fail', seed: 7 });
+});
+
+test('functions of earlier sessions are judged again, but only once everything is written', async () => {
+  const later = await loadLesson(9);
+  const firstFailure = async (kind: 'starter' | 'snapshot') => {
+    const folder = await temporaryFolder();
+    const tree = await deriveTree('typescript', { session: 9, kind });
+    const election = tree.get('consensus/election.ts')!;
+    tree.set('consensus/election.ts', election.replace('  if (!data.voteGranted) return;\n', ''));
+    await writeTree(folder, tree);
+    const { results } = await judge([], undefined, {
+      lesson: later,
+      functions: await loadFunctions(9, 'typescript'),
+      checks: await loadChecks(9),
+      code: { typescript: folder, python: folder },
+      composeFile: composeFile(packagePath(), later),
+    });
+    return results.find(({ verdict }) => verdict === 'fail');
+  };
+  expect(await firstFailure('starter')).toMatchObject({ failure: { unwritten: expect.anything() } });
+  expect(await firstFailure('snapshot')).toMatchObject({ id: 'onRequestVoteResponse' });
 });

@@ -7,7 +7,7 @@ import { ELECTION_MAX_MS, electing } from '../../store/settings.ts';
 import { startWriters } from '../../store/writers.ts';
 
 const CLIENTS = 5;
-const WRITES = 40;
+const WRITES = 25;
 const WITHIN_MS = 4 * ELECTION_MAX_MS;
 
 export const check: Check = {

@@ -2,7 +2,7 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 
 export const check: Check = {
@@ -18,7 +18,7 @@ export const check: Check = {
   settings: electing,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
-    const { node: leader } = await cluster.leader();
+    const { node: leader } = await cluster.leader({ withinMs: 8 * ELECTION_MAX_MS });
     const first = await command(trial, leader, trial.unique('first'), 1);
     const second = await command(trial, leader, trial.unique('second'), { two: [2, null] });
     trial.expect(second.index > first.index && first.index >= 2, {

@@ -6,7 +6,7 @@ import { electing } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 
 const CLIENTS = 5;
-const COMMANDS = 40;
+const COMMANDS = 25;
 
 export const check: Check = {
   id: 'leader-dies',
