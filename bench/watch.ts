@@ -21,10 +21,10 @@ export async function measureWatch(): Promise<string[]> {
       await writeSolution(workspace, session);
       const saves = await timeSaves(workspace, session, lang === 'ts' ? 'typescript' : 'python');
       const [first, all] = [median(saves.map(({ first }) => first)), median(saves.map(({ all }) => all))];
-      return [seconds(first, lang === 'ts' ? 1_000 : 1_500), seconds(all, lang === 'ts' ? 1_000 : 2_000)];
+      return [seconds(first, lang === 'ts' ? 300 : 600), seconds(all, lang === 'ts' ? 1_000 : 2_000)];
     }),
   );
-  const columns = ['first verdict, <= 1 s (py: 1.5 s)', 'all functions, <= 1 s (py: 2 s)'];
+  const columns = ['the function that was saved, <= 0.3 s (py: 0.6 s)', 'all functions, <= 1 s (py: 2 s)'];
   return [`From the save of a correct solution; the median of ${SAVES} saves.`, '', ...table(columns, rows)];
 }
 

@@ -7,6 +7,7 @@ import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { openStack } from '../session/session-target.ts';
 import type { CheckedNodes } from '../verify/checked-nodes.ts';
+import { Edits } from '../verify/edits.ts';
 import { EXIT_CODES } from '../verify/exit-codes.ts';
 import { prepareReport } from '../verify/report-file.ts';
 import { type RunSettings, verifyJob } from '../verify/run-job.ts';
@@ -85,8 +86,10 @@ async function watch(options: VerifyOptions, context: Context): Promise<ExitCode
     own = nodes.stack;
     nodes.afterward = 'restart';
   };
+  const edits = new Edits();
   const verifyAgain = async (beforeLive: () => Promise<boolean>) => {
     const job = await chooseJob(options, context);
+    job.functions = edits.latestFirst(job.functions, job.target);
     return EXIT_CODES[(await verifyJob(job, { threads, beforeLive, onNodes })).verdict];
   };
   const waiting = { waitMs: WAIT_FOR_OTHERS_MS, signal: context.signal };

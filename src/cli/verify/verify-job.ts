@@ -1,9 +1,8 @@
 import { randomInt } from 'node:crypto';
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
-import { exerciseFile } from '../../course/workspace/given-files.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -87,19 +86,9 @@ export async function chooseJob(options: VerifyOptions, context: Context): Promi
   }
   const whole = ids.length === 0;
   const checks = allChecks.filter(({ id }) => whole || ids.includes(id));
-  const chosen = allFunctions.filter((each) => whole || ids.some((name) => isCalled(each, name)));
-  const functions = options.watch ? lastSavedFirst(chosen, target) : chosen;
+  const functions = allFunctions.filter((each) => whole || ids.some((name) => isCalled(each, name)));
   if (options.live && checks.every(({ seeds }) => seeds !== undefined)) throw needsVirtualTime(ids[0]!);
   return { options, context, target, functions, checks, whole, seed: options.seed ?? randomInt(1_000_000) };
-}
-
-/** Puts the functions that were saved most recently first. */
-function lastSavedFirst(functions: FunctionCheck[], { code, languages }: SessionTarget): FunctionCheck[] {
-  const savedAt = ({ file }: FunctionCheck) => {
-    const path = join(code[languages[0]!], exerciseFile(file, languages[0]!));
-    return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  };
-  return functions.toSorted((one, other) => savedAt(other) - savedAt(one));
 }
 
 function needsVirtualTime(check: string): UserError {

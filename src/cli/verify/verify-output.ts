@@ -43,7 +43,7 @@ export interface Checklist {
 
 /**
  * Prints each check with its result. In a terminal, also shows the current one. All functions that work share
- * a line, except that in watch mode, the ones that were just saved don't wait for the others.
+ * a line, except that in watch mode, the one that was just edited doesn't wait for the others.
  */
 export async function liveChecklist(job: VerifyJob): Promise<Checklist> {
   const { target, functions, checks, options, context } = job;
@@ -53,8 +53,7 @@ export async function liveChecklist(job: VerifyJob): Promise<Checklist> {
   const progress = await ProgressLine.create(context, !context.isTTY);
   let isFirst = true;
   const isFunction = (id: string) => checks.length > 0 && functions.some((each) => each.id === id);
-  const justSaved = options.watch ? functions.filter(({ file }) => file === functions[0]!.file) : [];
-  const endsLine = [justSaved.at(-1)?.id, functions.at(-1)?.id];
+  const endsLine = [options.watch && functions[0]?.id, functions.at(-1)?.id];
   let right: CheckResult[] = [];
   const showRight = () => {
     if (right.length > 0) print(functionsLine(right, context));

@@ -13,7 +13,7 @@ import type { FunctionCheck } from './function-check.ts';
 import { type FunctionFault, judgeFunction } from './judge-function.ts';
 import { PythonLibrary } from './python-library.ts';
 import { type Library, NotCallable } from './scenario.ts';
-import { sameName, spellName } from './spell.ts';
+import { definitionLine, sameName, spellName } from './spell.ts';
 import { storyOf } from './story.ts';
 import { TypeScriptLibrary } from './typescript-library.ts';
 
@@ -61,6 +61,7 @@ async function explain(
   { lesson, code }: Setup,
 ): Promise<Failure> {
   const path = join(code[language], exerciseFile(file, language));
+  const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n');
   const found =
     unwritten && (await findUnwritten([`not implemented: ${unwritten}`], lesson, code, [language]));
   const { name } = scenario.calls.find((call) => sameName(call.name, id)) ?? { name: id };
@@ -70,17 +71,10 @@ async function explain(
     // In a mixed cluster, only the function's own language counts.
     ...(hints && { hints: helpWith({ hints }, undefined, [language]) }),
     evidence: storyOf(scenario, outcome, { language }),
-    place: `${path}:${await findLine(path, spellName(name, language))}`,
+    place: `${path}:${definitionLine(lines, spellName(name, language))}`,
     began: Date.now(),
     timeline: { participants: [], rows: [], earlier: 0 },
     output: newestOf(outcome.printed?.trimEnd().split('\n') ?? []),
     ...(found && { unwritten: found }),
   };
-}
-
-/** The line on which a function or method begins. */
-async function findLine(path: string, name: string): Promise<number> {
-  const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n');
-  const definition = new RegExp(`^\\s*(export )?(async )?((function|def) )?${name}(<.*>)?\\((?!.*;$)`);
-  return lines.findIndex((line) => definition.test(line)) + 1;
 }

@@ -91,3 +91,9 @@ function escaped(accent: string): string {
 function spellNumber(value: number): string {
   return Object.is(value, -0) ? '-0' : String(Math.round(value * 100) / 100);
 }
+
+/** The line on which a function or method begins, from 1. It's 0 if there's no such function. */
+export function definitionLine(lines: readonly string[], name: string): number {
+  const definition = new RegExp(`^\\s*(export )?(async )?((function|def) )?${name}(<.*>)?\\((?!.*;$)`);
+  return lines.findIndex((line) => definition.test(line)) + 1;
+}
