@@ -6,7 +6,7 @@ import { type FSWatcher, watch } from 'chokidar';
  * Changes within this many ms count as one, because editors save a file in several steps, and git changes
  * many at once.
  */
-const SETTLE_MS = 60;
+const SETTLE_MS = 30;
 
 /** How often to poll files if the system doesn't report changes, in ms. */
 const POLL_EVERY_MS = 300;

@@ -1,5 +1,4 @@
-import { statSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readFileSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -55,7 +54,7 @@ export function buildLibrary(folder: string, modules: readonly string[], read = 
   return bundle(folder, 'library.js', lines.join('\n'), { footer: 'return require;', read });
 }
 
-const readText = (path: string): string | Promise<string> => readFile(path, 'utf8');
+const readText = (path: string): string => readFileSync(path, 'utf8');
 
 /** @param options.footer the last line of the code */
 async function bundle(
@@ -111,11 +110,14 @@ function entry(folder: string, systems: readonly string[]): string {
   return [...lines, `await import('./main.ts');`].join('\n');
 }
 
+/** Any import that doesn't end in `.ts`. esbuild resolves the others much faster on its own. */
+const NOT_TYPESCRIPT = /([^s]|[^t]s|[^.]ts)$/;
+
 /** Gets Node's modules from the simulated process, and tells each file its own URL. */
 const learnersModules = (read: typeof readText): Plugin => ({
   name: 'learners-modules',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /.*/ }, ({ path, importer, resolveDir }) => {
+    onResolve({ filter: NOT_TYPESCRIPT }, ({ path, importer, resolveDir }) => {
       if (isBuiltin(path)) return { path, namespace: 'built-in' };
       // Unlike Node, esbuild would also try other extensions and look in folders.
       const isOwn = path.startsWith('.') && !importer.includes('node_modules');
@@ -124,8 +126,8 @@ const learnersModules = (read: typeof readText): Plugin => ({
     onLoad({ filter: /.*/, namespace: 'built-in' }, ({ path }) => ({
       contents: `module.exports = __builtIn(${JSON.stringify(path.replace(/^node:/, ''))})`,
     }));
-    onLoad({ filter: /\.[mc]?ts$/ }, async ({ path }) => {
-      const text = await read(path);
+    onLoad({ filter: /\.[mc]?ts$/ }, ({ path }) => {
+      const text = read(path);
       // esbuild would compile such code, but Node refuses to run it.
       if (NEEDS_COMPILER.test(text)) withoutTypes(text);
       const url = JSON.stringify(pathToFileURL(path).href);

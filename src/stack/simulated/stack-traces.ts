@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import type { Program } from './program.ts';
 import type { Place } from './world/world.ts';
 
-/** By the compiled program's name in stack traces. */
-const programs = new Map<string, { map: SourceMap; folder: string }>();
+/** By the compiled program's name in stack traces. A map is read only when it's needed, because that takes a while. */
+const programs = new Map<string, { program: Program; map?: SourceMap }>();
 
 /** Makes stack traces from this program point to the learner's own files. */
 export function mapStackTraces(program: Program): void {
-  programs.set(program.file, { map: mapOf(program), folder: program.folder });
+  programs.set(program.file, { program });
   Error.prepareStackTrace = (error, calls) => {
     const lines = calls.map((call) => `\n    at ${describe(call)}`);
     return `${error}${lines.join('')}`;
@@ -35,9 +35,11 @@ export function currentPlace(): Place | undefined {
 
 /** Where a call is in the learner's files. Undefined for other code. */
 function originOf(call: NodeJS.CallSite): (Place & { column: number; folder: string }) | undefined {
-  const program = programs.get(call.getFileName() ?? '');
-  const origin = program && findOrigin(program.map, call.getLineNumber() ?? 1, call.getColumnNumber() ?? 1);
-  return origin && { ...origin, folder: program.folder };
+  const known = programs.get(call.getFileName() ?? '');
+  if (!known) return undefined;
+  known.map ??= mapOf(known.program);
+  const origin = findOrigin(known.map, call.getLineNumber() ?? 1, call.getColumnNumber() ?? 1);
+  return origin && { ...origin, folder: known.program.folder };
 }
 
 function findOrigin(map: SourceMap, line: number, column: number): (Place & { column: number }) | undefined {

@@ -67,7 +67,11 @@ async function prepare(
   earlier: Promise<Ready> | undefined,
 ): Promise<Ready> {
   await earlierTask;
-  (await earlier?.catch(() => undefined))?.python?.close();
+  const before = await earlier?.catch(() => undefined);
+  before?.python?.close();
+  // If our solution is the same, keep the copy that V8 has already optimized.
+  const known = before?.setup.functions?.reference;
+  if (known && known.code === setup.functions?.reference.code) setup.functions.reference = known;
   const { number } = setup.lesson;
   const pythonPath = process.platform !== 'win32' && setup.python;
   // Python loads its packages while this thread loads the checks.
