@@ -82,7 +82,14 @@ export class Cluster {
         const { id: node, term } = first;
         return seen.every((health) => health?.term === term && health.leader === node) && { node, term };
       },
-      { withinMs, seen: () => among.map((node, index) => `${node}: ${describe(seen[index])}`).join('; ') },
+      {
+        withinMs,
+        seen: () => among.map((node, index) => `${node}: ${describe(seen[index])}`).join('; '),
+        // If candidates ask a silent peer first, and the others only after that, nine elections in ten end in a split
+        // vote. That's slow, but correct.
+        isTrying: () =>
+          among.length < this.nodes.length && seen.some((health) => health?.role === 'candidate'),
+      },
     );
   }
 

@@ -162,6 +162,16 @@ export interface Broken {
 /** A nudge, and then where to look. */
 export type Hints = readonly [string, string];
 
+/** How `eventually` waits. */
+export interface Waiting {
+  /** The time limit on an idle machine, ms. */
+  withinMs?: number;
+  /** Describes what was seen instead. */
+  seen?: () => string;
+  /** Whether the nodes might only have had bad luck so far. If so, the time limit starts over, a few times. */
+  isTrying?: () => boolean;
+}
+
 /**
  * What a check works with. Each run of a check gets its own, and everything the check changed is undone
  * afterward.
@@ -191,7 +201,7 @@ export interface Trial {
   eventually<T>(
     what: string,
     probe: () => Promise<T | undefined | null | false> | T | undefined | null | false,
-    options?: { withinMs?: number; seen?: () => string },
+    options?: Waiting,
   ): Promise<T>;
   /** Fails if the probe reports a breach during `forMs` (not scaled), or in one last try after that. */
   holds(what: string, probe: () => Promise<Broken | undefined>, options: { forMs: number }): Promise<void>;

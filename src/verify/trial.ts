@@ -13,6 +13,7 @@ import type {
   NodeResponse,
   Simulation,
   Trial,
+  Waiting,
 } from './check.ts';
 import { CheckRecord } from './check-record.ts';
 import { CheckWire } from './check-wire.ts';
@@ -27,6 +28,8 @@ import { CheckEnded, Inconclusive, PromiseBroken, TooLate } from './verdict.ts';
 
 const CALL_TIMEOUT_MS = 5_000;
 const EVENTUALLY_WITHIN_MS = 10_000;
+/** How many times the limit of `eventually` can start over. */
+const MOST_EXTENSIONS = 8;
 const TERMINATE_WITHIN_MS = 10_000;
 const MOST_EVIDENCE = 12;
 
@@ -160,11 +163,12 @@ export class LiveTrial implements Trial {
   async eventually<T>(
     what: string,
     probe: () => Promise<T | undefined | null | false> | T | undefined | null | false,
-    options: { withinMs?: number; seen?: () => string } = {},
+    options: Waiting = {},
   ): Promise<T> {
     const withinMs = this.patience(options.withinMs ?? EVENTUALLY_WITHIN_MS);
     const began = performance.now();
     let deadline = began + withinMs;
+    let extensions = MOST_EXTENSIONS;
     let isSoon = true;
     let pauseMs = 10;
     for (;;) {
@@ -172,12 +176,15 @@ export class LiveTrial implements Trial {
       if (isSoon && performance.now() > began + withinMs / 4) {
         isSoon = false;
         // Don't keep waiting for code that isn't written yet.
-        if (await this.#meetsStub()) deadline = 0;
+        if (await this.#meetsStub()) deadline = extensions = 0;
       }
       const late = performance.now() > deadline;
       const value = await probe();
       if (value !== undefined && value !== null && value !== false) return value;
-      if (late) {
+      if (late && extensions > 0 && options.isTrying?.()) {
+        extensions -= 1;
+        deadline += withinMs;
+      } else if (late) {
         const seen =
           options.seen?.() ??
           `it still hadn't happened after ${((performance.now() - began) / 1000).toFixed(1)} s`;
