@@ -24,10 +24,11 @@ function converse(
   server: http.Server,
   sockets: WebSocketServer,
   connect: () => WebSocket,
-  { onServer, onClient }: { onServer?: Ending; onClient?: Ending },
+  { onServer, onClient, laterOnServer }: { onServer?: Ending; onClient?: Ending; laterOnServer?: Ending },
 ): Promise<Heard> {
   const heard: Heard = { server: [], client: [] };
   let open = 2;
+  let serverEnd: WebSocket;
   return new Promise((resolve) => {
     const ended = (end: keyof Heard, code: number) => {
       heard[end].push(`closed with ${code}`);
@@ -36,6 +37,7 @@ function converse(
     };
     server.on('upgrade', (request, stream, head) =>
       sockets.handleUpgrade(request, stream, head, (socket) => {
+        serverEnd = socket;
         socket.on('message', (data, isBinary) => {
           heard.server.push(`${data} ${isBinary}`);
           socket.send(`you said ${data}`);
@@ -48,7 +50,8 @@ function converse(
     client.addEventListener('open', () => client.send('end'));
     client.addEventListener('message', ({ data }) => {
       heard.client.push(String(data));
-      if (onClient) onClient(client);
+      onClient?.(client);
+      laterOnServer?.(serverEnd);
     });
     client.addEventListener('close', ({ code, reason }) => {
       heard.client.push(reason);
@@ -94,7 +97,7 @@ async function inPage(ending: Parameters<typeof converse>[3]): Promise<Heard> {
 test.each<[string, Parameters<typeof converse>[3]]>([
   ['the server says goodbye', { onServer: (socket) => socket.close(4001, 'no heartbeat') }],
   ['the client says goodbye', { onClient: (socket) => socket.close(1000, 'done') }],
-  ['the server ends it without a goodbye', { onServer: (socket) => setTimeout(() => socket.terminate()) }],
+  ['the server ends it without a goodbye', { laterOnServer: (socket) => socket.terminate() }],
 ])("both ends of a page's WebSocket hear the same as with ws: %s", async (_, ending) => {
   expect(await inPage(ending)).toEqual(await inNode(ending));
 });
