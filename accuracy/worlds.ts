@@ -69,7 +69,7 @@ async function tryOut(
   const name = `session ${session} ${spellLanguages(languages)} ${id}`;
   const hasPython = languages.includes('python');
   const seeds = Math.ceil(Number(args.seeds) / (hasPython ? PYTHON_EVERY : 1));
-  // Each solution has seeds of its own, because most of them would do the same in the same world.
+  // Each solution has seeds of its own, because most of them would behave alike in the same world.
   const first = nextSeed;
   nextSeed += seeds;
   for (const check of await loadChecks(session)) {

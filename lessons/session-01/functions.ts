@@ -435,7 +435,7 @@ function judgeSameId(fakes: Outcome['fakes']): Fault | undefined {
   };
 }
 
-/** Copies wait for a message that's then refused. They can share its error or have their own try, but they can't crash. */
+/** Copies wait for a message that's then refused. They may share its error or try again, but must not crash. */
 const refusedMeanwhile: Scenario = {
   given: {
     inbox: create(

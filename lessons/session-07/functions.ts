@@ -185,7 +185,7 @@ const joining = fc.record({
     fc.constantFrom<[number, number]>([5, LONGEST_WAIT_MS], [LONGEST_WAIT_MS, 5]),
   ),
   isRead: fc.constantFrom(false, true, true, true),
-  /** If it isn't: whether that's because the room is unavailable, or because of the server itself. */
+  /** If the read fails: whether the room is unavailable, rather than the server itself at fault. */
   isUnavailable: fc.boolean(),
   live: fc.array(fc.tuple(int(-2, 2), int(0, 20)), { maxLength: 4 }),
 });

@@ -8,7 +8,8 @@ export interface RunningClients {
 }
 
 /**
- * The pause after a request that didn't succeed doubles from the first of these to the second, ms. Asking more often
+ * The pause after a request that didn't succeed starts at the first value and doubles up to the second, ms.
+ * Asking more often
  * during an outage only makes learners wait for hundreds of refusals.
  */
 const BACKOFF_MS = [20, 160] as const;

@@ -1,8 +1,8 @@
 // One WebSocket connection. Its frames wait in a promise chain, which keeps them in order.
 
 import type { WebSocket } from 'ws';
+import { type Fields, isCount, isObject, isText } from '../shared/json.ts';
 import type { Hub } from './hub.ts';
-import { type Fields, isCount, isObject, isText } from './json.ts';
 import { isName, LATEST } from './model.ts';
 import type { Room } from './room.ts';
 import { settings, wallClock } from './settings.ts';

@@ -1,10 +1,10 @@
 // A room's messages, from number 1 on. The sequencer has the original, and other servers keep a mirror.
 
 import { randomUUID } from 'node:crypto';
-import { node } from './env.ts';
-import { post } from './http.ts';
-import type { Journal } from './journal.ts';
-import { isCount } from './json.ts';
+import { node } from '../shared/env.ts';
+import { post } from '../shared/http.ts';
+import type { Journal } from '../shared/journal.ts';
+import { isCount } from '../shared/json.ts';
 import { type Draft, isListOf, isMessage, type Message } from './model.ts';
 import { settings, wallClock } from './settings.ts';
 

@@ -1,9 +1,9 @@
 // All rooms on this server, and what it tells the other servers about their users.
 
-import { node } from './env.ts';
+import { node } from '../shared/env.ts';
+import { post } from '../shared/http.ts';
+import { type Journal, openJournal } from '../shared/journal.ts';
 import { Mirror, type Numbered, Original } from './feed.ts';
-import { post } from './http.ts';
-import { type Journal, openJournal } from './journal.ts';
 import type { Presence } from './model.ts';
 import { sequencerOf } from './ring.ts';
 import { Room } from './room.ts';

@@ -7,9 +7,9 @@
 import { type IncomingMessage, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { node } from '../shared/env.ts';
+import { HttpError, isForeign, json, type Reply, type Route, serve, targetOf } from '../shared/http.ts';
 import { Client } from './client.ts';
-import { node } from './env.ts';
-import { HttpError, isForeign, json, type Reply, type Route, serve, targetOf } from './http.ts';
 import { openHub } from './hub.ts';
 import { isName } from './model.ts';
 import { pageRoutes } from './page.ts';

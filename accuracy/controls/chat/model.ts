@@ -1,6 +1,6 @@
 // The data that clients and servers exchange.
 
-import { isCount, isObject, isText } from './json.ts';
+import { isCount, isObject, isText } from '../shared/json.ts';
 
 export type Draft = { roomId: string; userId: string; content: string; clientMessageId: string };
 export type Message = Omit<Draft, 'clientMessageId'> & {

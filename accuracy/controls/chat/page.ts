@@ -1,6 +1,6 @@
 // The smallest page that can chat: one room, and no reconnecting.
 
-import type { Route } from './http.ts';
+import type { Route } from '../shared/http.ts';
 import { settings } from './settings.ts';
 
 const html = `<!doctype html>

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { node } from './env.ts';
+import { node } from '../shared/env.ts';
 
 function position(text: string): number {
   return createHash('sha256').update(text).digest().readUInt32BE(0);

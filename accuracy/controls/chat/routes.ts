@@ -1,7 +1,6 @@
 // The HTTP requests about rooms, from clients and from other servers.
 
-import { node } from './env.ts';
-import { Mirror, Original } from './feed.ts';
+import { node } from '../shared/env.ts';
 import {
   type Call,
   countParam,
@@ -12,9 +11,10 @@ import {
   MIB,
   type Reply,
   type Route,
-} from './http.ts';
+} from '../shared/http.ts';
+import { isCount, isText } from '../shared/json.ts';
+import { Mirror, Original } from './feed.ts';
 import type { Hub } from './hub.ts';
-import { isCount, isText } from './json.ts';
 import { isListOf, isMessage, isName, isPresence, LATEST } from './model.ts';
 import { sequencerOf } from './ring.ts';
 import type { Room } from './room.ts';

@@ -1,4 +1,4 @@
-import { node, whole } from './env.ts';
+import { node, whole } from '../shared/env.ts';
 
 export const settings = {
   heartbeatMs: whole('HEARTBEAT_MS', 3000),

@@ -1,8 +1,8 @@
 // What clients ask for: POST /command and the key-value store.
 
-import { node } from './env.ts';
-import { askPeer, type Call, demand, fieldsOf, HttpError, json, type Reply } from './http.ts';
-import { isCount, isText } from './json.ts';
+import { node } from '../shared/env.ts';
+import { askPeer, type Call, demand, fieldsOf, HttpError, json, type Reply } from '../shared/http.ts';
+import { isCount, isText } from '../shared/json.ts';
 import type { Leadership } from './leadership.ts';
 import type { Outcome } from './machine.ts';
 import type { Command } from './messages.ts';

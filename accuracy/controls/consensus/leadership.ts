@@ -1,9 +1,9 @@
 // One term as the leader: a loop per follower, and one that steps down when the majority falls silent.
 // Each term gets a new object, so a late response can't touch the progress of a later term.
 
+import { node } from '../shared/env.ts';
+import { type Fields, isCount } from '../shared/json.ts';
 import type { Condition } from './condition.ts';
-import { node } from './env.ts';
-import { type Fields, isCount } from './json.ts';
 import type { Outcome } from './machine.ts';
 import type { Command, Payload } from './messages.ts';
 import { settings } from './settings.ts';

@@ -1,6 +1,6 @@
 // The replicated state: the keys, and each client's latest request with its result.
 
-import { type Fields, isObject } from './json.ts';
+import { type Fields, isObject } from '../shared/json.ts';
 import type { Command, Entry } from './messages.ts';
 
 export type Outcome = { status: number; body: Fields };

@@ -4,10 +4,10 @@
 // condition variable. The code between two awaits is the critical section. State changes in memory first, and whatever
 // reveals it to the outside waits for the journal.
 
+import { node } from '../shared/env.ts';
+import { type Call, countParam, fieldsOf, json, MIB, type Reply, serve } from '../shared/http.ts';
+import { openJournal } from '../shared/journal.ts';
 import { read, submit, write } from './clients.ts';
-import { node } from './env.ts';
-import { type Call, countParam, fieldsOf, json, MIB, type Reply, serve } from './http.ts';
-import { openJournal } from './journal.ts';
 import { parseMessage } from './messages.ts';
 import { Raft } from './raft.ts';
 import { type Change, Stable } from './stable.ts';

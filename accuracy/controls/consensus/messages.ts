@@ -1,8 +1,8 @@
 // The messages between nodes, and how to tell that they're well formed.
 
-import { node } from './env.ts';
-import { demand, HttpError } from './http.ts';
-import { type Fields, isCount, isObject, isText } from './json.ts';
+import { node } from '../shared/env.ts';
+import { demand, HttpError } from '../shared/http.ts';
+import { type Fields, isCount, isObject, isText } from '../shared/json.ts';
 
 export type Command = {
   op?: 'put' | 'delete' | 'cas' | 'append';

@@ -1,9 +1,9 @@
 // The state that all loops share, the follower's and the candidate's loops, and the handlers for incoming messages.
 
+import { node } from '../shared/env.ts';
+import { post } from '../shared/http.ts';
+import { type Fields, isCount, isObject } from '../shared/json.ts';
 import { Condition } from './condition.ts';
-import { node } from './env.ts';
-import { post } from './http.ts';
-import { type Fields, isCount, isObject } from './json.ts';
 import { Leadership } from './leadership.ts';
 import { Machine } from './machine.ts';
 import type { AppendEntries, Message, Payload, RequestVote } from './messages.ts';

@@ -1,4 +1,4 @@
-import { refuse, whole } from './env.ts';
+import { refuse, whole } from '../shared/env.ts';
 
 export const settings = {
   heartbeatMs: whole('HEARTBEAT_MS', 100),

@@ -1,6 +1,6 @@
 // Figure 2's persistent state. A change is visible at once, and on disk when `synced` resolves.
 
-import type { Journal } from './journal.ts';
+import type { Journal } from '../shared/journal.ts';
 import type { Entry } from './messages.ts';
 
 /** An entry replaces the one at its index and drops all later ones, so truncating needs no record of its own. */

@@ -1,6 +1,6 @@
 // Reads and writes. An owner serves a key by asking all of its owners.
 import type { IncomingMessage } from 'node:http';
-import { failure, ok, peerHeaders, type Reply, refuse } from './http.ts';
+import { failure, ok, peerHeaders, type Reply, refuse } from '../store-shared/http.ts';
 import { type Answer, ask } from './peers.ts';
 import { owners } from './ring.ts';
 import { CLOCK_SKEW_MS, ID, MODE, PEERS, REPLICA_TIMEOUT_MS } from './settings.ts';

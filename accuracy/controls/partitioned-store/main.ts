@@ -4,8 +4,18 @@
 // log. Any owner that gets a request serves it, and reads repair nothing. The messages
 // between the nodes are its own design: nodes pull what they lack, and every message carries the ring.
 import type { IncomingMessage } from 'node:http';
+import {
+  allow,
+  demand,
+  ok,
+  parseKey,
+  type Reply,
+  readBody,
+  readValue,
+  refuse,
+  serve,
+} from '../store-shared/http.ts';
 import { forward, read, write } from './client.ts';
-import { allow, demand, ok, parseKey, type Reply, readBody, readValue, refuse, serve } from './http.ts';
 import { changeRing, receive, reconcile } from './peers.ts';
 import { isNodeList, owners, points } from './ring.ts';
 import { ID, RECONCILE_MS, REPLICAS, VNODES } from './settings.ts';

@@ -1,7 +1,7 @@
 // The messages between nodes. Every message and every answer carries the sender's ring, so a new
 // ring spreads with whatever traffic there is.
 import { randomUUID } from 'node:crypto';
-import { demand, type Fields, isFields, peerHeaders, refuse } from './http.ts';
+import { demand, type Fields, isFields, peerHeaders, refuse } from '../store-shared/http.ts';
 import { EVERYONE, isNewer, isRing, owners, type Ring } from './ring.ts';
 import { ID, PEERS, REPLICA_TIMEOUT_MS, RING_TIMEOUT_MS } from './settings.ts';
 import {

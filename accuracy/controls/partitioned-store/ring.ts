@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { isCount, isFields } from './http.ts';
+import { isCount, isFields } from '../store-shared/http.ts';
 import { ID, PEERS, REPLICAS, VNODES } from './settings.ts';
 
 export type Ring = { epoch: number; nodes: string[] };

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isCount, isFields } from './http.ts';
+import { isCount, isFields } from '../store-shared/http.ts';
 import { EVERYONE, isNewer, type Ring } from './ring.ts';
 import { DATA_DIR, MODE } from './settings.ts';
 

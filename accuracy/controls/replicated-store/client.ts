@@ -1,7 +1,7 @@
 // Reads and writes. Nobody wakes a waiting request: it polls until its condition holds.
 import type { IncomingMessage } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { demand, failure, isCount, ok, type Reply, readValue, refuse } from './http.ts';
+import { demand, failure, isCount, ok, type Reply, readValue, refuse } from '../store-shared/http.ts';
 import { ballot, log } from './journal.ts';
 import { append, copiesOf, heartbeat, isConfirmed } from './leader.ts';
 import { applied, leads, MAJORITY, me, OTHERS, rpc } from './node.ts';

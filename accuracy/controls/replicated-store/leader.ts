@@ -1,4 +1,4 @@
-import { isCount } from './http.ts';
+import { isCount } from '../store-shared/http.ts';
 import { ballot, log, persist, termAt } from './journal.ts';
 import {
   batchAfter,

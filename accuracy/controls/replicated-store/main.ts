@@ -4,8 +4,8 @@
 // the timeouts, and waiting requests check their own conditions. Everything durable goes into one
 // journal with blocking writes, and requests to other nodes use node:http directly.
 import type { IncomingMessage } from 'node:http';
+import { allow, ok, parseKey, type Reply, readBody, refuse, serve } from '../store-shared/http.ts';
 import { serveKey, wholeNumber } from './client.ts';
-import { allow, ok, parseKey, type Reply, readBody, refuse, serve } from './http.ts';
 import { ballot, log } from './journal.ts';
 import { checkTimeouts, heartbeat } from './leader.ts';
 import { receive } from './messages.ts';

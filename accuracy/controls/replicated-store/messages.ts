@@ -1,5 +1,5 @@
 // How this node answers the other nodes.
-import { demand, type Fields, isCount, isFields, refuse } from './http.ts';
+import { demand, type Fields, isCount, isFields, refuse } from '../store-shared/http.ts';
 import { ballot, type Entry, log, persist, termAt } from './journal.ts';
 import { accept, batchAfter, enterTerm, me, postponeElection, rpc } from './node.ts';
 import { ID, PEERS } from './settings.ts';

@@ -1,5 +1,5 @@
 // What this node believes, and the few ways in which that changes.
-import { type Fields, isCount, isFields } from './http.ts';
+import { type Fields, isCount, isFields } from '../store-shared/http.ts';
 import { ballot, type Entry, log, persist, termAt } from './journal.ts';
 import { ELECTION_MAX_MS, ELECTION_MIN_MS, ID, PEERS, RPC_TIMEOUT_MS } from './settings.ts';
 import { call } from './wire.ts';

@@ -1,6 +1,6 @@
 import { type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
-import { peerHeaders, type Reply } from './http.ts';
+import { peerHeaders, type Reply } from '../store-shared/http.ts';
 import { PEERS } from './settings.ts';
 
 type Call = { method: string; path: string; body?: unknown; headers?: Record<string, string> };
