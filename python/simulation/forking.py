@@ -7,6 +7,8 @@ which in turn forks the nodes. A request is a line of JSON with the paths of two
 `inbox` and `outbox`, and the arguments of `Node.load` or `Node.run`. The process that gets it
 creates the pipes, and responds with a line that has the id of the new process. Requests for
 programs come from stdin. The folder is for the pipes, and is removed at the end.
+
+A request with `pin` has the arguments of that function instead. Its response is `null`.
 """
 
 import gc
@@ -17,6 +19,7 @@ import signal
 from os import _exit as end_process
 from typing import IO, Any
 
+from simulation.affinity import pin
 from simulation.node import Node
 
 # How long the other side has to open a new process's pipes, in s.
@@ -64,6 +67,11 @@ def fork_on_request(requests: IO[bytes], responses: IO[bytes]) -> tuple[IO[bytes
     gc.freeze()
     for line in requests:
         request = json.loads(line)
+        if "pin" in request:
+            pin(**request["pin"])
+            responses.write(b"null\n")
+            responses.flush()
+            continue
         inbox, outbox = request.pop("inbox"), request.pop("outbox")
         os.mkfifo(inbox)
         os.mkfifo(outbox)

@@ -10,8 +10,6 @@ export interface StartFailuresPage extends Page {
 
 const INDENT = '  ';
 
-const LIST = new Intl.ListFormat('en');
-
 /** Explains why nodes didn't start. Failures that several nodes share appear only once. */
 export function startFailures(failures: readonly StartFailure[], page: StartFailuresPage): string[] {
   const { paint, width, shownPath } = page;
@@ -31,7 +29,12 @@ export function startFailures(failures: readonly StartFailure[], page: StartFail
     if (printed) lines.push(text('It printed:'), ...printed.map((line) => INDENT + INDENT + line));
     if (fix) lines.push('', paragraph('  Fix: ', fix, width));
     if (others.length > 0)
-      lines.push('', text(`${LIST.format(others)} ${others.length > 1 ? 'have' : 'has'} the same problem.`));
+      lines.push(
+        '',
+        text(
+          `${new Intl.ListFormat('en').format(others)} ${others.length > 1 ? 'have' : 'has'} the same problem.`,
+        ),
+      );
     return index > 0 ? ['', ...lines] : lines;
   });
 }

@@ -1,8 +1,9 @@
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { execa } from 'execa';
+import { promisify } from 'node:util';
 import { atomicWrite } from '../../machine/atomic-write.ts';
 import { cacheFolder, cacheFolders } from '../../machine/cache-folder.ts';
 import { withLock } from '../../machine/lock.ts';
@@ -17,6 +18,8 @@ const INSTALL_WITHIN_MS = 300_000;
 const COMPLETE = 'complete';
 
 const CANDIDATES = ['python3', 'python3.14', 'python3.13', 'python3.12', 'python3.11', 'python'];
+
+const ASK = 'import sys; print(sys.executable); print("%d.%d.%d" % sys.version_info[:3])';
 
 /** The machine's Python. Finding it takes a tenth of a second if a version manager is in between. */
 let found: Awaited<ReturnType<typeof findPython>> | undefined;
@@ -77,12 +80,9 @@ function findComplete(name: string): string | undefined {
 export async function findPython(): Promise<{ path: string; version: string }> {
   const wanted = process.env.DSC_PYTHON;
   for (const candidate of wanted ? [wanted] : CANDIDATES) {
-    const asked = await execa(
-      candidate,
-      ['-c', 'import sys; print(sys.executable); print("%d.%d.%d" % sys.version_info[:3])'],
-      { reject: false },
-    );
-    const [path, version] = asked.exitCode === 0 ? asked.stdout.split('\n') : [];
+    // Every `dsc verify` gets here, and loading execa would take longer than asking.
+    const asked = await promisify(execFile)(candidate, ['-c', ASK]).catch(() => undefined);
+    const [path, version] = asked?.stdout.split(/\r?\n/) ?? [];
     const [major = 0, minor = 0] = version?.split('.').map(Number) ?? [];
     if (path && version && (major > 3 || (major === 3 && minor >= 11))) return { path, version };
   }
@@ -94,6 +94,7 @@ export async function findPython(): Promise<{ path: string; version: string }> {
 }
 
 async function run(command: string, args: string[], error: { what: string; fix: string }): Promise<void> {
+  const { execa } = await import('execa');
   const result = await execa(command, args, { reject: false, all: true });
   if (result.exitCode === 0) return;
   const lines = (result.all ?? '').trim().split('\n');

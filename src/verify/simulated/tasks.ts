@@ -70,7 +70,8 @@ export interface Judged extends Outcome {
 
 export type ToWorker =
   | { type: 'setup'; setup: Setup }
-  | { type: 'judge'; task: Task }
+  /** No other thread of this process has the same lane until the task is done. */
+  | { type: 'judge'; task: Task; lane: number }
   /** Checks whether the thread is still responding. */
   | { type: 'ping' };
 

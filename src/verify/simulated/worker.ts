@@ -45,7 +45,7 @@ port.on('message', (message: ToWorker) => {
   else {
     if (next) ready = prepare(next, lastTask, ready);
     next = undefined;
-    lastTask = judgeTask(message.task).then(
+    lastTask = judgeTask(message.task, message.lane).then(
       (judged) => send({ type: 'judged', judged }),
       (error) => send({ type: 'failed', error }),
     );
@@ -84,11 +84,13 @@ async function prepare(
   return { setup, checks, functions, python, makeNode: nodesOf(setup, python) };
 }
 
-async function judgeTask(task: Task): Promise<Judged> {
+async function judgeTask(task: Task, lane: number): Promise<Judged> {
   const { setup, checks, functions, python, makeNode } = await ready!;
   const isIt = ({ id }: Promised) => id === task.id;
-  if (!task.isFunction) return judge(checks.find(isIt)!, task, setup, makeNode);
-  return judgeFunctionTask(functions.find(isIt)!, task, setup, python, workerData);
+  // A function's inputs go to Python all at once, so there are hardly any turns to speed up.
+  if (task.isFunction) return judgeFunctionTask(functions.find(isIt)!, task, setup, python, workerData);
+  const run = () => judge(checks.find(isIt)!, task, setup, makeNode);
+  return python ? python.inLane(lane, run) : run();
 }
 
 function nodesOf({ program, model, languages }: Setup, python: PythonProgram | undefined): MakeNode {

@@ -28,8 +28,8 @@ const YOUNG_MB = 96;
 /** Shared by all threads of this process, because Node attaches only the first inspector to threads. */
 let inspector: Inspector | undefined;
 
-/** How many threads of this process are judging a check right now. */
-let busy = 0;
+/** The lanes of this process's threads that are judging a check right now. */
+const busyLanes = new Set<number>();
 
 /** Threads that judge checks. Each judges one check at a time, and can be reused for other code. */
 export class Workers {
@@ -93,9 +93,9 @@ export class Workers {
   /** Runs a task. @returns the event during which a node hangs, if one does */
   #run(worker: JudgingThread, task: Task): Promise<Judged | Endless> {
     return new Promise((resolve, reject) => {
-      busy++;
+      const lane = takeLane();
       const settle = () => {
-        busy--;
+        busyLanes.delete(lane);
         clearInterval(pings);
         worker.off('message', take);
         worker.off('error', fail);
@@ -119,7 +119,7 @@ export class Workers {
         if (!silentSince) {
           silentSince = process.cpuUsage();
           tell(worker, { type: 'ping' });
-        } else if (process.cpuUsage(silentSince).user / 1_000 > STUCK_AFTER_MS * busy) {
+        } else if (process.cpuUsage(silentSince).user / 1_000 > STUCK_AFTER_MS * busyLanes.size) {
           settle();
           this.#findEndless(worker, task).then(resolve, reject);
         }
@@ -128,7 +128,7 @@ export class Workers {
       pings.unref();
       worker.on('message', take);
       worker.on('error', fail);
-      tell(worker, { type: 'judge', task });
+      tell(worker, { type: 'judge', task, lane });
     });
   }
 
@@ -163,6 +163,14 @@ class JudgingThread extends Worker {
     });
     this.events = events;
   }
+}
+
+/** Takes the lowest lane that's free. */
+function takeLane(): number {
+  let lane = 0;
+  while (busyLanes.has(lane)) lane++;
+  busyLanes.add(lane);
+  return lane;
 }
 
 function tell(worker: JudgingThread, message: ToWorker): void {

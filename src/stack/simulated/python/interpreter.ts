@@ -10,12 +10,17 @@ import {
   writeSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { packagePath } from '../../../machine/package-root.ts';
 import { EPOCH } from '../world/epoch.ts';
 
 const NEWLINE = '\n'.charCodeAt(0);
 const buffer = Buffer.alloc(1024 * 1024);
+
+/** The system's id for this thread. Only Linux tells. */
+const THREAD_ID = existsSync('/proc/thread-self')
+  ? Number(basename(realpathSync('/proc/thread-self')))
+  : undefined;
 
 /**
  * Keeps sets in the same order in every run, writes nothing to the learner's folder, and doesn't waste time
@@ -28,12 +33,12 @@ const ENVIRONMENT = { PYTHONHASHSEED: '0', PYTHONDONTWRITEBYTECODE: '1', SSL_CER
  * stands still while Python computes.
  */
 export class PythonChild {
-  readonly #pid: number;
+  readonly pid: number;
   readonly #inbox: number;
   readonly #outbox: number;
 
   constructor(pid: number, inbox: number, outbox: number) {
-    this.#pid = pid;
+    this.pid = pid;
     this.#inbox = inbox;
     this.#outbox = outbox;
   }
@@ -47,7 +52,7 @@ export class PythonChild {
 
   /** @param hasExited whether the process has already exited */
   end(hasExited = false): void {
-    if (!hasExited) process.kill(this.#pid, 'SIGKILL');
+    if (!hasExited) process.kill(this.pid, 'SIGKILL');
     closeSync(this.#inbox);
     closeSync(this.#outbox);
   }
@@ -103,6 +108,11 @@ export class PythonInterpreter {
     return new PythonProgram(this, this.fork(this.#process, { folder, modules }));
   }
 
+  /** Keeps a process and this thread on one CPU. See `pin` in python/simulation/affinity.py. */
+  pin(child: PythonChild, lane: number | null): void {
+    if (THREAD_ID !== undefined) this.#process.exchange({ pin: { ids: [child.pid, THREAD_ID], lane } });
+  }
+
   /** Starts a copy of a process. */
   fork(parent: PythonChild, request: object): PythonChild {
     const path = join(this.folder, String(++this.#started));
@@ -149,6 +159,19 @@ export class PythonProgram {
       return child.exchange(scenarios);
     } finally {
       child.end(true);
+    }
+  }
+
+  /**
+   * Runs `work` with this thread and all processes that it starts on a single CPU, where they take turns fastest.
+   * @param lane threads that work at the same time need different lanes: 0, 1, 2, and so on
+   */
+  async inLane<T>(lane: number, work: () => Promise<T>): Promise<T> {
+    this.#interpreter.pin(this.#process, lane);
+    try {
+      return await work();
+    } finally {
+      this.#interpreter.pin(this.#process, null);
     }
   }
 
