@@ -4,7 +4,9 @@ import { parseLanguages } from '../../course/lessons/languages.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
+import { Reference } from '../../verify/simulated/reference.ts';
 import { type Simulation, simulate } from '../../verify/simulated/simulate.ts';
+import { Workers } from '../../verify/simulated/workers.ts';
 import { writeSolution } from '../../verify/write-solution.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
@@ -12,7 +14,6 @@ import { findTarget, type SessionTarget, solutionTarget } from '../session/sessi
 import { EXIT_CODES } from '../verify/exit-codes.ts';
 import { simulationReport } from '../verify/simulation-report.ts';
 import { requireCode } from '../verify/verify-job.ts';
-import { Threads } from '../verify/virtual-act.ts';
 
 export interface SimulateOptions {
   session?: string;
@@ -59,15 +60,15 @@ async function watched(
   const seeds = Math.max(1, options.seeds ?? (options.seed === undefined ? SEEDS : 1));
   const progress = await ProgressLine.create(context, options.json);
   progress.step(seeds === 1 ? `simulating seed ${options.seed ?? 1}` : `simulating ${seeds} bad days`);
-  const threads = new Threads();
+  const [workers, reference] = [new Workers(), new Reference()];
   try {
     return await simulate({
       lesson,
       languages,
       code,
       composeFile: composeFile(packagePath(), lesson),
-      workers: threads.workers,
-      ...(!options.solution && { reference: threads.reference }),
+      workers,
+      ...(!options.solution && { reference }),
       firstSeed: options.seed ?? 1,
       seeds,
       signal: context.signal,
@@ -77,6 +78,6 @@ async function watched(
     });
   } finally {
     progress.stop();
-    await threads.close();
+    await Promise.all([workers.close(), reference.close()]);
   }
 }

@@ -1,115 +1,16 @@
-import { resolve } from 'node:path';
-import { withLock } from '../../machine/lock.ts';
-import { ExitCode } from '../../machine/user-error.ts';
-import type { Stack } from '../../stack/stack.ts';
-import type { VerifyResult } from '../../verify/verdict.ts';
+import type { ExitCode } from '../../machine/user-error.ts';
+import { Workers } from '../../verify/simulated/workers.ts';
 import type { Context } from '../context.ts';
-import { paragraph } from '../output/paragraph.ts';
-import { openStack } from '../session/session-target.ts';
-import type { CheckedNodes } from '../verify/checked-nodes.ts';
-import { Edits } from '../verify/edits.ts';
-import { EXIT_CODES } from '../verify/exit-codes.ts';
-import { prepareReport } from '../verify/report-file.ts';
-import { type RunSettings, verifyJob } from '../verify/run-job.ts';
-import { chooseJob, type VerifyJob, type VerifyOptions } from '../verify/verify-job.ts';
-import { Threads } from '../verify/virtual-act.ts';
+import type { VerifyOptions } from '../verify/verify-job.ts';
 
-/**
- * How long to wait for another command, ms. The first files that `dsc next` writes trigger a run while it's
- * still working.
- */
-const WAIT_FOR_OTHERS_MS = 120_000;
-
-/** Runs the checks of a session against live nodes and explains the first broken promise. */
+/** Judges a session's code in virtual time and on live nodes, and explains the first broken promise. */
 export async function run(options: VerifyOptions, context: Context): Promise<ExitCode> {
-  context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
-  if (options.output) await prepareReport(resolve(context.cwd, options.output));
-  const exitCode = options.watch ? await watch(options, context) : await verifyNow(options, context);
-  await context.written(); // A verdict that no one could read isn't a success.
-  return exitCode;
-}
-
-async function verifyNow(options: VerifyOptions, context: Context): Promise<ExitCode> {
-  const job = await chooseJob(options, context);
-  const { workspace, lesson } = job.target;
-  const threads = threadsFor(job);
+  // The workers load their modules while this thread loads the rest of its own.
+  const workers = options.live ? undefined : new Workers();
   try {
-    return await withLock(workspace, `verify session-${lesson.number}`, async () => {
-      if ((options.repeat ?? 1) > 1) return repeat(job, { threads });
-      return EXIT_CODES[(await verifyJob(job, { threads })).verdict];
-    });
+    const { verifyRuns } = await import('../verify/verify-runs.ts');
+    return await verifyRuns(options, context, workers);
   } finally {
-    await threads?.close();
+    await workers?.close();
   }
-}
-
-/**
- * Threads for virtual time, unless --live rules it out. Simulating Python nodes takes fork(), which Windows
- * doesn't have.
- */
-function threadsFor({ options, target, context }: VerifyJob): Threads | undefined {
-  if (options.live) return undefined;
-  if (process.platform !== 'win32' || !target.languages.includes('python')) return new Threads();
-  context.stderr.write("On Windows, Python nodes can't be simulated, so they're only judged live.\n");
-  return undefined;
-}
-
-/** Verifies several times, each with its own seed, and prints the pass rate. */
-async function repeat(job: VerifyJob, settings: RunSettings): Promise<ExitCode> {
-  const { options, context } = job;
-  const results: VerifyResult[] = [];
-  for (let run = 0; run < options.repeat!; run++) {
-    results.push(await verifyJob({ ...job, seed: job.seed + run }, settings));
-  }
-  const others = results.filter((result) => result.verdict !== 'pass');
-  context.stderr.write(`${results.length - others.length} of ${results.length} runs passed.\n`);
-  for (const { verdict, seed } of others) {
-    const again = `dsc verify ${job.target.lesson.number} --seed ${seed}`;
-    context.stderr.write(`${paragraph(`  ${verdict}: `, again, context.widthOfErrors)}\n`);
-  }
-  const worst = others.find((result) => result.verdict === 'fail') ?? others[0];
-  return worst ? EXIT_CODES[worst.verdict] : ExitCode.ok;
-}
-
-/**
- * Verifies again after every save. Between runs, the nodes are back to normal, and other commands can use the
- * course folder. If one of them starts another session, that session is verified next.
- */
-async function watch(options: VerifyOptions, context: Context): Promise<ExitCode> {
-  const first = await chooseJob(options, context);
-  const { target } = first;
-  const threads = threadsFor(first);
-  /** Nodes that this command started. They're kept between runs, because starting them takes time. */
-  let own: Stack | undefined;
-  const onNodes = (nodes: CheckedNodes) => {
-    if (nodes.afterward !== 'remove' || nodes.aside) return;
-    own = nodes.stack;
-    nodes.afterward = 'restart';
-  };
-  const edits = new Edits();
-  const verifyAgain = async (beforeLive: () => Promise<boolean>) => {
-    const job = await chooseJob(options, context);
-    job.functions = edits.latestFirst(job.functions, job.target);
-    return EXIT_CODES[(await verifyJob(job, { threads, beforeLive, onNodes })).verdict];
-  };
-  const waiting = { waitMs: WAIT_FOR_OTHERS_MS, signal: context.signal };
-  const work = {
-    folders: Object.values(target.code),
-    verify: (typingStopped: () => Promise<boolean>) =>
-      withLock(target.workspace, 'verify --watch', () => verifyAgain(typingStopped), waiting),
-    hint: async () => (await import('./hint.ts')).run({}, context),
-  };
-  const { watchMode } = await import('../verify/watch-mode.ts');
-  try {
-    return await watchMode(work, context);
-  } finally {
-    await threads?.close();
-    if (own) await removeUnlessReplaced(own, target.home);
-  }
-}
-
-/** Removes the nodes, unless another command has replaced them with its own in the meantime. */
-async function removeUnlessReplaced(own: Stack, home: string): Promise<void> {
-  const present = await openStack(home);
-  if (present?.placement.control?.token === own.placement.control?.token) await present?.remove();
 }

@@ -4,23 +4,19 @@ import { keepRun } from '../../live/recorder.ts';
 import { eventsOf } from '../../live/simulated-run.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
-import { Reference } from '../../verify/simulated/reference.ts';
+import type { Reference } from '../../verify/simulated/reference.ts';
 import type { Judged } from '../../verify/simulated/tasks.ts';
 import { verifySimulated } from '../../verify/simulated/verify-simulated.ts';
-import { Workers } from '../../verify/simulated/workers.ts';
+import type { Workers } from '../../verify/simulated/workers.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
 import { runOptions } from './run-options.ts';
 import type { VerifyJob } from './verify-job.ts';
 import type { Checklist } from './verify-output.ts';
 
 /** The threads that judge code in virtual time. They can be reused for many runs. */
-export class Threads {
-  readonly workers = new Workers();
-  readonly reference = new Reference();
-
-  async close(): Promise<void> {
-    await Promise.all([this.workers.close(), this.reference.close()]);
-  }
+export interface Threads {
+  workers: Workers;
+  reference: Reference;
 }
 
 /** A run in virtual time. */

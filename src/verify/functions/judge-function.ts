@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import type { Language } from '../../course/lessons/languages.ts';
 import { NOT_IMPLEMENTED } from '../not-implemented.ts';
+import type { Half } from '../simulated/tasks.ts';
 import { findFault } from './compare.ts';
 import type { Fault, FunctionCheck } from './function-check.ts';
 import { type Library, type Outcome, ownCalls, type Scenario } from './scenario.ts';
@@ -27,6 +28,8 @@ export interface Judging {
   fields?: ReadonlySet<string>;
   /** Default: INPUTS. */
   inputs?: number;
+  /** Which half of the inputs to try. Default: both. */
+  half?: Half;
 }
 
 /** What's wrong with a function. */
@@ -47,13 +50,15 @@ export async function judgeFunction(
   check: FunctionCheck,
   judging: Judging,
 ): Promise<FunctionFault | undefined> {
-  const { seed, inputs = INPUTS } = judging;
+  const { seed, inputs = INPUTS, half } = judging;
   const shrinkable = new Shrinkable(check.scenarios);
   const all = await fc.sample(shrinkable, { seed, numRuns: inputs });
   if (check.largest) all.splice(-1, 1, new fc.Value(check.largest, undefined));
   let found: Found | undefined;
-  for (let tried = 0; !found && tried < inputs; ) {
-    const next = all.slice(tried, tried === 0 ? FIRST_INPUTS : tried + INPUTS);
+  const middle = Math.ceil(inputs / 2);
+  const end = half === 'first' ? middle : inputs;
+  for (let tried = half === 'second' ? middle : 0; !found && tried < end; ) {
+    const next = all.slice(tried, Math.min(end, tried === 0 ? FIRST_INPUTS : tried + INPUTS));
     found = await firstFault(check, next, judging);
     tried += next.length;
   }

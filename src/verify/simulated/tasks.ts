@@ -32,12 +32,16 @@ export interface Functions {
   reference: Program;
 }
 
+export type Half = 'first' | 'second';
+
 /** A check or a function to judge once, in a world that depends only on the seed. */
 export interface Task {
   id: string;
   isFunction?: boolean;
   /** How many inputs a function gets. Default: INPUTS. */
   inputs?: number;
+  /** Which half of them this task tries. Default: both. */
+  half?: Half;
   seed: number;
   /** Whether to return a recording, even if the check passes. */
   record?: boolean;

@@ -136,12 +136,9 @@ async function judgeItem(
   options: SimulatedOptions,
   review: AbortSignal,
 ): Promise<Done> {
-  const { seed, inputs, workers } = options;
+  if ('scenarios' in item) return judgeInputs(item, options, review);
+  const { seed, workers } = options;
   const { id } = item;
-  if ('scenarios' in item) {
-    const task = { id, isFunction: true, seed, ...(inputs && { inputs }) };
-    return { judged: await workers.judge(task, isReview(item, options) ? review : undefined), task };
-  }
   const { seeds = 1 } = item;
   const tasks = Array.from({ length: seeds }, (_, more): Task => ({ id, seed: seed + more }));
   const judged = await Promise.all(tasks.map((task) => workers.judge(task)));
@@ -149,6 +146,26 @@ async function judgeItem(
   const undecided = judged.findIndex(({ verdict }) => verdict !== 'pass');
   const index = Math.max(0, failed < 0 ? undecided : failed);
   return { judged: judged[index]!, task: tasks[index]! };
+}
+
+/** Learners are waiting for the first function, so two workers share its inputs. */
+async function judgeInputs(
+  check: FunctionCheck,
+  options: SimulatedOptions,
+  review: AbortSignal,
+): Promise<Done> {
+  const { seed, inputs, workers, functions } = options;
+  const task = { id: check.id, isFunction: true, seed, ...(inputs && { inputs }) };
+  const signal = isReview(check, options) ? review : undefined;
+  if (check !== functions?.[0]) return { judged: await workers.judge(task, signal), task };
+  const [first, second] = [
+    workers.judge({ ...task, half: 'first' }, signal),
+    workers.judge({ ...task, half: 'second' }, signal),
+  ];
+  // If the first half fails, the second one doesn't matter, even if it's an error.
+  second.catch(() => {});
+  const judged = await first;
+  return { judged: judged.verdict === 'pass' ? await second : judged, task };
 }
 
 /**
