@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
@@ -45,6 +46,18 @@ test.each([
     unsimulated: { node: 'node1', what, place },
   });
 });
+
+test.runIf(process.platform === 'linux')(
+  'nodes share a CPU with their thread, until the check is over',
+  async () => {
+    const code = 'assert len(__import__("os").sched_getaffinity(0)) == 1';
+    expect(await judgeWith(code)).toMatchObject({ verdict: 'pass' });
+    const allowed = readdirSync('/proc/self/task').map(
+      (thread) => /^Cpus_allowed:.*/m.exec(readFileSync(`/proc/self/task/${thread}/status`, 'utf8'))![0],
+    );
+    expect(new Set(allowed).size).toBe(1);
+  },
+);
 
 test('an endless loop is a failure that names its line', async () => {
   const { verdict, failure } = await judgeWith('while True: pass');

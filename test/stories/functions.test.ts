@@ -57,6 +57,22 @@ test.each([
 });
 
 test.each([
+  ['an early input', replace('messaging/inbox.ts', 'this.#replies.delete(message.id);', '')],
+  ['only the last input', replace('messaging/inbox.ts', '= 10_000', '= 9_000')],
+])('a mistake that shows in %s is the same when two workers share the inputs', async (_, change) => {
+  const code = await writtenSolution(1, { languages: ['typescript'], change });
+  const functions = await loadFunctions(1, 'typescript');
+  const judgeReceive = async (order: typeof functions) => {
+    const { results } = await judgeFunctions(code, order, workers);
+    const { verdict, failure } = results.find(({ id }) => id === 'receive')!;
+    return { verdict, expected: failure?.expected, seen: failure?.seen };
+  };
+  const asLast = await judgeReceive(functions);
+  expect(asLast.verdict).toBe('fail');
+  expect(await judgeReceive(functions.toReversed())).toEqual(asLast);
+});
+
+test.each([
   ['typescript', replace('messaging/inbox.ts', 'const known =', 'for (;;);\n    const known =')],
   ['python', replace('messaging/inbox.py', 'known =', 'while True: pass\n        known =')],
 ] as const)('a function in %s that never ends is found, with its line', async (language, change) => {
