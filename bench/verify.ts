@@ -3,25 +3,30 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { ExitCode } from '../src/machine/user-error.ts';
 import { writeSolution } from '../src/verify/write-solution.ts';
+import { type Measured, quietMedian } from './quiet.ts';
 import { eachSession, seconds, table } from './sessions.ts';
 import { DSC, inWorkspace } from './workspace.ts';
+
+/** Each run has another seed, and some seeds take longer than others. */
+const RUNS = 3;
 
 /** @returns the lines of the report */
 export async function measureVerify(hasDocker: boolean): Promise<string[]> {
   const rows = await eachSession(async (session, lang) => {
     const onProcesses = await inWorkspace({ session, lang, runtime: 'process' }, async (workspace) => {
-      const starter = await timeToVerdict(workspace, [], ExitCode.checksFailed);
+      const starter = await quietMedian(RUNS, () => timeToVerdict(workspace, [], ExitCode.checksFailed));
       await writeSolution(workspace, session);
       const live = await timeToVerdict(workspace, ['--live']);
-      const first = await timeToVerdict(workspace, ['--simulated']);
-      return { starter, live, first, both: await timeToVerdict(workspace, []) };
+      const first = await quietMedian(RUNS, () => timeToVerdict(workspace, ['--simulated']));
+      return { starter, live, first, both: await quietMedian(RUNS, () => timeToVerdict(workspace, [])) };
     });
     const { starter, live, first, both } = onProcesses;
-    const show = (ms: number, budgetMs: number) => `${seconds(ms, budgetMs)} (${(ms / live).toFixed(2)})`;
+    const show = ({ ms, isDisturbed }: Measured, budgetMs: number) =>
+      `${seconds(ms, budgetMs)}${isDisturbed ? '†' : ''} (${(ms / live).toFixed(2)})`;
     const inDocker = () =>
       inWorkspace({ session, lang, runtime: 'docker' }, async (workspace) => {
         await writeSolution(workspace, session);
-        return show(await timeToVerdict(workspace, []), 18_000);
+        return show(await quietMedian(1, () => timeToVerdict(workspace, [])), 18_000);
       });
     return [
       seconds(live),
@@ -39,7 +44,7 @@ export async function measureVerify(hasDocker: boolean): Promise<string[]> {
     'both acts in Docker, <= 18 s',
   ];
   return [
-    'In parentheses: the ratio to all checks on live nodes, which is how dsc used to verify.',
+    `The median of ${RUNS} runs; a single run in the first and last columns. In parentheses: the ratio to all checks on live nodes, which is how dsc used to verify. A † means that other machines kept taking CPU time from this one.`,
     '',
     ...table(columns, rows),
   ];
