@@ -273,14 +273,14 @@ export const typescript: Mutant[] = [
     id: 'one-is-a-majority',
     mistake: 'commits everything in its own log',
     file: COMMIT,
-    replace: [['hasMajority(stored, node.clusterSize)', 'stored >= 1']],
+    replace: [['hasMajority(stored, node.clusterSize)', '(stored >= 1)']],
   },
   {
     id: 'waits-for-everybody',
     mistake: 'commits only what all nodes have',
     ignores: 'Find the last entry that a majority has.',
     file: COMMIT,
-    replace: [['hasMajority(stored, node.clusterSize)', 'stored === node.clusterSize']],
+    replace: [['hasMajority(stored, node.clusterSize)', '(stored === node.clusterSize)']],
   },
   {
     id: 'forgets-itself',
