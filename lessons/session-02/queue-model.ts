@@ -221,7 +221,9 @@ export class QueueModel {
     // Asking for the previous task took time.
     await this.#untilCertain();
     const { id, payload, status, retries, result } = task;
-    const { body } = await this.#broker.call('GET', `/task/${id}`);
+    const response = await this.#broker.call('GET', `/task/${id}`);
+    this.#trial.expectStatus(response, 200, `GET /task/${id} ${when}`);
+    const { body } = response;
     const seen = {
       payload: body?.payload,
       status: body?.status,

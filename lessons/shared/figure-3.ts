@@ -19,12 +19,14 @@ export interface Statement {
 /** What happened in a term, as far as the nodes' messages show. */
 class Term {
   leader: string | undefined;
+  /** When the leader first acted as one, epoch ms. */
+  ledAt: number | undefined;
   /** The candidate that each voter voted for. */
   readonly votes = new Map<string, string>();
-  /** The entries that the leader sent, by index. */
-  readonly entries = new Map<number, Position>();
-  /** The highest index that the leader reported as committed. */
-  commitIndex = 0;
+  /** The entries that the leader sent, by index, and when it first did, epoch ms. */
+  readonly entries = new Map<number, { entry: Position; at: number }>();
+  /** Each index that the leader reported as committed, and when it first did, epoch ms. Oldest first. */
+  readonly commits = new Map<number, number>();
   /** By node: the highest index up to which its log is known to match the leader's. */
   readonly confirmed = new Map<string, number>();
 }
@@ -64,11 +66,14 @@ export async function expectFigure3(
     if (!['AppendEntries', 'Replicate', 'Heartbeat'].includes(type)) continue;
     settled.once(`the leader of term ${number}`, from, at);
     term.leader = from;
-    term.commitIndex = Math.max(term.commitIndex, data.leaderCommit ?? data.commitIndex);
+    term.ledAt ??= at;
+    const commitIndex = data.leaderCommit ?? data.commitIndex;
+    if (!term.commits.has(commitIndex)) term.commits.set(commitIndex, at);
     let previous = { index: data.prevLogIndex ?? data.prevIndex, term: data.prevLogTerm ?? data.prevTerm };
     for (const entry of data.entries ?? []) {
       settled.once(`entry ${entry.index} of term ${entry.term}`, { ...entry, after: previous.term }, at);
-      term.entries.set(entry.index, entry);
+      if (term.entries.get(entry.index)?.entry.term !== entry.term)
+        term.entries.set(entry.index, { entry, at });
       previous = entry;
     }
     if (response?.data?.success === true) {
@@ -105,12 +110,14 @@ function expectRemembered(
 /** Every committed entry is in the logs of all later leaders. */
 function expectLeadersComplete(trial: Trial, terms: readonly [number, Term][]): void {
   const committed = new Map<number, { entry: Position; by: number }>();
-  for (const [number, { entries, commitIndex }] of terms) {
-    for (const [index, entry] of entries) {
+  for (const [number, { entries, commits }] of terms) {
+    const commitIndex = Math.max(0, ...commits.keys());
+    for (const [index, { entry, at }] of entries) {
       const known = committed.get(index);
       trial.expect(known === undefined || known.entry.term === entry.term, () => ({
         expected: `entry ${index}, which the leader of term ${known!.by} had committed, stays the same: ${brief(known!.entry)}`,
         seen: `the leader of term ${number} has ${brief(entry)}`,
+        at,
         conclusive: true,
       }));
       if (index <= commitIndex && !known) committed.set(index, { entry, by: number });
@@ -124,12 +131,13 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
   const isMajority = (nodes: readonly unknown[]) => nodes.length > size / 2;
   /** The highest index that any majority has confirmed so far. */
   let safe = FIRST_ENTRIES;
-  for (const [place, [number, { leader, votes, confirmed, commitIndex }]] of terms.entries()) {
+  for (const [place, [number, { leader, ledAt, votes, confirmed, commits }]] of terms.entries()) {
     if (!leader) continue;
     const voters = [...votes].filter(([, candidate]) => candidate === leader).map(([voter]) => voter);
     trial.expect(place < UNSEEN_TERMS || isMajority(voters), () => ({
       expected: `${leader}, which leads in term ${number}, was elected by more than half of ${size} nodes`,
       seen: `it got the votes of ${voters.join(' and ') || 'no node'}`,
+      at: ledAt,
       conclusive: true,
     }));
     for (const index of confirmed.values()) {
@@ -138,11 +146,15 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
       }
     }
     // In sessions 4 and 5, nodes also confirm entries in other ways.
-    trial.expect(confirmed.size === 0 || commitIndex <= safe, () => ({
-      expected: `the leader of term ${number} commits only what more than half of ${size} nodes have: up to entry ${safe}`,
-      seen: `it told the others that everything up to entry ${commitIndex} was committed`,
-      conclusive: true,
-    }));
+    if (confirmed.size === 0) continue;
+    for (const [commitIndex, at] of commits) {
+      trial.expect(commitIndex <= safe, () => ({
+        expected: `${leader}, which leads in term ${number}, commits only what more than half of ${size} nodes have: up to entry ${safe}`,
+        seen: `it told the others that everything up to entry ${commitIndex} was committed`,
+        at,
+        conclusive: true,
+      }));
+    }
   }
 }
 
