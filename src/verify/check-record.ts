@@ -17,6 +17,8 @@ export class CheckRecord {
   readonly events: TimelineRow[] = [];
   /** Nodes that the check stopped on purpose and hasn't started again. */
   readonly stopped = new Set<string>();
+  /** Whether the check is made of random steps. */
+  isRandom = false;
   readonly #onEvent: (event: TimelineRow) => void;
 
   /** @param onEvent called with each fault and note as it happens */

@@ -64,6 +64,7 @@ export async function explain(
       routine: lesson.routine ?? [],
       about: `${how.expected} ${how.seen}`,
       until: 'at' in how ? how.at : undefined,
+      isRandom: record.isRandom,
     }),
     output: newestOf(
       lines.filter(({ text }) => !parseTrace(text)).map(({ node, text }) => `${node} | ${text}`),

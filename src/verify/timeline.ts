@@ -21,6 +21,8 @@ export interface TimelineRow {
   whole?: WholeMessage;
   /** Set on the row at which the promise broke, as far as dsc can tell. */
   decisive?: true;
+  /** Set on rows that are there only because there was room. They're the first to go on a small screen. */
+  isFiller?: true;
 }
 
 /** A complete message, except that long bodies are cut off after 4 KiB. */
@@ -62,6 +64,9 @@ const CLIENT = 'client';
 
 const MOST_ROWS = 24;
 const MOST_FAULTS = 4;
+const MOST_RANDOM_FAULTS = 8;
+const MOST_WRITE_ROWS = 4;
+const MOST_NAMED_ROWS = 12;
 
 /** A row keeps at most this many characters of a body. The wire doesn't record more, either. */
 const MOST_TEXT = 4_096;
@@ -83,13 +88,15 @@ export interface TimelineSources {
   about: string;
   /** Epoch ms at which the story ends. Default: now. */
   until?: number | undefined;
+  /** Whether it's a run with random faults. Such a run goes on for a while after the damage is done. */
+  isRandom?: boolean;
 }
 
 /**
- * Matches an id that a check or a node has made up: `task-7f3a12`, `node2-41`; or a value that only one
- * client wrote: `2.17`.
+ * Matches an id that a check or a node has made up: `task-7f3a12`, `node2-41`; or a value or key that only one
+ * client wrote: `2.17`, `x2.3`.
  */
-const ID = /[\w-]*\w-\w*\d[\w-]*|\b\d+\.\d+\b(?! m?s\b)/g;
+const ID = /[\w-]*\w-\w*\d[\w-]*|\b[a-z]?\d+\.\d+\b(?! m?s\b)/g;
 
 /** A text that somebody sent, with its quotation marks. */
 const QUOTED = /"[^"]{1,40}"/g;
@@ -97,16 +104,20 @@ const QUOTED = /"[^"]{1,40}"/g;
 /** How a verdict names a field of a message: `term 3`. */
 const FIELD = /\b([a-z]+) (\d+)\b/g;
 
+/** How a verdict names an entry of a log: `entry 9`. */
+const ENTRY = /\bentry (\d+)\b/g;
+
 /**
  * How many of the checker's latest GET requests are shown. Earlier ones only repeat that all was well, unless
  * they asked for something that the verdict names.
  */
 const MOST_LOOKS = 2;
 
-/** Whatever a node did in the same millisecond in which it was killed, it did before. */
+/** Whatever a node did in the same millisecond in which it was killed, it did before. Only its restart comes later. */
 function inOrder(one: TimelineRow, other: TimelineRow): number {
-  const isKill = ({ fault }: TimelineRow) => Number(fault?.kind === 'kill');
-  return one.at - other.at || isKill(one) - isKill(other);
+  const isLate = ({ fault, from, label }: TimelineRow) =>
+    Number(fault?.kind === 'kill' || label.startsWith(`${from} restarted`));
+  return one.at - other.at || isLate(one) - isLate(other);
 }
 
 /**
@@ -122,7 +133,6 @@ export function buildTimeline(sources: TimelineSources): Timeline {
     ...looks.slice(-MOST_LOOKS),
     ...[...lastLooks.values()].filter(({ path }) => names(about)({ label: path })),
   ]);
-  // A request and its response go together.
   const exchanges = [
     ...events.map((event) => [event]),
     ...calls
@@ -131,8 +141,7 @@ export function buildTimeline(sources: TimelineSources): Timeline {
     ...messages.map((message) => messageRows(message, began)),
   ].filter(([first]) => !isRoutine(first!) && first!.at <= until - began);
   exchanges.sort(([one], [other]) => one!.at - other!.at);
-  const shown = chooseExchanges(exchanges, about);
-  const story = shown.flat().sort(inOrder);
+  const story = chooseRows(exchanges, sources).sort(inOrder);
   const signs = [quotes(about), names(about), isChangeAt(about), () => true];
   const decisive = signs.map((isDecisive) => story.findLast(isDecisive)).find((row) => row !== undefined);
   const rows = story.map((row) => (row === decisive ? { ...row, decisive: true as const } : row));
@@ -146,41 +155,73 @@ export function buildTimeline(sources: TimelineSources): Timeline {
   };
 }
 
+/** A request and its response, or a single event. */
+type Exchange = readonly TimelineRow[];
+
 /**
- * The newest exchanges that fit. Half of the space is for those about what the verdict names, starting with
- * those that have the most in common with it. The last faults of nodes that it names are always there, and messages
- * that go on all the time only if there's room for them.
+ * Chooses the faults that matter, the exchanges about what the verdict names, and the checker's last call. The newest
+ * of the others fill the remaining room. Messages that go on all the time are the last to get any.
  */
-function chooseExchanges(exchanges: readonly TimelineRow[][], about: string): TimelineRow[][] {
-  const relevance = relevanceTo(about);
-  const mostIn = (rows: readonly TimelineRow[]) => Math.max(...rows.map(relevance));
-  const isFault = ([row]: readonly TimelineRow[]) =>
-    row?.kind === 'fault' && row.from !== undefined && about.includes(row.from);
+function chooseRows(exchanges: readonly Exchange[], sources: TimelineSources): TimelineRow[] {
   const lastLooks = new Map(exchanges.filter(isLook).map((look) => [look[0]!.label, look]));
-  const isRepeated = (look: TimelineRow[]) => isLook(look) && lastLooks.get(look[0]!.label) !== look;
-  const chosen = new Set<TimelineRow[]>();
-  const add = (candidates: readonly TimelineRow[][], most: number) => {
-    let room = most;
-    for (const exchange of candidates.toReversed()) {
-      if (chosen.has(exchange)) continue;
-      room -= exchange.length;
-      if (room < 0) return;
-      chosen.add(exchange);
-    }
-  };
+  const isRepeated = (look: Exchange) => isLook(look) && lastLooks.get(look[0]!.label) !== look;
   const eventful = exchanges.filter((exchange) => !exchange[0]!.isRoutine && !isRepeated(exchange));
-  add(exchanges.filter(isFault), MOST_FAULTS);
-  const named = eventful.filter((rows) => mostIn(rows) > 0);
-  add(
-    named.toSorted((one, other) => mostIn(one) - mostIn(other)),
-    MOST_ROWS / 2,
-  );
-  for (const others of [eventful, exchanges]) add(others, MOST_ROWS - [...chosen].flat().length);
-  return exchanges.filter((exchange) => chosen.has(exchange));
+  const named = chooseNamed(eventful, sources.about);
+  const lastCall = exchanges.filter(isCall).slice(-1);
+  const essential = new Set([...chooseFaults(exchanges, sources), ...named, ...lastCall]);
+  const namedAt = named.flat().map(({ at }) => at);
+  const endsAt = sources.isRandom && named.length > 0 ? Math.max(...namedAt) : Infinity;
+  const chosen = new Set(essential);
+  for (const pool of [eventful, exchanges]) {
+    const others = pool.filter((exchange) => !chosen.has(exchange) && exchange[0]!.at <= endsAt);
+    for (const filler of lastOf(others, MOST_ROWS - [...chosen].flat().length)) chosen.add(filler);
+  }
+  const asFiller = (row: TimelineRow): TimelineRow => ({ ...row, isFiller: true });
+  return exchanges
+    .filter((exchange) => chosen.has(exchange))
+    .flatMap((exchange) => (essential.has(exchange) ? exchange : exchange.map(asFiller)));
+}
+
+/** The last faults of the nodes that the verdict names. A random run is reduced to the faults it needs, so any can matter. */
+function chooseFaults(exchanges: readonly Exchange[], { about, isRandom }: TimelineSources): Exchange[] {
+  const faults = exchanges.filter(([row]) => row!.kind === 'fault');
+  const isAccused = ([row]: Exchange) => row!.from !== undefined && about.includes(row!.from);
+  const accused = lastOf(faults.filter(isAccused), MOST_FAULTS);
+  const others = isRandom ? faults.filter((fault) => !accused.includes(fault)) : [];
+  return [...accused, ...lastOf(others, MOST_RANDOM_FAULTS - accused.length)];
+}
+
+/** The exchanges that have the most in common with the verdict. */
+function chooseNamed(exchanges: readonly Exchange[], about: string): Exchange[] {
+  const relevance = relevanceTo(about);
+  const mostIn = (exchange: Exchange) => Math.max(...exchange.map(relevance));
+  const named = exchanges
+    .filter((each) => mostIn(each) > 0)
+    .sort((one, other) => mostIn(one) - mostIn(other));
+  // A check that waits for a value reads it again and again. That must not crowd out the writes.
+  const isWrite = (exchange: Exchange) => isCall(exchange) && !isLook(exchange);
+  const writes = lastOf(named.filter(isWrite), MOST_WRITE_ROWS);
+  const others = named.filter((exchange) => !writes.includes(exchange));
+  return [...writes, ...lastOf(others, MOST_NAMED_ROWS)];
+}
+
+/** The last exchanges that fit in this many rows. */
+function lastOf(exchanges: readonly Exchange[], rows: number): Exchange[] {
+  let room = rows;
+  const firstLeftOut = exchanges.findLastIndex(({ length }) => {
+    room -= length;
+    return room < 0;
+  });
+  return exchanges.slice(firstLeftOut + 1);
+}
+
+/** Whether it's one of the checker's own calls. */
+function isCall([first]: Exchange): boolean {
+  return first!.from === CLIENT;
 }
 
 /** Whether an exchange only reads something. */
-function isLook([first]: readonly TimelineRow[]): boolean {
+function isLook([first]: Exchange): boolean {
   return first!.whole?.what.startsWith('GET ') === true;
 }
 
@@ -192,22 +233,26 @@ function quotes(about: string): (row: TimelineRow) => boolean {
   };
 }
 
-/** @returns whether a row is about something that the verdict names */
+/** @returns whether a row's label has something that the verdict names */
 function names(about: string): (row: Pick<TimelineRow, 'label'>) => boolean {
   const relevance = relevanceTo(about);
-  return (row) => relevance(row) > 0;
+  return ({ label }) => relevance({ label }) > 0;
 }
 
 /** @returns how many things a row has in common with the verdict; 0 if they're only nodes */
-function relevanceTo(about: string): (row: Pick<TimelineRow, 'label' | 'from' | 'to'>) => number {
+function relevanceTo(about: string): (row: Pick<TimelineRow, 'label' | 'from' | 'to' | 'whole'>) => number {
   const texts = about.match(QUOTED) ?? [];
   const ids = [...new Set([...(about.match(ID) ?? []).map(briefValue), ...texts])];
   const fields = [...about.matchAll(FIELD)].map(([, name, value]) => `${name}=${value}`);
-  return ({ label, from, to }) => {
+  const entries = [...new Set([...about.matchAll(ENTRY)].map(([, index]) => index))];
+  return ({ label, from, to, whole }) => {
     const words = label.split(' ');
+    // A label leaves out the entries that a message carries, unless they're short.
+    const carries = (index: string) => whole?.body.includes(`"index":${index},`);
     const named = [
       ...ids.filter((id) => label.includes(id)),
       ...fields.filter((field) => words.includes(field)),
+      ...entries.filter((index) => words.includes(`index=${index}`) || carries(index!)),
     ];
     const nodes = [from, to].filter((node) => node !== undefined && about.includes(node));
     return named.length && named.length + nodes.length;

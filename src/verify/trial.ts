@@ -248,6 +248,7 @@ export class LiveTrial implements Trial {
   }
 
   leavesOut(step: string): boolean {
+    this.record.isRandom = true;
     return this.#simulation?.leavesOut(step) ?? false;
   }
 

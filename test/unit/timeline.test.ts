@@ -1,4 +1,6 @@
+import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
+import { renderTimeline } from '../../src/cli/output/timeline.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';
 import { describeDifference } from '../../src/verify/difference.ts';
 import { buildTimeline, type ClientCall } from '../../src/verify/timeline.ts';
@@ -99,6 +101,56 @@ test('whatever a node did in the instant in which it was killed comes before tha
   ];
   const labels = buildTimeline({ ...sources, events }).rows.map(({ label }) => label);
   expect(labels).toEqual(['apply index=9', 'node1 killed']);
+});
+
+test('a node is killed before it restarts, even in the same instant', () => {
+  const fault = { at: 5, kind: 'fault' as const, from: 'node1' };
+  const events = [
+    { ...fault, label: 'node1 killed', fault: { id: 'a', kind: 'kill' as const } },
+    { ...fault, label: 'node1 restarted' },
+  ];
+  const labels = buildTimeline({ ...sources, events }).rows.map(({ label }) => label);
+  expect(labels).toEqual(['node1 killed', 'node1 restarted']);
+});
+
+/** A write is lost early in a random run, which then goes on for a long time. */
+const lostEarly = buildTimeline({
+  ...sources,
+  calls: [
+    call(20, 'PUT', '/w-1a'),
+    ...Array.from({ length: 40 }, (_, n) => call(100 + n, 'PUT', '/other')),
+    call(200, 'GET', '/log'),
+  ],
+  events: [
+    { at: 10, kind: 'fault', from: 'node1', label: 'node1 isolated' },
+    { at: 15, kind: 'note', from: 'node1', label: 'timeout' },
+    { at: 30, kind: 'note', from: 'node1', label: 'apply index=9' },
+    { at: 40, kind: 'fault', label: 'all links healed' },
+  ],
+  about: 'the write of w-1a is entry 9',
+  isRandom: true,
+});
+
+test("a random run's story has its faults and the entry in question, but not what happened afterward", () => {
+  expect(lostEarly.rows.map(({ label }) => label)).toEqual([
+    ...['node1 isolated', 'timeout', 'PUT /w-1a', '200', 'apply index=9', 'all links healed'],
+    ...['GET /log', '200'],
+  ]);
+});
+
+test("the writes of a key are in the story, however often it's read afterward", () => {
+  const events = Array.from({ length: 60 }, (_, n) => {
+    return { at: 100 + n, kind: 'message' as const, from: 'node1', to: 'node2', label: 'read key=x1.0' };
+  });
+  const calls = [call(0, 'PUT', '/x1.0'), call(5, 'DELETE', '/x1.0'), call(200, 'GET', '/x1.0')];
+  const { rows } = buildTimeline({ ...sources, calls, events, about: 'node1 and node2 still have x1.0' });
+  expect(rows.map(({ label }) => label)).toEqual(expect.arrayContaining(['PUT /x1.0', 'DELETE /x1.0']));
+});
+
+test('on a small screen, the rows that only filled the room go first', () => {
+  const shown = renderTimeline(lostEarly, new Chalk({ level: 0 }), 80, lostEarly.rows.length - 1).join('\n');
+  expect(shown).toContain('node1 isolated');
+  expect(shown).not.toContain('timeout');
 });
 
 test('for long lists, only the difference is described', () => {

@@ -19,7 +19,7 @@ const LEAST_LABEL = 20;
  * Draws a space-time diagram as text: a column for each participant, time running down, and an arrow for each
  * message.
  * @param columns the terminal's width; labels are cut to fit
- * @param most the maximum number of events; earlier ones are left out
+ * @param most the maximum number of events; the least important ones are left out
  */
 export function renderTimeline(
   timeline: Timeline,
@@ -29,7 +29,7 @@ export function renderTimeline(
 ): string[] {
   const width = columns === Infinity ? WIDEST : columns;
   const { participants } = timeline;
-  const rows = timeline.rows.slice(-most);
+  const rows = mostImportant(timeline.rows, most);
   const earlier = timeline.earlier + timeline.rows.length - rows.length;
   if (rows.length === 0) return [];
   const fitting = Math.floor((width - BESIDE - LEAST_LABEL) / participants.length);
@@ -48,6 +48,13 @@ export function renderTimeline(
     );
   }
   return lines;
+}
+
+/** Leaves out fillers first, and then other rows, starting with the earliest. */
+function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[] {
+  const rank = ({ isFiller, decisive }: TimelineRow) => (decisive ? 2 : Number(!isFiller));
+  const kept = new Set(rows.toSorted((one, other) => rank(one) - rank(other)).slice(-most));
+  return rows.filter((row) => kept.has(row));
 }
 
 /** The names above their lanes. If one is too long for its lane, every other name goes on a second line. */
