@@ -147,10 +147,11 @@ test("the writes of a key are in the story, however often it's read afterward", 
   expect(rows.map(({ label }) => label)).toEqual(expect.arrayContaining(['PUT /x1.0', 'DELETE /x1.0']));
 });
 
-test('on a small screen, the rows that only filled the room go first', () => {
-  const shown = renderTimeline(lostEarly, new Chalk({ level: 0 }), 80, lostEarly.rows.length - 1).join('\n');
-  expect(shown).toContain('node1 isolated');
-  expect(shown).not.toContain('timeout');
+test('on a small screen, the rows that only filled the room go first, and the faults last', () => {
+  const shown = (most: number) => renderTimeline(lostEarly, new Chalk({ level: 0 }), 80, most).join('\n');
+  expect(shown(lostEarly.rows.length - 1)).toMatch(/isolated.*PUT/s);
+  expect(shown(lostEarly.rows.length - 1)).not.toContain('timeout');
+  expect(shown(3)).toMatch(/isolated.*apply.*healed/s);
 });
 
 test('for long lists, only the difference is described', () => {

@@ -15,6 +15,9 @@ const WIDEST = 96;
 /** Lanes shrink until there's this much room for labels. */
 const LEAST_LABEL = 20;
 
+/** How many faults are shown, however little room there is. */
+const KEPT_FAULTS = 3;
+
 /**
  * Draws a space-time diagram as text: a column for each participant, time running down, and an arrow for each
  * message.
@@ -50,9 +53,10 @@ export function renderTimeline(
   return lines;
 }
 
-/** Leaves out fillers first, and then other rows, starting with the earliest. */
+/** Leaves out fillers first, and then other rows, starting with the earliest. The decisive row and the last faults stay. */
 function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[] {
-  const rank = ({ isFiller, decisive }: TimelineRow) => (decisive ? 2 : Number(!isFiller));
+  const faults = rows.filter(({ kind }) => kind === 'fault').slice(-KEPT_FAULTS);
+  const rank = (row: TimelineRow) => (row.decisive || faults.includes(row) ? 2 : Number(!row.isFiller));
   const kept = new Set(rows.toSorted((one, other) => rank(one) - rank(other)).slice(-most));
   return rows.filter((row) => kept.has(row));
 }
