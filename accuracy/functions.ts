@@ -51,8 +51,10 @@ await sideBySide(chosen, async (solution) => {
   if (wrong.length > 0) failed += 1;
   const verdict = wrong.length === 0 ? `${results.length} functions pass` : 'FAILED';
   console.log(`session ${session} ${language} ${id}: ${verdict} in ${(ms / 1000).toFixed(1)} s`);
-  for (const { id, failure, problem } of wrong)
+  for (const { id, failure, problem } of wrong) {
     console.log(`  ${id}: ${failure ? `${failure.expected}, ${failure.seen}` : problem!.why}`);
+    for (const line of failure?.evidence ?? []) console.log(`    ${line}`);
+  }
 });
 console.log(
   `${chosen.length - failed} of ${chosen.length} solutions pass, with ${args.inputs} inputs for each function`,

@@ -136,32 +136,34 @@ function requests(methods: Method[], lease = LONG_LEASE): fc.Arbitrary<Scenario>
       let isHeld = false;
       // The first tasks arrive at 0.
       let givenAt = 0;
-      let report: { name: Method; at: number } | undefined;
+      let report: { name: Method; id: string; at: number } | undefined;
       let leasedAt: number | undefined;
       // Without tasks, there's nothing to lease.
       const first = methods.includes('lease') && !pasts ? tasks : [];
       const times = first.map(() => 0);
       const results = new Map<string, unknown[]>();
       const calls = all.map(({ name, gap, task, payload, error, back, result }): Call => {
+        const id = tasks[task % tasks.length]!;
         at += gap * stepMs;
         // A worker can't report anything before it has its lease, and never reports success and failure at once. If the
         // broker looks at a report a little later, it mustn't find a lease that didn't exist before.
         const isReport = name === 'complete' || name === 'fail';
         const meetsReport = at === report?.at && name !== report.name;
-        // If two leases ran out at once, it would be unclear which task is available first.
-        const endsWithAnother = name === 'lease' && at === leasedAt && lease !== LONG_LEASE;
+        // If two leases or two pauses ended at once, it would be unclear which task is available first.
+        const endsWithAnother =
+          (name === 'lease' && at === leasedAt && lease !== LONG_LEASE) ||
+          (name === 'fail' && at === report?.at && id !== report.id);
         // If the broker waits for the disk before it looks for a task, it finds one that has arrived meanwhile.
         const isFound = name === 'enqueue' && at === leasedAt;
         const isCrowded = times.filter((time) => time === at).length === MOST_AT_ONCE;
         if (meetsReport || endsWithAnother || isFound || isCrowded || (isReport && at === givenAt))
           at += stepMs;
         times.push(at);
-        if (isReport) report = { name, at };
+        if (isReport) report = { name, id, at };
         else givenAt = at;
         if (name === 'lease') leasedAt = at;
         if (name === 'lease' && !isHeld) leases += 1;
         if (name !== 'enqueue') isHeld = name === 'lease';
-        const id = tasks[task % tasks.length]!;
         const leaseId = `${id}:${leases && Math.max(1, leases - back)}`;
         const reported = [id, leaseId];
         // If a worker repeats its report, it sends the same result.
