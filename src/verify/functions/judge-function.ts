@@ -28,7 +28,7 @@ export interface Judging {
   fields?: ReadonlySet<string>;
   /** Default: INPUTS. */
   inputs?: number;
-  /** Which half of the inputs to try. Default: both. */
+  /** Which half of the work to do. Default: both. */
   half?: Half;
 }
 
@@ -55,7 +55,8 @@ export async function judgeFunction(
   const all = await fc.sample(shrinkable, { seed, numRuns: inputs });
   if (check.largest) all.splice(-1, 1, new fc.Value(check.largest, undefined));
   let found: Found | undefined;
-  const middle = Math.ceil(inputs / 2);
+  // The largest input comes last, and takes about as long as half of the others.
+  const middle = Math.ceil(inputs * (check.largest ? 0.75 : 0.5));
   const end = half === 'first' ? middle : inputs;
   for (let tried = half === 'second' ? middle : 0; !found && tried < end; ) {
     const next = all.slice(tried, Math.min(end, tried === 0 ? FIRST_INPUTS : tried + INPUTS));

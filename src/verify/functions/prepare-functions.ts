@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { join, posix, relative, sep } from 'node:path';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { buildLibrary, type Program } from '../../stack/simulated/program.ts';
@@ -29,9 +29,21 @@ export async function prepareFunctions({ lesson, languages, code }: Code): Promi
 
 async function buildReference(session: number): Promise<Reference> {
   const tree = await deriveTree('typescript', { session, kind: 'snapshot' });
-  const modules = [...tree.keys()].flatMap((path) => /^(.+\/.+(?<!\/main))\.ts$/.exec(path)?.[1] ?? []);
+  const modules = [...tree.keys()]
+    .flatMap((path) => /^(.+\/.+(?<!\/main))\.ts$/.exec(path)?.[1] ?? [])
+    .filter((name) => !needsPackage(`${name}.ts`, tree));
   // This folder has the same files, but as they are at the end of the course.
   const folder = packagePath('solutions');
   const read = (path: string) => tree.get(relative(folder, path).replaceAll(sep, '/')) ?? '';
   return { program: await buildLibrary(folder, modules, read), modules };
+}
+
+/** An import of more than types, and not of one of Node's own modules. */
+const IMPORT = /^import (?!type )[^;]*from '(?!node:)(.+)';$/gm;
+
+/** Such a module handles real sockets, so it's never called directly. Bundling its package would delay every verdict. */
+function needsPackage(path: string, tree: ReadonlyMap<string, string>): boolean {
+  return [...tree.get(path)!.matchAll(IMPORT)].some(
+    ([, name]) => !name!.startsWith('.') || needsPackage(posix.join(path, '..', name!), tree),
+  );
 }

@@ -40,7 +40,7 @@ export interface Task {
   isFunction?: boolean;
   /** How many inputs a function gets. Default: INPUTS. */
   inputs?: number;
-  /** Which half of them this task tries. Default: both. */
+  /** Which half of the work this task does. Default: both. */
   half?: Half;
   seed: number;
   /** Whether to return a recording, even if the check passes. */

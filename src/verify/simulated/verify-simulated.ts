@@ -148,7 +148,7 @@ async function judgeItem(
   return { judged: judged[index]!, task: tasks[index]! };
 }
 
-/** Learners are waiting for the first function, so two workers share its inputs. */
+/** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
 async function judgeInputs(
   check: FunctionCheck,
   options: SimulatedOptions,
@@ -157,7 +157,8 @@ async function judgeInputs(
   const { seed, inputs, workers, functions } = options;
   const task = { id: check.id, isFunction: true, seed, ...(inputs && { inputs }) };
   const signal = isReview(check, options) ? review : undefined;
-  if (check !== functions?.[0]) return { judged: await workers.judge(task, signal), task };
+  const isAwaited = check === functions?.[0] || check === functions?.at(-1);
+  if (!isAwaited) return { judged: await workers.judge(task, signal), task };
   const [first, second] = [
     workers.judge({ ...task, half: 'first' }, signal),
     workers.judge({ ...task, half: 'second' }, signal),
