@@ -67,9 +67,11 @@ test.each([
     const { verdict, failure } = results.find(({ id }) => id === 'receive')!;
     return { verdict, expected: failure?.expected, seen: failure?.seen };
   };
-  const asLast = await judgeReceive(functions);
-  expect(asLast.verdict).toBe('fail');
-  expect(await judgeReceive(functions.toReversed())).toEqual(asLast);
+  // Only the first and the last function are shared.
+  const [backoff, retry, receive] = functions;
+  const whole = await judgeReceive([backoff!, receive!, retry!]);
+  expect(whole.verdict).toBe('fail');
+  expect(await judgeReceive(functions)).toEqual(whole);
 });
 
 test.each([
