@@ -126,10 +126,11 @@ const writeOf = ({ given }: Scenario): Answer => (given!.journal as any).sync.an
 function viewOfSequence(outcome: Outcome, scenario: Scenario): { calls?: any[]; appended?: number } {
   // judgeDisk says enough about a full disk.
   if (writeOf(scenario).throws) return {};
-  const ids = [...new Set(outcome.calls.map(({ returned }) => returned?.id))];
+  const ids = new Set(outcome.calls.map(({ returned }) => returned?.id));
+  const names = new Map([...ids].map((id, index) => [id, `id${index + 1}`]));
   const calls = resultsOf(outcome).map((result: any) => {
     const { returned } = result;
-    return returned ? { returned: { ...returned, id: `id${ids.indexOf(returned.id) + 1}` } } : result;
+    return returned ? { returned: { ...returned, id: names.get(returned.id) } } : result;
   });
   return { calls, appended: outcome.fakes.filter(({ name }) => name === 'append').length };
 }
