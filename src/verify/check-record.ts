@@ -38,6 +38,10 @@ export class CheckRecord {
     this.#enter({ at, kind: 'fault', label, ...(node && { from: node }), ...(fault && { fault }) });
   }
 
+  restart(label: string, node: string): void {
+    this.#enter({ at: now() - this.began, kind: 'fault', label, from: node, isRestart: true });
+  }
+
   #enter(event: TimelineRow): void {
     this.events.push(event);
     this.#onEvent(event);

@@ -25,7 +25,7 @@ export function recordedFaults(stack: Stack, record: CheckRecord): Faults {
     }),
     restart: async (node, options) => {
       const how = [options?.wipe && 'empty data', spellSettings(options?.settings ?? {})].filter(Boolean);
-      record.fault(`${node} restarted${how.length > 0 ? ` with ${how.join(' and ')}` : ''}`, node);
+      record.restart(`${node} restarted${how.length > 0 ? ` with ${how.join(' and ')}` : ''}`, node);
       record.stopped.add(node);
       await stack.restart(node, options);
       record.stopped.delete(node);

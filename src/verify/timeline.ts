@@ -17,6 +17,8 @@ export interface TimelineRow {
   isRoutine?: boolean;
   /** The fault in the ledger that this row is about. */
   fault?: FaultReference;
+  /** Set on the fault that starts a node again. */
+  isRestart?: true;
   /** The whole message, if the label only summarizes one. */
   whole?: WholeMessage;
   /** Set on the row at which the promise broke, as far as dsc can tell. */
@@ -104,9 +106,6 @@ const QUOTED = /"[^"]{1,40}"/g;
 /** How a verdict names a field of a message: `term 3`. */
 const FIELD = /\b([a-z]+) (\d+)\b/g;
 
-/** How a verdict names an entry of a log: `entry 9`. */
-const ENTRY = /\bentry (\d+)\b/g;
-
 /**
  * How many of the checker's latest GET requests are shown. Earlier ones only repeat that all was well, unless
  * they asked for something that the verdict names.
@@ -115,8 +114,7 @@ const MOST_LOOKS = 2;
 
 /** Whatever a node did in the same millisecond in which it was killed, it did before. Only its restart comes later. */
 function inOrder(one: TimelineRow, other: TimelineRow): number {
-  const isLate = ({ fault, from, label }: TimelineRow) =>
-    Number(fault?.kind === 'kill' || label.startsWith(`${from} restarted`));
+  const isLate = ({ fault, isRestart }: TimelineRow) => Number(isRestart ?? fault?.kind === 'kill');
   return one.at - other.at || isLate(one) - isLate(other);
 }
 
@@ -243,8 +241,9 @@ function names(about: string): (row: Pick<TimelineRow, 'label'>) => boolean {
 function relevanceTo(about: string): (row: Pick<TimelineRow, 'label' | 'from' | 'to' | 'whole'>) => number {
   const texts = about.match(QUOTED) ?? [];
   const ids = [...new Set([...(about.match(ID) ?? []).map(briefValue), ...texts])];
-  const fields = [...about.matchAll(FIELD)].map(([, name, value]) => `${name}=${value}`);
-  const entries = [...new Set([...about.matchAll(ENTRY)].map(([, index]) => index))];
+  const pairs = [...about.matchAll(FIELD)];
+  const fields = pairs.map(([, name, value]) => `${name}=${value}`);
+  const entries = [...new Set(pairs.flatMap(([, name, index]) => (name === 'entry' ? [index!] : [])))];
   return ({ label, from, to, whole }) => {
     const words = label.split(' ');
     // A label leaves out the entries that a message carries, unless they're short.
@@ -252,7 +251,7 @@ function relevanceTo(about: string): (row: Pick<TimelineRow, 'label' | 'from' | 
     const named = [
       ...ids.filter((id) => label.includes(id)),
       ...fields.filter((field) => words.includes(field)),
-      ...entries.filter((index) => words.includes(`index=${index}`) || carries(index!)),
+      ...entries.filter((index) => words.includes(`index=${index}`) || carries(index)),
     ];
     const nodes = [from, to].filter((node) => node !== undefined && about.includes(node));
     return named.length && named.length + nodes.length;

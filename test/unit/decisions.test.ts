@@ -30,6 +30,7 @@ const READS: Readonly<Record<string, string>> = {
   'src/stack/simulated/program.ts': 'source code',
   'src/stack/startup/': 'errors of Node and Python',
   'src/verify/explain.ts': 'what a stub of the starter throws, and errors of Node and Python',
+  'src/verify/functions/prepare-functions.ts': 'source code',
   'src/verify/not-implemented.ts': 'what a stub of the starter throws',
 };
 

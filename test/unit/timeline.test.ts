@@ -107,7 +107,7 @@ test('a node is killed before it restarts, even in the same instant', () => {
   const fault = { at: 5, kind: 'fault' as const, from: 'node1' };
   const events = [
     { ...fault, label: 'node1 killed', fault: { id: 'a', kind: 'kill' as const } },
-    { ...fault, label: 'node1 restarted' },
+    { ...fault, label: 'node1 restarted', isRestart: true as const },
   ];
   const labels = buildTimeline({ ...sources, events }).rows.map(({ label }) => label);
   expect(labels).toEqual(['node1 killed', 'node1 restarted']);
