@@ -51,7 +51,11 @@ export const experiments: Experiment[] = [
       const changes = await evidence.changes();
       const reigns = reignsIn(changes);
       for (const { name } of evidence.nodes) {
-        const elections = changes.filter(({ node, state }) => node === name && state === 'candidate');
+        // If the network heals just in time, the isolated node wins its last election.
+        const won = reigns.filter(({ node }) => node === name).map(({ term }) => term);
+        const elections = changes.filter(
+          ({ node, state, term }) => node === name && state === 'candidate' && !won.includes(term!),
+        );
         for (const leader of reigns) {
           // The leader didn't notice any of these elections.
           const lost = elections.filter(
