@@ -7,7 +7,7 @@ import { type Measured, quietMedian } from './quiet.ts';
 import { eachSession, seconds, table } from './sessions.ts';
 import { DSC, inWorkspace } from './workspace.ts';
 
-/** Each run has another seed, and some seeds take longer than others. */
+/** Each run has a different seed, and some seeds take longer than others. */
 const RUNS = 3;
 
 /** @returns the lines of the report */

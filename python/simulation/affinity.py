@@ -14,7 +14,7 @@ def pin(ids: Sequence[int], lane: int | None) -> None:
     """Limits processes and threads, and those they start, to a single CPU, if the system allows it.
 
     Args:
-        ids: As the system knows them.
+        ids: The system's ids of the processes and threads.
         lane: Different lanes get different CPUs while there are enough. None lifts the limit.
     """
     if sys.platform != "linux":

@@ -38,6 +38,7 @@ export class CheckRecord {
     this.#enter({ at, kind: 'fault', label, ...(node && { from: node }), ...(fault && { fault }) });
   }
 
+  /** Records that a node is being started again. */
   restart(label: string, node: string): void {
     this.#enter({ at: now() - this.began, kind: 'fault', label, from: node, isRestart: true });
   }

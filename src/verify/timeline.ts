@@ -112,7 +112,7 @@ const FIELD = /\b([a-z]+) (\d+)\b/g;
  */
 const MOST_LOOKS = 2;
 
-/** Whatever a node did in the same millisecond in which it was killed, it did before. Only its restart comes later. */
+/** Sorts by time. Within the same millisecond, kills and restarts come after everything else. */
 function inOrder(one: TimelineRow, other: TimelineRow): number {
   const isLate = ({ fault, isRestart }: TimelineRow) => Number(isRestart ?? fault?.kind === 'kill');
   return one.at - other.at || isLate(one) - isLate(other);

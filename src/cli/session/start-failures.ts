@@ -28,13 +28,10 @@ export function startFailures(failures: readonly StartFailure[], page: StartFail
     if (error?.place) lines.push('', ...sourceLines(error.place, page));
     if (printed) lines.push(text('It printed:'), ...printed.map((line) => INDENT + INDENT + line));
     if (fix) lines.push('', paragraph('  Fix: ', fix, width));
-    if (others.length > 0)
-      lines.push(
-        '',
-        text(
-          `${new Intl.ListFormat('en').format(others)} ${others.length > 1 ? 'have' : 'has'} the same problem.`,
-        ),
-      );
+    if (others.length > 0) {
+      const names = new Intl.ListFormat('en').format(others);
+      lines.push('', text(`${names} ${others.length > 1 ? 'have' : 'has'} the same problem.`));
+    }
     return index > 0 ? ['', ...lines] : lines;
   });
 }

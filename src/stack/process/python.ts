@@ -19,7 +19,7 @@ const COMPLETE = 'complete';
 
 const CANDIDATES = ['python3', 'python3.14', 'python3.13', 'python3.12', 'python3.11', 'python'];
 
-const ASK = 'import sys; print(sys.executable); print("%d.%d.%d" % sys.version_info[:3])';
+const PRINT_PATH_AND_VERSION = 'import sys; print(sys.executable); print("%d.%d.%d" % sys.version_info[:3])';
 
 /** The machine's Python. Finding it takes a tenth of a second if a version manager is in between. */
 let found: Awaited<ReturnType<typeof findPython>> | undefined;
@@ -81,7 +81,7 @@ export async function findPython(): Promise<{ path: string; version: string }> {
   const wanted = process.env.DSC_PYTHON;
   for (const candidate of wanted ? [wanted] : CANDIDATES) {
     // Every `dsc verify` gets here, and loading execa would take longer than asking.
-    const asked = await promisify(execFile)(candidate, ['-c', ASK]).catch(() => undefined);
+    const asked = await promisify(execFile)(candidate, ['-c', PRINT_PATH_AND_VERSION]).catch(() => undefined);
     const [path, version] = asked?.stdout.split(/\r?\n/) ?? [];
     const [major = 0, minor = 0] = version?.split('.').map(Number) ?? [];
     if (path && version && (major > 3 || (major === 3 && minor >= 11))) return { path, version };

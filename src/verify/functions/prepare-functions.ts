@@ -38,10 +38,13 @@ async function buildReference(session: number): Promise<Reference> {
   return { program: await buildLibrary(folder, modules, read), modules };
 }
 
-/** An import of more than types, and not of one of Node's own modules. */
+/** Matches any import except those of types and of Node's own modules. */
 const IMPORT = /^import (?!type )[^;]*from '(?!node:)(.+)';$/gm;
 
-/** Such a module handles real sockets, so it's never called directly. Bundling its package would delay every verdict. */
+/**
+ * Whether a module imports a package, directly or through other modules. Such modules handle real sockets, so dsc never
+ * calls their functions, and bundling them would only delay the verdict.
+ */
 function needsPackage(path: string, tree: ReadonlyMap<string, string>): boolean {
   return [...tree.get(path)!.matchAll(IMPORT)].some(
     ([, name]) => !name!.startsWith('.') || needsPackage(posix.join(path, '..', name!), tree),

@@ -138,8 +138,7 @@ async function judgeItem(
 ): Promise<Done> {
   if ('scenarios' in item) return judgeInputs(item, options, review);
   const { seed, workers } = options;
-  const { id } = item;
-  const { seeds = 1 } = item;
+  const { id, seeds = 1 } = item;
   const tasks = Array.from({ length: seeds }, (_, more): Task => ({ id, seed: seed + more }));
   const judged = await Promise.all(tasks.map((task) => workers.judge(task)));
   const failed = judged.findIndex(({ verdict }) => verdict === 'fail');
@@ -157,12 +156,10 @@ async function judgeInputs(
   const { seed, inputs, workers, functions } = options;
   const task = { id: check.id, isFunction: true, seed, ...(inputs && { inputs }) };
   const signal = isReview(check, options) ? review : undefined;
-  const isAwaited = check === functions?.[0] || check === functions?.at(-1);
-  if (!isAwaited) return { judged: await workers.judge(task, signal), task };
-  const [first, second] = [
-    workers.judge({ ...task, half: 'first' }, signal),
-    workers.judge({ ...task, half: 'second' }, signal),
-  ];
+  const isShared = check === functions?.[0] || check === functions?.at(-1);
+  if (!isShared) return { judged: await workers.judge(task, signal), task };
+  const first = workers.judge({ ...task, half: 'first' }, signal);
+  const second = workers.judge({ ...task, half: 'second' }, signal);
   // If the first half fails, the second one doesn't matter, even if it's an error.
   second.catch(() => {});
   const judged = await first;

@@ -17,7 +17,7 @@ import { EPOCH } from '../world/epoch.ts';
 const NEWLINE = '\n'.charCodeAt(0);
 const buffer = Buffer.alloc(1024 * 1024);
 
-/** The system's id for this thread. Only Linux tells. */
+/** The system's id for this thread. It's available only on Linux. */
 const THREAD_ID = existsSync('/proc/thread-self')
   ? Number(basename(realpathSync('/proc/thread-self')))
   : undefined;
