@@ -247,7 +247,7 @@ function relevanceTo(about: string): (row: Pick<TimelineRow, 'label' | 'from' | 
   return ({ label, from, to, whole }) => {
     const words = label.split(' ');
     // A label leaves out the entries that a message carries, unless they're short.
-    const carries = (index: string) => whole?.body.includes(`"index":${index},`);
+    const carries = (index: string) => new RegExp(`"index"\\s*:\\s*${index}\\b`).test(whole?.body ?? '');
     const named = [
       ...ids.filter((id) => label.includes(id)),
       ...fields.filter((field) => words.includes(field)),

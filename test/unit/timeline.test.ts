@@ -138,6 +138,21 @@ test("a random run's story has its faults and the entry in question, but not wha
   ]);
 });
 
+test.each(['{"index":9,"term":1}', '{"term": 1, "index": 9}'])(
+  'the message that carries the entry in question is in the story, if it has the form %s',
+  (entry) => {
+    const replicate = (at: number, carried: string) => ({
+      ...{ from: 'node2', to: 'node1', method: 'POST', path: '/raft', outcome: 'responded', faults: [] },
+      ...{ sentAt: 1_000 + at, deliveredAt: 1_000 + at, respondedAt: null, returnedAt: null, status: null },
+      body: `{"type":"Replicate","data":{"leader":"${'x'.repeat(80)}","entries":[${carried}]}}`,
+    });
+    const others = Array.from({ length: 60 }, (_, n) => replicate(10 + n, '{"index":90,"term":1}'));
+    const messages = [replicate(1, entry), ...others] as unknown as WireMessage[];
+    const { rows } = buildTimeline({ ...sources, messages, about: 'the write is entry 9' });
+    expect(rows[0]!.whole!.body).toContain(entry);
+  },
+);
+
 test("the writes of a key are in the story, however often it's read afterward", () => {
   const events = Array.from({ length: 60 }, (_, n) => {
     return { at: 100 + n, kind: 'message' as const, from: 'node1', to: 'node2', label: 'read key=x1.0' };
