@@ -47,9 +47,10 @@ def main(folder: str) -> None:
     if forked is None:
         end_process(0)
     inbox, outbox, start = forked
-    gc.set_threshold(50_000)
-    gc.enable()
     if "args" in start:
+        # Only nodes collect garbage. A process that calls functions ends too soon for that to pay off.
+        gc.set_threshold(50_000)
+        gc.enable()
         node.run(inbox, outbox, **start)
     node.perform(inbox, outbox, **start)
 

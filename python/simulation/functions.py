@@ -135,7 +135,7 @@ class Performance:
         count = 0
 
         def fits(answer: dict[str, Any], shown: Any) -> bool:
-            return includes(shown, answer.get("when", [])) and self._now < answer.get("until", math.inf)
+            return self._now < answer.get("until", math.inf) and includes(shown, answer.get("when", []))
 
         def give(answer: dict[str, Any]) -> Any:
             if does := answer.get("does"):

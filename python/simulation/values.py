@@ -53,7 +53,7 @@ def find(owner: Any, name: str) -> Any:
 def includes(value: Any, wanted: Any) -> bool:
     """Whether a value includes everything that the other one has."""
     if isinstance(wanted, dict):
-        return isinstance(value, dict) and all(includes(value.get(key), item) for key, item in wanted.items())
+        return isinstance(value, dict) and all(map(includes, map(value.get, wanted), wanted.values()))
     if isinstance(wanted, list):
         return isinstance(value, list) and all(map(includes, value, wanted))
     return bool(value == wanted)

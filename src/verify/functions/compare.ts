@@ -70,18 +70,19 @@ function everythingIn(outcome: Outcome): unknown {
  * The first place where two values differ. undefined and null count as the same, because Python only has
  * None.
  */
-function findDifference(expected: any, seen: any, path: string[] = []): Difference | undefined {
+function findDifference(expected: any, seen: any): Difference | undefined {
   if ((expected ?? null) === (seen ?? null)) return undefined;
   if (typeof expected === 'number' && typeof seen === 'number') {
     const grain = expected > EARLIEST_DATE ? DATE_GRAIN_MS : GRAIN;
-    return Math.abs(expected - seen) <= grain ? undefined : { path, expected, seen };
+    return Math.abs(expected - seen) <= grain ? undefined : { path: [], expected, seen };
   }
   const areObjects = expected && seen && typeof expected === 'object' && typeof seen === 'object';
   if (!areObjects || Array.isArray(expected) !== Array.isArray(seen) || expected.length !== seen.length)
-    return { path, expected, seen };
-  for (const key of new Set([...Object.keys(expected), ...Object.keys(seen)])) {
-    const difference = findDifference(expected[key], seen[key], [...path, key]);
-    if (difference) return difference;
+    return { path: [], expected, seen };
+  const extra = Object.keys(seen).filter((key) => !Object.hasOwn(expected, key));
+  for (const key of Object.keys(expected).concat(extra)) {
+    const difference = findDifference(expected[key], seen[key]);
+    if (difference) return { ...difference, path: [key, ...difference.path] };
   }
   return undefined;
 }

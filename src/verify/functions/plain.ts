@@ -1,5 +1,3 @@
-import { types } from 'node:util';
-
 /**
  * A value as it would be in JSON. Sets become sorted lists, Maps become objects, and functions are left out.
  * @param nameOf returns the name to show in place of an object, if it has one
@@ -9,8 +7,8 @@ export function plain(value: unknown, nameOf: (object: object) => string | undef
   if (typeof value !== 'object' || value === null) return value;
   const name = nameOf(value);
   if (name !== undefined) return name;
-  if (types.isPromise(value)) return 'a promise that was never awaited';
   if (Array.isArray(value)) return value.map((item) => plain(item, nameOf));
+  if (value instanceof Promise) return 'a promise that was never awaited';
   if (value instanceof Set) return [...value].map((item) => plain(item, nameOf)).sort();
   const fields: Record<string, unknown> = {};
   for (const [key, item] of value instanceof Map ? value : Object.entries(value)) {

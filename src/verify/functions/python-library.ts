@@ -1,5 +1,6 @@
 import type { PythonProgram } from '../../stack/simulated/python/interpreter.ts';
 import type { Place } from '../../stack/simulated/world/world.ts';
+import { mapFields } from './map-fields.ts';
 import { isSpecial, type Library, NotCallable, type Outcome, type Scenario } from './scenario.ts';
 
 interface Answer {
@@ -39,6 +40,5 @@ function withoutMaps(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (isSpecial(value) && value.$ === 'float') return rawJSON(value.value.toFixed(1));
   if (Array.isArray(value) || value instanceof Set) return [...value].map(withoutMaps);
-  const entries = value instanceof Map ? [...value] : Object.entries(value);
-  return Object.fromEntries(entries.map(([key, item]) => [key, withoutMaps(item)]));
+  return mapFields(value instanceof Map ? Object.fromEntries(value) : value, withoutMaps);
 }

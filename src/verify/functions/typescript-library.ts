@@ -4,6 +4,7 @@ import type { Program } from '../../stack/simulated/program.ts';
 import type { CompiledProgram } from '../../stack/simulated/world/program-process.ts';
 import { type Place, World } from '../../stack/simulated/world/world.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
+import { mapFields } from './map-fields.ts';
 import { plain } from './plain.ts';
 import {
   type Answer,
@@ -253,7 +254,7 @@ class Performance {
     if (value instanceof Set) return new Set([...value].map((item) => this.#make(item)));
     if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, this.#make(item)]));
     if (isSpecial(value)) return this.#bringToLife(value);
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, this.#make(item)]));
+    return mapFields(value, (item) => this.#make(item));
   }
 
   #bringToLife(value: Special): unknown {
@@ -288,7 +289,7 @@ class Performance {
       this.outcome.fakes.push(call);
       const fitting = answers.find((answer) => {
         const { when = [], until = Number.POSITIVE_INFINITY } = answer;
-        return isFitted(answer) && includes(shown, when) && this.#now < until;
+        return isFitted(answer) && this.#now < until && includes(shown, when);
       });
       const answer = fitting ?? inOrder[Math.min(calls++, inOrder.length - 1)];
       if (!answer) return undefined;

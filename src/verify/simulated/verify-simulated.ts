@@ -158,8 +158,9 @@ async function judgeInputs(
   const signal = isReview(check, options) ? review : undefined;
   const isShared = check === functions?.[0] || check === functions?.at(-1);
   if (!isShared) return { judged: await workers.judge(task, signal), task };
-  const first = workers.judge({ ...task, half: 'first' }, signal);
+  // The second half has the largest input, so it needs the head start.
   const second = workers.judge({ ...task, half: 'second' }, signal);
+  const first = workers.judge({ ...task, half: 'first' }, signal);
   // If the first half fails, the second one doesn't matter, even if it's an error.
   second.catch(() => {});
   const judged = await first;
