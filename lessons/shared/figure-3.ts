@@ -29,6 +29,10 @@ class Term {
   readonly commits = new Map<number, number>();
   /** By node: the highest index up to which its log is known to match the leader's. */
   readonly confirmed = new Map<string, number>();
+
+  confirm(node: string, index: number): void {
+    this.confirmed.set(node, Math.max(index, this.confirmed.get(node) ?? 0));
+  }
 }
 
 /**
@@ -45,14 +49,19 @@ export async function expectFigure3(
 ): Promise<void> {
   const settled = new Settled(trial);
   const terms = new Map<number, Term>();
+  const termOf = (number: number) => terms.get(number) ?? terms.set(number, new Term()).get(number)!;
   for (const { body, response: returned, sentAt, respondedAt } of await trial.wire.messages({ path })) {
     const message = parseJson(body);
-    if (!message) continue; // Too long for the wire to record all of it.
+    const response = parseJson(returned);
+    if (!message) {
+      // It's too long for the wire to record, so only the response shows which entries were confirmed.
+      if (response?.data?.success === true)
+        termOf(response.term).confirm(response.from, response.data.matchIndex);
+      continue;
+    }
     const { type, term: number, from, to, data } = message;
     const at = respondedAt ?? sentAt;
-    const term = terms.get(number) ?? new Term();
-    terms.set(number, term);
-    const response = parseJson(returned);
+    const term = termOf(number);
     const isGranted = (response?.data?.voteGranted ?? response?.data?.granted) === true;
     const vote = isGranted && response.term === number ? from : undefined;
     if (response) {
@@ -76,13 +85,12 @@ export async function expectFigure3(
         term.entries.set(entry.index, { entry, at });
       previous = entry;
     }
-    if (response?.data?.success === true) {
-      term.confirmed.set(to, Math.max(previous.index, term.confirmed.get(to) ?? 0));
-    }
+    if (response?.data?.success === true) term.confirm(to, previous.index);
   }
   const inOrder = [...terms].sort(([a], [b]) => a - b);
   expectLeadersComplete(trial, inOrder);
-  expectMajorities(trial, inOrder);
+  // The votes and confirmations that seem to be missing may be among the messages that are gone.
+  if (!trial.wire.isIncomplete) expectMajorities(trial, inOrder);
 }
 
 /**

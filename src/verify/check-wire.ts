@@ -9,6 +9,7 @@ const LOOK_MS = 200;
  * The wire for one run of a check: without earlier messages, and with puppets that stop when the check does.
  */
 export class CheckWire implements WireView {
+  isIncomplete = false;
   readonly #stack: Stack;
   readonly #puppets: Promise<void>[] = [];
   #firstMessage = 0;
@@ -45,6 +46,7 @@ export class CheckWire implements WireView {
 
   async messages(filter: { from?: string; to?: string; path?: string } = {}): Promise<WireMessage[]> {
     const messages = await this.#stack.wire.messages(this.#firstMessage);
+    this.isIncomplete ||= (messages[0]?.seq ?? 0) > this.#firstMessage + 1;
     return messages.filter(
       (message) =>
         (filter.from === undefined || message.from === filter.from) &&

@@ -134,6 +134,11 @@ export interface WireView {
   /** Messages since the check started, oldest first. */
   messages(filter?: { from?: string; to?: string; path?: string }): Promise<WireMessage[]>;
   /**
+   * Whether `messages` has had to leave out the earliest ones, because the wire keeps only so many. A message
+   * that isn't there may then have been sent anyway.
+   */
+  readonly isIncomplete: boolean;
+  /**
    * Responds in place of `to` when a `puppet` trap has caught a message, until the check ends. The handler
    * can return a promise and take its time without delaying other responses. If it returns undefined, the
    * caller gets no response.
