@@ -17,8 +17,8 @@ export async function history(trial: Trial, server: string, room: string): Promi
     trial.expect(
       numbers.every((number, index) => number === index + 1),
       {
-        expected: `${server} lists the messages of ${room} by number, from 1 on`,
-        seen: runs(numbers),
+        expected: `${server} lists the messages of ${room} in order, starting with number 1`,
+        seen: `it lists ${runs(numbers)}`,
         conclusive: true,
       },
     );

@@ -1,6 +1,6 @@
 const LONGEST_CONTENT = 24;
 
-/** A frame in a few words, the way a person would write it down: `message #3 "hello" of alice in den`. */
+/** A frame in a few words, the way a person would write it down: `message #3 "hello" from alice in den`. */
 export function label(frame: any): string {
   if (typeof frame !== 'object' || frame === null) return `${JSON.stringify(frame)}`.slice(0, 60);
   const { type, roomId, clientMessageId, message } = frame;
@@ -8,7 +8,7 @@ export function label(frame: any): string {
     case 'join':
       return `join ${roomId}${frame.after === undefined ? '' : ` after ${frame.after}`}`;
     case 'joined':
-      return `joined ${roomId} at #${frame.sequenceNumber}, history ${span(frame.messages)}`;
+      return `joined ${roomId} at #${frame.sequenceNumber}, history: ${span(frame.messages)}`;
     case 'message':
       return message
         ? `message ${said(message)}`
@@ -41,7 +41,7 @@ function span(messages: unknown): string {
 }
 
 function said({ sequenceNumber, content, userId, roomId }: any): string {
-  return `#${sequenceNumber} ${quoted(content)} of ${userId} in ${roomId}`;
+  return `#${sequenceNumber} ${quoted(content)} from ${userId} in ${roomId}`;
 }
 
 function quoted(content: unknown): string {

@@ -56,7 +56,7 @@ export function startClients(
       const goal = succeeded + count;
       const told = new Promise<void>((resolve) => waiting.set(goal, resolve));
       const inTime = trial.eventually(`${count} more ${what}`, () => succeeded >= goal, {
-        seen: () => `${succeeded - goal + count} did`,
+        seen: () => `${succeeded - goal + count} of ${count}`,
       });
       await Promise.race([told, inTime, running.then(() => inTime)]);
     },

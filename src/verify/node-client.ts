@@ -83,7 +83,7 @@ export class RecordingClient implements NodeClient {
       if (error.kind === 'aborted') throw this.#signal.reason;
       const silence: Silence = { kind: error.kind, ms: performance.now() - began };
       call.lost = true;
-      this.#end(call, `no response: ${describeSilence(silence)}`);
+      this.#end(call, describeSilence(silence));
       return { silence };
     }
   }

@@ -197,8 +197,10 @@ function chooseNamed(exchanges: readonly Exchange[], about: string): Exchange[] 
     .filter((each) => mostIn(each) > 0)
     .sort((one, other) => mostIn(one) - mostIn(other));
   // A check that waits for a value reads it again and again. That must not crowd out the writes.
-  const isWrite = (exchange: Exchange) => isCall(exchange) && !isLook(exchange);
-  const writes = lastOf(named.filter(isWrite), MOST_WRITE_ROWS);
+  const writes = lastOf(
+    named.filter(([request]) => isWrite(request!)),
+    MOST_WRITE_ROWS,
+  );
   const others = named.filter((exchange) => !writes.includes(exchange));
   return [...writes, ...lastOf(others, MOST_NAMED_ROWS)];
 }
@@ -216,6 +218,11 @@ function lastOf(exchanges: readonly Exchange[], rows: number): Exchange[] {
 /** Whether it's one of the checker's own calls. */
 function isCall([first]: Exchange): boolean {
   return first!.from === CLIENT;
+}
+
+/** Whether a row is one of the checker's own calls that change something, or its response. */
+export function isWrite({ from, to, whole }: TimelineRow): boolean {
+  return (from === CLIENT || to === CLIENT) && whole?.what.startsWith('GET ') === false;
 }
 
 /** Whether an exchange only reads something. */
@@ -249,13 +256,19 @@ function relevanceTo(about: string): (row: Pick<TimelineRow, 'label' | 'from' | 
     // A label leaves out the entries that a message carries, unless they're short.
     const carries = (index: string) => new RegExp(`"index"\\s*:\\s*${index}\\b`).test(whole?.body ?? '');
     const named = [
-      ...ids.filter((id) => label.includes(id)),
+      ...ids.filter((id) => hasWhole(label, id)),
       ...fields.filter((field) => words.includes(field)),
       ...entries.filter((index) => words.includes(`index=${index}`) || carries(index)),
     ];
     const nodes = [from, to].filter((node) => node !== undefined && about.includes(node));
     return named.length && named.length + nodes.length;
   };
+}
+
+/** Whether a label has this id, and not just a longer one: `2.1` isn't in `x2.17`. */
+function hasWhole(label: string, id: string): boolean {
+  const [first, ...others] = label.split(id);
+  return others.some((after, n) => !/\w$/.test(others[n - 1] ?? first!) && !/^\w/.test(after));
 }
 
 /** @returns whether a row is a note about a node that the verdict names */
@@ -342,8 +355,12 @@ export function brief(body: unknown): string {
   // The data of a protocol message is as important as the fields around it.
   const { data, ...fields } = value;
   const all = isObject(data) ? { ...fields, ...data } : value;
-  const shown = Object.entries(all).filter(([name]) => name !== 'from' && name !== 'to');
-  return ` ${shown.map(([name, field]) => `${name}=${briefValue(field)}`).join(' ')}`;
+  return ` ${briefFields(all)}`;
+}
+
+function briefFields(fields: Record<string, unknown>): string {
+  const shown = Object.entries(fields).filter(([name]) => name !== 'from' && name !== 'to');
+  return shown.map(([name, field]) => `${name}=${briefValue(field)}`).join(' ');
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {
@@ -351,11 +368,12 @@ function isObject(value: unknown): value is Record<string, unknown> {
 }
 
 function briefValue(value: unknown): string {
-  const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? '');
+  const text = typeof value === 'string' && value !== '' ? value : (JSON.stringify(value) ?? '');
   if (/^[0-9a-f]{8}-[0-9a-f-]{27}$/.test(text)) return text.slice(0, 8);
   if (text.length <= LONGEST_VALUE) return text;
   if (Array.isArray(value)) return `[${value.length} items]`;
-  if (isObject(value)) return `{${Object.keys(value).join(', ')}}`;
+  // The first fields say which task, entry, or message it is.
+  if (isObject(value)) return `{${briefFields(Object.fromEntries(Object.entries(value).slice(0, 2)))} ...}`;
   return `${wholeWords(text, LONGEST_VALUE - 3)}...`;
 }
 

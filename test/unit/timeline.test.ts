@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { renderTimeline } from '../../src/cli/output/timeline.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';
 import { describeDifference } from '../../src/verify/difference.ts';
-import { buildTimeline, type ClientCall } from '../../src/verify/timeline.ts';
+import { brief, buildTimeline, type ClientCall } from '../../src/verify/timeline.ts';
 
 const sources = {
   began: 1_000,
@@ -27,6 +27,13 @@ test('the request that the verdict names is in the story, however long ago it wa
   expect(rows[0]).toMatchObject({ at: 1, label: 'POST /task/task-7f31/complete' });
   expect(rows.at(-1)!.at).toBe(110);
   expect(rows.length + earlier).toBe(202);
+});
+
+test("an id isn't mistaken for a longer one", () => {
+  const paths = ['/2.1', '/x2.1', '/2.17'];
+  const calls = paths.map((path, n) => call(10 * n, 'PUT', path));
+  const { rows } = buildTimeline({ ...sources, calls, about: 'the value is 2.1' });
+  expect(rows.find(({ decisive }) => decisive)!.label).toBe('PUT /2.1');
 });
 
 test('if a check looked at a node many times, only the last looks are shown', () => {
@@ -64,6 +71,11 @@ test("a row keeps the whole message, but shortens what's too long", () => {
   expect(rows[0]!.label).toMatch(/^POST \/task payload=x+\.\.\.$/);
   expect(rows[0]!.whole).toMatchObject({ what: 'POST /task', response: null });
   expect(rows[0]!.whole!.body).toHaveLength(4_096);
+});
+
+test('a label says which task a response is about, and shows an empty text', () => {
+  const task = { id: 'task-7f31', payload: '', status: 'processing', retries: 0 };
+  expect(brief({ task })).toBe(' task={id=task-7f31 payload="" ...}');
 });
 
 test('the story ends when the promise broke, and has the faults of the accused node, but few heartbeats', () => {
@@ -158,8 +170,11 @@ test("the writes of a key are in the story, however often it's read afterward", 
     return { at: 100 + n, kind: 'message' as const, from: 'node1', to: 'node2', label: 'read key=x1.0' };
   });
   const calls = [call(0, 'PUT', '/x1.0'), call(5, 'DELETE', '/x1.0'), call(200, 'GET', '/x1.0')];
-  const { rows } = buildTimeline({ ...sources, calls, events, about: 'node1 and node2 still have x1.0' });
+  const timeline = buildTimeline({ ...sources, calls, events, about: 'node1 and node2 still have x1.0' });
+  const { rows } = timeline;
   expect(rows.map(({ label }) => label)).toEqual(expect.arrayContaining(['PUT /x1.0', 'DELETE /x1.0']));
+  const onSmallScreen = renderTimeline(timeline, new Chalk({ level: 0 }), 80, 6);
+  expect(onSmallScreen.join('\n')).toMatch(/PUT.*DELETE/s);
 });
 
 test('on a small screen, the rows that only filled the room go first, and the faults last', () => {

@@ -1,5 +1,5 @@
 import type { ChalkInstance } from 'chalk';
-import type { Timeline, TimelineRow } from '../../verify/timeline.ts';
+import { isWrite, type Timeline, type TimelineRow } from '../../verify/timeline.ts';
 import { cut } from './cut.ts';
 
 /** The width of a lane, which must be even. */
@@ -53,10 +53,17 @@ export function renderTimeline(
   return lines;
 }
 
-/** Leaves out fillers first, and then other rows, starting with the earliest. The decisive row and the last faults stay. */
+/**
+ * Leaves out fillers first, then other rows, and then the client's writes, each starting with the earliest. The
+ * decisive row and the last faults stay.
+ */
 function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[] {
   const faults = rows.filter(({ kind }) => kind === 'fault').slice(-KEPT_FAULTS);
-  const rank = (row: TimelineRow) => (row.decisive || faults.includes(row) ? 2 : Number(!row.isFiller));
+  const rank = (row: TimelineRow) => {
+    if (row.decisive || faults.includes(row)) return 3;
+    if (row.isFiller) return 0;
+    return isWrite(row) ? 2 : 1;
+  };
   const kept = new Set(rows.toSorted((one, other) => rank(one) - rank(other)).slice(-most));
   return rows.filter((row) => kept.has(row));
 }
