@@ -49,7 +49,10 @@ export async function expectFigure3(
 ): Promise<void> {
   const settled = new Settled(trial);
   const terms = new Map<number, Term>();
-  const termOf = (number: number) => terms.get(number) ?? terms.set(number, new Term()).get(number)!;
+  const termOf = (number: number) => {
+    if (!terms.has(number)) terms.set(number, new Term());
+    return terms.get(number)!;
+  };
   for (const { body, response: returned, sentAt, respondedAt } of await trial.wire.messages({ path })) {
     const message = parseJson(body);
     const response = parseJson(returned);

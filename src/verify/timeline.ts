@@ -355,12 +355,12 @@ export function brief(body: unknown): string {
   // The data of a protocol message is as important as the fields around it.
   const { data, ...fields } = value;
   const all = isObject(data) ? { ...fields, ...data } : value;
-  return ` ${briefFields(all)}`;
+  const shown = Object.entries(all).filter(([name]) => name !== 'from' && name !== 'to');
+  return ` ${briefFields(shown).join(' ')}`;
 }
 
-function briefFields(fields: Record<string, unknown>): string {
-  const shown = Object.entries(fields).filter(([name]) => name !== 'from' && name !== 'to');
-  return shown.map(([name, field]) => `${name}=${briefValue(field)}`).join(' ');
+function briefFields(fields: readonly [name: string, value: unknown][]): string[] {
+  return fields.map(([name, value]) => `${name}=${briefValue(value)}`);
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {
@@ -372,8 +372,11 @@ function briefValue(value: unknown): string {
   if (/^[0-9a-f]{8}-[0-9a-f-]{27}$/.test(text)) return text.slice(0, 8);
   if (text.length <= LONGEST_VALUE) return text;
   if (Array.isArray(value)) return `[${value.length} items]`;
-  // The first fields say which task, entry, or message it is.
-  if (isObject(value)) return `{${briefFields(Object.fromEntries(Object.entries(value).slice(0, 2)))} ...}`;
+  if (isObject(value)) {
+    // The first simple fields say which task, entry, or message it is.
+    const simple = Object.entries(value).filter(([, field]) => !isObject(field));
+    return `{${[...briefFields(simple.slice(0, 2)), '...'].join(' ')}}`;
+  }
   return `${wholeWords(text, LONGEST_VALUE - 3)}...`;
 }
 

@@ -78,6 +78,10 @@ test('a label says which task a response is about, and shows an empty text', () 
   expect(brief({ task })).toBe(' task={id=task-7f31 payload="" ...}');
 });
 
+test('a label stays short, however deeply a body is nested', () => {
+  expect(brief(`${'{"a":'.repeat(500)}1${'}'.repeat(500)}`)).toBe(' a={...}');
+});
+
 test('the story ends when the promise broke, and has the faults of the accused node, but few heartbeats', () => {
   const beats = Array.from({ length: 60 }, (_, n) => ({
     ...{ from: 'node2', to: 'node1', method: 'POST', path: '/raft', outcome: 'responded', faults: [] },
