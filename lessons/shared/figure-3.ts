@@ -92,7 +92,7 @@ export async function expectFigure3(
   }
   const inOrder = [...terms].sort(([a], [b]) => a - b);
   expectLeadersComplete(trial, inOrder);
-  // The votes and confirmations that seem to be missing may be among the messages that are gone.
+  // If the wire has dropped messages, a missing vote or confirmation may have been one of them.
   if (!trial.wire.isIncomplete) expectMajorities(trial, inOrder);
 }
 

@@ -134,8 +134,8 @@ export interface WireView {
   /** Messages since the check started, oldest first. */
   messages(filter?: { from?: string; to?: string; path?: string }): Promise<WireMessage[]>;
   /**
-   * Whether `messages` has had to leave out the earliest ones, because the wire keeps only so many. A message
-   * that isn't there may then have been sent anyway.
+   * Whether a call of `messages` found that the wire had already dropped the oldest ones. If so, a missing
+   * message proves nothing.
    */
   readonly isIncomplete: boolean;
   /**

@@ -220,7 +220,7 @@ function isCall([first]: Exchange): boolean {
   return first!.from === CLIENT;
 }
 
-/** Whether a row is one of the checker's own calls that change something, or its response. */
+/** Whether a row is a write by the checker, or the response to one. */
 export function isWrite({ from, to, whole }: TimelineRow): boolean {
   return (from === CLIENT || to === CLIENT) && whole?.what.startsWith('GET ') === false;
 }
@@ -267,8 +267,8 @@ function relevanceTo(about: string): (row: Pick<TimelineRow, 'label' | 'from' | 
 
 /** Whether a label has this id, and not just a longer one: `2.1` isn't in `x2.17`. */
 function hasWhole(label: string, id: string): boolean {
-  const [first, ...others] = label.split(id);
-  return others.some((after, n) => !/\w$/.test(others[n - 1] ?? first!) && !/^\w/.test(after));
+  const around = label.split(id);
+  return around.slice(1).some((after, n) => !/\w$/.test(around[n]!) && !/^\w/.test(after));
 }
 
 /** @returns whether a row is a note about a node that the verdict names */

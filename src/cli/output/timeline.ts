@@ -54,7 +54,7 @@ export function renderTimeline(
 }
 
 /**
- * Leaves out fillers first, then other rows, and then the client's writes, each starting with the earliest. The
+ * Leaves out fillers first, then other rows, and then the client's writes, oldest first in each group. The
  * decisive row and the last faults stay.
  */
 function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[] {
