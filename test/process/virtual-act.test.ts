@@ -9,7 +9,7 @@ import { packagePath } from '../../src/machine/package-root.ts';
 import { writeTree } from '../../src/machine/write-tree.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
-import { type Judged, LIVE_ONLY, type Setup, type Task } from '../../src/verify/simulated/tasks.ts';
+import { type Judged, LIVE_ONLY, type Task } from '../../src/verify/simulated/tasks.ts';
 import { type SimulatedOptions, verifySimulated } from '../../src/verify/simulated/verify-simulated.ts';
 import { Workers } from '../../src/verify/simulated/workers.ts';
 import { writeSolution } from '../../src/verify/write-solution.ts';
@@ -73,7 +73,11 @@ test('a check that can only be judged live keeps no other check from failing', a
   const judgeTask = (task: Task) =>
     task.id === 'echo-comes-back' ? Promise.resolve(undecided) : workers.judge(task);
   const { verdict, results } = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
-    workers: { setUp: (setup: Setup) => workers.setUp(setup), judge: judgeTask } as Workers,
+    workers: {
+      setUp: workers.setUp.bind(workers),
+      addCluster: workers.addCluster.bind(workers),
+      judge: judgeTask,
+    } as Workers,
   });
   expect(verdict).toBe('fail');
   expect(results.map((result) => result.verdict)).toEqual(['inconclusive', 'fail']);

@@ -14,7 +14,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { Queue } from '../../machine/queue.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { parseDuration } from '../../stack/duration.ts';
-import { prepare } from '../../verify/simulated/prepare.ts';
+import { prepareCluster } from '../../verify/simulated/prepare.ts';
 import { injectFault } from '../faults/inject-fault.ts';
 import { predictFault } from '../faults/predict-fault.ts';
 import { findObserved, findTarget, requireStack } from './session-target.ts';
@@ -97,7 +97,7 @@ export class WorkspaceBackend implements PanelBackend {
   async program(): Promise<{ program: string }> {
     const { lesson, code, composeFile } = await findTarget(this.#workspace);
     // If the code can't run, this explains why.
-    await prepare({ lesson, languages: ['typescript'], code, composeFile });
+    await prepareCluster({ lesson, languages: ['typescript'], code, composeFile });
     return { program: await codeForPages(code.typescript, lesson.system) };
   }
 

@@ -9,14 +9,20 @@ import type { World } from './world/world.ts';
 
 const require = createRequire(import.meta.url);
 
+const compiled = new WeakMap<Program, CompiledProgram>();
+
 /**
  * Compiles a program once. Each call to the result starts a process with its own module instances, but V8
  * doesn't have to optimize the code again.
  */
 export function compile(program: Program): CompiledProgram {
+  const known = compiled.get(program);
+  if (known) return known;
   mapStackTraces(program);
   const code = `(async (${PARAMETERS.join(', ')}) => {\n${program.code}\n})`;
-  return new Script(code, { filename: program.file, lineOffset: -1 }).runInThisContext();
+  const start = new Script(code, { filename: program.file, lineOffset: -1 }).runInThisContext();
+  compiled.set(program, start);
+  return start;
 }
 
 const NODE: Platform = {

@@ -30,9 +30,6 @@ const SET_BACK_AT_MS = 1;
 
 const SEED = 1;
 
-/** Cached, because several functions are judged with the same program. */
-const compiled = new WeakMap<Program, CompiledProgram>();
-
 /** Returns a module of the program: `messaging/retry`. */
 type Load = (file: string) => Record<string, any>;
 
@@ -54,8 +51,7 @@ export class TypeScriptLibrary implements Library {
     counter: Int32Array<ArrayBufferLike> = new Int32Array(1),
     hanging: Hanging = new Map(),
   ) {
-    this.#program = compiled.get(program) ?? compile(program);
-    compiled.set(program, this.#program);
+    this.#program = compile(program);
     this.#counter = counter;
     this.#hanging = hanging;
   }

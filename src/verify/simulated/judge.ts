@@ -13,13 +13,13 @@ import { VIRTUAL_PATIENCE } from '../patience.ts';
 import type { VerifyEvent } from '../run.ts';
 import { sized } from './cluster-size.ts';
 import type { Endless } from './endless.ts';
-import { type Judged, LIVE_ONLY, type Setup, type Task } from './tasks.ts';
+import { type Cluster, type Judged, LIVE_ONLY, type Setup, type Task } from './tasks.ts';
 
 /** Runs a check once, in a world of its own. The same seed gives the same run, down to the last byte. */
 export async function judge(
   given: Check,
   { seed, record, endless = [], only }: Task,
-  setup: Setup,
+  setup: Setup & Cluster,
   makeNode: MakeNode,
 ): Promise<Judged> {
   const { check, model } = sized(given, seed, setup.model);

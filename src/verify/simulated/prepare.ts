@@ -7,7 +7,7 @@ import { NodeDidNotStart } from '../../stack/node-did-not-start.ts';
 import { pythonEnvironment } from '../../stack/process/python.ts';
 import { BrokenProgram, buildProgram } from '../../stack/simulated/program.ts';
 import { explainExit } from '../../stack/startup/explain-failure.ts';
-import type { Setup } from './tasks.ts';
+import type { Cluster, Setup } from './tasks.ts';
 
 export interface Code {
   lesson: Lesson;
@@ -19,20 +19,31 @@ export interface Code {
 }
 
 /**
- * Reads everything that workers need to know about the code.
+ * Reads everything that workers need to judge checks.
  * @throws NodeDidNotStart if Node can't parse the code
  */
-export async function prepare({ lesson, languages, code, composeFile }: Code): Promise<Setup> {
+export async function prepare(code: Code): Promise<Setup> {
+  return { ...(await prepareCode(code)), cluster: await prepareCluster(code) };
+}
+
+/** Finds what workers need for both functions and checks. */
+export async function prepareCode({ lesson, languages, code }: Code): Promise<Setup> {
+  const python = languages.includes('python') ? await pythonEnvironment(() => {}) : undefined;
+  return { lesson, languages, code, python };
+}
+
+/**
+ * Reads the Compose file, and bundles the program.
+ * @throws NodeDidNotStart if Node can't parse the code
+ */
+export async function prepareCluster({ lesson, languages, code, composeFile }: Code): Promise<Cluster> {
   const services = await serviceNames(composeFile);
   const folders = services.map((name, index) => [codeVariable(name), code[languageOf(languages, index)]]);
   const environment = { ...process.env, COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
   const model = await readCompose(composeFile, { environment });
-  const python = languages.includes('python') ? await pythonEnvironment(() => {}) : undefined;
-  if (!languages.includes('typescript'))
-    return { lesson, model, languages, code, program: undefined, python };
+  if (!languages.includes('typescript')) return { model, program: undefined };
   try {
-    const program = await buildProgram(code.typescript, lesson.system);
-    return { lesson, model, languages, code, program, python };
+    return { model, program: await buildProgram(code.typescript, lesson.system) };
   } catch (error) {
     if (error instanceof BrokenProgram) throw await didNotStart(error, model, code.typescript);
     throw error;

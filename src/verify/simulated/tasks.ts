@@ -8,20 +8,26 @@ import type { Outcome } from '../attempt.ts';
 import type { VerifyEvent } from '../run.ts';
 import type { Endless } from './endless.ts';
 
-/** What a worker needs to know about the code before it can judge checks. Plain data. */
+/** What a worker needs to know about the code before it can judge it. Plain data. */
 export interface Setup {
   lesson: Lesson;
-  model: ComposeModel;
   /** The nodes' languages, in order. The last one applies to all remaining nodes. */
   languages: readonly Language[];
   /** Absolute path of each language's code. */
   code: Readonly<Record<Language, string>>;
-  /** The learner's program in TypeScript. Undefined if no node runs it. */
-  program: Program | undefined;
   /** Path of the Python interpreter. Undefined if no node runs Python. */
   python: string | undefined;
   /** Undefined if only checks are judged. */
   functions?: Functions | undefined;
+  /** Only checks need this, so it can be added later. */
+  cluster?: Cluster;
+}
+
+/** What it takes to run the code as nodes. */
+export interface Cluster {
+  model: ComposeModel;
+  /** The learner's program in TypeScript. Undefined if no node runs it. */
+  program: Program | undefined;
 }
 
 /** Programs whose functions can be called. */
@@ -74,6 +80,7 @@ export interface Judged extends Outcome {
 
 export type ToWorker =
   | { type: 'setup'; setup: Setup }
+  | { type: 'cluster'; cluster: Cluster }
   /** No other thread of this process has the same lane until the task is done. */
   | { type: 'judge'; task: Task; lane: number }
   /** Checks whether the thread is still responding. */

@@ -1,25 +1,13 @@
 import type { Language } from '../../course/lessons/languages.ts';
-import { NodeDidNotStart } from '../../stack/node-did-not-start.ts';
-import type { Check, Promised } from '../check.ts';
-import { explainStart } from '../explain.ts';
-import type { FunctionCheck } from '../functions/function-check.ts';
-import { prepareFunctions } from '../functions/prepare-functions.ts';
+import type { Promised } from '../check.ts';
 import { helpWith } from '../help.ts';
-import type { RunOptions } from '../run.ts';
 import { type CheckResult, overall, type VerifyResult } from '../verdict.ts';
-import { prepare } from './prepare.ts';
+import { handOut, isReview, type Work } from './hand-out.ts';
 import { type Done, reduce } from './reduce.ts';
 import type { Reference } from './reference.ts';
 import { type Judged, LIVE_ONLY, NOT_CALLABLE, type Task } from './tasks.ts';
-import type { Workers } from './workers.ts';
 
-export interface SimulatedOptions extends RunOptions {
-  composeFile: string;
-  /** Functions to judge before the checks. */
-  functions?: readonly FunctionCheck[];
-  /** How many inputs each function gets. */
-  inputs?: number;
-  workers: Workers;
+export interface SimulatedOptions extends Work {
   /** Confirms failures. Without it, every failure counts. */
   reference?: Pick<Reference, 'passes'>;
   /** Called with the first run that fails, and its recording. */
@@ -32,6 +20,17 @@ export interface SimulatedOptions extends RunOptions {
  * @returns the verdicts in the order of the checks, up to the first one that didn't pass, unless `all` is set
  */
 export async function verifySimulated(options: SimulatedOptions): Promise<VerifyResult> {
+  const over = new AbortController();
+  try {
+    return await judgeInOrder(options, over.signal);
+  } finally {
+    // In watch mode, the next save needs the workers.
+    over.abort();
+  }
+}
+
+/** @param over drops the tasks that haven't begun */
+async function judgeInOrder(options: SimulatedOptions, over: AbortSignal): Promise<VerifyResult> {
   const { lesson, functions = [], checks, languages, seed, onEvent } = options;
   const began = performance.now();
   const all = [...functions, ...checks];
@@ -39,9 +38,8 @@ export async function verifySimulated(options: SimulatedOptions): Promise<Verify
   onEvent({ type: 'started', session: lesson.number, runtime: 'simulated', seed, checks: names });
   const results: CheckResult[] = [];
   let done = 0;
-  /** Aborts if an exercise isn't written yet. Learners should hear that before earlier sessions are judged again. */
   const review = new AbortController();
-  const judging = await begin(options, review.signal);
+  const judging = await handOut(options, { all: over, review: AbortSignal.any([over, review.signal]) });
   for (const [index, check] of all.entries()) {
     options.signal.throwIfAborted();
     done += 1;
@@ -86,85 +84,6 @@ export async function verifySimulated(options: SimulatedOptions): Promise<Verify
 function isLeftToChecks({ failure, problem }: Judged): boolean {
   const isWritten = !failure?.unwritten && !failure?.notStarted;
   return !isWritten || problem?.code === NOT_CALLABLE;
-}
-
-/** Whether it's a function that isn't written in this session. */
-function isReview(item: FunctionCheck | Check, { lesson }: SimulatedOptions): boolean {
-  return 'scenarios' in item && !lesson.exercises.some(({ id }) => id === item.exercise);
-}
-
-/**
- * Gives all functions and checks to the workers.
- * @param review drops the functions of earlier sessions that haven't begun
- * @returns a result for each, in the same order
- */
-async function begin(options: SimulatedOptions, review: AbortSignal): Promise<Promise<Done>[]> {
-  const { functions = [], checks, seed, workers } = options;
-  const all = [...functions, ...checks];
-  try {
-    const [setup, programs] = await Promise.all([
-      prepare(options),
-      functions.length > 0 ? prepareFunctions(options) : undefined,
-    ]);
-    workers.setUp({ ...setup, functions: programs });
-  } catch (error) {
-    if (!(error instanceof NodeDidNotStart)) throw error;
-    const failure = explainStart(error, Date.now());
-    const judged: Judged = { verdict: 'fail', facts: [], failure, ms: 0, virtualMs: 0, events: [] };
-    return all.map(async ({ id }) => ({ judged, task: { id, seed } }));
-  }
-  // Functions come first, because they're the quickest to say what's wrong.
-  const inOrder = [...functions, ...fromBothEnds(checks)];
-  const started = new Map(inOrder.map((check) => [check, judgeItem(check, options, review)]));
-  const judging = all.map((check) => started.get(check)!);
-  // After a failure, the remaining results don't matter, even if they're errors.
-  for (const done of judging) done.catch(() => {});
-  return judging;
-}
-
-/**
- * The first check, the last, the second, and so on. Learners need the first ones soonest. The last ones take longest,
- * and if they also began last, the other workers would have nothing left to do.
- */
-function fromBothEnds(checks: readonly Check[]): Check[] {
-  return checks.map((_, place) => checks.at(place % 2 === 0 ? place / 2 : -(place + 1) / 2)!);
-}
-
-/** @returns the item's first run that failed, or else didn't pass, or its very first one if they all passed */
-async function judgeItem(
-  item: FunctionCheck | Check,
-  options: SimulatedOptions,
-  review: AbortSignal,
-): Promise<Done> {
-  if ('scenarios' in item) return judgeInputs(item, options, review);
-  const { seed, workers } = options;
-  const { id, seeds = 1 } = item;
-  const tasks = Array.from({ length: seeds }, (_, more): Task => ({ id, seed: seed + more }));
-  const judged = await Promise.all(tasks.map((task) => workers.judge(task)));
-  const failed = judged.findIndex(({ verdict }) => verdict === 'fail');
-  const undecided = judged.findIndex(({ verdict }) => verdict !== 'pass');
-  const index = Math.max(0, failed < 0 ? undecided : failed);
-  return { judged: judged[index]!, task: tasks[index]! };
-}
-
-/** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
-async function judgeInputs(
-  check: FunctionCheck,
-  options: SimulatedOptions,
-  review: AbortSignal,
-): Promise<Done> {
-  const { seed, inputs, workers, functions } = options;
-  const task = { id: check.id, isFunction: true, seed, ...(inputs && { inputs }) };
-  const signal = isReview(check, options) ? review : undefined;
-  const isShared = check === functions?.[0] || check === functions?.at(-1);
-  if (!isShared) return { judged: await workers.judge(task, signal), task };
-  // The second half has the largest input, so it needs the head start.
-  const second = workers.judge({ ...task, half: 'second' }, signal);
-  const first = workers.judge({ ...task, half: 'first' }, signal);
-  // If the first half fails, the second one doesn't matter, even if it's an error.
-  second.catch(() => {});
-  const judged = await first;
-  return { judged: judged.verdict === 'pass' ? await second : judged, task };
 }
 
 /**

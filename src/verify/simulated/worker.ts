@@ -13,7 +13,7 @@ import { judgeFunctionTask } from '../functions/judge-task.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { loadChecks } from '../load-checks.ts';
 import { judge } from './judge.ts';
-import type { FromWorker, Judged, Setup, Task, ToWorker } from './tasks.ts';
+import type { Cluster, FromWorker, Judged, Setup, Task, ToWorker } from './tasks.ts';
 
 const port = parentPort!;
 
@@ -23,13 +23,14 @@ interface Ready {
   functions: FunctionCheck[];
   /** Starts Python nodes, if there are any. */
   python: PythonProgram | undefined;
-  makeNode: MakeNode;
 }
 
 /** What the next task needs, if that isn't loaded yet. A thread that gets no task loads nothing. */
 let next: Setup | undefined;
 
 let ready: Promise<Ready> | undefined;
+
+let cluster: Cluster | undefined;
 
 /** Settles when the last task is done. */
 let lastTask = Promise.resolve();
@@ -40,12 +41,13 @@ let interpreter: PythonInterpreter | undefined;
 // their check.
 process.on('unhandledRejection', (error) => runningNode()?.crash(error));
 port.on('message', (message: ToWorker) => {
-  if (message.type === 'setup') next = message.setup;
+  if (message.type === 'setup') [next, cluster] = [message.setup, message.setup.cluster];
+  else if (message.type === 'cluster') cluster = message.cluster;
   else if (message.type === 'ping') send({ type: 'pong' });
   else {
     if (next) ready = prepare(next, lastTask, ready);
     next = undefined;
-    lastTask = judgeTask(message.task, message.lane).then(
+    lastTask = judgeTask(message.task, message.lane, cluster).then(
       (judged) => send({ type: 'judged', judged }),
       (error) => send({ type: 'failed', error }),
     );
@@ -81,19 +83,23 @@ async function prepare(
   // Node would do this when the thread ends, but not if it's terminated.
   flushCompileCache();
   const python = pythonPath ? interpreter!.load(setup.code.python, setup.lesson.system) : undefined;
-  return { setup, checks, functions, python, makeNode: nodesOf(setup, python) };
+  return { setup, checks, functions, python };
 }
 
-async function judgeTask(task: Task, lane: number): Promise<Judged> {
-  const { setup, checks, functions, python, makeNode } = await ready!;
+async function judgeTask(task: Task, lane: number, cluster: Cluster | undefined): Promise<Judged> {
+  const { setup, checks, functions, python } = await ready!;
   const isIt = ({ id }: Promised) => id === task.id;
   // A function's inputs go to Python all at once, so there are hardly any turns to speed up.
   if (task.isFunction) return judgeFunctionTask(functions.find(isIt)!, task, setup, python, workerData);
-  const run = () => judge(checks.find(isIt)!, task, setup, makeNode);
+  const whole = { ...setup, ...cluster! };
+  const run = () => judge(checks.find(isIt)!, task, whole, nodesOf(whole, python));
   return python ? python.inLane(lane, run) : run();
 }
 
-function nodesOf({ program, model, languages }: Setup, python: PythonProgram | undefined): MakeNode {
+function nodesOf(
+  { program, model, languages }: Setup & Cluster,
+  python: PythonProgram | undefined,
+): MakeNode {
   const run = program && compile(program);
   const names = model.services.map(({ name }) => name);
   return (world, { name }, output) => {

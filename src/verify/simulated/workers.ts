@@ -4,6 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { moduleExtension } from '../../machine/package-root.ts';
 import { type Endless, Inspector } from './endless.ts';
 import {
+  type Cluster,
   type FromWorker,
   type Judged,
   LIVE_ONLY,
@@ -52,6 +53,12 @@ export class Workers {
     this.#setup = setup;
     this.#waiting.length = 0;
     for (const worker of this.#all) tell(worker, { type: 'setup', setup });
+  }
+
+  /** Completes a setup that had no cluster, so that checks can be judged, too. */
+  addCluster(cluster: Cluster): void {
+    this.#setup = { ...this.#setup!, cluster };
+    for (const worker of this.#all) tell(worker, { type: 'cluster', cluster });
   }
 
   /** @throws the signal's reason if it aborts before the task has begun */
@@ -133,7 +140,7 @@ export class Workers {
   }
 
   async #findEndless(worker: JudgingThread, { isFunction }: Task): Promise<Endless> {
-    const program = isFunction ? this.#setup?.functions?.own : this.#setup?.program;
+    const program = isFunction ? this.#setup?.functions?.own : this.#setup?.cluster?.program;
     const place = typeof program === 'object' && (await inspector?.findPlace(worker, program));
     return { event: worker.events[0]!, ...(place && { place }) };
   }
