@@ -40,6 +40,8 @@ let interpreter: PythonInterpreter | undefined;
 // An error that a node doesn't catch ends that node. dsc's own errors can only come from calls that outlive
 // their check.
 process.on('unhandledRejection', (error) => runningNode()?.crash(error));
+// Without a listener, Node would print a warning in the learner's terminal if such an error is caught later after all.
+process.on('rejectionHandled', () => {});
 port.on('message', (message: ToWorker) => {
   if (message.type === 'setup') [next, cluster] = [message.setup, message.setup.cluster];
   else if (message.type === 'cluster') cluster = message.cluster;
