@@ -48,7 +48,7 @@ def main(folder: str) -> None:
         end_process(0)
     inbox, outbox, start = forked
     if "args" in start:
-        # Only nodes collect garbage. A process that calls functions ends too soon for that to pay off.
+        # A process that calls functions decides for itself when to collect garbage.
         gc.set_threshold(50_000)
         gc.enable()
         node.run(inbox, outbox, **start)

@@ -5,10 +5,9 @@ import io
 import math
 import random
 import warnings
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from simulation.channel import SimulationEnded
 from simulation.clock import Clock
 from simulation.entropy import Entropy
 from simulation.values import NotCallable, Values, find, in_python, includes
@@ -34,31 +33,41 @@ class Functions:
         self._entropy = entropy
         self._output = output
         self.outcomes: list[Any] = []
-        """The outcomes of all scenarios so far."""
-
-    def perform(self, scenarios: Sequence[Any]) -> None:
+        """The outcomes of the latest scenarios, including the one in progress."""
+        # If these tasks were collected, their `except` and `finally` blocks would run during a later scenario.
+        self._unfinished: list[asyncio.Task[Any]] = []
+        self._chances = Chances()
+        self._epoch = clock.epoch
         # Each scenario has a loop of its own, but a learner's module may keep a lock for all of them.
         asyncio.mixins._LoopBoundMixin._get_loop = lambda _: asyncio.get_running_loop()  # type: ignore[attr-defined]
         warnings.showwarning = _warn  # type: ignore[assignment]
-        chances = Chances()
-        epoch = self._clock.epoch
+
+    def perform(self, scenarios: Sequence[Any]) -> None:
+        self.outcomes = []
         for scenario in scenarios:
-            self._clock.now, self._clock.epoch = 0.0, epoch
+            self._clock.now, self._clock.epoch = 0.0, self._epoch
             self._entropy.begin(SEED)
-            chances.fix(scenario.get("chance"))
+            self._chances.fix(scenario.get("chance"))
             performance = Performance(scenario, self._clock)
             self.outcomes.append(performance.outcome)
-            loop = asyncio.new_event_loop()
-            try:
-                loop.run_until_complete(asyncio.wait_for(performance.run(), performance.last_s + FOREVER_S))
-            except TimeoutError:
-                pass  # The outcome says which calls haven't ended.
-            finally:
-                loop.close()
+            self._run(performance)
             if self._output.tell() > 0:
                 performance.outcome["printed"] = self._output.getvalue()
                 self._output.seek(0)
                 self._output.truncate()
+
+    def _run(self, performance: "Performance") -> None:
+        """Runs a scenario until it ends or its time is up. The outcome says which calls haven't ended."""
+        loop = asyncio.new_event_loop()
+        running = loop.create_task(performance.run())
+        running.add_done_callback(lambda _: loop.stop())
+        # Canceling wouldn't be enough, because a bare `except` catches that, too.
+        loop.call_later(performance.last_s + FOREVER_S, loop.stop)
+        loop.run_forever()
+        self._unfinished += asyncio.all_tasks(loop)
+        loop.close()
+        if running.done():
+            running.result()
 
 
 def _warn(message: Warning | str, category: type[Warning], *_: object) -> None:
@@ -88,7 +97,7 @@ class Performance:
         running: list[asyncio.Task[None]] = []
         for call, ended in zip(self._calls, self.outcome["calls"], strict=True):
             if "at" not in call:
-                await asyncio.gather(*running)
+                await _finish(running)
                 self._begun += 1
                 await self._run(call, ended)
                 continue
@@ -96,7 +105,7 @@ class Performance:
                 await asyncio.sleep((call["at"] - self._now) / 1000)
             self._begun += 1
             running.append(asyncio.create_task(self._run(call, ended)))
-        await asyncio.gather(*running)
+        await _finish(running)
         await asyncio.sleep(AFTERWARD_S)
 
     def _set_back(self) -> None:
@@ -118,9 +127,6 @@ class Performance:
         except NotCallable:
             raise
         except BaseException as error:
-            # Only the end of the scenario cancels this task. A canceled task that the function waits for is its own.
-            if isinstance(error, SimulationEnded) or _is_ending():
-                raise
             fields = values.plain(vars(error))
             ended["threw"] = {**fields, "error": type(error).__name__, "message": str(error)}
             is_built_in = type(error).__module__ == "builtins"
@@ -129,53 +135,71 @@ class Performance:
         ended["args"] = [values.plain(arg) for arg in args]
 
     def _fake(self, name: str, answers: list[dict[str, Any]]) -> Callable[..., Any]:
-        values = self._values
-        fitted = [answer for answer in answers if "when" in answer or "until" in answer]
-        in_order = [answer for answer in answers if answer not in fitted]
-        count = 0
-
-        def fits(answer: dict[str, Any], shown: Any) -> bool:
-            return self._now < answer.get("until", math.inf) and includes(shown, answer.get("when", []))
-
-        def give(answer: dict[str, Any]) -> Any:
-            if does := answer.get("does"):
-                method = getattr(values.given[does["of"]], in_python(does["name"]))
-                method(*[values.make(arg) for arg in does["args"]])
-            if "throws" in answer:
-                error = values.make(answer["throws"])
-                self._thrown_by_fakes.append(error)
-                raise error
-            return values.make(answer.get("returns"))
-
-        async def give_later(answer: dict[str, Any], ms: float) -> Any:
-            await asyncio.sleep(ms / 1000)
-            return give(answer)
+        in_order = _in_order(answers)
 
         def call(*args: Any, **named: Any) -> Any:
-            nonlocal count
             all_args = [*args, *named.values()]
-            shown = values.plain(all_args)
+            shown = self._values.plain(all_args)
             recorded = {"name": name, "at": self._now, "args": shown, "begun": self._begun}
             self.outcome["fakes"].append(recorded)
-            answer = next((each for each in fitted if fits(each, shown)), None)
-            if answer is None and in_order:
-                answer = in_order[min(count, len(in_order) - 1)]
-                count += 1
-            if answer is None:
+            index = self._find_fitting(answers, shown)
+            if index is None:
+                index = next(in_order, None)
+            if index is None:
                 return None
-            recorded["answer"] = answers.index(answer)
+            recorded["answer"], answer = index, answers[index]
             if "after" not in answer:
-                return give(answer)
+                return self._give(answer)
+            later = self._give_later(
+                answer, all_args[-1] if answer["after"] == "timeout" else answer["after"]
+            )
             # If the learner's code forgets to await it, Python's warning has this name.
-            give_later.__qualname__ = name
-            return give_later(answer, all_args[-1] if answer["after"] == "timeout" else answer["after"])
+            later.__qualname__ = name  # type: ignore[attr-defined]
+            return later
 
         return call
 
+    def _find_fitting(self, answers: list[dict[str, Any]], args: list[Any]) -> int | None:
+        """The index of the first answer that's meant for these arguments, or for this time."""
+        for index, answer in enumerate(answers):
+            is_due = _is_fitted(answer) and self._now < answer.get("until", math.inf)
+            if is_due and includes(args, answer.get("when", [])):
+                return index
+        return None
 
-def _is_ending() -> bool:
-    task = asyncio.current_task()
-    return task is not None and task.cancelling() > 0
+    def _give(self, answer: dict[str, Any]) -> Any:
+        values = self._values
+        if does := answer.get("does"):
+            method = getattr(values.given[does["of"]], in_python(does["name"]))
+            method(*[values.make(arg) for arg in does["args"]])
+        if "throws" in answer:
+            error = values.make(answer["throws"])
+            self._thrown_by_fakes.append(error)
+            raise error
+        return values.make(answer.get("returns"))
+
+    async def _give_later(self, answer: dict[str, Any], ms: float) -> Any:
+        await asyncio.sleep(ms / 1000)
+        return self._give(answer)
+
+
+def _is_fitted(answer: dict[str, Any]) -> bool:
+    return "when" in answer or "until" in answer
+
+
+def _in_order(answers: list[dict[str, Any]]) -> Iterator[int]:
+    """The indexes of the answers that fit any call. The last one repeats forever."""
+    indexes = [index for index, answer in enumerate(answers) if not _is_fitted(answer)]
+    yield from indexes
+    while indexes:
+        yield indexes[-1]
+
+
+async def _finish(running: list[asyncio.Task[None]]) -> None:
+    """Waits for these calls, and then forgets them."""
+    if running:
+        await asyncio.gather(*running)
+        running.clear()
 
 
 class Chances:

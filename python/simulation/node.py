@@ -1,10 +1,12 @@
 """A node: the learner's program, and what it gets in place of an operating system."""
 
 import asyncio
+import gc
 import io
 import json
 import os
 import runpy
+import signal
 import sys
 import traceback
 import warnings
@@ -27,6 +29,9 @@ from simulation.values import NotCallable
 from simulation.watchdog import MOST_CPU_S, Watchdog
 
 _end_process = os._exit
+
+# How much CPU time one list of scenarios can take, in s. The watchdog gets the first chance, because it names the line.
+SCENARIOS_CPU_S = MOST_CPU_S + 2
 
 
 class Node:
@@ -121,36 +126,49 @@ class Node:
         self._exit(0)
 
     def perform(self, inbox: IO[bytes], outbox: IO[bytes], epoch: float) -> NoReturn:
-        """Calls the program's functions as described by the scenarios in the inbox, and then ends the
-        process.
+        """Calls the program's functions until the inbox is closed, and then ends the process.
 
         Args:
-            outbox: Gets a line of JSON: `outcomes`, and `endless` or `notCallable` if not all scenarios have ended.
+            inbox: Has a list of scenarios on each line, as JSON.
+            outbox: Gets a line of JSON for each: `outcomes`, and `endless` or `notCallable` if not all scenarios have
+                ended. In that case, the process ends.
         """
         sys.stdout = sys.stderr = output = io.StringIO()
+        self._clock.epoch = epoch
         functions = Functions(self._clock, self._entropy, output)
 
-        def answer(**why: Any) -> NoReturn:
-            outbox.write(
-                json.dumps({"outcomes": functions.outcomes, **why}, check_circular=False).encode() + b"\n"
-            )
+        def answer(**why: Any) -> None:
+            signal.setitimer(signal.ITIMER_PROF, 0)
+            # The watchdog must not blame the program for the time that dsc takes.
+            self._channel.is_listening = True
+            line = json.dumps({"outcomes": functions.outcomes, **why}, check_circular=False)
+            outbox.write(line.encode() + b"\n")
             outbox.flush()
+
+        def give_up(**why: Any) -> NoReturn:
+            answer(**why)
             _end_process(0)
 
         def report_endless(frame: FrameType | None) -> NoReturn:
-            answer(endless=self._learners_place(frame))
+            give_up(endless=self._learners_place(frame))
 
-        self._clock.epoch = epoch
-        self._guard.report = lambda what: answer(notCallable=what)
+        self._guard.report = lambda what: give_up(notCallable=what)
         self._guard.is_active = True
-        scenarios = json.loads(inbox.readline())
-        self._channel.open(Alone())
+        self._channel.is_listening = True
         Watchdog(self._channel, report_endless, report_endless).start()
-        try:
-            functions.perform(scenarios)
-        except NotCallable as error:
-            answer(notCallable=str(error))
-        answer()
+        # The watchdog doesn't notice a loop that lets time pass, like one with `time.sleep` or `asyncio.sleep(0)`.
+        signal.signal(signal.SIGPROF, lambda *_: give_up(notCallable="it takes too long"))
+        for scenarios in map(json.loads, inbox):
+            signal.setitimer(signal.ITIMER_PROF, SCENARIOS_CPU_S)
+            self._channel.open(Alone())
+            try:
+                functions.perform(scenarios)
+            except NotCallable as error:
+                give_up(notCallable=str(error))
+            answer()
+            # The next scenarios reuse this memory, which is much cheaper than getting more from the system.
+            gc.collect(0)
+        _end_process(0)
 
     def _exit(self, status: int) -> NoReturn:
         self._end("exit", status)

@@ -107,12 +107,12 @@ class Values:
             return value if math.isfinite(value) else str(value)
         if name := self._names.get(address_of(value)):
             return name
+        if (fields := _fields(kind)) is not None:
+            return {outside: self.plain(getattr(value, name)) for name, outside, _, _ in fields}
         if isinstance(value, (list, tuple)):
             return [self.plain(item) for item in value]
         if isinstance(value, dict):
             return {str(key): self.plain(item) for key, item in value.items()}
-        if hasattr(kind, "__dataclass_fields__"):
-            return {outside: self.plain(getattr(value, name)) for name, outside, _, _ in _fields(kind)}
         if isinstance(value, AbstractSet):
             return sorted((self.plain(item) for item in value), key=str)
         if inspect.isawaitable(value):
@@ -144,15 +144,15 @@ class Values:
 
     def _make_dict(self, value: dict[str, Any], hint: Any) -> Any:
         hint = _without_none(hint)
-        origin = typing.get_origin(hint)
-        if dataclasses.is_dataclass(origin or hint):
+        if (fields := _fields(hint)) is not None:
             given = {
                 name: self.make(value.get(outside), item)
-                for name, outside, item, is_optional in _fields(hint)
+                for name, outside, item, is_optional in fields
                 # What's undefined in TypeScript is missing in JSON.
                 if outside in value or is_optional
             }
             return hint(**given)
+        origin = typing.get_origin(hint)
         if isinstance(origin, type) and issubclass(origin, Mapping):
             _, item = typing.get_args(hint)
             return {key: self.make(each, item) for key, each in value.items()}
@@ -177,9 +177,15 @@ def _parameters(function: Any) -> tuple[list[Any], int]:
 
 
 @functools.cache
-def _fields(kind: Any) -> list[tuple[str, str, Any, bool]]:
-    """The fields of a dataclass: their names in Python and in scenarios, their types, and whether None is allowed."""
+def _fields(kind: Any) -> list[tuple[str, str, Any, bool]] | None:
+    """The fields of a dataclass: their names in Python and in scenarios, their types, and whether None is allowed.
+
+    Returns:
+        None for any other type.
+    """
     owner = typing.get_origin(kind) or kind
+    if not dataclasses.is_dataclass(owner):
+        return None
     hints = _hints(owner)
     # What `Data` means in `Message[RequestVote]`.
     meant = dict(zip(getattr(owner, "__parameters__", ()), typing.get_args(kind), strict=False))

@@ -1,10 +1,12 @@
 import * as fc from 'fast-check';
 import type { Language } from '../../course/lessons/languages.ts';
+import { realNow } from '../../stack/simulated/host.ts';
+import { LeftSimulation } from '../../stack/simulated/left-simulation.ts';
 import { NOT_IMPLEMENTED } from '../not-implemented.ts';
 import type { Half } from '../simulated/tasks.ts';
 import { findFault } from './compare.ts';
 import type { Fault, FunctionCheck } from './function-check.ts';
-import { type Library, type Outcome, ownCalls, type Scenario } from './scenario.ts';
+import { type Library, NotCallable, type Outcome, ownCalls, type Scenario } from './scenario.ts';
 import { spellCall } from './spell.ts';
 import type { TypeScriptLibrary } from './typescript-library.ts';
 
@@ -17,6 +19,9 @@ const FIRST_INPUTS = 20;
 /** How many smaller inputs are tried at once, to find the smallest one that shows a fault. */
 const SMALLER_AT_ONCE = 25;
 const MOST_ROUNDS = 40;
+
+/** When to stop looking for a smaller input, in real ms. Only very slow functions take this long. */
+const SHRINK_MS = 4_000;
 
 export interface Judging {
   library: Library;
@@ -50,33 +55,52 @@ export async function judgeFunction(
   check: FunctionCheck,
   judging: Judging,
 ): Promise<FunctionFault | undefined> {
-  const { seed, inputs = INPUTS, half } = judging;
-  const shrinkable = new Shrinkable(check.scenarios);
-  const all = await fc.sample(shrinkable, { seed, numRuns: inputs });
-  if (check.largest) all.splice(-1, 1, new fc.Value(check.largest, undefined));
+  const all = await generateInputs(check, judging);
   let found: Found | undefined;
-  // The largest input comes last, and takes about as long as half of the others.
-  const middle = Math.ceil(inputs * (check.largest ? 0.75 : 0.5));
-  const end = half === 'first' ? middle : inputs;
-  for (let tried = half === 'second' ? middle : 0; !found && tried < end; ) {
-    const next = all.slice(tried, Math.min(end, tried === 0 ? FIRST_INPUTS : tried + INPUTS));
+  for (let tried = 0; !found && tried < all.length; ) {
+    const isFirst = tried === 0 && judging.half !== 'second';
+    const next = all.slice(tried, tried + (isFirst ? FIRST_INPUTS : INPUTS));
     found = await firstFault(check, next, judging);
     tried += next.length;
   }
-  for (let round = 0; found && !found.isFinal && round < MOST_ROUNDS; round++) {
+  if (found && !found.isFinal) found = await simplest(check, found, judging);
+  return found && { ...found.fault, scenario: found.input.value };
+}
+
+/** Looks for a smaller input that reveals a fault, too, and leaves out the fields that don't matter. */
+async function simplest(check: FunctionCheck, first: Found, judging: Judging): Promise<Found> {
+  const tryAfresh = (inputs: fc.Value<Scenario>[], fields?: ReadonlySet<string>) => {
+    // What earlier scenarios have left in the learner's modules must not affect the example.
+    judging.library.reset?.();
+    return firstFault(check, inputs, { ...judging, ...(fields && { fields }) }).catch((error) => {
+      // A fault has been found already, so it doesn't matter if other inputs can't be tried.
+      if (error instanceof NotCallable || error instanceof LeftSimulation) return undefined;
+      throw error;
+    });
+  };
+  const deadline = realNow() + SHRINK_MS;
+  let found = first;
+  for (let round = 0; round < MOST_ROUNDS && realNow() < deadline; round++) {
     const { value_: scenario, context } = found.input;
-    const smaller = take(SMALLER_AT_ONCE, check.scenarios.shrink(scenario, context));
-    const next = await firstFault(check, smaller, judging);
+    const next = await tryAfresh(take(SMALLER_AT_ONCE, check.scenarios.shrink(scenario, context)));
     if (!next) break;
+    if (next.isFinal) return next;
     found = next;
   }
-  if (!found) return undefined;
-  const scenario = found.input.value;
-  if (found.isFinal) return { ...found.fault, scenario };
-  // Show only what matters.
-  const fields = await judging.reference.fieldsRead(scenario);
-  const shown = await firstFault(check, [found.input], { ...judging, fields });
-  return { ...(shown ?? found).fault, scenario };
+  return (await tryAfresh([found.input], await judging.reference.fieldsRead(found.input.value))) ?? found;
+}
+
+/** Together, the two halves get the same inputs as a single task would. */
+async function generateInputs(
+  { scenarios, largest }: FunctionCheck,
+  { seed, inputs = INPUTS, half }: Judging,
+): Promise<fc.Value<Scenario>[]> {
+  // The largest input comes last, and takes about as long as half of the others.
+  const middle = Math.ceil(inputs * (largest ? 0.75 : 0.5));
+  const [from, to] = [half === 'second' ? middle : 0, half === 'first' ? middle : inputs];
+  const all = await fc.sample(new Shrinkable(scenarios), { seed, path: String(from), numRuns: to - from });
+  if (largest && half !== 'first') all.splice(-1, 1, new fc.Value(largest, undefined));
+  return all;
 }
 
 interface Found {

@@ -1,7 +1,10 @@
-import type { PythonProgram } from '../../stack/simulated/python/interpreter.ts';
+import type { PythonChild, PythonProgram } from '../../stack/simulated/python/interpreter.ts';
 import type { Place } from '../../stack/simulated/world/world.ts';
 import { mapFields } from './map-fields.ts';
 import { isSpecial, type Library, NotCallable, type Outcome, type Scenario } from './scenario.ts';
+
+/** How many scenarios Python gets at a time. With more, it spends much of its time asking the system for memory. */
+const AT_ONCE = 10;
 
 interface Answer {
   outcomes: Outcome[];
@@ -13,18 +16,33 @@ interface Answer {
 /** The Python functions in a folder. python/simulation/functions.py calls them. */
 export class PythonLibrary implements Library {
   readonly #program: PythonProgram;
+  #caller: PythonChild | undefined;
 
   constructor(program: PythonProgram) {
     this.#program = program;
   }
 
   async perform(scenarios: readonly Scenario[]): Promise<Outcome[]> {
-    const answer = this.#program.perform(scenarios.map(withoutMaps)) as Answer | undefined;
-    if (!answer) throw new NotCallable('Python exited');
-    const { outcomes, endless, notCallable } = answer;
-    if (notCallable !== undefined) throw new NotCallable(notCallable);
-    if (endless) outcomes.at(-1)!.calls[0]!.endless = placeOf(endless);
-    return outcomes;
+    const all: Outcome[] = [];
+    this.#caller ??= this.#program.startCaller();
+    while (all.length < scenarios.length) {
+      const next = scenarios.slice(all.length, all.length + AT_ONCE);
+      const answer = this.#caller.exchange(next.map(withoutMaps)) as Answer | undefined;
+      if (!answer) throw new NotCallable('Python exited');
+      const { outcomes, endless, notCallable } = answer;
+      if (notCallable !== undefined) throw new NotCallable(notCallable);
+      all.push(...outcomes);
+      if (!endless) continue;
+      all.at(-1)!.calls[0]!.endless = placeOf(endless);
+      this.reset();
+      break;
+    }
+    return all;
+  }
+
+  reset(): void {
+    this.#caller?.end(true);
+    this.#caller = undefined;
   }
 }
 

@@ -50,7 +50,7 @@ export class PythonChild {
     return this.#receive();
   }
 
-  /** @param hasExited whether the process has already exited */
+  /** @param hasExited whether the process has already exited, or will as soon as its pipes are closed */
   end(hasExited = false): void {
     if (!hasExited) process.kill(this.pid, 'SIGKILL');
     closeSync(this.#inbox);
@@ -149,17 +149,9 @@ export class PythonProgram {
     return this.#interpreter.fork(this.#process, { ...start, epoch: EPOCH / 1_000 });
   }
 
-  /**
-   * Calls the program's functions in a separate process.
-   * @returns see `perform` in python/simulation/node.py
-   */
-  perform(scenarios: readonly unknown[]): unknown {
-    const child = this.#interpreter.fork(this.#process, { epoch: EPOCH / 1_000 });
-    try {
-      return child.exchange(scenarios);
-    } finally {
-      child.end(true);
-    }
+  /** Starts a process that calls the program's functions. See `perform` in python/simulation/node.py. */
+  startCaller(): PythonChild {
+    return this.#interpreter.fork(this.#process, { epoch: EPOCH / 1_000 });
   }
 
   /**
