@@ -18,6 +18,10 @@ from simulation.unsimulated import Guard
 # How much virtual time one round of the loop takes, in s. Without it, callbacks that schedule each
 # other would stop the clock.
 ROUND_S = 1e-6
+# After this many rounds without waiting, a program is spinning. From then on, a round takes longer, in s. Otherwise,
+# each virtual second would take about ten real ones.
+SPINNING_ROUNDS = 100_000
+SPINNING_ROUND_S = 2e-4
 # After this much virtual time without waiting, in s, the other nodes get their turn.
 LONGEST_TURN_S = 1e-3
 
@@ -32,6 +36,7 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         self._blocking = blocking
         self._guard = guard
         self._turn_ends = clock.now + LONGEST_TURN_S
+        self._busy_rounds = 0
         # The base class waits with `self._selector.select(timeout)`.
         self._selector = self
         self._transports: dict[int, Transport] = {}
@@ -64,7 +69,9 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
     # What the base class needs from a selector.
 
     def select(self, timeout: float | None) -> list[Any]:
-        now = self._clock.now = self._clock.now + ROUND_S
+        self._busy_rounds = self._busy_rounds + 1 if timeout == 0 else 0
+        self._clock.now += SPINNING_ROUND_S if self._busy_rounds > SPINNING_ROUNDS else ROUND_S
+        now = self._clock.now
         if timeout == 0 and now < self._turn_ends:
             return []
         events = self._channel.wait(None if timeout is None else now + max(0, timeout - ROUND_S))

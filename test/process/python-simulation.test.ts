@@ -65,6 +65,10 @@ test('an endless loop is a failure that names its line', async () => {
   expect(failure!.evidence.join('\n')).toContain(FILE);
 });
 
+test('a loop that yields without end fails', async () => {
+  expect(await judgeWith('while True: await asyncio.sleep(0)')).toMatchObject({ verdict: 'fail' });
+});
+
 test('each run gets its own code, even if the one before it was replaced before it began', async () => {
   const [replaced, own] = [await simulatedSolution(2), await simulatedSolution(1, { languages: ['python'] })];
   const task = { id: 'echo-comes-back', seed: 1 };

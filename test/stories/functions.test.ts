@@ -84,6 +84,28 @@ test.each([
   );
 });
 
+const inPython = (...body: string[]) =>
+  replace('messaging/retry.py', 'attempts = 1', ['while True:', ...body].join('\n        '));
+
+test.each([
+  ['python', 'catches every error', inPython('try: await asyncio.sleep(0.05)', 'except: pass')],
+  ['python', 'blocks', inPython('time.sleep(0.05)')],
+  [
+    'typescript',
+    'yields',
+    replace(
+      'messaging/retry.ts',
+      'const deadline',
+      'for (;;) await new Promise(setImmediate); const deadline',
+    ),
+  ],
+] as const)("an endless loop in %s that %s doesn't keep dsc from going on", async (language, _, change) => {
+  const [backoff, retry] = await loadFunctions(1, language);
+  const code = await writtenSolution(1, { languages: [language], change });
+  const { results } = await judgeFunctions(code, [backoff!, retry!, backoff!], workers);
+  expect(results.map(({ verdict }) => verdict === 'pass')).toEqual([true, false, true]);
+});
+
 test.each([
   ['typescript', replace('messaging/retry.ts', 'export function backoffMs', 'function backoffMs')],
   ['typescript', replace('messaging/retry.ts', 'import', "throw new Error('no'); import")],

@@ -123,8 +123,10 @@ export class Deadlock extends Error {}
 /**
  * Lets virtual time pass until the promise settles. The next event doesn't begin until everything that the last one
  * triggered is done.
+ * @param longestMs the most real time that a run with many events can take
+ * @throws LeftSimulation if it takes longer, or if a node does something that isn't simulated
  */
-export function drive<T>(world: World, promise: Promise<T>): Promise<T> {
+export function drive<T>(world: World, promise: Promise<T>, longestMs = LONGEST_MS): Promise<T> {
   const { scheduler } = world;
   const began = realNow();
   return new Promise((resolve, reject) => {
@@ -152,9 +154,9 @@ export function drive<T>(world: World, promise: Promise<T>): Promise<T> {
       }
       const event = scheduler.next();
       if (!event) return fail(new Deadlock('nothing will ever happen again'));
-      const node = runningNode()?.name;
+      const node = event.owner === host ? undefined : event.owner?.name;
       sentBefore = node ? world.network.sent : Number.POSITIVE_INFINITY;
-      if (node && scheduler.count > MANY_EVENTS && realNow() - began > LONGEST_MS)
+      if (node && scheduler.count > MANY_EVENTS && realNow() - began > longestMs)
         return fail(new LeftSimulation({ node, what: TOO_MUCH }));
       if (node && world.endless.has(scheduler.count)) {
         world.endless.set(scheduler.count, node);

@@ -28,6 +28,9 @@ const AFTERWARD_MS = 1;
 /** When somebody sets the wall clock back, ms. By then, the first calls have begun. */
 const SET_BACK_AT_MS = 1;
 
+/** The most real time that one list of scenarios can take, ms. Slower functions are left to the checks. */
+const LONGEST_MS = 5_000;
+
 const SEED = 1;
 
 /** Returns a module of the program: `messaging/retry`. */
@@ -121,7 +124,7 @@ class Stage {
         if (!this.#process.isAlive) return;
       }
     };
-    await drive(this.#world, all());
+    await drive(this.#world, all(), LONGEST_MS);
     return outcomes;
   }
 
