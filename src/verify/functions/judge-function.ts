@@ -13,11 +13,13 @@ import type { TypeScriptLibrary } from './typescript-library.ts';
 /** How many inputs a function is tried with in one run. */
 export const INPUTS = 200;
 
-/** How many inputs are tried before all others. They're enough for most mistakes, which are then found much sooner. */
-const FIRST_INPUTS = 20;
+/**
+ * How many inputs are tried at once. Most mistakes show in the first few. And with many at once, both languages spend a
+ * quarter of their time on managing memory.
+ */
+const AT_ONCE = 25;
 
-/** How many smaller inputs are tried at once, to find the smallest one that shows a fault. */
-const SMALLER_AT_ONCE = 25;
+/** How many times to look for a smaller input that still shows a fault. */
 const MOST_ROUNDS = 40;
 
 /** When to stop looking for a smaller input, in real ms. Only very slow functions take this long. */
@@ -55,13 +57,10 @@ export async function judgeFunction(
   check: FunctionCheck,
   judging: Judging,
 ): Promise<FunctionFault | undefined> {
-  const all = await generateInputs(check, judging);
   let found: Found | undefined;
-  for (let tried = 0; !found && tried < all.length; ) {
-    const isFirst = tried === 0 && judging.half !== 'second';
-    const next = all.slice(tried, tried + (isFirst ? FIRST_INPUTS : INPUTS));
-    found = await firstFault(check, next, judging);
-    tried += next.length;
+  for await (const inputs of generateInputs(check, judging)) {
+    found = await firstFault(check, inputs, judging);
+    if (found) break;
   }
   if (found && !found.isFinal) found = await simplest(check, found, judging);
   return found && { ...found.fault, scenario: found.input.value };
@@ -71,7 +70,8 @@ export async function judgeFunction(
 async function simplest(check: FunctionCheck, first: Found, judging: Judging): Promise<Found> {
   const tryAfresh = (inputs: fc.Value<Scenario>[], fields?: ReadonlySet<string>) => {
     // What earlier scenarios have left in the learner's modules must not affect the example.
-    judging.library.reset?.();
+    judging.library.reset();
+    judging.reference.reset();
     return firstFault(check, inputs, { ...judging, ...(fields && { fields }) }).catch((error) => {
       // A fault has been found already, so it doesn't matter if other inputs can't be tried.
       if (error instanceof NotCallable || error instanceof LeftSimulation) return undefined;
@@ -82,7 +82,7 @@ async function simplest(check: FunctionCheck, first: Found, judging: Judging): P
   let found = first;
   for (let round = 0; round < MOST_ROUNDS && realNow() < deadline; round++) {
     const { value_: scenario, context } = found.input;
-    const next = await tryAfresh(take(SMALLER_AT_ONCE, check.scenarios.shrink(scenario, context)));
+    const next = await tryAfresh(take(AT_ONCE, check.scenarios.shrink(scenario, context)));
     if (!next) break;
     if (next.isFinal) return next;
     found = next;
@@ -90,17 +90,20 @@ async function simplest(check: FunctionCheck, first: Found, judging: Judging): P
   return (await tryAfresh([found.input], await judging.reference.fieldsRead(found.input.value))) ?? found;
 }
 
-/** Together, the two halves get the same inputs as a single task would. */
-async function generateInputs(
+/** Generates a few inputs at a time. Together, the two halves get the same ones as a single task would. */
+async function* generateInputs(
   { scenarios, largest }: FunctionCheck,
   { seed, inputs = INPUTS, half }: Judging,
-): Promise<fc.Value<Scenario>[]> {
+): AsyncGenerator<fc.Value<Scenario>[]> {
   // The largest input comes last, and takes about as long as half of the others.
   const middle = Math.ceil(inputs * (largest ? 0.75 : 0.5));
-  const [from, to] = [half === 'second' ? middle : 0, half === 'first' ? middle : inputs];
-  const all = await fc.sample(new Shrinkable(scenarios), { seed, path: String(from), numRuns: to - from });
-  if (largest && half !== 'first') all.splice(-1, 1, new fc.Value(largest, undefined));
-  return all;
+  const end = half === 'first' ? middle : inputs;
+  for (let from = half === 'second' ? middle : 0; from < end; from += AT_ONCE) {
+    const numRuns = Math.min(AT_ONCE, end - from);
+    const next = await fc.sample(new Shrinkable(scenarios), { seed, path: String(from), numRuns });
+    if (largest && from + numRuns === inputs) next.splice(-1, 1, new fc.Value(largest, undefined));
+    yield next;
+  }
 }
 
 interface Found {

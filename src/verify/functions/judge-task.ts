@@ -42,7 +42,7 @@ export async function judgeFunctionTask(
       else library = own && new TypeScriptLibrary(own, counter, hanging);
       if (!library) throw new NotCallable("the code can't be loaded");
       const judging = { ...task, library, reference: new TypeScriptLibrary(reference), language };
-      const fault = await judgeFunction(check, judging).finally(() => library.reset?.());
+      const fault = await judgeFunction(check, judging).finally(() => library.reset());
       if (fault) return judged({ verdict: 'fail', failure: await explain(check, fault, language, setup) });
     }
     return judged({ verdict: 'pass' });

@@ -3,9 +3,6 @@ import type { Place } from '../../stack/simulated/world/world.ts';
 import { mapFields } from './map-fields.ts';
 import { isSpecial, type Library, NotCallable, type Outcome, type Scenario } from './scenario.ts';
 
-/** How many scenarios Python gets at a time. With more, it spends much of its time asking the system for memory. */
-const AT_ONCE = 10;
-
 interface Answer {
   outcomes: Outcome[];
   /** Where the last scenario hangs. */
@@ -23,21 +20,13 @@ export class PythonLibrary implements Library {
   }
 
   async perform(scenarios: readonly Scenario[]): Promise<Outcome[]> {
-    const all: Outcome[] = [];
     this.#caller ??= this.#program.startCaller();
-    while (all.length < scenarios.length) {
-      const next = scenarios.slice(all.length, all.length + AT_ONCE);
-      const answer = this.#caller.exchange(next.map(withoutMaps)) as Answer | undefined;
-      if (!answer) throw new NotCallable('Python exited');
-      const { outcomes, endless, notCallable } = answer;
-      if (notCallable !== undefined) throw new NotCallable(notCallable);
-      all.push(...outcomes);
-      if (!endless) continue;
-      all.at(-1)!.calls[0]!.endless = placeOf(endless);
-      this.reset();
-      break;
-    }
-    return all;
+    const answer = this.#caller.exchange(scenarios.map(withoutMaps)) as Answer | undefined;
+    if (!answer) throw new NotCallable('Python exited');
+    const { outcomes, endless, notCallable } = answer;
+    if (notCallable !== undefined) throw new NotCallable(notCallable);
+    if (endless) outcomes.at(-1)!.calls[0]!.endless = placeOf(endless);
+    return outcomes;
   }
 
   reset(): void {

@@ -109,8 +109,8 @@ export interface Library {
    * @throws NotCallable
    */
   perform(scenarios: readonly Scenario[]): Promise<Outcome[]>;
-  /** Ends the process, if the library keeps one between calls of `perform`. The next call starts a new one. */
-  reset?(): void;
+  /** Ends the process that has carried out the scenarios so far. The next ones get a new process. */
+  reset(): void;
 }
 
 /** The function isn't where the course put it, or its parameters are different, so dsc can't judge it. */

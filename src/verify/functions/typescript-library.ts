@@ -44,6 +44,7 @@ export class TypeScriptLibrary implements Library {
   readonly #program: CompiledProgram;
   readonly #counter: Int32Array<ArrayBufferLike>;
   readonly #hanging: Hanging;
+  #stage: Stage | undefined;
 
   /**
    * @param counter its first element is set to the current scenario's number, so that another thread can see
@@ -71,16 +72,20 @@ export class TypeScriptLibrary implements Library {
     const hangs = scenarios.findIndex((_, index) => this.#hanging.has(first + index));
     const calm = hangs < 0 ? scenarios : scenarios.slice(0, hangs);
     const outcomes: Outcome[] = [];
-    // An uncaught error ends the process, so the next scenario needs a new one.
     while (outcomes.length < calm.length) {
-      const stage = await Stage.open(this.#program);
-      outcomes.push(...(await stage.perform(calm.slice(outcomes.length), this.#counter)));
+      // An uncaught error ends the process, so the next scenario needs a new one.
+      if (!this.#stage?.isAlive) this.#stage = await Stage.open(this.#program);
+      outcomes.push(...(await this.#stage.perform(calm.slice(outcomes.length), this.#counter)));
     }
     if (hangs >= 0) {
       const endless = this.#hanging.get(first + hangs) ?? true;
       outcomes.push({ calls: [{ endless, args: [] }], fakes: [] });
     }
     return outcomes;
+  }
+
+  reset(): void {
+    this.#stage = undefined;
   }
 }
 
@@ -104,6 +109,10 @@ class Stage {
     return stage;
   }
 
+  get isAlive(): boolean {
+    return this.#process.isAlive;
+  }
+
   #load(file: string): ReturnType<Load> {
     const known = this.#modules.get(file) ?? this.#require(file);
     this.#modules.set(file, known);
@@ -121,7 +130,7 @@ class Stage {
       for (const scenario of scenarios) {
         counter[0]!++;
         outcomes.push(await this.#performNext(scenario, fieldsRead));
-        if (!this.#process.isAlive) return;
+        if (!this.isAlive) return;
       }
     };
     await drive(this.#world, all(), LONGEST_MS);
