@@ -45,13 +45,13 @@ const casts = fc.oneof(
 
 /**
  * A room's message. Some have an earlier time than the one before, or one that's far in the future, because servers
- * have different clocks. Some are long.
+ * have different clocks. Some are long, so that a thousand of them are more than a client's buffer holds.
  */
 const message = (sequenceNumber: number, roomId = 'r1') => ({
   id: `id${sequenceNumber}`,
   roomId,
   userId: 'alice',
-  content: 'ha'.repeat(sequenceNumber % 3 === 0 ? 5_000 : 1),
+  content: 'ha'.repeat(sequenceNumber % 8 === 3 ? 5_000 : 1),
   timestamp: [NOW + 1_000, NOW, IN_A_CENTURY][sequenceNumber % 3]!,
   sequenceNumber,
 });

@@ -44,10 +44,15 @@ def find(owner: Any, name: str) -> Any:
     """An attribute of an object or, if `owner` is a string, of a module: `messaging/retry`."""
     try:
         if isinstance(owner, str):
-            owner = importlib.import_module(owner.replace("-", "_").replace("/", "."))
+            owner = _module(owner)
         return getattr(owner, name)
     except (ImportError, AttributeError) as error:
         raise NotCallable(str(error)) from error
+
+
+@functools.cache
+def _module(file: str) -> types.ModuleType:
+    return importlib.import_module(file.replace("-", "_").replace("/", "."))
 
 
 def includes(value: Any, wanted: Any) -> bool:
