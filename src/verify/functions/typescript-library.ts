@@ -191,8 +191,8 @@ class Performance {
     this.outcome.calls = calls.map(() => ({ args: [] }));
     const running: Promise<void>[] = [];
     for (const [index, call] of calls.entries()) {
-      if (call.at === undefined) await Promise.all(running);
-      else if (call.at > this.#now) await this.#pass(call.at - this.#now);
+      if (call.at === undefined && running.length > 0) await Promise.all(running.splice(0));
+      if (call.at !== undefined && call.at > this.#now) await this.#pass(call.at - this.#now);
       this.#begun = index + 1;
       const ended = this.#run(call, this.outcome.calls[index]!);
       if (call.at === undefined) await ended;

@@ -1,4 +1,5 @@
 /** Decides which tasks the workers get, and in which order. */
+import { setImmediate } from 'node:timers/promises';
 import { NodeDidNotStart } from '../../stack/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import { explainStart } from '../explain.ts';
@@ -74,6 +75,9 @@ export async function handOut(options: Work, drops: Drops): Promise<Promise<Done
  */
 async function addCluster(options: Work, signal: AbortSignal): Promise<Judged | undefined> {
   try {
+    // If the first function has failed, the run is about to end.
+    await setImmediate();
+    signal.throwIfAborted();
     const cluster = await prepareCluster(options);
     signal.throwIfAborted();
     options.workers.addCluster(cluster);
