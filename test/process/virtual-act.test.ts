@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { composeFile } from '../../src/course/workspace/compose-folder.ts';
@@ -81,6 +81,16 @@ test('a check that can only be judged live keeps no other check from failing', a
   });
   expect(verdict).toBe('fail');
   expect(results.map((result) => result.verdict)).toEqual(['inconclusive', 'fail']);
+});
+
+test("once a run has its verdict, it doesn't keep the workers busy", async () => {
+  const one = new Workers(1);
+  const judging = vi.spyOn(one, 'judge');
+  await judge(['paused-peer', 'lost-response', 'handled-once'], forgetful, { workers: one });
+  const tasks = await Promise.allSettled(judging.mock.results.map(({ value }) => value));
+  await one.close();
+  // The second task had already begun.
+  expect(tasks.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected']);
 });
 
 test('code that Node cannot read fails with file and line, without any node', async () => {

@@ -84,6 +84,12 @@ test.each([
   );
 });
 
+test("if Node can't parse a function's file, the verdict names the line", async () => {
+  const { results } = await judge('typescript', replace('messaging/retry.ts', 'const deadline', 'const = ;'));
+  expect(results).toHaveLength(1);
+  expect(results[0]!.failure!.notStarted![0]!.error).toMatchObject({ place: { line: expect.any(Number) } });
+});
+
 const inPython = (...body: string[]) =>
   replace('messaging/retry.py', 'attempts = 1', ['while True:', ...body].join('\n        '));
 

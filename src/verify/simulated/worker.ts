@@ -91,7 +91,7 @@ async function prepare(
 async function judgeTask(task: Task, lane: number, cluster: Cluster | undefined): Promise<Judged> {
   const { setup, checks, functions, python } = await ready!;
   const isIt = ({ id }: Promised) => id === task.id;
-  // A function's inputs go to Python all at once, so there are hardly any turns to speed up.
+  // A function's inputs go to Python in batches, so there are hardly any turns to speed up.
   if (task.isFunction) return judgeFunctionTask(functions.find(isIt)!, task, setup, python, workerData);
   const whole = { ...setup, ...cluster! };
   const run = () => judge(checks.find(isIt)!, task, whole, nodesOf(whole, python));
