@@ -86,8 +86,8 @@ class Performance:
         self._values = Values(self._fake)
         self._thrown_by_fakes: list[Exception] = []
         self._begun = 0
-        self.last_s = self._calls[-1].get("at", 0) / 1000
-        """When the last call begins."""
+        self.last_s = next((call["at"] for call in reversed(self._calls) if "at" in call), 0) / 1000
+        """When the last call begins that has a time of its own."""
         self.outcome: dict[str, Any] = {"calls": [{"args": []} for _ in self._calls], "fakes": []}
 
     async def run(self) -> None:

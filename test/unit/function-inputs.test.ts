@@ -37,6 +37,8 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
     for (const { id, scenarios } of await loadFunctions(session, 'typescript')) {
       const inputs = await fc.sample(scenarios, { seed: 1, numRuns: INPUTS });
       const kinds = (await library.perform(inputs)).flatMap((outcome) => [...kindsOf(outcome)]);
+      // An input says nothing about a call that our own solution doesn't finish.
+      expect(kinds, id).not.toContain('never ends');
       for (const kind of new Set(kinds)) {
         const share = kinds.filter((each) => each === kind).length / INPUTS;
         if (share < LEAST) rare.push(`${id}: ${kind} in ${(share * 100).toFixed(1)}%`);

@@ -148,7 +148,7 @@ class Stage {
     this.#random = () => scenario.chance ?? seeded();
     const performance = new Performance(scenario, (file) => this.#load(file), this.#process);
     performance.fieldsRead = fieldsRead;
-    const last = scenario.calls.at(-1)?.at ?? 0;
+    const last = scenario.calls.findLast(({ at }) => at !== undefined)?.at ?? 0;
     const { output } = this.#process;
     output.length = 0;
     await new Promise<void>((resolve, reject) => {
