@@ -10,9 +10,6 @@ import { type Library, NotCallable, type Outcome, ownCalls, type Scenario } from
 import { spellCall } from './spell.ts';
 import type { TypeScriptLibrary } from './typescript-library.ts';
 
-/** How many inputs a function is tried with in one run. */
-export const INPUTS = 200;
-
 /**
  * How many inputs are tried at once. Most mistakes show in the first few. And with many at once, both languages spend a
  * quarter of their time on managing memory.
@@ -33,8 +30,7 @@ export interface Judging {
   seed: number;
   /** See Spelling. */
   fields?: ReadonlySet<string>;
-  /** Default: INPUTS. */
-  inputs?: number;
+  inputs: number;
   /** Which half of the work to do. Default: both. */
   half?: Half;
 }
@@ -93,7 +89,7 @@ async function simplest(check: FunctionCheck, first: Found, judging: Judging): P
 /** Generates a few inputs at a time. Together, the two halves get the same ones as a single task would. */
 async function* generateInputs(
   { scenarios, largest }: FunctionCheck,
-  { seed, inputs = INPUTS, half }: Judging,
+  { seed, inputs, half }: Judging,
 ): AsyncGenerator<fc.Value<Scenario>[]> {
   // The largest input comes last, and takes about as long as half of the others.
   const middle = Math.ceil(inputs * (largest ? 0.75 : 0.5));

@@ -41,7 +41,13 @@ export async function judgeFunctionTask(
       if (language === 'python') library = python && new PythonLibrary(python);
       else library = own && new TypeScriptLibrary(own, counter, hanging);
       if (!library) throw new NotCallable("the code can't be loaded");
-      const judging = { ...task, library, reference: new TypeScriptLibrary(reference), language };
+      const judging = {
+        ...task,
+        inputs: task.inputs!,
+        library,
+        reference: new TypeScriptLibrary(reference),
+        language,
+      };
       const fault = await judgeFunction(check, judging).finally(() => library.reset());
       if (fault) return judged({ verdict: 'fail', failure: await explain(check, fault, language, setup) });
     }

@@ -11,11 +11,17 @@ import type { Done } from './reduce.ts';
 import type { Judged, Task } from './tasks.ts';
 import type { Workers } from './workers.ts';
 
+/** How many inputs a function is tried with in one run. */
+const INPUTS = 200;
+
+/** How many it gets in later sessions. By then it has passed in its own, and each run brings new inputs. */
+const REVIEW_INPUTS = 100;
+
 export interface Work extends RunOptions {
   composeFile: string;
   /** Functions to judge before the checks. */
   functions?: readonly FunctionCheck[];
-  /** How many inputs each function gets. */
+  /** How many inputs each function gets. By default, that depends on the function. */
   inputs?: number;
   workers: Workers;
 }
@@ -113,9 +119,12 @@ async function judgeSeeds(
 
 /** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
 async function judgeInputs(check: FunctionCheck, options: Work, signal: AbortSignal): Promise<Done> {
-  const { seed, inputs, workers, functions } = options;
-  const task = { id: check.id, isFunction: true, seed, ...(inputs && { inputs }) };
-  const isShared = check === functions?.[0] || check === functions?.at(-1);
+  const { seed, workers, functions } = options;
+  // The first one was just edited, or named on the command line.
+  const isFirst = check === functions?.[0];
+  const { inputs = isReview(check, options) && !isFirst ? REVIEW_INPUTS : INPUTS } = options;
+  const task = { id: check.id, isFunction: true, seed, inputs };
+  const isShared = isFirst || check === functions?.at(-1);
   if (!isShared) return { judged: await workers.judge(task, signal), task };
   // The second half has the largest input, so it needs the head start.
   const second = workers.judge({ ...task, half: 'second' }, signal);

@@ -44,7 +44,7 @@ export type Half = 'first' | 'second';
 export interface Task {
   id: string;
   isFunction?: boolean;
-  /** How many inputs a function gets. Default: INPUTS. */
+  /** How many inputs a function gets. Checks don't have this. */
   inputs?: number;
   /** Which half of the work this task does. Default: both. */
   half?: Half;
