@@ -222,8 +222,10 @@ const responses = fc
       entries: isRefusal
         ? []
         : node.log.slice(prevLogIndex, prevLogIndex + Math.max(least, Math.min(most, count))),
-      leaderCommit: 0,
-      round: 0,
+      // A peer that has the whole log also knows everything else.
+      ...(prevLogIndex === last
+        ? { leaderCommit: node.commitIndex, round: node.round }
+        : { leaderCommit: 0, round: 0 }),
     };
     const conflictIndex = hint > 0 ? Math.max(1, Math.min(hint, prevLogIndex)) : undefined;
     const data = isRefusal
@@ -244,6 +246,23 @@ const responses = fc
       { term, from, to: node.id, data },
     );
   });
+
+/** A heartbeat does no harm, unless it answers the response to the very same heartbeat. That never ends. */
+function findEcho({ calls: [ended] }: Outcome, { calls: [call] }: Scenario): Fault | undefined {
+  const [node, { data: sent }, { from, term, data }] = call!.args as [RaftNode, any, any];
+  const [after, effects] = [ended!.args[0], ended!.args.at(-1)];
+  const isCurrent = node.state === 'leader' && term === node.currentTerm && data.success;
+  const hasNoNews = sent.prevLogIndex === node.log.length && sent.leaderCommit === after.commitIndex;
+  if (!isCurrent || !hasNoNews || !effects.send.some(({ to }: any) => to === from)) return undefined;
+  return {
+    expected: `onAppendEntriesResponse should send nothing to ${from}, which already has every entry`,
+    seen: 'yours sends another heartbeat',
+    hints: [
+      'The peer will respond to that message, too. When do the two stop?',
+      'Call sendAppendEntries only if nextIndex is within this log. The timer takes care of heartbeats.',
+    ],
+  };
+}
 
 /** Leaves out heartbeats, and what was sent to other peers, because a leader can do that at any time. */
 function onlyFor(peer: string, view: any): any {
@@ -433,6 +452,7 @@ export const functions: FunctionCheck[] = [
     },
     chapter: 'consensus/14-log-replication.md#old-messages',
     scenarios: responses,
+    fault: findEcho,
     view: viewOfResponse,
   },
   {
