@@ -21,6 +21,8 @@ const UNKNOWN_LEASE =
   "Before the response, nobody knows the lease's id, so the task stays as it is unless a write to the disk takes longer than a whole lease.";
 const HISTORY_NEVER_FAILS =
   "The history is sent without an error, even if the client is gone, so nobody looks at `last` before it's over.";
+const ASKS_ITSELF = 'The node that asks is one of the owners, so in mode ap, at least one always responds.';
+const IS_MEMBER = 'The provided code calls leave only for a member of the room, so the room exists.';
 const OPEN = 'The contract leaves open whether a completed task keeps an earlier error.';
 
 export const EQUIVALENT: readonly Equivalent[] = [
@@ -219,6 +221,20 @@ export const EQUIVALENT: readonly Equivalent[] = [
     change: 'leadership.send_to_followers() → one step later',
     why: 'The followers get the entry a little later. It still needs a majority of disks.',
   },
+  ...['true', 'reachable >= 0'].map((enough) => ({
+    file: 'store/partitioned/coordinator.ts',
+    change: `return mode === 'cp' ? reachable > owners / 2 : reachable > 0; → return mode === 'cp' ? reachable > owners / 2 : ${enough};`,
+    why: ASKS_ITSELF,
+  })),
+  ...['reachable >= 0', 'reachable > -1'].map((enough) => ({
+    file: 'store/partitioned/coordinator.py',
+    change: `return reachable > owners / 2 if mode == "cp" else reachable > 0 → return reachable > owners / 2 if mode == "cp" else ${enough}`,
+    why: ASKS_ITSELF,
+  })),
+  ...[
+    'const wasThere = members?.delete(connection) === true; → const wasThere = members.delete(connection) === true;',
+    'if (members?.size === 0) this.#members.delete(roomId); → if (members.size === 0) this.#members.delete(roomId);',
+  ].map((change) => ({ file: 'chat/rooms.ts', change, why: IS_MEMBER })),
   {
     file: 'store/partitioned/coordinator.py',
     change:
