@@ -222,7 +222,7 @@ const responses = fc
       entries: isRefusal
         ? []
         : node.log.slice(prevLogIndex, prevLogIndex + Math.max(least, Math.min(most, count))),
-      // A peer that has the whole log also knows everything else.
+      // If the peer had the whole log, the request was a heartbeat with the latest commitIndex and round.
       ...(prevLogIndex === last
         ? { leaderCommit: node.commitIndex, round: node.round }
         : { leaderCommit: 0, round: 0 }),
@@ -247,7 +247,7 @@ const responses = fc
     );
   });
 
-/** A heartbeat does no harm, unless it answers the response to the very same heartbeat. That never ends. */
+/** A heartbeat does no harm, unless every response triggers another one. That never ends. */
 function findEcho({ calls: [ended] }: Outcome, { calls: [call] }: Scenario): Fault | undefined {
   const [node, { data: sent }, { from, term, data }] = call!.args as [RaftNode, any, any];
   const [after, effects] = [ended!.args[0], ended!.args.at(-1)];

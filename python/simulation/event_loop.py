@@ -18,9 +18,9 @@ from simulation.unsimulated import Guard
 # How much virtual time one round of the loop takes, in s. Without it, callbacks that schedule each
 # other would stop the clock.
 ROUND_S = 1e-6
-# After this many rounds without waiting, a program is spinning. From then on, a round takes longer, in s. Otherwise,
-# each virtual second would take about ten real ones.
+# After this many rounds without waiting, a program is spinning.
 SPINNING_ROUNDS = 100_000
+# How long a round takes from then on, in s. With ROUND_S, a virtual second would take about ten real ones.
 SPINNING_ROUND_S = 2e-4
 # After this much virtual time without waiting, in s, the other nodes get their turn.
 LONGEST_TURN_S = 1e-3

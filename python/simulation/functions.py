@@ -87,7 +87,7 @@ class Performance:
         self._thrown_by_fakes: list[Exception] = []
         self._begun = 0
         self.last_s = next((call["at"] for call in reversed(self._calls) if "at" in call), 0) / 1000
-        """When the last call begins that has a time of its own."""
+        """When the last timed call begins, in s."""
         self.outcome: dict[str, Any] = {"calls": [{"args": []} for _ in self._calls], "fakes": []}
 
     async def run(self) -> None:

@@ -11,8 +11,8 @@ import { spellCall } from './spell.ts';
 import type { TypeScriptLibrary } from './typescript-library.ts';
 
 /**
- * How many inputs are tried at once. Most mistakes show in the first few. And with many at once, both languages spend a
- * quarter of their time on managing memory.
+ * How many inputs are tried at once. Most mistakes show in the first few. With many more, both languages spend a
+ * quarter of their time managing memory.
  */
 const AT_ONCE = 25;
 

@@ -14,7 +14,7 @@ import type { Workers } from './workers.ts';
 /** How many inputs a function is tried with in one run. */
 const INPUTS = 200;
 
-/** How many it gets in later sessions. By then it has passed in its own, and each run brings new inputs. */
+/** How many inputs a function from an earlier session gets. It was judged back then, and each run brings new ones. */
 const REVIEW_INPUTS = 100;
 
 export interface Work extends RunOptions {
@@ -120,7 +120,7 @@ async function judgeSeeds(
 /** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
 async function judgeInputs(check: FunctionCheck, options: Work, signal: AbortSignal): Promise<Done> {
   const { seed, workers, functions } = options;
-  // The first one was just edited, or named on the command line.
+  // In watch mode, the first function is the one that was just edited.
   const isFirst = check === functions?.[0];
   const { inputs = isReview(check, options) && !isFirst ? REVIEW_INPUTS : INPUTS } = options;
   const task = { id: check.id, isFunction: true, seed, inputs };

@@ -8,7 +8,7 @@ import type { Outcome } from '../attempt.ts';
 import type { VerifyEvent } from '../run.ts';
 import type { Endless } from './endless.ts';
 
-/** What a worker needs to know about the code before it can judge it. Plain data. */
+/** What a worker needs to know to judge the code. Plain data. */
 export interface Setup {
   lesson: Lesson;
   /** The nodes' languages, in order. The last one applies to all remaining nodes. */
