@@ -63,6 +63,18 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
         },
       },
+      {
+        // Other systems, shells, engines, and users. These need root, and the programs that .ci/run installs.
+        test: {
+          name: 'platforms',
+          setupFiles,
+          include: ['test/platforms/**/*.test.ts'],
+          testTimeout: 300_000,
+          hookTimeout: 300_000,
+          maxWorkers,
+          sequence: { groupOrder: 3 },
+        },
+      },
     ],
   },
 });
