@@ -4,8 +4,8 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Agent } from 'undici';
 import { encode, Gateway } from '../accuracy/etcd/gateway.ts';
+import { pythonEnvironment } from '../src/machine/python.ts';
 import { freePorts } from '../src/stack/ports.ts';
-import { pythonEnvironment } from '../src/stack/process/python.ts';
 import { until } from '../src/stack/until.ts';
 import { cpuMs } from './cpu.ts';
 

@@ -8,7 +8,7 @@ import { createState, type Input, step } from '../../solutions/consensus/core.ts
 import type { LogEntry } from '../../solutions/consensus/messages.ts';
 import { StateMachine } from '../../solutions/consensus/state-machine.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { pythonEnvironment } from '../../src/stack/process/python.ts';
+import { pythonEnvironment } from '../../src/machine/python.ts';
 import { asJson, coreHistories } from '../support/core-histories.ts';
 import { play, playCommands, type Start, type Visible, visible } from '../support/dialogue.ts';
 

@@ -5,7 +5,7 @@ import { readConfig } from '../../solutions/shared/config.ts';
 import { Forwarder } from '../../solutions/shared/forwarder.ts';
 import { Trace } from '../../solutions/shared/trace.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { pythonEnvironment } from '../../src/stack/process/python.ts';
+import { pythonEnvironment } from '../../src/machine/python.ts';
 
 const TIMEOUT_MS = 2_000;
 

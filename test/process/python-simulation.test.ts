@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { pythonEnvironment } from '../../src/stack/process/python.ts';
+import { pythonEnvironment } from '../../src/machine/python.ts';
 import { Workers } from '../../src/verify/simulated/workers.ts';
 import { simulatedSolution } from '../support/virtual-time.ts';
 

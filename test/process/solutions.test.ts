@@ -9,8 +9,8 @@ import WebSocket from 'ws';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import { LANGUAGES, type Language } from '../../src/course/lessons/languages.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
+import { pythonEnvironment } from '../../src/machine/python.ts';
 import { writeTree } from '../../src/machine/write-tree.ts';
-import { pythonEnvironment } from '../../src/stack/process/python.ts';
 import { until } from '../../src/stack/until.ts';
 
 let directory: string;

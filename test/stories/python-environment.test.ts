@@ -2,7 +2,7 @@ import { cp, mkdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { pythonEnvironment } from '../../src/stack/process/python.ts';
+import { pythonEnvironment } from '../../src/machine/python.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 test('a Python environment is created again only if its interpreter is missing', async () => {

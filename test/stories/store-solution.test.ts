@@ -8,8 +8,8 @@ import { buildRing, hash32, ownersOf } from '../../solutions/store/partitioned/r
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import { LANGUAGES, parseLanguages } from '../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
+import { pythonEnvironment } from '../../src/machine/python.ts';
 import { freePorts } from '../../src/stack/ports.ts';
-import { pythonEnvironment } from '../../src/stack/process/python.ts';
 import { createSessionStack } from '../../src/stack/session-stack.ts';
 import type { Stack } from '../../src/stack/stack.ts';
 import { until } from '../../src/stack/until.ts';

@@ -1,6 +1,6 @@
 import { lstat, readlink, symlink, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { pythonEnvironment } from '../../stack/process/python.ts';
+import { pythonEnvironment } from '../../machine/python.ts';
 import type { Report } from '../../stack/runtime.ts';
 
 /**

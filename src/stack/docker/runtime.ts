@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type Dockerode from 'dockerode';
+import { listeningSockets } from '../../machine/listening.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
-import { listeningSockets } from '../listening.ts';
 import type {
   ListenAddress,
   LogLine,

@@ -1,8 +1,8 @@
 import { readdir, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { killOrphans, type ProcessIdentity, stillRuns } from '../../machine/processes.ts';
 import { registerStack, unregisterStack } from '../registry.ts';
-import { killOrphans, type ProcessIdentity, stillRuns } from './processes.ts';
 import { readProcessRecords } from './records.ts';
 
 /** How often the keeper checks the stack, ms. */

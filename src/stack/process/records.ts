@@ -1,7 +1,7 @@
 import { mkdir, readdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { folderIdentity } from '../../machine/folder-identity.ts';
-import type { ProcessIdentity } from './processes.ts';
+import type { ProcessIdentity } from '../../machine/processes.ts';
 
 export interface ProcessRecord extends ProcessIdentity {
   service: string;

@@ -4,12 +4,20 @@ import { constants } from 'node:fs';
 import { mkdir, open, readdir, readFile, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { listeningSockets, openSockets } from '../../machine/listening.ts';
+import {
+  identify,
+  killOrphans,
+  type ProcessIdentity,
+  processState,
+  signal,
+} from '../../machine/processes.ts';
+import { pythonEnvironment } from '../../machine/python.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { readEntrypoint } from '../compose/dockerfile.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
-import { listeningSockets, openSockets } from '../listening.ts';
 import { newestLines } from '../newest-lines.ts';
 import { portIsGivenBack } from '../ports.ts';
 import type {
@@ -27,8 +35,6 @@ import { WireClient } from '../wire/client.ts';
 import { PORT_TAKEN, type WireConfig } from '../wire/config.ts';
 import { followFile } from './follow-file.ts';
 import { LOOPBACK, moveProcess, placeProcesses, placeWire } from './place.ts';
-import { identify, killOrphans, type ProcessIdentity, processState, signal } from './processes.ts';
-import { pythonEnvironment } from './python.ts';
 import { readProcessRecords, writeProcessRecord } from './records.ts';
 
 /** How long to wait for the wire's first response, ms. */

@@ -1,10 +1,10 @@
 import { type Language, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { codeVariable, serviceNames } from '../../course/workspace/compose-folder.ts';
+import { pythonEnvironment } from '../../machine/python.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
 import { NodeDidNotStart } from '../../stack/node-did-not-start.ts';
-import { pythonEnvironment } from '../../stack/process/python.ts';
 import { BrokenProgram, buildProgram } from '../../stack/simulated/program.ts';
 import { explainExit } from '../../stack/startup/explain-failure.ts';
 import type { Cluster, Setup } from './tasks.ts';

@@ -4,12 +4,11 @@ import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { atomicWrite } from '../../machine/atomic-write.ts';
-import { cacheFolder, cacheFolders } from '../../machine/cache-folder.ts';
-import { withLock } from '../../machine/lock.ts';
-import { packagePath } from '../../machine/package-root.ts';
-import { UserError } from '../../machine/user-error.ts';
-import type { Report } from '../runtime.ts';
+import { atomicWrite } from './atomic-write.ts';
+import { cacheFolder, cacheFolders } from './cache-folder.ts';
+import { withLock } from './lock.ts';
+import { packagePath } from './package-root.ts';
+import { UserError } from './user-error.ts';
 
 /** How long to wait for another dsc command to install the packages, ms. */
 const INSTALL_WITHIN_MS = 300_000;
@@ -29,7 +28,7 @@ let found: Awaited<ReturnType<typeof findPython>> | undefined;
  * @returns absolute path of the environment's `python3`
  * @throws UserError if there's no Python >= 3.11, or the packages can't be installed
  */
-export async function pythonEnvironment(report: Report): Promise<string> {
+export async function pythonEnvironment(report: (step: string) => void): Promise<string> {
   const requirements = packagePath('python/solutions/requirements.txt');
   found ??= await findPython();
   const base = found;

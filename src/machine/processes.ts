@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { procStat } from '../../machine/proc-stat.ts';
+import { procStat } from './proc-stat.ts';
 
 /** Identifies a process, even across dsc commands. The start time distinguishes it from a later one with the same pid. */
 export interface ProcessIdentity {
