@@ -187,7 +187,9 @@ export const notOnDisk: Hints = [
 
 /** Messages leave at the same time, so their order doesn't matter. */
 function inAnyOrder(send: any[]): any[] {
-  return send.map(({ to, term, data }) => ({ to, term, data })).sort((a, b) => (a.to < b.to ? -1 : 1));
+  return send
+    .map(({ to, term, data }) => ({ to, term, data }))
+    .sort((a, b) => Number(a.to > b.to) - Number(a.to < b.to));
 }
 
 /**

@@ -12,3 +12,9 @@ export function below(dice: Dice, end: number): number {
 export function oneOf<T>(dice: Dice, from: readonly T[]): T {
   return from[below(dice, from.length)]!;
 }
+
+/** These in a random order, which is the same in every JavaScript engine. A sort with a random comparator isn't. */
+export function shuffled<T>(dice: Dice, items: readonly T[]): T[] {
+  const left = [...items];
+  return items.map(() => left.splice(below(dice, left.length), 1)[0]!);
+}

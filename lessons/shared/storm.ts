@@ -1,5 +1,5 @@
 import type { Trial } from '../../src/verify/check.ts';
-import { below, type Dice, oneOf } from './dice.ts';
+import { below, type Dice, oneOf, shuffled } from './dice.ts';
 
 /** What can happen to individual requests between two nodes. */
 const MISHAPS = ['lose-request', 'lose-response', 'hold-request', 'hold-response'] as const;
@@ -124,7 +124,7 @@ export class Storm {
   }
 
   #halves(): string[][] {
-    const nodes = this.#nodes.toSorted(() => this.#dice.random() - 0.5);
+    const nodes = shuffled(this.#dice, this.#nodes);
     const middle = 1 + below(this.#dice, nodes.length - 1);
     return [nodes.slice(0, middle), nodes.slice(middle)];
   }

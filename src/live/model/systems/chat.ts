@@ -56,7 +56,7 @@ export class ChatProbe implements Probe<ChatView> {
         if (newer) rooms.set(room.roomId, { ...room, server });
       }
     }
-    const shown = [...rooms.values()].sort((a, b) => a.roomId.localeCompare(b.roomId)).slice(0, MOST_ROOMS);
+    const shown = [...rooms.values()].sort((a, b) => (a.roomId < b.roomId ? -1 : 1)).slice(0, MOST_ROOMS);
     const told = shown.map(async ({ roomId, sequenceNumber = 0, sequencer, server }) => {
       const path = `/rooms/${encodeURIComponent(roomId)}/presence`;
       const present = await asker.ask<{ userId: string; status: string }[]>(server, path, 'presence');
