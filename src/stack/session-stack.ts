@@ -14,6 +14,8 @@ export interface SessionStackOptions {
   code: Readonly<Record<Language, string>>;
   /** Default: the course's Compose file. */
   composeFile?: string;
+  /** See `Stack.settings`. */
+  settings?: Record<string, string>;
   home: string;
   project: string;
   runtime: RuntimeName | undefined;
@@ -29,7 +31,7 @@ export interface SessionStackOptions {
  * nodes.
  */
 export async function createSessionStack(options: SessionStackOptions): Promise<Stack> {
-  const { lesson, languages, code, home, project, report } = options;
+  const { lesson, languages, code, home, project, report, settings = {} } = options;
   const file = options.composeFile ?? composeFile(packagePath(), lesson);
   const services = await serviceNames(file);
   const perService = services.map((_, index) => languageOf(languages, index));
@@ -40,5 +42,5 @@ export async function createSessionStack(options: SessionStackOptions): Promise<
     variables[codeVariable(service)] = code[perService[index]!];
     if (options.ownPorts) variables[portVariable(service)] = '0';
   }
-  return Stack.create({ home, composeFile: file, variables, runtime: runtime.make, report });
+  return Stack.create({ home, composeFile: file, variables, settings, runtime: runtime.make, report });
 }

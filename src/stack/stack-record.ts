@@ -11,6 +11,8 @@ export interface StackRecord {
   /** The Compose file that the nodes were started with. */
   model: ComposeModel;
   placement: Placement;
+  /** See `Stack.settings`. */
+  settings?: Record<string, string>;
   /** For each started service, the variables that differ from the Compose file. */
   started: Record<string, Record<string, string>>;
 }

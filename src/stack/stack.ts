@@ -27,6 +27,8 @@ export interface StackOptions {
   home: string;
   composeFile: string;
   variables: Record<string, string>;
+  /** See `Stack.settings`. */
+  settings?: Record<string, string>;
   /** Creates the runtime once the project's name is known. */
   runtime: (project: string) => Runtime | Promise<Runtime>;
   report: Report;
@@ -51,6 +53,8 @@ export class Stack {
   readonly model: ComposeModel;
   readonly placement: Placement;
   readonly faults: Faults;
+  /** The variables of the Compose file that the learner chose with `dsc start --set`. */
+  readonly settings: Record<string, string>;
   readonly #wire: WireClient | undefined;
   readonly #runtime: Runtime;
   /** Undefined for a stack that doesn't outlive this process. */
@@ -63,12 +67,13 @@ export class Stack {
   private constructor(
     home: string | undefined,
     model: ComposeModel,
-    { placement, started }: Pick<StackRecord, 'placement' | 'started'>,
+    { placement, started, settings = {} }: Pick<StackRecord, 'placement' | 'started' | 'settings'>,
     runtime: Runtime,
   ) {
     this.#home = home;
     this.model = model;
     this.#started = started;
+    this.settings = settings;
     this.#runtime = runtime;
     this.placement = placement;
     const { control } = placement;
@@ -82,10 +87,12 @@ export class Stack {
    * @throws UserError if the Compose file, the code, or the machine doesn't allow it
    */
   static async create(options: StackOptions): Promise<Stack> {
-    const { home, composeFile, variables, report } = options;
+    const { home, composeFile, variables, settings = {}, report } = options;
     await mkdir(home, { recursive: true });
     const { readCompose } = await import('./compose/read-compose.ts');
-    const model = await readCompose(composeFile, { environment: { ...process.env, ...variables } });
+    const model = await readCompose(composeFile, {
+      environment: { ...process.env, ...settings, ...variables },
+    });
     const runtime = await options.runtime(model.project);
     await removeRemains(home);
     await registerStack({ project: model.project, home, runtime: runtime.name });
@@ -100,7 +107,7 @@ export class Stack {
       const placement = await withLock(cacheFolder(), 'start', place, PLACING);
       report('starting the proxy between the nodes');
       await runtime.startWire(model, placement);
-      const stack = new Stack(home, model, { placement, started: {} }, runtime);
+      const stack = new Stack(home, model, { placement, started: {}, settings }, runtime);
       await stack.#save();
       return stack;
     } catch (error) {
@@ -374,7 +381,7 @@ export class Stack {
   async #save(): Promise<void> {
     const { name: runtime } = this.#runtime;
     if (!this.#wire || this.#home === undefined) return;
-    const { model, placement } = this;
-    await writeStackRecord(this.#home, { runtime, model, placement, started: this.#started });
+    const { model, placement, settings } = this;
+    await writeStackRecord(this.#home, { runtime, model, placement, settings, started: this.#started });
   }
 }

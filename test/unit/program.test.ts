@@ -44,11 +44,15 @@ test.each<[string, string, Record<string, unknown>]>([
   ['status --json', 'status', { json: true }],
   ['logs', 'logs', {}],
   ['logs node1 -f', 'logs', { node: 'node1', follow: true }],
-  ['call node1 GET /health --json', 'call', { node: 'node1', method: 'GET', path: '/health', json: true }],
+  [
+    'call node1 GET /health --json',
+    'call',
+    { node: 'node1', method: 'GET', path: '/health', items: [], json: true },
+  ],
   [
     'call node1 POST /send -d {"a":1}',
     'call',
-    { node: 'node1', method: 'POST', path: '/send', data: '{"a":1}' },
+    { node: 'node1', method: 'POST', path: '/send', items: [], data: '{"a":1}' },
   ],
   ['chat --user alice --room general', 'chat', { user: 'alice', room: 'general' }],
   [

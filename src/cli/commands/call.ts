@@ -1,47 +1,97 @@
+import { setMaxListeners } from 'node:events';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { parseDuration } from '../../stack/duration.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
+import { sleep } from '../../stack/sleep.ts';
 import { parsed } from '../../verify/timeline.ts';
+import { parseItems } from '../call/request-items.ts';
+import { onlyFields, showJson } from '../call/show-json.ts';
 import type { Context } from '../context.ts';
+import { exitCodeOf, showError } from '../output/error.ts';
 import { requireStack } from '../session/session-target.ts';
 
 export interface CallOptions {
   node: string;
   method: string;
   path: string;
+  /** See `parseItems`. */
+  items?: string[];
   data?: string;
+  only?: string[];
+  repeat?: number;
+  every?: string;
   json?: boolean;
 }
 
 /** Longer than any deadline or long poll of the course's nodes, ms. */
 const PATIENCE_MS = 60_000;
 
+/** Longer lines of JSON are hard to read, even in a wide terminal. */
+const MOST_COLUMNS = 120;
+
 /**
- * Like curl, but it knows the nodes' addresses. The body goes to stdout, and the status to stderr. With
- * `--json`, both go to stdout.
+ * Like HTTPie, but it knows the nodes' addresses. The body goes to stdout, and the status to stderr. With
+ * `--json`, both go to stdout. With `--repeat`, a request without a response doesn't stop the others.
  */
 export async function run(options: CallOptions, context: Context): Promise<ExitCode> {
+  const everyMs = options.every === undefined ? undefined : parseDuration(options.every);
+  const first = requestOf(options, 1);
   const { stack } = await requireStack(context.cwd);
-  const method = options.method.toUpperCase();
-  const path = options.path.startsWith('/') ? options.path : `/${options.path}`;
-  const url = stack.url(options.node) + path;
+  const origin = stack.url(options.node);
+  const { signal } = context;
+  setMaxListeners(0, signal);
+  let exitCode: ExitCode = ExitCode.ok;
+  const calls: Promise<void>[] = [];
+  for (let n = 1; n <= (options.repeat ?? 1) && !signal.aborted; n++) {
+    if (n > 1) await (everyMs === undefined ? calls.at(-1) : sleep(everyMs, signal));
+    const call = send(origin, n === 1 ? first : requestOf(options, n), options, context).catch((error) => {
+      if (signal.aborted) return;
+      showError(error, context, options.json === true);
+      exitCode = exitCodeOf(error);
+    });
+    calls.push(call);
+  }
+  await Promise.all(calls);
+  signal.throwIfAborted();
+  return exitCode;
+}
+
+type Request = ReturnType<typeof requestOf>;
+
+/** @param n the request's number, from 1, which replaces `{n}` with `--repeat` */
+function requestOf({ method, path, items = [], data, repeat }: CallOptions, n: number) {
+  const numbered = (text: string) => (repeat === undefined ? text : text.replaceAll('{n}', String(n)));
+  const { body: fields, headers, query } = parseItems(items.map(numbered));
+  if (fields && data !== undefined) {
+    throw new UserError('The request has two bodies.', {
+      code: 'two-bodies',
+      fix: 'Use either --data or items such as to=node2.',
+      exitCode: ExitCode.usage,
+    });
+  }
+  const body = data === undefined ? fields && JSON.stringify(fields) : numbered(data);
+  const more = query.size === 0 ? '' : `${path.includes('?') ? '&' : '?'}${query}`;
+  return {
+    method: method.toUpperCase(),
+    path: `${path.startsWith('/') ? '' : '/'}${numbered(path)}${more}`,
+    headers: { ...(body !== undefined && { 'content-type': 'application/json' }), ...headers },
+    body,
+  };
+}
+
+/** Sends a request, and prints the response. @throws UserError if there's none */
+async function send(origin: string, request: Request, options: CallOptions, context: Context): Promise<void> {
+  const { method, path } = request;
+  const { node, only } = options;
   const began = performance.now();
-  try {
-    const headers = options.data === undefined ? undefined : { 'content-type': 'application/json' };
-    const request = { body: options.data, headers, timeoutMs: PATIENCE_MS, signal: context.signal };
-    const { status, body } = await httpRequest(method, url, request);
-    const ms = Math.round(performance.now() - began);
-    const text = body.toString('utf8');
-    if (options.json) {
-      context.print(JSON.stringify({ node: options.node, method, path, status, ms, body: parsed(text) }));
-      return ExitCode.ok;
-    }
-    context.stderr.write(context.paintError.dim(`${method} ${url} -> ${status} in ${ms} ms\n`));
-    if (text !== '') context.print(pretty(text));
-    return ExitCode.ok;
-  } catch (error) {
+  const sending = httpRequest(method, origin + path, {
+    ...request,
+    timeoutMs: PATIENCE_MS,
+    signal: context.signal,
+  });
+  const { status, headers, body } = await sending.catch((error: unknown) => {
     if (!(error instanceof NoResponse)) throw error;
-    context.signal.throwIfAborted();
-    throw new UserError(`${options.node} didn't respond to ${method} ${path}.`, {
+    throw new UserError(`${node} didn't respond to ${method} ${path}.`, {
       code: 'no-response',
       why:
         error.kind === 'refused'
@@ -50,10 +100,20 @@ export async function run(options: CallOptions, context: Context): Promise<ExitC
       fix: 'dsc status shows the nodes and any active faults.',
       cause: error,
     });
-  }
-}
-
-function pretty(text: string): string {
-  const value = parsed(text);
-  return typeof value === 'string' ? text.trimEnd() : JSON.stringify(value, null, 2);
+  });
+  const ms = Math.round(performance.now() - began);
+  const text = body.toString('utf8');
+  const whole = parsed(text);
+  // A response without any of the fields is probably an error, which the learner needs to see.
+  const value = (only && onlyFields(whole, only)) ?? whole;
+  if (options.json)
+    return context.print(JSON.stringify({ node, method, path, status, ms, headers, body: value }));
+  const token = headers['x-session-token'] ? `, X-Session-Token: ${headers['x-session-token']}` : '';
+  context.stderr.write(
+    context.paintError.dim(`${method} ${origin}${path} -> ${status} in ${ms} ms${token}\n`),
+  );
+  if (text === '') return;
+  context.print(
+    typeof value === 'string' ? text.trimEnd() : showJson(value, Math.min(context.width, MOST_COLUMNS)),
+  );
 }

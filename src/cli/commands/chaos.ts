@@ -14,6 +14,7 @@ export interface ChaosOptions {
   seed?: number;
   for?: string;
   wipe?: boolean;
+  set?: string[];
   predict?: boolean;
   json?: boolean;
 }

@@ -26,6 +26,7 @@ import { chosenRuntime, rememberRuntime } from '../session/chosen-runtime.ts';
 import { linkPython } from '../session/link-python.ts';
 import { removeEarlier } from '../session/replace-nodes.ts';
 import { codeFolders, openStack, type SessionTarget, sessionTarget } from '../session/session-target.ts';
+import { parseSettings } from '../session/settings.ts';
 
 export interface StartOptions {
   session: string;
@@ -36,6 +37,8 @@ export interface StartOptions {
   fresh?: boolean;
   /** Run the course's solution on the nodes. The learner's files are still set up. */
   solution?: boolean;
+  /** Variables of the Compose file: `MODE=ap`. */
+  set?: string[];
   /** False with --no-book. */
   book?: boolean;
   json?: boolean;
@@ -71,6 +74,7 @@ async function startInWorkspace(
   const { workspace, lesson, languages, home } = target;
   progress.step("setting up the session's files");
   const written = await scaffold(workspace, lesson, languages, { fresh: options.fresh === true });
+  const settings = await parseSettings(options.set ?? [], target.composeFile);
   if (languages.includes('python')) await linkPython(workspace, progress.step);
   const earlier = await openStack(home);
   if (earlier) await removeEarlier(earlier, target.composeFile, progress.step);
@@ -82,6 +86,7 @@ async function startInWorkspace(
     stack = await createSessionStack({
       ...target,
       code,
+      settings,
       runtime: options.runtime ?? chosen,
       report: progress.step,
       onRuntime: async ({ note, variables }) => {

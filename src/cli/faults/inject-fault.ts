@@ -4,6 +4,7 @@ import { definitionOf, type Fault, isFaultKind, parseFault } from '../../stack/f
 import { FaultArguments } from '../../stack/fault-arguments.ts';
 import type { InjectedFault } from '../../stack/ledger.ts';
 import type { Stack } from '../../stack/stack.ts';
+import { parseSettings } from '../session/settings.ts';
 import { CHAOS_USAGE, type ChaosAction } from './chaos-usage.ts';
 import { findLeader } from './find-leader.ts';
 
@@ -16,20 +17,34 @@ export interface Injected {
   fault?: InjectedFault;
 }
 
-type Act = (stack: Stack, args: string[], options: { wipe?: boolean | undefined }) => Promise<Injected>;
+interface RestartOptions {
+  /** Deletes the node's data first. */
+  wipe?: boolean | undefined;
+  /** Variables of the Compose file: `MODE=ap`. */
+  set?: string[] | undefined;
+}
+
+type Act = (stack: Stack, args: string[], options: RestartOptions) => Promise<Injected>;
 
 const ACTIONS: Record<Exclude<ChaosAction, 'random' | 'kill-leader'>, Act> = {
-  restart: async (stack, args, { wipe }) => {
-    const node = oneNode(stack, 'restart', args);
-    const moves = stack.placement.moved.length;
-    stack.override(await currentEnvironments(stack));
-    await stack.restart(node, { wipe: wipe === true });
-    const [moved] = stack.placement.moved.slice(moves);
-    const port = moved ? ` Port ${moved.wanted} is taken, so it's now listening on ${moved.got}.` : '';
-    return { did: `${node} was restarted${wipe ? ' with empty data' : ''} and is responding.${port}` };
+  restart: async (stack, args, { wipe, set = [] }) => {
+    const typed = argumentsOf(stack, 'restart', args);
+    const nodes = [typed.node(), ...args.slice(1).map(() => typed.node())];
+    stack.override(await currentEnvironments(stack, await parseSettings(set, stack.model.file)));
+    const sentences: string[] = [];
+    for (const node of nodes) {
+      const moves = stack.placement.moved.length;
+      await stack.restart(node, { wipe: wipe === true });
+      const [moved] = stack.placement.moved.slice(moves);
+      const port = moved ? ` Port ${moved.wanted} is taken, so it's now listening on ${moved.got}.` : '';
+      sentences.push(`${node} was restarted${wipe ? ' with empty data' : ''} and is responding.${port}`);
+    }
+    return { did: sentences.join('\n') };
   },
   resume: async (stack, args) => {
-    const node = oneNode(stack, 'resume', args);
+    const typed = argumentsOf(stack, 'resume', args);
+    const node = typed.node();
+    typed.end();
     await stack.faults.resume(node);
     return { did: `${node} is running again, and doesn't know that it was paused.` };
   },
@@ -51,15 +66,21 @@ const ACTIONS: Record<Exclude<ChaosAction, 'random' | 'kill-leader'>, Act> = {
  * Carries out a `dsc chaos` command: injects a fault, or undoes some.
  * @param name a kind of fault, or one of the actions
  * @param args what follows the name
- * @param options.wipe with `restart`, deletes the node's data first
  * @throws UserError if there's no such fault, this stack doesn't support it, or its nodes are being checked
  */
 export function injectFault(
   stack: Stack,
   name: string,
   args: string[],
-  options: { wipe?: boolean | undefined } = {},
+  options: RestartOptions = {},
 ): Promise<Injected> {
+  if (options.set && name !== 'restart') {
+    throw new UserError('A node gets its settings when it starts, so --set works only with restart.', {
+      code: 'chaos-usage',
+      fix: `dsc chaos restart <node> --set ${options.set.join(' --set ')}`,
+      exitCode: ExitCode.usage,
+    });
+  }
   return stack.undisturbed(`chaos ${name}`, async () => {
     if (isAction(name)) return ACTIONS[name](stack, args, options);
     const { fault, did } = await chooseFault(stack, name, args);
@@ -93,20 +114,20 @@ export async function chooseFault(
 }
 
 /**
- * Each node's environment, according to the Compose file as it is now. Variables in front of the command
- * count, too (`CLOCK_SKEW_MS=5000 dsc chaos restart node2`).
+ * Each node's environment, according to the Compose file as it is now. This command's settings come
+ * first, then those of `dsc start`, and then the variables of the shell.
  */
-async function currentEnvironments(stack: Stack): Promise<Record<string, Record<string, string>>> {
-  const environment = { ...process.env, COMPOSE_PROJECT_NAME: stack.project };
+async function currentEnvironments(
+  stack: Stack,
+  settings: Record<string, string>,
+): Promise<Record<string, Record<string, string>>> {
+  const environment = { ...process.env, ...stack.settings, ...settings, COMPOSE_PROJECT_NAME: stack.project };
   const { services } = await readCompose(stack.model.file, { environment });
   return Object.fromEntries(services.map((service) => [service.name, service.environment]));
 }
 
-function oneNode(stack: Stack, action: ChaosAction, args: readonly string[]): string {
-  const typed = new FaultArguments(`${action} ${CHAOS_USAGE[action].args}`, args, stack.services);
-  const node = typed.node();
-  typed.end();
-  return node;
+function argumentsOf(stack: Stack, action: ChaosAction, args: readonly string[]): FaultArguments {
+  return new FaultArguments(`${action} ${CHAOS_USAGE[action].args}`, args, stack.services);
 }
 
 function isAction(name: string): name is keyof typeof ACTIONS {

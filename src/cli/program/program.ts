@@ -19,6 +19,15 @@ Exit codes:
 Type "dsc" for a menu, or start with:
   dsc start session-1`;
 
+const REQUEST_ITEMS = [
+  ['to=node2', 'a field of the JSON body, with a string'],
+  ['count:=3', 'a field with a number, true, null, or other JSON'],
+  ['data.n:=1', 'a field inside another'],
+  ['nodes.0=node1', 'an element of a list'],
+  ['limit==5', 'a parameter of the query'],
+  ['X-Client-Id:ann', 'a header'],
+] as const;
+
 /** Defines the command line. The commands' own code is imported only when they run. */
 export function buildProgram(dispatch: Dispatch): Command {
   const program = new Command('dsc')
@@ -63,6 +72,7 @@ function addCourseCommands(add: Add): void {
     .option('--yes', 'skip all questions')
     .option('--fresh', 'move your code for this system to a backup and start over')
     .option('--solution', "run our solution, to try things before you've written your code")
+    .addOption(settingOption('change a setting of the nodes, such as MODE=ap'))
     .option('--no-book', "don't serve the book beside your nodes")
     .option('--json', 'print JSON');
   add('next', 'start the next session', 'dsc next').option('--yes', 'skip all questions');
@@ -120,8 +130,16 @@ function addClusterCommands(add: Add): void {
     '-f, --follow',
     'continue until Ctrl-C',
   );
-  add('call <node> <method> <path>', 'send a request to a node', 'dsc call node1 GET /health')
-    .option('-d, --data <body>', 'JSON to send')
+  add(
+    'call <node> <method> <path> [items...]',
+    'send a request to a node',
+    'dsc call node1 POST /send to=node2 type=add data.n:=1',
+  )
+    .addHelpText('after', ({ command }) => `\nItems:\n${helpItems(command, REQUEST_ITEMS)}`)
+    .option('-d, --data <body>', 'send exactly this body')
+    .option('--only <field...>', 'show only these fields of the response')
+    .option('--repeat <n>', 'send it n times; "{n}" in it becomes 1, 2, 3, ...', wholeNumber)
+    .option('--every <time>', 'with --repeat: at this pace, without waiting for responses')
     .option('--json', 'print JSON');
   add('chat', 'talk in one of your chat rooms', 'dsc chat --user alice --room general --node chat2')
     .requiredOption('--user <name>', 'who you are')
@@ -136,6 +154,7 @@ function addClusterCommands(add: Add): void {
       new Option('--predict', 'say what will happen, and see if it does').conflicts(['seed', 'wipe']),
     )
     .option('--wipe', "with restart: delete the node's data first")
+    .addOption(settingOption('with restart: change a setting, such as MODE=ap').conflicts('predict'))
     .option('--json', 'print JSON');
   add('replay [run]', 'go through a failed check again, step by step', 'dsc replay')
     .option('--check <id>', 'this check (default: the first that failed)')
@@ -199,6 +218,11 @@ function languageOption(): Option {
 
 function runtimeOption(): Option {
   return new Option('--runtime <name>', 'containers, or local processes').choices(['docker', 'process']);
+}
+
+function settingOption(description: string): Option {
+  const option = new Option('--set <NAME=value>', `${description}; can be repeated`);
+  return option.argParser((setting, earlier: string[] = []) => [...earlier, setting]);
 }
 
 function portNumber(text: string): number {

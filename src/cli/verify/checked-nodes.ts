@@ -91,7 +91,8 @@ async function findNodes(
     await removeEarlier(running, target.composeFile, report);
   }
   const same = runtime ?? (fitting ? running.runtimeName : wanted);
-  const stack = await createSessionStack({ ...target, runtime: same, report });
+  const settings = fitting ? running.settings : {};
+  const stack = await createSessionStack({ ...target, runtime: same, settings, report });
   return { stack, afterward: fitting ? 'restart' : 'remove' };
 }
 

@@ -1,0 +1,74 @@
+import { ExitCode, UserError } from '../../machine/user-error.ts';
+
+/** What the words after a request's path add to it. */
+export interface RequestItems {
+  /** Undefined if no item sets a field. */
+  body: object | undefined;
+  /** By name, in lowercase. */
+  headers: Record<string, string>;
+  query: URLSearchParams;
+}
+
+/** The first separator counts, so a value can contain any of them. */
+const ITEM = /^(?<name>[^:=]+)(?<separator>:=|==|=|:)(?<value>.*)$/s;
+
+/**
+ * Reads HTTPie's way to write a request, which needs no quotes in any shell: `to=node2` is a string, `count:=3` is
+ * JSON, `limit==5` goes into the query, and `X-Client-Id:ann` is a header. A field inside another is `data.n` or
+ * `data[n]`, and an element of a list is `nodes.0` or `nodes[]`.
+ * @throws UserError `bad-item` if an item has none of these forms, or contradicts an earlier one
+ */
+export function parseItems(items: readonly string[]): RequestItems {
+  const request: RequestItems = { body: undefined, headers: {}, query: new URLSearchParams() };
+  for (const item of items) {
+    const { name = '', separator, value = '' } = ITEM.exec(item)?.groups ?? {};
+    if (separator === '==') request.query.append(name, value);
+    else if (separator === ':' && /^[\w-]+$/.test(name) && /^[ -~]*$/.test(value)) {
+      request.headers[name.toLowerCase()] = value.trim();
+    } else if (separator?.endsWith('=') && /^[^.[\]]+(\.[^.[\]]+|\[[^[\]]*\])*$/.test(name)) {
+      const path = name.replaceAll(']', '').split(/[.[]/);
+      request.body = put(
+        request.body ?? {},
+        path,
+        separator === '=' ? value : json(value, item),
+        item,
+      ) as object;
+    } else throw badItem(item, "It's not a field, a header, or a query parameter.");
+  }
+  return request;
+}
+
+/** Returns `parent` with the value at this path. Creates the objects and lists on the way. */
+function put(parent: unknown, [key, ...rest]: readonly string[], value: unknown, item: string): unknown {
+  if (key === undefined) {
+    if (parent === undefined) return value;
+  } else if (parent === undefined) {
+    return put(/^\d*$/.test(key) ? [] : {}, [key, ...rest], value, item);
+  } else if (Array.isArray(parent) && /^\d*$/.test(key)) {
+    const index = key === '' ? parent.length : Number(key);
+    if (index > parent.length)
+      throw badItem(item, `The list's next element has the number ${parent.length}.`);
+    return parent.toSpliced(index, 1, put(parent[index], rest, value, item));
+  } else if (typeof parent === 'object' && parent !== null && !Array.isArray(parent) && key !== '') {
+    const before = Object.hasOwn(parent, key) ? Reflect.get(parent, key) : undefined;
+    return { ...parent, [key]: put(before, rest, value, item) };
+  }
+  throw badItem(item, 'An earlier item already gave this field a value.');
+}
+
+function json(text: string, item: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw badItem(item, 'After ":=" comes JSON, such as 3, true, or null. For a string, use "=".');
+  }
+}
+
+function badItem(item: string, why: string): UserError {
+  return new UserError(`dsc can't add "${item}" to the request.`, {
+    code: 'bad-item',
+    why,
+    fix: 'dsc call --help',
+    exitCode: ExitCode.usage,
+  });
+}
