@@ -6,12 +6,24 @@ import * as nodeModule from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
+const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 const [major, minor] = process.version.slice(1).split('.').map(Number);
 const words = process.argv.slice(2);
-const pinned = here('../node_modules/node/bin/node');
+
+/** In a clone, npm has installed the one package from scripts/own-node that fits this machine, if any does. */
+function ownNode() {
+  const list = here('../scripts/own-node/package.json');
+  if (!existsSync(list)) return undefined;
+  for (const name of Object.keys(readJson(list).optionalDependencies)) {
+    const folder = `../node_modules/${name}`;
+    const manifest = here(`${folder}/package.json`);
+    if (existsSync(manifest)) return here(`${folder}/${readJson(manifest).bin.node}`);
+  }
+  return undefined;
+}
 
 if (words[0] === '--version' || words[0] === '-V') {
-  console.log(JSON.parse(readFileSync(here('../package.json'), 'utf8')).version);
+  console.log(readJson(here('../package.json')).version);
 } else if (major > 22 || (major === 22 && minor >= 19)) {
   nodeModule.enableCompileCache();
   const checkout = existsSync(here('../src/cli/main.ts'));
@@ -24,8 +36,8 @@ if (words[0] === '--version' || words[0] === '-V') {
       console.error(`✖ dsc can't run: ${error.message}`);
       process.exitCode = error.syscall ? 3 : 4;
     });
-} else if (existsSync(pinned)) {
-  const child = spawn(pinned, [here('./dsc.js')].concat(words), { stdio: 'inherit' });
+} else if (ownNode()) {
+  const child = spawn(ownNode(), [here('./dsc.js')].concat(words), { stdio: 'inherit' });
   // `kill` signals only this process, but Ctrl-C signals both. dsc counts two simultaneous signals as one.
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => child.kill(name));
   child.on('exit', (code) => (process.exitCode = code === null ? 130 : code));

@@ -10,11 +10,11 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 async function clone() {
   const folder = await temporaryFolder();
   const dsc = join(folder, "somebody's clone");
-  const node = join(dsc, 'node_modules/node/bin/node');
+  const node = join(dsc, 'node_modules/.bin/node');
   await writeTree(dsc, {
     'bin/dsc.js': '',
     'package.json': '{\n  "name": "dsc"\n}\n',
-    'node_modules/node/bin/node': '#!/bin/sh\necho "$0" "$@"\n',
+    'node_modules/.bin/node': '#!/bin/sh\necho "$0" "$@"\n',
   });
   await chmod(node, 0o755);
   const beside = join(folder, 'a course');
@@ -29,7 +29,7 @@ function call(workspace: string) {
 test("a course's dsc command finds a renamed clone", async () => {
   const { folder, dsc, beside } = await clone();
   const ran = (root: string) => ({
-    stdout: `${root}/node_modules/node/bin/node ${root}/bin/dsc.js call {"a": 1}`,
+    stdout: `${root}/node_modules/.bin/node ${root}/bin/dsc.js call {"a": 1}`,
     exitCode: 0,
   });
   expect(await call(join(dsc, 'course'))).toMatchObject(ran(dsc));

@@ -72,6 +72,18 @@ test('the terminal shows what learners write only if they ask for it', async () 
   expect(given).toContain('async def post');
 });
 
+test.each([
+  ['typescript', 'const', "const a: Set<string> = b && `&lt;`; /* it's\nlong */"],
+  ['python', 'def', 'def f(a) -> str:\n    return "<b>&amp;"'],
+  ['json', 'true', '{"a": true}'],
+  ['yaml', 'true', 'init: true'],
+])('%s is colored, and its text stays the same', (language, keyword, code) => {
+  const markdown = `~~~${language}\n${code}\n~~~`;
+  const colored = renderMarkdown(markdown, { paint, width: 80 });
+  expect(colored).toContain(paint.blue(keyword));
+  expect(stripVTControlCharacters(colored)).toBe(renderMarkdown(markdown, { paint: plain, width: 80 }));
+});
+
 const pages = (await listPages()).map(({ path }) => path);
 
 test.each(pages)('%s fits the terminal', async (path) => {

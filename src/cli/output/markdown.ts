@@ -1,8 +1,8 @@
 import { stripVTControlCharacters } from 'node:util';
-import { highlight, supportsLanguage } from 'cli-highlight';
 import widthOf from 'fast-string-width';
 import { marked, type Token, type Tokens } from 'marked';
 import { asTyped } from './as-typed.ts';
+import { highlight } from './highlight.ts';
 import { inlineTokens } from './inline.ts';
 import { type Page, paragraph, wrap } from './paragraph.ts';
 
@@ -66,8 +66,8 @@ function list({ items, ordered, start, loose }: Tokens.List, { paint, width }: P
  * indent.
  */
 function code({ lang = '', text }: Tokens.Code, { paint, width }: Page): string[] {
-  const colored = paint.level > 0 && supportsLanguage(lang) ? highlight(text, { language: lang }) : text;
   const room = width - INDENT.length;
+  const colored = highlight(text, lang, paint);
   return colored.split('\n').flatMap((line) => {
     const plain = stripVTControlCharacters(line);
     if (lang === 'console' && plain.startsWith('$ ')) return INDENT + paint.bold(asTyped(plain));

@@ -35,7 +35,7 @@ was=${shellWord(dsc)}
 for place in "$here"/${shellWord(relative(folder, dsc))} "$was" "$(dirname -- "$was")"/*; do
   [ -f "$place/bin/dsc.js" ] && grep -q '"name": "dsc"' "$place/package.json" || continue
   root=$(cd -- "$place" && pwd)
-  for node in ${shellWord(node)} "$root/node_modules/node/bin/node"; do
+  for node in ${shellWord(node)} "$root/node_modules/.bin/node"; do
     [ -x "$node" ] && exec "$node" "$root/bin/dsc.js" "$@"
   done
   exec node "$root/bin/dsc.js" "$@"
