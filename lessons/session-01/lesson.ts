@@ -45,4 +45,8 @@ export const lesson: Lesson = {
       watch: 'To node1, a slow node looks exactly like a dead one.',
     },
   ],
+  withoutLeader: {
+    tryNow:
+      'Now run dsc status. Once your code works, send the dead node a message from another one, and count the attempts.',
+  },
 };

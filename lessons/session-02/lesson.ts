@@ -56,4 +56,9 @@ export const lesson: Lesson = {
       watch: '/stats counts its task as processing until the lease runs out. Then another worker gets it.',
     },
   ],
+  withoutLeader: {
+    instead: 'broker',
+    tryNow:
+      'Now run dsc logs worker1. Once your code works, every task that got a 201 is still there when the broker comes back.',
+  },
 };

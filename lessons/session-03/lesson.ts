@@ -51,4 +51,8 @@ export const lesson: Lesson = {
         'Two of three owners are a majority, so reads and writes still work. Kill one more, and they stop.',
     },
   ],
+  withoutLeader: {
+    tryNow:
+      'Now run dsc status. Once your code works, write and read a key on another node: two of its three owners are enough.',
+  },
 };

@@ -38,4 +38,8 @@ export const lesson: Lesson = {
       watch: "You're on the other server. Whatever you say, nobody on chat1 hears it.",
     },
   ],
+  withoutLeader: {
+    tryNow:
+      'Now run dsc status. Once your code works, keep a chat open while its server dies and comes back, and watch it reconnect.',
+  },
 };

@@ -42,4 +42,9 @@ export const lesson: Lesson = {
       watch: 'Messages arrive late, but everyone still sees the same order.',
     },
   ],
+  withoutLeader: {
+    instead: 'sequencer',
+    tryNow:
+      "Now run dsc status. Once your code works, chat on the other server: the dead server's rooms wait for it, and the others go on.",
+  },
 };

@@ -199,7 +199,6 @@ test('chaos says what it did, and refuses invalid faults', async () => {
   expect((await dsc(['chaos', 'heal'], workspace)).stdout).toContain(
     'Undone: node1 cut off from node2, node3',
   );
-  expect((await dsc(['chaos', 'kill-leader'], workspace)).stderr).toContain('no leader');
   expect((await dsc(['chaos', 'explode'], workspace)).exitCode).toBe(2);
   expect((await dsc(['chaos', 'loss', '400%'], workspace)).exitCode).toBe(2);
   expect((await dsc(['chaos', 'kill', 'node9'], workspace)).exitCode).toBe(2);

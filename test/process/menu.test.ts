@@ -23,7 +23,7 @@ test('dsc without a command is a menu, which returns after each action and asks 
   for (const entry of ['Verify', 'Watch', 'Read', 'Quiz', 'Next', 'Stop', 'Other', 'Exit']) {
     expect(menu).toContain(entry);
   }
-  await choose('Break what?', 'pause node2');
+  expect(await choose('Break what?', 'pause node2')).toContain('kill-leader');
   await shown('2 of 3 nodes running');
   await choose('What next?', 'Next');
   await shown('Stop your session 1 nodes and start session 2');

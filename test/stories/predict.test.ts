@@ -86,5 +86,6 @@ test('it asks nothing if the nodes have nothing to show yet', async () => {
   expect(await dsc(['start', '4', '--yes'], workspace)).toMatchObject({ exitCode: 0 });
   const refused = await dsc(['chaos', 'pause', 'node1', '--predict', '--json'], workspace);
   expect(JSON.parse(refused.stderr || refused.stdout)).toMatchObject({ error: { code: 'not-ready' } });
+  expect(refused.exitCode).toBe(5);
   expect((await status()).faults).toEqual([]);
 });

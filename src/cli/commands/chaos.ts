@@ -30,17 +30,17 @@ export async function run(options: ChaosOptions, context: Context): Promise<Exit
   if (options.predict) {
     const { askAndMeasure } = await import('../faults/ask-and-measure.ts');
     const { fault, args = [] } = options;
-    await askAndMeasure({ stack, session: target.lesson.number, fault, args, lastsMs }, options, context);
+    await askAndMeasure({ stack, lesson: target.lesson, fault, args, lastsMs }, options, context);
     return ExitCode.ok;
   }
   const say = (text: string) => {
     if (options.json) context.print(JSON.stringify({ fault: options.fault, did: text }));
     else context.say(text);
   };
-  const inject = () => injectFault(stack, options.fault, options.args ?? [], options);
+  const inject = () => injectFault(stack, target.lesson, options.fault, options.args ?? [], options);
   if (lastsMs === undefined) {
-    const { did, undo } = await inject();
-    say(undo ? `${did} ${undo}` : did);
+    const { did, tryNow, undo } = await inject();
+    say([did, tryNow, undo].filter(Boolean).join(' '));
     return ExitCode.ok;
   }
   const { signal } = context; // Used before the first fault, so that an interrupted command can undo it.

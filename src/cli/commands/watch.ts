@@ -95,8 +95,8 @@ class WatchScreen {
     this.#acting = true;
     this.#notice = `${[fault.name, ...fault.args].join(' ')} ...`;
     try {
-      const { stack } = await requireStack(this.#context.cwd);
-      this.#notice = (await injectFault(stack, fault.name, fault.args)).did;
+      const { stack, target } = await requireStack(this.#context.cwd);
+      this.#notice = (await injectFault(stack, target.lesson, fault.name, fault.args)).did;
     } catch (error) {
       // If it fails, say why in the same place, and keep showing the cluster.
       this.#notice = asUserError(error)?.message ?? String(error);

@@ -1,3 +1,4 @@
+import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
 import { definitionOf, type Fault, isFaultKind, parseFault } from '../../stack/fault.ts';
@@ -6,11 +7,13 @@ import type { InjectedFault } from '../../stack/ledger.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { parseSettings } from '../session/settings.ts';
 import { CHAOS_USAGE, type ChaosAction } from './chaos-usage.ts';
-import { findLeader } from './find-leader.ts';
+import { chooseVictim } from './choose-victim.ts';
 
 export interface Injected {
   /** What it did, in a sentence. */
   did: string;
+  /** What to try while the fault lasts, if the command's name doesn't make that clear. */
+  tryNow?: string;
   /** How to undo it, in words that end in a command; absent if nothing was broken. */
   undo?: string;
   /** The fault, for `stack.faults.undo`; absent if nothing was broken. */
@@ -70,6 +73,7 @@ const ACTIONS: Record<Exclude<ChaosAction, 'random' | 'kill-leader'>, Act> = {
  */
 export function injectFault(
   stack: Stack,
+  lesson: Lesson,
   name: string,
   args: string[],
   options: RestartOptions = {},
@@ -83,8 +87,8 @@ export function injectFault(
   }
   return stack.undisturbed(`chaos ${name}`, async () => {
     if (isAction(name)) return ACTIONS[name](stack, args, options);
-    const { fault, did } = await chooseFault(stack, name, args);
-    return { fault: await stack.faults.inject(fault), did, undo: definitionOf(fault).undone(fault) };
+    const { fault, ...words } = await chooseFault(stack, lesson, name, args);
+    return { fault: await stack.faults.inject(fault), ...words, undo: definitionOf(fault).undone(fault) };
   });
 }
 
@@ -94,12 +98,13 @@ export function injectFault(
  */
 export async function chooseFault(
   stack: Stack,
+  lesson: Lesson,
   name: string,
   args: readonly string[],
-): Promise<{ fault: Fault; did: string }> {
+): Promise<{ fault: Fault } & Pick<Injected, 'did' | 'tryNow'>> {
   if (name === 'kill-leader') {
-    const { node, term } = await findLeader(stack);
-    return { fault: { kind: 'kill', node }, did: `${node}, the leader of term ${term}, was killed.` };
+    const { node, ...words } = await chooseVictim(stack, lesson);
+    return { fault: { kind: 'kill', node }, ...words };
   }
   if (isFaultKind(name)) {
     const fault = parseFault(name, args, stack.services);

@@ -1,3 +1,4 @@
+import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { definitionOf } from '../../stack/fault.ts';
 import type { InjectedFault } from '../../stack/ledger.ts';
@@ -10,7 +11,7 @@ import { chooseFault } from './inject-fault.ts';
 
 export interface FaultToPredict {
   stack: Stack;
-  session: number;
+  lesson: Lesson;
   /** As for `dsc chaos`. */
   fault: string;
   args: readonly string[];
@@ -42,7 +43,7 @@ const NO_FAULT = new Set(['heal', 'restart', 'resume', 'random']);
  * @throws UserError if there's no such fault, or if the nodes aren't ready for it
  */
 export async function predictFault<T>(
-  { stack, session, fault: name, args, lastsMs = LASTS_MS }: FaultToPredict,
+  { stack, lesson, fault: name, args, lastsMs = LASTS_MS }: FaultToPredict,
   signal: AbortSignal,
   use: (fault: PredictableFault) => Promise<T>,
 ): Promise<T> {
@@ -54,7 +55,7 @@ export async function predictFault<T>(
       exitCode: ExitCode.usage,
     });
   }
-  const { fault, did } = await chooseFault(stack, name, args);
+  const { fault, did } = await chooseFault(stack, lesson, name, args);
   const { nodes, words } = definitionOf(fault);
   const cluster = new LiveProbe(stack, nodes(fault), lastsMs, signal);
   let injected: InjectedFault | undefined;
@@ -73,8 +74,8 @@ export async function predictFault<T>(
     },
   };
   try {
-    const prediction = await (await loadPredictions(session))(cluster);
-    if (!prediction) throw notReady(session);
+    const prediction = await (await loadPredictions(lesson.number))(cluster);
+    if (!prediction) throw notReady(lesson.number);
     return await use({
       what: `${words(fault)}, for ${lastsMs / 1000} s`,
       did,
@@ -92,5 +93,6 @@ function notReady(session: number): UserError {
     code: 'not-ready',
     why: "Something is already broken, or part of your code hasn't been written yet.",
     fix: `dsc chaos heal, or dsc start session-${session} --solution, which runs our code`,
+    exitCode: ExitCode.inconclusive,
   });
 }

@@ -114,7 +114,7 @@ async function chapterChoice(
   };
 }
 
-function faultChoices({ tryNext }: Lesson): Choice[] {
+function faultChoices({ tryNext, withoutLeader }: Lesson): Choice[] {
   return [
     { name: 'Live view', does: 'see your nodes; keys kill, pause, and cut them off', command: 'dsc watch' },
     { name: 'Exercises', does: 'what the book asks you to break', command: 'dsc exercise' },
@@ -124,6 +124,9 @@ function faultChoices({ tryNext }: Lesson): Choice[] {
       command,
       watch,
     })),
+    ...(withoutLeader
+      ? [{ name: 'kill-leader', does: 'kill the node that matters most', command: 'dsc chaos kill-leader' }]
+      : []),
     { name: 'heal', does: 'undo everything except kills', command: 'dsc chaos heal' },
   ];
 }

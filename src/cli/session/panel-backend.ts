@@ -73,7 +73,7 @@ export class WorkspaceBackend implements PanelBackend {
   async predict({ do: fault, args, for: lasts, measure }: Parameters<PanelBackend['predict']>[0]) {
     const { stack, target } = await requireStack(this.#workspace);
     const lastsMs = lasts === undefined ? undefined : parseDuration(lasts);
-    const chosen = { stack, session: target.lesson.number, fault, args, lastsMs };
+    const chosen = { stack, lesson: target.lesson, fault, args, lastsMs };
     const predicting = predictFault(chosen, this.#ended.signal, async (predictable) => {
       const { questions } = predictable;
       return measure ? { questions, answers: await predictable.measure() } : { questions };
@@ -126,9 +126,9 @@ export class WorkspaceBackend implements PanelBackend {
   }
 
   async #inject(fault: string, args: string[]): Promise<string> {
-    const { stack } = await requireStack(this.#workspace);
+    const { stack, target } = await requireStack(this.#workspace);
     // A second click waits until the first fault has happened.
-    return (await this.#faults.run(() => injectFault(stack, fault, args))).did;
+    return (await this.#faults.run(() => injectFault(stack, target.lesson, fault, args))).did;
   }
 
   #observe(): void {

@@ -17,6 +17,13 @@ export interface Lesson {
   routine?: string[];
   /** Faults to try after all checks pass: a dsc command and what to watch for. */
   tryNext: { command: string; watch: string }[];
+  /** For `dsc chaos kill-leader` in a session without elections. Absent if the nodes elect a leader. */
+  withoutLeader?: {
+    /** The node that matters most. By default, it's the first one that's running. */
+    instead?: 'broker' | 'sequencer';
+    /** What to try while it's dead. It must make sense on an untouched starter, too. */
+    tryNow: string;
+  };
 }
 
 export interface Exercise {
