@@ -12,6 +12,8 @@ const ONLY_TYPESCRIPT = new Set([
   'SESSION_TOKEN',
   'CLOSE_CODES',
   'BATCH',
+  // In Python, the WebSocket library does this.
+  'refuseUpgrade',
 ]);
 const ONLY_PYTHON = new Set([
   // In TypeScript, objects are sent as they are.
@@ -28,6 +30,7 @@ const ONLY_PYTHON = new Set([
   // In Python, the WebSocket library listens, and passes on HTTP requests.
   'listen',
   'isForCluster',
+  'isFromOtherSite',
   // asyncio's names for the events of a connection.
   'connectionMade',
   'dataReceived',

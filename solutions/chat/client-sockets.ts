@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { refuseUpgrade } from '../shared/http-server.ts';
 import { CLOSE_CODES, type Socket } from './connection.ts';
 
 /** The maximum size of a frame, in bytes. */
@@ -34,8 +35,7 @@ export class ClientSockets {
   readonly upgrade = (request: IncomingMessage, stream: Duplex, head: Buffer): void => {
     const [path, search] = (request.url ?? '').split('?', 2);
     if (path !== '/ws') {
-      stream.on('error', () => stream.destroy());
-      stream.end('HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
+      refuseUpgrade(stream, '404 Not Found');
       return;
     }
     const userId = new URLSearchParams(search).get('userId') ?? '';

@@ -59,7 +59,9 @@ const MAX_BODY_BYTES = 1024 * 1024;
 const RETRY_AFTER = '1';
 /** How long a stopping server waits for requests in progress. */
 const STOP_GRACE_MS = 1500;
-const MISDIRECTED = 'HTTP/1.1 421 Misdirected Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n'; // @since 6
+/** An origin whose host no website can have as its domain: an IP address, or a name without dots. */
+const LOCAL_ORIGIN = /^https?:\/\/([\d.]+|\[[\da-f:]+\]|[\w-]+)(?::\d+)?$/;
+const LOOPBACK = ['localhost', '127.0.0.1', '[::1]'];
 
 /** Serves JSON over HTTP: finds the route, reads the body, and turns errors into responses. */
 export class HttpServer {
@@ -76,9 +78,9 @@ export class HttpServer {
     this.#routes = routes;
     if (!upgrade) return;
     this.#server.on('upgrade', (request, stream, head) => {
-      if (isForCluster(config, request.headers)) return upgrade(request, stream, head);
-      stream.on('error', () => stream.destroy());
-      stream.end(MISDIRECTED);
+      if (isFromOtherSite(request.headers)) refuseUpgrade(stream, '403 Forbidden');
+      else if (!isForCluster(config, request.headers)) refuseUpgrade(stream, '421 Misdirected Request');
+      else upgrade(request, stream, head);
     });
   }
   // ~ constructor(config: Config, trace: Trace, routes: Route[]) {
@@ -141,6 +143,9 @@ export class HttpServer {
     });
     const match = found.find(({ route }) => route.method === (method === 'HEAD' ? 'GET' : method));
     const rawBody = await readBody(request, match?.route.maxBodyBytes ?? MAX_BODY_BYTES);
+    if (isFromOtherSite(headers)) {
+      throw new HttpError(403, 'foreign_origin', `Pages from ${headers.origin} can't use this node.`);
+    }
     if (!isForCluster(this.#config, headers)) {
       throw new HttpError(421, 'wrong_cluster', `This node is not in cluster "${headers['x-cluster-id']}".`);
     }
@@ -173,7 +178,23 @@ function isForCluster({ clusterId }: Config, headers: IncomingHttpHeaders): bool
   return (headers['x-cluster-id'] ?? clusterId) === clusterId;
 }
 
+/**
+ * Any website can make your browser send requests to this node, but the browser names that site in `Origin`. Only
+ * pages from the browser's machine or the node's are welcome, on any port. Other clients don't send the header.
+ */
+function isFromOtherSite({ origin, host = '' }: IncomingHttpHeaders): boolean {
+  if (origin === undefined) return false;
+  const name = LOCAL_ORIGIN.exec(origin)?.[1];
+  return name === undefined || !(LOOPBACK.includes(name) || host.startsWith(`${name}:`));
+}
+
 // @since 6
+/** Responds to a request for another protocol with an error, such as `404 Not Found`, and hangs up. */
+export function refuseUpgrade(stream: Duplex, status: string): void {
+  stream.on('error', () => stream.destroy());
+  stream.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
+}
+
 function jsonOf(body: unknown): Page {
   const text = body === undefined ? '' : JSON.stringify(body);
   return { type: 'application/json; charset=utf-8', text };

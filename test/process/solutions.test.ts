@@ -11,6 +11,7 @@ import { LANGUAGES, type Language } from '../../src/course/lessons/languages.ts'
 import { packagePath } from '../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../src/machine/python.ts';
 import { writeTree } from '../../src/machine/write-tree.ts';
+import { httpRequest } from '../../src/stack/http.ts';
 import { until } from '../../src/stack/until.ts';
 
 let directory: string;
@@ -80,6 +81,18 @@ async function node(
     what: `${url} to respond`,
   });
   return { child, stderr, url, post };
+}
+
+/** @returns the statuses of a request and of a WebSocket handshake with these headers */
+async function chatStatuses(url: string, headers: Record<string, string>): Promise<unknown[]> {
+  const webSocket = new WebSocket(`${url.replace('http', 'ws')}/ws?userId=alice`, { headers });
+  const upgraded = new Promise((resolve, reject) => {
+    webSocket.on('upgrade', ({ statusCode }) => resolve(statusCode));
+    webSocket.on('unexpected-response', (_, { statusCode }) => resolve(statusCode));
+    webSocket.on('error', reject);
+  });
+  const { status } = await httpRequest('GET', `${url}/rooms`, { headers, timeoutMs: 20_000 });
+  return [status, await upgraded.finally(() => webSocket.terminate())];
 }
 
 describe.each(LANGUAGES)('the nodes in %s', (language) => {
@@ -168,16 +181,7 @@ describe.each(LANGUAGES)('the nodes in %s', (language) => {
 
   it("refuse requests and WebSockets from another cluster, and accept clients, which don't name one", async () => {
     const { url } = await node(language, SOLUTIONS[language], ['chat'], { CLUSTER_ID: 'blue' });
-    const statuses = async (headers: Record<string, string>) => {
-      const webSocket = new WebSocket(`${url.replace('http', 'ws')}/ws?userId=alice`, { headers });
-      const upgraded = new Promise((resolve, reject) => {
-        webSocket.on('upgrade', ({ statusCode }) => resolve(statusCode));
-        webSocket.on('unexpected-response', (_, { statusCode }) => resolve(statusCode));
-        webSocket.on('error', reject);
-      });
-      const { status } = await fetch(`${url}/rooms`, { headers });
-      return [status, await upgraded.finally(() => webSocket.terminate())];
-    };
+    const statuses = (headers: Record<string, string>) => chatStatuses(url, headers);
     expect(await statuses({})).toEqual([200, 101]);
     expect(await statuses({ 'X-Cluster-Id': 'blue' })).toEqual([200, 101]);
     expect(await statuses({ 'X-Cluster-Id': 'red' })).toEqual([421, 421]);
@@ -186,5 +190,48 @@ describe.each(LANGUAGES)('the nodes in %s', (language) => {
       error: 'wrong_cluster',
       message: 'This node is not in cluster "red".',
     });
+  });
+
+  it.each([
+    { args: ['messaging'] },
+    { args: ['workqueue', 'broker'] },
+    { args: ['workqueue', 'worker'] },
+    { args: ['workqueue', 'producer'] },
+    { args: ['store'] },
+    { args: ['consensus'] },
+  ])("refuse a POST from another site's page: $args", async ({ args }) => {
+    const { url } = await node(language, SOLUTIONS[language], args, { PEERS: 'broker=http://127.0.0.1:9' });
+    const headers = { origin: 'https://evil.example' };
+    const refused = await fetch(`${url}/task`, { method: 'POST', headers, body: '{"data": 1}' });
+    expect([refused.status, await refused.json()]).toMatchObject([403, { error: 'foreign_origin' }]);
+    if (args.includes('broker')) expect(await (await fetch(`${url}/tasks`)).json()).toEqual([]);
+  });
+
+  it("accept the chat's page from any of the servers, and no other site's page", async () => {
+    const { url } = await node(language, SOLUTIONS[language], ['chat']);
+    const own = [
+      { origin: url },
+      // The other server's page, or a port that Docker maps to this one.
+      { origin: 'http://localhost:4002' },
+      { origin: 'http://[::1]:4002' },
+      // Docker's engine is on another machine.
+      { origin: 'http://192.168.1.5:4002', host: '192.168.1.5:4001' },
+      { origin: 'http://lab-pc:4001', host: 'lab-pc:4001' },
+    ];
+    const foreign = [
+      { origin: 'https://evil.example' },
+      { origin: 'http://localhost.evil.example' },
+      { origin: 'http://127.0.0.1.evil.example:4001' },
+      { origin: 'http://203.0.113.7:4001' },
+      // A sandboxed frame.
+      { origin: 'null' },
+      { origin: 'http://[' },
+      // DNS rebinding: the site's own name leads to this machine.
+      { origin: 'http://evil.example:4001', host: 'evil.example:4001' },
+      { origin: 'http://evil.example.:4001', host: 'evil.example.:4001' },
+    ];
+    for (const headers of own) expect(await chatStatuses(url, headers), headers.origin).toEqual([200, 101]);
+    for (const headers of foreign)
+      expect(await chatStatuses(url, headers), headers.origin).toEqual([403, 403]);
   });
 });

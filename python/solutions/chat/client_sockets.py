@@ -14,7 +14,7 @@ from websockets.server import ServerProtocol
 
 from chat.connection import SERVER_STOPPING, Socket
 from shared.config import Config
-from shared.http_server import is_for_cluster
+from shared.http_server import is_for_cluster, is_from_other_site
 
 # The maximum size of a frame, in bytes.
 MAX_FRAME_BYTES = 64 * 1024
@@ -52,16 +52,18 @@ class ClientSockets:
     async def listen(self, config: Config, http: web.Server) -> int:
         """Listens for both WebSockets and HTTP, and returns the port. Raises OSError if the port is taken."""
 
-        def refuse_other_clusters(connection: ServerConnection, request: Request) -> Response | None:
-            if is_for_cluster(config, request.headers):
-                return None
-            return connection.respond(HTTPStatus.MISDIRECTED_REQUEST, "")
+        def refuse_strangers(connection: ServerConnection, request: Request) -> Response | None:
+            if is_from_other_site(request.headers):
+                return connection.respond(HTTPStatus.FORBIDDEN, "")
+            if not is_for_cluster(config, request.headers):
+                return connection.respond(HTTPStatus.MISDIRECTED_REQUEST, "")
+            return None
 
         self._server = await serve(
             self._serve,
             config.host,
             config.port,
-            process_request=refuse_other_clusters,
+            process_request=refuse_strangers,
             create_connection=cast(type[ServerConnection], partial(_SharedPort, http)),
             compression=None,
             max_size=MAX_FRAME_BYTES,

@@ -1,5 +1,6 @@
 import asyncio
 import json
+import re
 import sys
 import traceback
 from collections.abc import Awaitable, Callable, Mapping
@@ -19,6 +20,9 @@ MAX_BODY_BYTES = 1024 * 1024
 RETRY_AFTER = "1"
 # How long a stopping server waits for requests in progress.
 STOP_GRACE_MS = 1500
+# An origin whose host no website can have as its domain: an IP address, or a name without dots.
+LOCAL_ORIGIN = re.compile(r"https?://([\d.]+|\[[\da-f:]+\]|[\w-]+)(?::\d+)?")
+LOOPBACK = ("localhost", "127.0.0.1", "[::1]")
 
 
 @dataclass(slots=True)
@@ -143,6 +147,9 @@ class HttpServer:
         method = "GET" if request.method == "HEAD" else request.method
         match = next(((route, params) for route, params in found if route.method == method), None)
         data = await _read_body(request, match[0].max_body_bytes if match else MAX_BODY_BYTES)
+        if is_from_other_site(request.headers):
+            message = f"Pages from {request.headers['origin']} can't use this node."
+            raise HttpError(403, "foreign_origin", message)
         if not is_for_cluster(self._config, request.headers):
             message = f'This node is not in cluster "{request.headers["x-cluster-id"]}".'
             raise HttpError(421, "wrong_cluster", message)
@@ -186,6 +193,17 @@ class HttpServer:
 def is_for_cluster(config: Config, headers: Mapping[str, str]) -> bool:
     """Nodes say which cluster they belong to. Clients don't, and are welcome everywhere."""
     return headers.get("x-cluster-id", config.cluster_id) == config.cluster_id
+
+
+def is_from_other_site(headers: Mapping[str, str]) -> bool:
+    """Any website can make your browser send requests to this node, but the browser names that site in `Origin`.
+
+    Only pages from the browser's machine or the node's are welcome, on any port. Other clients don't send the header.
+    """
+    if "origin" not in headers:
+        return False
+    local = LOCAL_ORIGIN.fullmatch(headers["origin"])
+    return local is None or not (local[1] in LOOPBACK or headers.get("host", "").startswith(f"{local[1]}:"))
 
 
 async def _read_body(request: web.BaseRequest, limit: int) -> bytes:
