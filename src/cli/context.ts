@@ -1,5 +1,6 @@
 import { Chalk, type ChalkInstance } from 'chalk';
 import { paragraph } from './output/paragraph.ts';
+import { printable } from './output/printable.ts';
 import { Interruption } from './program/interruption.ts';
 
 /** A command's environment. Tests provide their own. */
@@ -7,8 +8,10 @@ export interface Context {
   readonly cwd: string;
   env: NodeJS.ProcessEnv;
   stdin: NodeJS.ReadStream;
+  /** For the terminal's size, and for moving the cursor. Text goes through `print`, or at least `printable`. */
   stdout: NodeJS.WritableStream;
-  stderr: NodeJS.WritableStream;
+  /** Like `print`, this writes control characters as text. */
+  stderr: { write(text: string): void };
   /**
    * Whether prompts and animations work: stdin, stdout, and stderr are capable terminals, and this isn't CI.
    */
@@ -30,7 +33,7 @@ export interface Context {
    * own.
    */
   readonly signal: AbortSignal;
-  /** Writes lines to stdout, as they are. */
+  /** Writes lines to stdout without wrapping them. Control characters become text: see `printable`. */
   print(...lines: string[]): void;
   /** Writes sentences to stdout, each on a line of its own that wraps at the terminal's width. */
   say(...sentences: string[]): void;
@@ -46,7 +49,10 @@ export function processContext(options: { verbose: boolean }): Context {
   // A terminal of unknown width reports 0, and can't show animations.
   const canMove = stdout.columns > 0 && env.TERM !== 'dumb' && !isCI(env);
   const interruption = new Interruption(stdout, stderr);
-  const print = (...lines: string[]) => void stdout.write(lines.map((line) => `${line}\n`).join(''));
+  const paint = new Chalk({ level: colorLevel(env, stdout.isTTY) });
+  const paintError = new Chalk({ level: colorLevel(env, stderr.isTTY) });
+  const print = (...lines: string[]) =>
+    void stdout.write(printable(lines.map((line) => `${line}\n`).join(''), paint.level > 0));
   return {
     get cwd() {
       return process.cwd(); // Throws if the folder was removed.
@@ -54,7 +60,7 @@ export function processContext(options: { verbose: boolean }): Context {
     env,
     stdin,
     stdout,
-    stderr,
+    stderr: { write: (text) => void stderr.write(printable(text, paintError.level > 0)) },
     isTTY: Boolean(stdin.isTTY && stdout.isTTY && stderr.isTTY) && canMove,
     get width() {
       return stdout.columns || Infinity;
@@ -62,8 +68,8 @@ export function processContext(options: { verbose: boolean }): Context {
     get widthOfErrors() {
       return stderr.columns || Infinity;
     },
-    paint: new Chalk({ level: colorLevel(env, stdout.isTTY) }),
-    paintError: new Chalk({ level: colorLevel(env, stderr.isTTY) }),
+    paint,
+    paintError,
     verbose: options.verbose,
     get signal() {
       return interruption.signal;

@@ -39,9 +39,9 @@ function details(check: CheckResult): string[] {
 
 /**
  * Characters that XML 1.0 can't contain, even escaped: most control characters, unpaired surrogates, U+FFFE,
- * and U+FFFF.
+ * and U+FFFF. XML allows the other control characters, but the report might be shown in a terminal.
  */
-const NOT_XML = /[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
+const NOT_XML = /[^\t\n\r\u{20}-\u{7E}\u{A0}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
 
 function escapeXml(text: string): string {
   const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };

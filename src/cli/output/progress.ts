@@ -1,6 +1,7 @@
 import type { Ora } from 'ora';
 import type { Context } from '../context.ts';
 import { cut } from './cut.ts';
+import { printable } from './printable.ts';
 
 /** The spinner takes two columns, and one stays free. */
 const SPINNER = '-  ';
@@ -25,11 +26,7 @@ export class ProgressLine {
   static async create(context: Context, quiet = false): Promise<ProgressLine> {
     if (quiet || !context.isTTY) return new ProgressLine(context, quiet, undefined);
     const { default: ora } = await import('ora');
-    const spinner = ora({
-      stream: context.stderr as NodeJS.WriteStream,
-      discardStdin: false,
-      hideCursor: true,
-    });
+    const spinner = ora({ discardStdin: false, hideCursor: true });
     return new ProgressLine(context, quiet, spinner);
   }
 
@@ -37,7 +34,8 @@ export class ProgressLine {
   readonly step = (text: string): void => {
     if (this.#quiet || text === this.#last) return;
     this.#last = text;
-    if (this.#spinner) this.#spinner.start(cut(text, this.#context.widthOfErrors - SPINNER.length));
+    if (this.#spinner)
+      this.#spinner.start(cut(printable(text, false), this.#context.widthOfErrors - SPINNER.length));
     else this.#context.stderr.write(`${text} ...\n`);
   };
 

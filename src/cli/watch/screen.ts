@@ -1,5 +1,6 @@
 import { emitKeypressEvents, type Key } from 'node:readline';
 import type { Context } from '../context.ts';
+import { printable } from '../output/printable.ts';
 
 /** The minimum time between two frames, in ms. */
 const DRAW_EVERY_MS = 100;
@@ -77,7 +78,8 @@ export class Screen {
   #show(): void {
     if (this.#closed) return;
     const size = { width: this.#output.columns || 80, height: this.#output.rows || 24 };
-    const lines = this.#draw(size).slice(0, size.height);
+    const oneLine = (line: string) => printable(line.replace(/[\r\n]/g, ' '), this.#context.paint.level > 0);
+    const lines = this.#draw(size).slice(0, size.height).map(oneLine);
     // Clearing the whole screen would make it flicker, so each line is cleared before it's drawn. Clearing
     // the rest of a line after drawing it would erase the last character of a line that fills the screen's
     // width.

@@ -190,10 +190,12 @@ export class ProgramProcess extends SimulatedProcess {
     });
   }
 
+  /** Everything goes to the node's log. Unlike in Node, tables, counters, and timers print only their arguments. */
   #console(): Record<string, unknown> {
     const print = (...values: unknown[]) => this.print(format(...values));
-    const names = ['log', 'info', 'debug', 'warn', 'error', 'trace'];
-    return { ...console, ...Object.fromEntries(names.map((name) => [name, print])) };
+    const assert = (holds: unknown, ...values: unknown[]) => holds || print('Assertion failed:', ...values);
+    const methods = Object.keys(console).filter((name) => /^[a-z]/.test(name));
+    return { ...console, ...Object.fromEntries(methods.map((name) => [name, print])), assert };
   }
 }
 
