@@ -2,6 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { open, readdir, rename, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
+/** The mode of a file with a secret: only its owner can read it. On Windows, the folder's permissions apply. */
+export const PRIVATE = 0o600;
+
 /**
  * Writes a file atomically: even after a crash, readers find either the old content or the new.
  * The folder must exist.

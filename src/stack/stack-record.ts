@@ -1,5 +1,5 @@
 import { join, relative, resolve } from 'node:path';
-import { atomicWrite } from '../machine/atomic-write.ts';
+import { atomicWrite, PRIVATE } from '../machine/atomic-write.ts';
 import { folderIdentity } from '../machine/folder-identity.ts';
 import { readJson } from '../machine/json-file.ts';
 import type { ComposeModel } from './compose/model.ts';
@@ -19,7 +19,7 @@ export interface StackRecord {
 
 /**
  * The record as plain JSON, in `<home>/stack.json`. Paths are relative to the home folder, so they still work
- * after it's moved.
+ * after it's moved. The file is private, because it has the wire's token.
  */
 interface RecordFile extends StackRecord {
   format: 2;
@@ -45,7 +45,7 @@ export async function writeStackRecord(home: string, record: StackRecord): Promi
     ...record,
     model: withPaths(record.model, (path) => relative(home, path)),
   };
-  await atomicWrite(join(home, 'stack.json'), `${JSON.stringify(file, null, 2)}\n`);
+  await atomicWrite(join(home, 'stack.json'), `${JSON.stringify(file, null, 2)}\n`, PRIVATE);
 }
 
 function withPaths(model: ComposeModel, change: (path: string) => string): ComposeModel {
