@@ -76,7 +76,7 @@ async function startSession(number: number): Promise<string> {
   await dsc(...start, '--dir', workspace, '--no-book');
   await writeSolution(workspace, number);
   const said = await dsc(...start, '--dir', workspace);
-  return new URL(/Read: +(\S+)/.exec(said)![1]!).origin;
+  return /Read: +(http:\/\/[^/]+\/[^/]+)/.exec(said)![1]!;
 }
 
 async function open(url: string, theme: string): Promise<Page> {

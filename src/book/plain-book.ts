@@ -11,6 +11,7 @@ import { fillIn } from './fill-in.ts';
 import { anchorOf, headingsOf } from './links.ts';
 import { type DirectivePiece, piecesOf } from './page.ts';
 import { listPages } from './pages.ts';
+import { pathToRoot } from './path-to-root.ts';
 import { renderPage } from './render-page.ts';
 import { readSources, type Sources } from './sources.ts';
 
@@ -38,9 +39,12 @@ export class PlainBook {
     const at = pathname === '/' ? 0 : pages.findIndex(({ path }) => addressOf(path) === pathname);
     const page = pages[at];
     if (!page) return undefined;
-    const link = ({ path, title }: typeof page) => `<a href="${addressOf(path)}">${escapeHtml(title)}</a>`;
+    const root = pathToRoot(pathname);
+    const link = ({ path, title }: typeof page) =>
+      `<a href="${root}${addressOf(path).slice(1)}">${escapeHtml(title)}</a>`;
     const next = pages[at + 1];
     const parts: Record<string, string> = {
+      root,
       title: escapeHtml(page.title),
       head: await readFile(packagePath('book', 'theme', 'head.hbs'), 'utf8'),
       note: escapeHtml(this.note),

@@ -8,22 +8,28 @@ import { UserError } from '../machine/user-error.ts';
 import type { PanelBackend } from './panel/backend.ts';
 import { PanelRoutes } from './panel/routes.ts';
 import type { PlainBook } from './plain-book.ts';
+import { isSecret, newSecret, PROOF_PATH, proof } from './secret.ts';
 
 /** Hosts that name this machine. Any other host means that another site sent the request (DNS rebinding). */
 const LOOPBACK = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
+const NO_SECRET = `This isn't the book's full address, or the address has changed.
+To open the book, run this in your course folder: npx dsc book
+`;
+
 export interface BookServer {
-  /** Without a trailing slash. */
+  /** With the secret, and without a trailing slash. */
   url: string;
   close(): Promise<void>;
 }
 
 /**
- * Serves the rendered book on loopback.
+ * Serves the rendered book on loopback, to those who know its secret.
  * @param folder the rendered pages
  * @param port 0 for a free one
  * @param cluster shown next to the text
  * @param plain serves pages that aren't in the folder yet
+ * @param secret what every path has to start with
  * @throws UserError `port-taken`
  */
 export async function serveBook(
@@ -31,23 +37,29 @@ export async function serveBook(
   port: number,
   cluster?: PanelBackend,
   plain?: PlainBook,
+  secret = newSecret(),
 ): Promise<BookServer> {
   const files = sirv(folder, { dev: true, ...(plain && { onNoMatch: plain.file }) });
   const routes = cluster && new PanelRoutes(cluster);
   const respond = async (request: IncomingMessage, response: ServerResponse) => {
-    if (!LOOPBACK.test(request.headers.host ?? '')) {
-      response.writeHead(403, { 'content-type': 'text/plain' }).end('Only this machine can open this book.');
-      return;
-    }
+    const say = (status: number, text: string) =>
+      void response.writeHead(status, { 'content-type': 'text/plain' }).end(text);
+    if (!LOOPBACK.test(request.headers.host ?? '')) return say(403, 'Only this machine can open this book.');
     // Prevents clickjacking: no other page can show the book in a frame.
     response.setHeader('content-security-policy', "frame-ancestors 'self'");
     response.setHeader('x-content-type-options', 'nosniff');
-    const { pathname } = new URL(request.url ?? '/', 'http://book');
+    response.setHeader('referrer-policy', 'same-origin');
+    const url = new URL(request.url ?? '/', 'http://book');
+    if (url.pathname === PROOF_PATH) return say(200, proof(secret, url.searchParams.get('challenge') ?? ''));
+    if (!isSecret(url.pathname.split('/')[1] ?? '', secret)) return say(403, NO_SECRET);
+    const pathname = url.pathname.slice(`/${secret}`.length);
+    if (pathname === '') return void response.writeHead(302, { location: `/${secret}/${url.search}` }).end();
+    request.url = pathname + url.search;
     if (routes && (await routes.handle(request, response, pathname))) return;
     const page = (await readPage(folder, pathname)) ?? (await plain?.page(pathname));
     if (page === undefined) return files(request, response);
     response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' });
-    response.end(routes ? routes.addPanel(page) : page);
+    response.end(routes ? routes.addPanel(page, pathname) : page);
   };
   const server = createServer((request, response) => {
     // If the book is being built again, a file can disappear before it's opened.
@@ -60,13 +72,18 @@ export async function serveBook(
   await listen(server, port);
   const { port: got } = server.address() as AddressInfo;
   return {
-    url: `http://127.0.0.1:${got}`,
+    url: bookUrl(got, secret),
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
         server.closeAllConnections();
       }),
   };
+}
+
+/** The address of the book's first page, without a trailing slash. */
+export function bookUrl(port: number, secret: string): string {
+  return `http://127.0.0.1:${port}/${secret}`;
 }
 
 /** Undefined if there's no such page. `normalize` keeps `..` from leaving the folder. */

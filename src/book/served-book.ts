@@ -1,26 +1,24 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stateFolder } from '../course/workspace/workspace.ts';
-import { atomicWrite } from '../machine/atomic-write.ts';
+import { atomicWrite, PRIVATE } from '../machine/atomic-write.ts';
 import { folderIdentity } from '../machine/folder-identity.ts';
 import { readJson } from '../machine/json-file.ts';
-import { httpRequest } from '../stack/http.ts';
+import { isServed } from './secret.ts';
 
 /**
  * The book server of a workspace, recorded in `.dsc/book.json` so that other commands can link to its pages.
  */
 export interface ServedBook {
-  /** Without a trailing slash. */
+  /** With the secret, and without a trailing slash. */
   url: string;
   pid: number;
 }
 
-const RESPONSE_WITHIN_MS = 1_000;
-
 /** Records the server that's running for this workspace. */
 export async function recordServer(workspace: string, served: ServedBook): Promise<void> {
   const record = { ...served, folder: folderIdentity(workspace) };
-  await atomicWrite(recordOf(workspace), `${JSON.stringify(record)}\n`);
+  await atomicWrite(recordOf(workspace), `${JSON.stringify(record)}\n`, PRIVATE);
 }
 
 /** Deletes the record. A server that `dsc start` started exits when it notices that its record is gone. */
@@ -39,17 +37,10 @@ export function recordedServer(workspace: string): Promise<ServedBook | undefine
   return readJson(recordOf(workspace), isOwn);
 }
 
-/** The recorded server, if it responds and shows the cluster. */
+/** The recorded server, if it's still running. */
 export async function findServer(workspace: string): Promise<ServedBook | undefined> {
   const served = await recordedServer(workspace);
-  if (!served) return undefined;
-  const options = { timeoutMs: RESPONSE_WITHIN_MS };
-  const response = await httpRequest(
-    'GET',
-    `${served.url}/live/src/book/panel/page/panel.css`,
-    options,
-  ).catch(() => undefined);
-  return response?.status === 200 ? served : undefined;
+  return served && (await isServed(served.url)) ? served : undefined;
 }
 
 /** The URL of a page, from its path in `book/src`. */

@@ -309,38 +309,34 @@ test("a page from another origin can't read or change anything, or show the book
   cluster.begin(madeUpEvents('raft', Date.now()));
   const mine = await read();
   await panel(mine).waitFor();
-  const token = await mine.locator('meta[name=dsc-live]').getAttribute('content');
   const other = createServer((_, response) => response.end('<title>other</title>')).listen(0, '127.0.0.1');
   await once(other, 'listening');
   const context = await book.browser.newContext();
   try {
     const page = await context.newPage();
     await page.goto(`http://127.0.0.1:${(other.address() as AddressInfo).port}/`);
-    // Even with the token, which the page can't read.
-    const tried = await page.evaluate(
-      async ([url, secret]) => {
-        const ask = (path: string, options?: RequestInit) =>
-          fetch(`${url}${path}`, options).then(
-            () => 'read',
-            () => 'refused',
-          );
-        const body = '{"do":"kill","args":["node1"]}';
-        const headers = { 'content-type': 'application/json' };
-        const act = `/live/act?token=${secret}`;
-        const frame = document.createElement('iframe');
-        frame.src = `${url}/introduction.html`;
-        document.body.append(frame);
-        await new Promise((resolve) => frame.addEventListener('load', resolve));
-        return {
-          page: await ask('/introduction.html'),
-          events: await ask(`/live/events?token=${secret}`),
-          act: await ask(act, { method: 'POST', headers, body }),
-          plain: await ask(act, { method: 'POST', body, mode: 'no-cors' }).then(() => 'sent'),
-          framed: frame.contentDocument !== null,
-        };
-      },
-      [server.url, token!] as const,
-    );
+    // Even if it knows the secret address.
+    const tried = await page.evaluate(async (url) => {
+      const ask = (path: string, options?: RequestInit) =>
+        fetch(`${url}${path}`, options).then(
+          () => 'read',
+          () => 'refused',
+        );
+      const body = '{"do":"kill","args":["node1"]}';
+      const headers = { 'content-type': 'application/json' };
+      const act = '/live/act';
+      const frame = document.createElement('iframe');
+      frame.src = `${url}/introduction.html`;
+      document.body.append(frame);
+      await new Promise((resolve) => frame.addEventListener('load', resolve));
+      return {
+        page: await ask('/introduction.html'),
+        events: await ask('/live/events'),
+        act: await ask(act, { method: 'POST', headers, body }),
+        plain: await ask(act, { method: 'POST', body, mode: 'no-cors' }).then(() => 'sent'),
+        framed: frame.contentDocument !== null,
+      };
+    }, server.url);
     expect(tried).toMatchObject({ page: 'refused', events: 'refused', act: 'refused', framed: false });
     const shown = page.frames()[1]!;
     expect(await shown.locator('#mdbook-menu-bar').count()).toBe(0);

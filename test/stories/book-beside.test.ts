@@ -28,15 +28,16 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
   const words = ['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace, '--json'];
   const start = async () => json(await dscIn(clone, words, '/tmp')).book as string;
   try {
-    expect(await text(await start())).toContain('The full book is being built.');
+    const first = await start();
+    expect(await text(first)).toContain('The full book is being built.');
     expect((await dscIn(clone, ['stop'], workspace)).exitCode).toBe(0);
     await expect.poll(processes, { timeout: 20_000 }).toBe('');
     expect(existsSync(join(clone, 'dist', 'book'))).toBe(false);
 
     const book = await start();
-    expect(book).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/fundamentals\/01-what-is-ds\.html$/);
-    const token = /name="dsc-live" content="([\w-]+)"/.exec(await text(book))?.[1];
-    const { origin } = new URL(book);
+    expect(book).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/[\w-]{16}\/fundamentals\/01-what-is-ds\.html$/);
+    expect(book).toBe(first);
+    const root = book.slice(0, book.indexOf('/fundamentals'));
     await expect.poll(() => text(book), { timeout: 90_000, interval: 500 }).toContain('id="mdbook-sidebar"');
 
     // Later commands find the same server.
@@ -44,7 +45,7 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
     const opened = await dsc(['book', '2', '--no-open'], workspace);
     expect(opened).toMatchObject({
       exitCode: 0,
-      stdout: `The book: ${origin}/fundamentals/02-message-passing.html`,
+      stdout: `The book: ${root}/fundamentals/02-message-passing.html`,
     });
 
     await writeSolution(workspace, 1);
@@ -52,9 +53,9 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
     const failed = await dsc(['verify'], workspace);
     expect(failed.exitCode).toBe(1);
     const address = new URL(/http:\S+/.exec(failed.stdout)![0]);
-    expect(`${address.origin}${address.pathname}`).toMatch(`${origin}/fundamentals/`);
+    expect(`${address.origin}${address.pathname}`).toMatch(`${root}/fundamentals/`);
     const [run, check] = ['run', 'check'].map((name) => address.searchParams.get(name));
-    const recorded = JSON.parse(await text(`${origin}/live/runs/${run}?token=${token}&check=${check}`));
+    const recorded = JSON.parse(await text(`${root}/live/runs/${run}?check=${check}`));
     expect(recorded.steps.length).toBeGreaterThan(2);
     expect(json(await dsc(['replay', '--json'], workspace)).steps).toEqual(recorded.steps);
   } finally {

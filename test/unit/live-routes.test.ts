@@ -10,7 +10,8 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 
 interface Served {
   cluster: MadeUpCluster;
-  token: string;
+  /** With the secret. */
+  url: string;
   origin: string;
   ask(method: string, path: string, headers?: Record<string, string>, body?: string): Promise<NodeResponse>;
   open(path: string): Promise<IncomingMessage>;
@@ -30,14 +31,15 @@ const KILL = JSON.stringify({ do: 'kill', args: ['node2'] });
 async function served(): Promise<Served> {
   const folder = await temporaryFolder();
   await writeFile(join(folder, 'a.html'), '<html><head><title>a</title></head><body>a</body></html>');
+  await writeFile(join(folder, 'a.css'), '');
   const cluster = new MadeUpCluster();
   const server = await serveBook(folder, 0, cluster);
   onTestFinished(() => server.close());
-  const port = Number(new URL(server.url).port);
+  const { origin, port, pathname: root } = new URL(server.url);
   const send = (method: string, path: string, headers: Record<string, string> = {}, body?: string) =>
     new Promise<IncomingMessage>((resolve, reject) => {
       const host = `127.0.0.1:${port}`;
-      request({ host: '127.0.0.1', port, method, path, headers: { host, ...headers } }, resolve)
+      request({ host: '127.0.0.1', port, method, path: root + path, headers: { host, ...headers } }, resolve)
         .on('error', reject)
         .end(body);
     });
@@ -47,47 +49,61 @@ async function served(): Promise<Served> {
     for await (const chunk of response.setEncoding('utf8')) text += chunk;
     return { status: response.statusCode!, headers: response.headers, text };
   };
-  const page = await ask('GET', '/a.html');
-  const [, token] = /name="dsc-live" content="([\w-]+)"/.exec(page.text)!;
-  return { cluster, token: token!, origin: server.url, ask, open: (path) => send('GET', path) };
+  return { cluster, url: server.url, origin, ask, open: (path) => send('GET', path) };
 }
 
 test('a page of the book can act on the cluster, and gets the outcome or the reason for a refusal', async () => {
-  const { ask, token, origin, cluster } = await served();
+  const { ask, origin, cluster } = await served();
   const headers = { ...ACT, origin, 'sec-fetch-site': 'same-origin' };
-  const killed = await ask('POST', `/live/act?token=${token}`, headers, KILL);
+  const killed = await ask('POST', '/live/act', headers, KILL);
   expect(killed).toMatchObject({ status: 200, text: '{"did":"node2 was killed."}' });
   expect(cluster.acts).toEqual([{ do: 'kill', args: ['node2'] }]);
-  const refused = await ask('POST', `/live/act?token=${token}`, headers, '{"do":"explode"}');
+  const refused = await ask('POST', '/live/act', headers, '{"do":"explode"}');
   expect(refused.status).toBe(409);
   expect(JSON.parse(refused.text)).toEqual({ error: 'No such fault.', why: 'So it is.' });
 });
 
 test('a page can ask what a fault will do, and what it did', async () => {
-  const { ask, token, cluster } = await served();
+  const { ask, cluster } = await served();
   const predict = async (body: object) =>
-    JSON.parse((await ask('POST', `/live/predict?token=${token}`, ACT, JSON.stringify(body))).text);
+    JSON.parse((await ask('POST', '/live/predict', ACT, JSON.stringify(body))).text);
   const { questions } = await predict({ do: 'kill', args: ['node2'] });
   expect(questions).toHaveLength(1);
   expect(cluster.acts).toEqual([]);
   const { answers } = await predict({ do: 'kill', args: ['node2'], measure: true });
   expect(answers).toEqual([{ option: 1, measured: 'node2, in term 7' }]);
   expect(cluster.acts).toEqual([{ do: 'kill', args: ['node2'] }]);
-  expect((await ask('POST', '/live/predict', ACT, KILL)).status).toBe(403);
 });
 
-test('without the token, nothing is returned or done', async () => {
-  const { ask, token, cluster } = await served();
-  for (const wrong of ['', '?token=', '?token=guess', `?token=${token}x`]) {
-    expect((await ask('POST', `/live/act${wrong}`, ACT, KILL)).status).toBe(403);
-    for (const path of ['/live/events', '/live/runs/one'])
-      expect((await ask('GET', `${path}${wrong}`)).status).toBe(403);
+test('without the secret, nothing is returned or done', async () => {
+  const { url, origin, cluster } = await served();
+  const paths = [
+    '/',
+    '/a.html',
+    '/a.css',
+    PANEL,
+    '/live/events',
+    '/live/runs/one',
+    '/live/code',
+    '/live/program',
+  ];
+  for (const root of [origin, `${origin}/guess`, `${url}x`, url.slice(0, -1)]) {
+    for (const path of paths) expect((await fetch(root + path)).status, root + path).toBe(403);
+    for (const path of ['/live/act', '/live/predict'])
+      expect((await fetch(root + path, { method: 'POST', headers: ACT, body: KILL })).status).toBe(403);
   }
   expect(cluster.acts).toEqual([]);
 });
 
-test('other origins are refused even with the token, and so are host names of other machines', async () => {
-  const { ask, token, cluster, origin } = await served();
+test("a page doesn't contain the secret, or tell other sites about it", async () => {
+  const { ask, url } = await served();
+  const page = await ask('GET', '/a.html');
+  expect(page.text).not.toContain(new URL(url).pathname.slice(1));
+  expect(page.headers['referrer-policy']).toBe('same-origin');
+});
+
+test('other origins are refused even with the secret, and so are host names of other machines', async () => {
+  const { ask, cluster, origin } = await served();
   const foreign: Record<string, string>[] = [
     { origin: 'https://evil.example' },
     { origin: 'null' },
@@ -100,14 +116,14 @@ test('other origins are refused even with the token, and so are host names of ot
     { host: '127.0.0.1.evil.example' },
   ];
   for (const headers of foreign) {
-    const act = await ask('POST', `/live/act?token=${token}`, { ...ACT, ...headers }, KILL);
+    const act = await ask('POST', '/live/act', { ...ACT, ...headers }, KILL);
     expect({ headers, status: act.status }).toEqual({ headers, status: 403 });
-    expect((await ask('GET', `/live/events?token=${token}`, headers)).status).toBe(403);
+    expect((await ask('GET', '/live/events', headers)).status).toBe(403);
     expect((await ask('GET', PANEL, headers)).status).toBe(403);
     expect(act.headers['access-control-allow-origin']).toBeUndefined();
   }
-  // This is what a form on another page could send if it had the token.
-  const form = await ask('POST', `/live/act?token=${token}`, { origin, 'content-type': 'text/plain' }, KILL);
+  // This is what a form on another page could send if it had the secret.
+  const form = await ask('POST', '/live/act', { origin, 'content-type': 'text/plain' }, KILL);
   expect(form.status).toBe(415);
   expect(cluster.acts).toEqual([]);
 });
@@ -143,13 +159,13 @@ test('the panel is complete: everything its modules import is JavaScript for bro
   }
   expect(modules).toContain('/live/src/live/model/cluster-model.ts');
   for (const path of ['/live/src/cli/main.ts', '/live/src/live/model/../observe.ts']) {
-    expect((await ask('GET', path)).status).toBe(403);
+    expect((await ask('GET', path)).status).toBe(404);
   }
 });
 
 test('invalid requests are refused', async () => {
-  const { ask, token, cluster } = await served();
-  const act = (body: string) => ask('POST', `/live/act?token=${token}`, ACT, body);
+  const { ask, cluster } = await served();
+  const act = (body: string) => ask('POST', '/live/act', ACT, body);
   for (const body of [
     '',
     '{',
@@ -161,18 +177,18 @@ test('invalid requests are refused', async () => {
   ])
     expect({ body, status: (await act(body)).status }).toEqual({ body, status: 400 });
   expect((await act(`{"do":"${'x'.repeat(5_000)}"}`)).status).toBe(413);
-  expect((await ask('GET', `/live/act?token=${token}`)).status).toBe(405);
-  expect((await ask('GET', `/live/runs/two?token=${token}`)).status).toBe(404);
-  expect((await ask('GET', `/live/runs/..%2f..%2fdsc.json?token=${token}`)).status).toBe(404);
-  expect((await ask('GET', '/live/..%2f..%2fpackage.json')).status).toBe(403);
+  expect((await ask('GET', '/live/act')).status).toBe(405);
+  expect((await ask('GET', '/live/runs/two')).status).toBe(404);
+  expect((await ask('GET', '/live/runs/..%2f..%2fdsc.json')).status).toBe(404);
+  expect((await ask('GET', '/live/..%2f..%2fpackage.json')).status).toBe(404);
   cluster.recording = { check: {} as CheckResult, steps: [], events: [] };
-  const recorded = await ask('GET', `/live/runs/one?token=${token}&check=a`);
+  const recorded = await ask('GET', '/live/runs/one?check=a');
   expect(JSON.parse(recorded.text)).toEqual(cluster.recording);
 });
 
 test('a browser that reads too slowly gets the newest events, and how many it missed', async () => {
-  const { open, token, cluster } = await served();
-  const stream = await open(`/live/events?token=${token}`);
+  const { open, cluster } = await served();
+  const stream = await open('/live/events');
   stream.pause();
   const EVENTS = 60_000;
   for (let at = 1; at <= EVENTS; at++) {

@@ -1,8 +1,8 @@
-import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { asUserError } from '../../machine/system-error.ts';
 import type { UserError } from '../../machine/user-error.ts';
 import { NodeDidNotStart } from '../../stack/node-did-not-start.ts';
+import { pathToRoot } from '../path-to-root.ts';
 import type { PanelAction, PanelBackend } from './backend.ts';
 import { browserFile } from './browser-files.ts';
 import { EventFeed } from './event-feed.ts';
@@ -20,35 +20,31 @@ class Refusal extends Error {
 }
 
 /**
- * The endpoints for the panel next to the book:
+ * The endpoints for the panel next to the book. Like its pages, they're below the book's secret address.
  *
- *   GET  /live/src/<file>                the panel itself
- *   GET  /live/events?token=             what happens in the cluster, as server-sent events
- *   GET  /live/runs/<id>?token=&check=   one check of a recorded run: { check, steps, events }
- *   GET  /live/code?token=               { system, session, version } of the learner's TypeScript; null if there's none
- *   GET  /live/program?token=            { program }: the same code, for the page's own clusters
- *   POST /live/act?token=                { do, args }: a fault or `verify`; returns { did },
- *                                        or { error, why, fix }
- *   POST /live/predict?token=            { do, args, for, measure }: see PanelBackend
+ *   GET  /live/src/<file>         the panel itself
+ *   GET  /live/events             what happens in the cluster, as server-sent events
+ *   GET  /live/runs/<id>?check=   one check of a recorded run: { check, steps, events }
+ *   GET  /live/code               { system, session, version } of the learner's TypeScript; null if there's none
+ *   GET  /live/program            { program }: the same code, for the page's own clusters
+ *   POST /live/act                { do, args }: a fault or `verify`; returns { did }, or { error, why, fix }
+ *   POST /live/predict            { do, args, for, measure }: see PanelBackend
  *
- * Everything except the panel's own files needs the token. Each server creates one when it starts and puts it
- * into the pages it serves, so only those pages can read it. Requests from other pages are refused even with
- * the token.
+ * Requests from other sites' pages are refused, even if they know the secret.
  */
 export class PanelRoutes {
   readonly #cluster: PanelBackend;
-  readonly #token = randomBytes(24).toString('base64url');
 
   constructor(cluster: PanelBackend) {
     this.#cluster = cluster;
   }
 
-  /** Adds the panel to a page. */
-  addPanel(page: string): string {
+  /** Adds the panel to the page at this path. */
+  addPanel(page: string, pathname: string): string {
+    const folder = `${pathToRoot(pathname)}live/src/book/panel/page`;
     const parts = [
-      `<meta name="dsc-live" content="${this.#token}">`,
-      '<link rel="stylesheet" href="/live/src/book/panel/page/panel.css">',
-      '<script type="module" src="/live/src/book/panel/page/panel.ts"></script>',
+      `<link rel="stylesheet" href="${folder}/panel.css">`,
+      `<script type="module" src="${folder}/panel.ts"></script>`,
     ];
     return page.replace('</head>', () => `${parts.join('\n')}\n</head>`);
   }
@@ -67,7 +63,6 @@ export class PanelRoutes {
         });
         response.end(file.content);
       } else {
-        this.#expectToken(request);
         await this.#route(request, response, pathname);
       }
     } catch (error) {
@@ -115,15 +110,6 @@ export class PanelRoutes {
     const feed = new EventFeed(response);
     this.#cluster.watch((event) => feed.send(event), gone.signal);
   }
-
-  /** Compares digests in constant time, which leaks neither the token's text nor its length. */
-  #expectToken(request: IncomingMessage): void {
-    const { searchParams } = new URL(request.url ?? '/', 'http://book');
-    const digest = (text: string) => createHash('sha256').update(text).digest();
-    if (!timingSafeEqual(digest(searchParams.get('token') ?? ''), digest(this.#token))) {
-      throw new Refusal(403, "The token is missing, or it's outdated. Reload the page.");
-    }
-  }
 }
 
 /** If a node didn't start, the lines of code that are to blame. */
@@ -131,7 +117,7 @@ function codeOf(error: UserError): { code?: string } {
   return error instanceof NodeDidNotStart ? { code: error.evidence.join('\n') } : {};
 }
 
-/** Browsers say which page sent a request. Other programs don't, but they still need the token. */
+/** Browsers say which page sent a request. Other programs don't, but they still need the secret. */
 function expectOwnPage({ headers }: IncomingMessage): void {
   const { host, origin } = headers;
   const site = headers['sec-fetch-site'];

@@ -9,6 +9,7 @@ import { parseLanguages } from '../../course/lessons/languages.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
+import { cacheFolder } from '../../machine/cache-folder.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { sleep } from '../../stack/sleep.ts';
 import type { Context } from '../context.ts';
@@ -104,13 +105,17 @@ async function serve(
   if (running) {
     const url = pageAddress(running.url, path, anchor);
     context.print(`The book: ${url}`);
-    await openBrowser(url, options, context);
+    await openBrowser(url, workspace, options, context);
     return ExitCode.ok;
   }
   const { serveBook } = await import('../../book/serve.ts');
+  const { atUsualAddress } = await import('../../book/usual-address.ts');
   const cluster = workspace === undefined ? undefined : await clusterOf(workspace);
   const plain = existsSync(join(renderedBook(), 'index.html')) ? undefined : await plainBook();
-  const server = await serveBook(renderedBook(), options.port ?? 0, cluster, plain);
+  const home = workspace === undefined ? cacheFolder() : stateFolder(workspace);
+  const server = await atUsualAddress(home, options.port, (port, secret) =>
+    serveBook(renderedBook(), port, cluster, plain, secret),
+  );
   const ended = new AbortController();
   const building = plain && buildMeanwhile(plain, AbortSignal.any([context.signal, ended.signal]), context);
   try {
@@ -118,13 +123,13 @@ async function serve(
     context.print(`The book: ${url}`);
     if (plain) context.say("The full book is still being built. Until it's ready, the pages are plain.");
     context.print('Press Ctrl-C to stop.');
-    await openBrowser(url, options, context);
+    await openBrowser(url, workspace, options, context);
     if (workspace === undefined) await interrupted(context.signal);
     else await serveWorkspace(workspace, server.url, options, context);
   } finally {
     ended.abort();
-    await building;
     await server.close();
+    await building;
     await cluster?.end();
   }
   return ExitCode.ok;
@@ -166,11 +171,17 @@ async function serveWorkspace(
   }
 }
 
-async function openBrowser(url: string, options: BookOptions, context: Context): Promise<void> {
+/** Outside a workspace, the secret protects nothing but the book's text. */
+async function openBrowser(
+  url: string,
+  workspace: string | undefined,
+  options: BookOptions,
+  context: Context,
+): Promise<void> {
   if (!options.open || !context.isTTY) return;
-  const { default: open } = await import('open');
+  const { openInBrowser } = await import('../../machine/open-browser.ts');
   // Without a browser, the reader still has the printed address.
-  await open(url).catch(() => {});
+  await openInBrowser(url, workspace && stateFolder(workspace)).catch(() => {});
 }
 
 function interrupted(signal: AbortSignal): Promise<void> {

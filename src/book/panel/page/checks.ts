@@ -107,5 +107,5 @@ function why({ id, failure, problem, hints, chapter }: CheckResult, run: string)
 
 /** The address of a page such as `consensus/13-raft.md#terms`. */
 function pageOf(chapter: string): string {
-  return `/${chapter.replace(/\.md(?=#|$)/, '.html')}`;
+  return `${path_to_root}${chapter.replace(/\.md(?=#|$)/, '.html')}`;
 }

@@ -10,6 +10,9 @@ export interface Batch {
   sentAt: number;
 }
 
+/** What the reader is told if the server doesn't accept this page's secret. */
+export const MOVED = 'The book has a new address. Run npx dsc book to open it.';
+
 /** An error from the server, for a person to read. */
 export class Refused extends Error {
   /** The lines of code that keep a node from starting. */
@@ -21,21 +24,15 @@ export class Refused extends Error {
   }
 }
 
-/** Talks to this page's server, using the token that the server put in the page. */
+/** Talks to this page's server. Addresses are relative to the page, so they include its secret. */
 export class Connection {
-  readonly #token: string;
-
-  constructor(token: string) {
-    this.#token = token;
-  }
-
   /**
    * Follows the events. The browser reconnects by itself.
    * @param state called with `open`, `lost` (the browser will try again), or `refused` (it won't)
    * @returns a function that stops it
    */
   watch(tell: (batch: Batch) => void, state: (state: 'open' | 'lost' | 'refused') => void): () => void {
-    const source = new EventSource(this.#url('/live/events'));
+    const source = new EventSource(`${path_to_root}live/events`);
     source.onopen = () => state('open');
     source.onmessage = ({ data }) => tell(JSON.parse(data));
     source.onerror = () => state(source.readyState === EventSource.CLOSED ? 'refused' : 'lost');
@@ -47,13 +44,13 @@ export class Connection {
    * @throws Refused
    */
   async act(action: PanelAction): Promise<string> {
-    const { did } = await this.#post('/live/act', action);
+    const { did } = await this.#post('act', action);
     return did;
   }
 
   /** See `PanelBackend`. @throws Refused */
   predict(...[action]: Parameters<PanelBackend['predict']>): ReturnType<PanelBackend['predict']> {
-    return this.#post('/live/predict', action);
+    return this.#post('predict', action);
   }
 
   /**
@@ -61,18 +58,18 @@ export class Connection {
    * @throws Refused
    */
   recorded(run: string, check: string | null): Promise<RecordedCheck> {
-    const query = check ? `&check=${encodeURIComponent(check)}` : '';
-    return this.#ask(`/live/runs/${encodeURIComponent(run)}`, {}, query);
+    const query = check ? `?check=${encodeURIComponent(check)}` : '';
+    return this.#ask(`runs/${encodeURIComponent(run)}${query}`);
   }
 
   /** See `PanelBackend`. */
   code(): Promise<LearnersCode | null> {
-    return this.#ask('/live/code');
+    return this.#ask('code');
   }
 
   /** See `PanelBackend`. @throws Refused */
   program(): ReturnType<PanelBackend['program']> {
-    return this.#ask('/live/program');
+    return this.#ask('program');
   }
 
   #post(path: string, body: object): Promise<any> {
@@ -80,16 +77,13 @@ export class Connection {
     return this.#ask(path, { method: 'POST', headers, body: JSON.stringify(body) });
   }
 
-  async #ask(path: string, options: RequestInit = {}, query = ''): Promise<any> {
-    const response = await fetch(`${this.#url(path)}${query}`, options).catch(() => {
+  async #ask(path: string, options: RequestInit = {}): Promise<any> {
+    const response = await fetch(`${path_to_root}live/${path}`, options).catch(() => {
       throw new Refused("This book's server isn't responding. Run dsc book to restart it.");
     });
+    if (response.status === 403) throw new Refused(MOVED);
     const body = await response.json();
     if (response.ok) return body;
     throw new Refused([body.error, body.why, body.fix].filter(Boolean).join(' '), body.code);
-  }
-
-  #url(path: string): string {
-    return `${path}?token=${this.#token}`;
   }
 }

@@ -4,7 +4,7 @@ import { ringSvg } from '../../clusters/drawing/ring.ts';
 import { Announcer } from './announcer.ts';
 import { Checks } from './checks.ts';
 import { type Act, ClusterFaults } from './cluster-faults.ts';
-import { type Batch, Connection, Refused } from './connection.ts';
+import { type Batch, Connection, MOVED, Refused } from './connection.ts';
 import { button, element, write } from './dom.ts';
 import { LastVerdict } from './last-verdict.ts';
 import { LogTail } from './log-tail.ts';
@@ -34,7 +34,7 @@ const NEWS_MS = 5_000;
 const CONNECTION = {
   open: '',
   lost: "This book's server isn't responding. Trying again ...",
-  refused: 'The server has restarted. Reload this page.',
+  refused: MOVED,
 };
 
 const wide = window.matchMedia('(min-width: 1400px)');
@@ -329,9 +329,8 @@ function remembered(): boolean | undefined {
 }
 
 const menu = document.querySelector('#mdbook-menu-bar .right-buttons');
-const token = document.querySelector<HTMLMetaElement>('meta[name=dsc-live]')?.content;
-if (menu && token) {
-  const connection = new Connection(token);
+if (menu) {
+  const connection = new Connection();
   const panel = new Panel(menu, connection);
   const asked = new URLSearchParams(location.search);
   const run = asked.get('run');
