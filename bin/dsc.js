@@ -3,6 +3,8 @@
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import * as nodeModule from 'node:module';
+import { homedir } from 'node:os';
+import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -22,10 +24,24 @@ function ownNode() {
   return undefined;
 }
 
+/**
+ * By default, Node caches in the shared temporary folder, where another user could replace the code. This is
+ * `compileCache` from src/machine/cache-folder.ts, which would itself be slow to load without a cache.
+ */
+function cacheCompiledCode() {
+  const { XDG_CACHE_HOME = '' } = process.env;
+  try {
+    const caches = isAbsolute(XDG_CACHE_HOME) ? XDG_CACHE_HOME : join(homedir(), '.cache');
+    if (isAbsolute(caches)) nodeModule.enableCompileCache(join(caches, 'dsc', 'compiled'));
+  } catch (_noHomeFolder) {
+    // dsc only starts more slowly.
+  }
+}
+
 if (words[0] === '--version' || words[0] === '-V') {
   console.log(readJson(here('../package.json')).version);
 } else if (major > 22 || (major === 22 && minor >= 19)) {
-  nodeModule.enableCompileCache();
+  cacheCompiledCode();
   const checkout = existsSync(here('../src/cli/main.ts'));
   const entry = words[0] === 'preprocess' ? 'book/preprocessor' : 'cli/main';
   import(checkout ? `../src/${entry}.ts` : `../dist/src/${entry}.js`)

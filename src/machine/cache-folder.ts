@@ -23,8 +23,14 @@ export function cacheFolder(...parts: string[]): string {
  * one.
  */
 export function cacheFolders(...parts: string[]): string[] {
-  const folders = [usualFolder(), temporaryFolder()].filter((folder) => folder !== undefined);
-  return folders.map((folder) => join(folder, ...parts));
+  const folders = [usualFolder(), ...[temporaryFolder()].filter(isOwn)];
+  return folders.filter((folder) => folder !== undefined).map((folder) => join(folder, ...parts));
+}
+
+/** Where Node keeps dsc's compiled code, as bin/dsc.js has told it. Without a cache of the user's own, nowhere. */
+export function compileCache(): string | undefined {
+  const usual = usualFolder();
+  return usual && join(usual, 'compiled');
 }
 
 /** One line for the user if this command had to create the temporary folder. */
@@ -69,13 +75,22 @@ function takesFile(folder: string): boolean {
 }
 
 /**
- * dsc runs programs from here, so the folder must belong to this user. Anyone can create folders in /tmp.
+ * Whether the folder exists and belongs to this user. dsc runs programs from its cache, and anyone can create
+ * folders and links in /tmp. On Windows, each user has their own temporary folder.
  */
+function isOwn(folder: string): boolean {
+  try {
+    const found = lstatSync(folder);
+    return found.isDirectory() && found.uid === (process.getuid?.() ?? found.uid);
+  } catch {
+    return false;
+  }
+}
+
 function replacement(usual: string | undefined): string {
   const folder = temporaryFolder();
   const made = mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const { uid } = lstatSync(folder);
-  if (process.getuid && uid !== process.getuid()) {
+  if (!isOwn(folder)) {
     throw new UserError(`${folder} belongs to someone else.`, {
       code: 'no-cache',
       why: `dsc needs it because ${usual ? `${usual} isn't writable` : 'you have no home folder'}.`,

@@ -1,6 +1,6 @@
-import { availableParallelism, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
+import { compileCache } from '../../machine/cache-folder.ts';
 import { moduleExtension } from '../../machine/package-root.ts';
 import { type Endless, Inspector } from './endless.ts';
 import {
@@ -162,7 +162,8 @@ class JudgingThread extends Worker {
   constructor() {
     const events = new Int32Array(new SharedArrayBuffer(4));
     // Node doesn't tell threads where it caches compiled code.
-    const env = { ...process.env, NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache') };
+    const cache = compileCache();
+    const env = { ...process.env, ...(cache && { NODE_COMPILE_CACHE: cache }) };
     super(new URL(`./worker${moduleExtension}`, import.meta.url), {
       env,
       workerData: events,
