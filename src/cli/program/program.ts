@@ -98,7 +98,7 @@ function addCourseCommands(add: Add): void {
     .option('--with-solution', 'in the terminal, also show the code that you write')
     .addOption(languageOption())
     .option('--build', 'build it from source (in a checkout)')
-    .option('--port <n>', 'where to serve it (default: a free port)', portNumber)
+    .option('--port <n>', 'where to serve it (default: the same as last time)', portNumber)
     .option('--no-open', 'only print the address')
     .addOption(new Option('--until-stop', 'end with dsc stop').hideHelp());
   add('quiz [chapter]', "a chapter's questions, with answers explained", 'dsc quiz 1')
