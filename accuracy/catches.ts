@@ -1,6 +1,5 @@
 import { deriveTree } from '../src/course/derive/derive-tree.ts';
-import { LANGUAGES } from '../src/course/lessons/languages.ts';
-import { exerciseFile } from '../src/course/workspace/given-files.ts';
+import { exerciseFile, LANGUAGES } from '../src/course/lessons/languages.ts';
 import type { Promised } from '../src/verify/check.ts';
 import type { FunctionCheck } from '../src/verify/functions/function-check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';

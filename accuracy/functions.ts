@@ -4,8 +4,7 @@
  * Exits with 1 if a function fails.
  */
 import { parseArgs } from 'node:util';
-import { LANGUAGES } from '../src/course/lessons/languages.ts';
-import { exerciseFile } from '../src/course/workspace/given-files.ts';
+import { exerciseFile, LANGUAGES } from '../src/course/lessons/languages.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { type Alteration, type Of, variantsOf } from './alteration.ts';
 import { sideBySide } from './batch.ts';

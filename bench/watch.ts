@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Language } from '../src/course/lessons/languages.ts';
-import { exerciseFile } from '../src/course/workspace/given-files.ts';
+import { exerciseFile } from '../src/course/lessons/languages.ts';
 import { until } from '../src/stack/until.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { writeSolution } from '../src/verify/write-solution.ts';

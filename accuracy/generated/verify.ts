@@ -1,4 +1,4 @@
-import { exerciseFile } from '../../src/course/workspace/given-files.ts';
+import { exerciseFile } from '../../src/course/lessons/languages.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import type { Mutant, Of } from '../alteration.ts';
 import { sideBySide } from '../batch.ts';

@@ -1,10 +1,10 @@
 import { type Mutant, mutantsOf } from '../../accuracy/alteration.ts';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import type { Language } from '../../src/course/lessons/languages.ts';
+import { exerciseFile } from '../../src/course/lessons/languages.ts';
 import type { Exercise } from '../../src/course/lessons/lesson.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';
-import { exerciseFile } from '../../src/course/workspace/given-files.ts';
 import { problemAt } from './problem-at.ts';
 import type { Starter } from './starters.ts';
 

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Language } from '../course/lessons/languages.ts';
+import { exerciseFile } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
-import { exerciseFile } from '../course/workspace/given-files.ts';
 import { askHealth } from '../stack/health.ts';
 import { NodeDidNotStart } from '../stack/node-did-not-start.ts';
 import { endingOf } from '../stack/startup/explain-failure.ts';

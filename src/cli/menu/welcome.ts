@@ -1,9 +1,14 @@
 import { join } from 'node:path';
-import { LANGUAGE_NAMES, type Language, languageOf, spellLanguages } from '../../course/lessons/languages.ts';
+import {
+  exerciseFile,
+  LANGUAGE_NAMES,
+  type Language,
+  languageOf,
+  spellLanguages,
+} from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
-import { exerciseFile } from '../../course/workspace/given-files.ts';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import type { Stack } from '../../stack/stack.ts';

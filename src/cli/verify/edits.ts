@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { exerciseFile } from '../../course/workspace/given-files.ts';
+import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { definitionLine } from '../../verify/functions/spell.ts';
 import type { SessionTarget } from '../session/session-target.ts';

@@ -52,3 +52,8 @@ export function languageOf(pattern: readonly Language[], index: number): Languag
 export function spellLanguages(pattern: readonly Language[]): string {
   return pattern.map((language) => (language === 'python' ? 'py' : 'ts')).join(',');
 }
+
+/** `messaging/retry` -> `messaging/retry.ts`, `work-queue/a-b` -> `work_queue/a_b.py`. */
+export function exerciseFile(file: string, language: Language): string {
+  return language === 'python' ? `${file.replaceAll('-', '_')}.py` : `${file}.ts`;
+}

@@ -1,5 +1,5 @@
 import { deriveTree } from '../derive/derive-tree.ts';
-import type { Language } from '../lessons/languages.ts';
+import { exerciseFile, type Language } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { GivenFile } from './write-files.ts';
 
@@ -23,9 +23,4 @@ export async function starterFiles(
     content: Buffer.from(text),
     exercise: exercises.has(path),
   }));
-}
-
-/** `messaging/retry` -> `messaging/retry.ts`, `work-queue/a-b` -> `work_queue/a_b.py`. */
-export function exerciseFile(file: string, language: Language): string {
-  return language === 'python' ? `${file.replaceAll('-', '_')}.py` : `${file}.ts`;
 }

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Language } from '../../course/lessons/languages.ts';
-import { exerciseFile } from '../../course/workspace/given-files.ts';
+import { exerciseFile } from '../../course/lessons/languages.ts';
 import { realNow } from '../../stack/simulated/host.ts';
 import { LeftSimulation } from '../../stack/simulated/left-simulation.ts';
 import type { PythonProgram } from '../../stack/simulated/python/interpreter.ts';
