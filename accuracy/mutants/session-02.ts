@@ -210,7 +210,7 @@ export const typescript: Mutant[] = [
     chapter: 'fundamentals/03-queue-system.md#after-a-crash',
     file: 'shared/storage.ts',
     replace: [
-      [`      await file.truncate(validBytes);\n`, ``],
+      [`      await truncate(path, validBytes);\n`, ``],
       [
         `      if (end + 1 < bytes.length) throw new Error(\`\${name} is damaged at byte \${start}\`);
       break;`,
@@ -1198,8 +1198,8 @@ export const python: Mutant[] = [
     file: 'shared/storage.py',
     replace: [
       [
-        `            os.truncate(file, valid_bytes)`,
-        `            os.truncate(file, valid_bytes)
+        `            file.truncate(valid_bytes)`,
+        `            file.truncate(valid_bytes)
             records.pop()`,
       ],
     ],

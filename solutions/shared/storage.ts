@@ -1,4 +1,4 @@
-import { type FileHandle, mkdir, open } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /**
@@ -27,12 +27,14 @@ export class Storage {
    */
   static async open(dataDir: string, name: string): Promise<{ storage: Storage; records: unknown[] }> {
     await mkdir(dataDir, { recursive: true });
-    const file = await open(join(dataDir, name), 'a+');
+    const path = join(dataDir, name);
+    const file = await open(path, 'a+');
     const bytes = await file.readFile();
     const { records, validBytes } = readRecords(bytes, name);
     if (validBytes < bytes.length) {
       console.error(`${name}: cut off a torn record of ${bytes.length - validBytes} bytes at the end`);
-      await file.truncate(validBytes);
+      // By its path, because Windows can't truncate a file through a handle that only appends.
+      await truncate(path, validBytes);
     }
     await file.sync();
     await syncDirectory(dataDir);
@@ -96,8 +98,9 @@ function parseRecord(line: Buffer): unknown {
   }
 }
 
-/** A new file's name is on disk only after its directory has been synced. */
+/** A new file's name is on disk only after its directory has been synced. Windows has no such call. */
 async function syncDirectory(path: string): Promise<void> {
+  if (process.platform === 'win32') return;
   const directory = await open(path, 'r');
   await directory.sync();
   await directory.close();

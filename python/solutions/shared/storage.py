@@ -2,6 +2,7 @@ import asyncio
 import json
 import os
 import sys
+from io import FileIO
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,7 @@ class Storage:
     would show only when the power fails.)
     """
 
-    def __init__(self, file: int) -> None:
+    def __init__(self, file: FileIO) -> None:
         self._file = file
         self._unwritten = ""
         # Done once the last write and all earlier ones are on disk.
@@ -31,13 +32,13 @@ class Storage:
         """
         directory = Path(data_dir)
         directory.mkdir(parents=True, exist_ok=True)
-        file = os.open(directory / name, os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o644)
+        file = (directory / name).open("ab", buffering=0)
         data = (directory / name).read_bytes()
         records, valid_bytes = read_records(data, name)
         if valid_bytes < len(data):
             torn = len(data) - valid_bytes
             print(f"{name}: cut off a torn record of {torn} bytes at the end", file=sys.stderr)
-            os.truncate(file, valid_bytes)
+            file.truncate(valid_bytes)
         os.fsync(file)
         _sync_directory(directory)
         return Storage(file), records
@@ -59,7 +60,7 @@ class Storage:
 
     async def close(self) -> None:
         await self.sync()
-        os.close(self._file)
+        self._file.close()
 
     async def _write(self, after: asyncio.Task[None] | None) -> None:
         if after is not None:
@@ -88,14 +89,16 @@ def read_records(data: bytes, name: str) -> tuple[list[Any], int]:
     return records, start
 
 
-def _write_and_sync(file: int, data: bytes) -> None:
+def _write_and_sync(file: FileIO, data: bytes) -> None:
     while data:
-        data = data[os.write(file, data) :]
-    os.fdatasync(file)
+        data = data[file.write(data) :]
+    os.fsync(file)
 
 
 def _sync_directory(path: Path) -> None:
-    """A new file's name is on disk only after its directory has been synced."""
+    """A new file's name is on disk only after its directory has been synced. Windows has no such call."""
+    if sys.platform == "win32":
+        return
     directory = os.open(path, os.O_RDONLY)
     os.fsync(directory)
     os.close(directory)
