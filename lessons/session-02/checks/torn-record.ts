@@ -31,9 +31,16 @@ export const check: Check = {
       before.push((await queue.add({ id }, id)).id);
     }
     await trial.faults.kill('broker');
-    const torn = await tearTail(trial, before.at(-1)!);
+    const files = await trial.readData('broker');
+    const torn = await tearTail(trial, files, before.at(-1)!);
     await trial.faults.restart('broker');
     await allThere(trial, queue, before, 'after the restart with a torn record');
+    if (files.size === 0) {
+      trial.inconclusive(
+        "The broker kept its tasks, but DATA_DIR is empty, so there's no record to tear.",
+        'Keep all of its files in DATA_DIR.',
+      );
+    }
     // The next start has to find what was written after the torn record.
     const after = await postAndKill(trial, queue);
     await trial.faults.restart('broker');
@@ -61,9 +68,9 @@ async function allThere(trial: Trial, queue: Queue, ids: string[], when: string)
 }
 
 /** Appends the first half of the newest record to each log, whatever its format. */
-async function tearTail(trial: Trial, id: string): Promise<string[]> {
+async function tearTail(trial: Trial, files: Map<string, Buffer>, id: string): Promise<string[]> {
   const torn: string[] = [];
-  for (const [path, content] of await trial.readData('broker')) {
+  for (const [path, content] of files) {
     const at = content.lastIndexOf(id);
     // A file that's replaced as a whole is never half written.
     if (at < 0 || parseJson(content.toString('utf8')) !== undefined) continue;

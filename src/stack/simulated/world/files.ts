@@ -206,9 +206,20 @@ function writeTo(file: OpenFile, data: Data, rest: any[]): number {
   return file.write(data.subarray(offset, offset + length), position);
 }
 
+/**
+ * A path with `/`. On Windows, `path.join` turns `/data/node1` into `\data\node1`, and `path.resolve` adds a
+ * drive. All of these must name the same file, or a crash would miss it.
+ */
 function pathOf(given: unknown): string {
-  const path = given instanceof URL ? decodeURIComponent(given.pathname) : String(given);
-  return path.length > 1 ? path.replace(/\/+$/, '') : path;
+  const isUrl = given instanceof URL;
+  const written = isUrl
+    ? decodeURIComponent((given.host && `//${given.host}`) + given.pathname)
+    : String(given);
+  return written
+    .replaceAll('\\', '/')
+    .replace(/^\/(?=[a-z]:)/i, '')
+    .replace(/^[a-z]:(?=\/data\/)/i, '')
+    .replace(/(?<=.)\/+$/, '');
 }
 
 function statOf(size: number, isFolder: boolean) {

@@ -148,6 +148,8 @@ export class ProgramProcess extends SimulatedProcess {
       argv: [process.execPath, 'main.ts', ...args],
       env: { ...env },
       pid: 1,
+      // As in a container, so that a seed means the same on every system.
+      platform: 'linux',
       stdout: stream,
       stderr: stream,
       exitCode: undefined,
