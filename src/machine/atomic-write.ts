@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { open, readdir, rename, rm } from 'node:fs/promises';
+import { open, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { move, removeFolder } from './files.ts';
 
 /** The mode of a file with a secret: only its owner can read it. On Windows, the folder's permissions apply. */
 export const PRIVATE = 0o600;
@@ -20,7 +21,7 @@ export async function atomicWrite(file: string, content: string | Uint8Array, mo
     } finally {
       await handle.close();
     }
-    await rename(aside, file);
+    await move(aside, file);
   } catch (error) {
     await rm(aside, { force: true }).catch(() => {});
     throw nameFile(error, file);
@@ -41,6 +42,6 @@ export function temporaryName(name: string): string {
 export async function removeLeftovers(file: string): Promise<void> {
   for (const name of await readdir(dirname(file))) {
     const leftover = name.startsWith(`.${basename(file)}.`) && name.endsWith('.dsc-tmp');
-    if (leftover) await rm(join(dirname(file), name), { recursive: true, force: true });
+    if (leftover) await removeFolder(join(dirname(file), name));
   }
 }

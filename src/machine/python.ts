@@ -1,11 +1,12 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readFile, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { atomicWrite } from './atomic-write.ts';
 import { cacheFolder, cacheFolders } from './cache-folder.ts';
+import { removeFolder } from './files.ts';
 import { withLock } from './lock.ts';
 import { packagePath } from './package-root.ts';
 import { UserError } from './user-error.ts';
@@ -44,7 +45,7 @@ export async function pythonEnvironment(report: (step: string) => void): Promise
   const prepare = async () => {
     if (findComplete(name)) return;
     report("creating a Python environment with the course's packages (only once)");
-    await rm(directory, { recursive: true, force: true });
+    await removeFolder(directory);
     await run(base.path, ['-m', 'venv', directory], {
       what: "Python can't create a virtual environment.",
       fix: 'Install the venv module (Debian and Ubuntu: apt install python3-venv), then run the command again.',

@@ -1,9 +1,9 @@
-import { cp, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { cp } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { Script } from 'node:vm';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
+import { createTemporaryFolder, removeFolder } from '../../machine/files.ts';
 import { moduleExtension } from '../../machine/package-root.ts';
 import { writeTree } from '../../machine/write-tree.ts';
 import { buildPageProgram, FOR_PAGES } from '../../stack/simulated/page/bundle.ts';
@@ -41,11 +41,11 @@ export function codeForPages(code: string, system: string): Promise<string> {
 
 /** @param write writes the system's code into a folder @returns an expression: a `CompiledProgram` */
 async function programForPages(system: string, write: (folder: string) => Promise<unknown>): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), 'dsc-page-'));
+  const folder = createTemporaryFolder('page');
   try {
     await write(folder);
     return await buildPageProgram(folder, system);
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    await removeFolder(folder);
   }
 }

@@ -1,7 +1,7 @@
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
+import { removeFolder } from '../../machine/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
 import { Reference } from '../../verify/simulated/reference.ts';
@@ -47,7 +47,7 @@ export async function run(options: SimulateOptions, context: Context): Promise<E
     await context.written(); // A verdict that no one could read isn't a success.
     return EXIT_CODES[result.verdict];
   } finally {
-    if (options.solution) await rm(target.home, { recursive: true, force: true });
+    if (options.solution) await removeFolder(target.home);
   }
 }
 

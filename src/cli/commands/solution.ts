@@ -1,10 +1,11 @@
-import { readdir, readFile, rm } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { type Language, parseLanguages } from '../../course/lessons/languages.ts';
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
+import { removeFolder } from '../../machine/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { writeTree } from '../../machine/write-tree.ts';
 import type { Context } from '../context.ts';
@@ -32,7 +33,7 @@ export async function run(options: SolutionOptions, context: Context): Promise<E
   const folder = options.out
     ? await emptyFolder(resolve(context.cwd, options.out))
     : stateFolder(workspace, 'solution', sessionFolder(lesson.number));
-  if (!options.out) await rm(folder, { recursive: true, force: true });
+  if (!options.out) await removeFolder(folder);
   const compared: string[] = [];
   for (const language of languages) {
     const tree = await deriveTree(language, { session: lesson.number, kind: 'snapshot' });

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { forgetServer } from '../../book/served-book.ts';
 import { requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
+import { removeFolder } from '../../machine/files.ts';
 import { withLock } from '../../machine/lock.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { registeredStacks } from '../../stack/registry.ts';
@@ -78,7 +78,7 @@ async function stopNodesAside(workspace: string): Promise<string[]> {
   for (const home of ['verify', 'verify-solution'].map((name) => stateFolder(workspace, name))) {
     if (!existsSync(home)) continue;
     stopped.push(...(await removeRemains(home)));
-    await rm(home, { recursive: true, force: true });
+    await removeFolder(home);
   }
   return stopped;
 }

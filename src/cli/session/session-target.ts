@@ -1,5 +1,3 @@
-import { mkdtemp } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LANGUAGES, type Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
@@ -14,6 +12,7 @@ import {
   stateFolder,
 } from '../../course/workspace/workspace.ts';
 import type { Observed } from '../../live/stack-observer.ts';
+import { createTemporaryFolder } from '../../machine/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { reopenRuntime } from '../../stack/choose-runtime.ts';
@@ -125,7 +124,7 @@ export async function findContainers(target: SessionTarget): Promise<Runtime | u
 export async function solutionTarget(cwd: string, session?: string): Promise<SessionTarget> {
   const workspace = await findWorkspace(cwd);
   if (!workspace && session === undefined) await requireWorkspace(cwd);
-  const root = workspace ?? (await mkdtemp(join(tmpdir(), 'dsc-solution-')));
+  const root = workspace ?? createTemporaryFolder('solution');
   const progress = workspace ? await readProgress(workspace) : undefined;
   const lesson = await loadLesson(chooseSession(session, progress?.session ?? 0));
   const target = sessionTarget(root, lesson, progress?.languages ?? ['typescript']);

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { languageOf } from '../../course/lessons/languages.ts';
 import type { IgnoredLine } from '../../course/workspace/compose-folder.ts';
 import { completeWorkspace } from '../../course/workspace/scaffold.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
+import { removeFolder } from '../../machine/files.ts';
 import { isCurrent } from '../../stack/compose/read-compose.ts';
 import { NodeDidNotStart } from '../../stack/node-did-not-start.ts';
 import type { Report, RuntimeName } from '../../stack/runtime.ts';
@@ -107,7 +107,7 @@ export async function putBack(
 ): Promise<void> {
   if (afterward === 'remove') {
     await stack.remove();
-    if (aside) await rm(aside, { recursive: true, force: true });
+    if (aside) await removeFolder(aside);
     return;
   }
   stack.override({});

@@ -1,7 +1,7 @@
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import { RunRecorder } from '../../live/recorder.ts';
+import { removeFolder } from '../../machine/files.ts';
 import { combineActs } from '../../verify/acts.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { verify } from '../../verify/runner.ts';
@@ -60,7 +60,7 @@ export async function verifyJob(job: VerifyJob, settings: RunSettings): Promise<
     return await verifyNodes({ ...job, checks: live }, { checklist, simulated, onNodes });
   } finally {
     checklist.end();
-    if (options.solution) await rm(target.home, { recursive: true, force: true });
+    if (options.solution) await removeFolder(target.home);
   }
 }
 

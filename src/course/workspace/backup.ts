@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rename } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { dateStamp } from '../../machine/date-stamp.ts';
+import { move } from '../../machine/files.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
 import type { GivenFile } from './write-files.ts';
@@ -30,7 +31,7 @@ export async function backUp(
   for (const path of present) {
     const target = join(workspace, backup, path);
     await mkdir(dirname(target), { recursive: true });
-    await rename(join(workspace, path), target);
+    await move(join(workspace, path), target);
   }
   return backup;
 }

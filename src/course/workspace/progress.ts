@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
-import { readFile, rename } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { atomicWrite, removeLeftovers } from '../../machine/atomic-write.ts';
 import { dateStamp } from '../../machine/date-stamp.ts';
+import { move } from '../../machine/files.ts';
 import { withLock } from '../../machine/lock.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { LANGUAGES, type Language } from '../lessons/languages.ts';
@@ -137,7 +138,7 @@ function emptyProgress(workspace: string): Progress {
 /** Moves the damaged file aside, writes a new one, and throws. The caller holds the lock. */
 async function putAside(workspace: string): Promise<never> {
   const kept = `${PROGRESS_FILE}.damaged-${dateStamp()}`;
-  await rename(join(workspace, PROGRESS_FILE), join(workspace, kept));
+  await move(join(workspace, PROGRESS_FILE), join(workspace, kept));
   await write(workspace, emptyProgress(workspace));
   throw new UserError(`${PROGRESS_FILE} couldn't be read, so your progress was reset.`, {
     code: 'progress-damaged',

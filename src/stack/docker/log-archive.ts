@@ -1,5 +1,6 @@
 import { appendFile, mkdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { removeFolder } from '../../machine/files.ts';
 import { MOST_BYTES, newestLines } from '../newest-lines.ts';
 import type { StampedLine } from './logs.ts';
 
@@ -34,7 +35,7 @@ export class DockerLogArchive {
   }
 
   async clear(): Promise<void> {
-    await rm(this.#folder, { recursive: true, force: true });
+    await removeFolder(this.#folder);
   }
 
   #file(service: string): string {

@@ -1,5 +1,6 @@
-import { mkdir, readdir, rename, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { move } from '../../machine/files.ts';
 import { folderIdentity } from '../../machine/folder-identity.ts';
 import type { ProcessIdentity } from '../../machine/processes.ts';
 
@@ -26,7 +27,7 @@ export async function writeProcessRecord(home: string, record: ProcessRecord): P
   const folder = recordsFolder(home);
   const file = join(folder, fileName(record));
   await mkdir(folder, { recursive: true });
-  if (earlier) await rename(join(folder, fileName(earlier)), file);
+  if (earlier) await move(join(folder, fileName(earlier)), file);
   else await writeFile(file, '');
 }
 

@@ -1,9 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { constants } from 'node:fs';
-import { mkdir, open, readdir, readFile, realpath, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, realpath, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { removeFolder } from '../../machine/files.ts';
 import { listeningSockets, openSockets } from '../../machine/listening.ts';
 import {
   identify,
@@ -223,16 +224,16 @@ export class ProcessRuntime implements Runtime {
   }
 
   async wipeData(service: string): Promise<void> {
-    await rm(this.#data(service), { recursive: true, force: true });
+    await removeFolder(this.#data(service));
   }
 
   async remove(): Promise<void> {
     const records = await readProcessRecords(this.#home);
     await Promise.all(records.map(({ service }) => this.kill(service)));
-    await rm(join(this.#home, 'run'), { recursive: true, force: true });
-    await rm(join(this.#home, 'logs'), { recursive: true, force: true });
-    await rm(join(this.#home, 'compiled'), { recursive: true, force: true });
-    await rm(join(this.#home, 'data'), { recursive: true, force: true });
+    await removeFolder(join(this.#home, 'run'));
+    await removeFolder(join(this.#home, 'logs'));
+    await removeFolder(join(this.#home, 'compiled'));
+    await removeFolder(join(this.#home, 'data'));
   }
 
   async #spawn(

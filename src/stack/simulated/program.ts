@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -35,8 +35,10 @@ export async function buildProgram(
   system: string,
   others: readonly string[] = [],
 ): Promise<Program> {
+  // Like Node, esbuild names modules by their real paths.
+  const real = realpathSync(folder);
   try {
-    return await bundle(folder, 'program.js', entry(folder, [system, ...others]));
+    return await bundle(real, 'program.js', entry(real, [system, ...others]));
   } catch (error) {
     const [first] = (error as { errors?: Message[] }).errors ?? [];
     if (!first) throw error;
@@ -51,7 +53,7 @@ export async function buildProgram(
  */
 export function buildLibrary(folder: string, modules: readonly string[], read = readText): Promise<Program> {
   const lines = modules.map((name) => `__modules.set('${name}', () => require('./${name}.ts'));`);
-  return bundle(folder, 'library.js', lines.join('\n'), { footer: 'return require;', read });
+  return bundle(realpathSync(folder), 'library.js', lines.join('\n'), { footer: 'return require;', read });
 }
 
 const readText = (path: string): string => readFileSync(path, 'utf8');

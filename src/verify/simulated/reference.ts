@@ -1,7 +1,6 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Lesson } from '../../course/lessons/lesson.ts';
+import { createTemporaryFolder, removeFolder } from '../../machine/files.ts';
 import { writeSolution } from '../write-solution.ts';
 import { prepare } from './prepare.ts';
 import type { Task } from './tasks.ts';
@@ -25,12 +24,12 @@ export class Reference {
 
   async close(): Promise<void> {
     await this.#workers?.close();
-    if (this.#folder) await rm(this.#folder, { recursive: true, force: true });
+    if (this.#folder) await removeFolder(this.#folder);
   }
 
   async #setUp(workers: Workers, lesson: Lesson, composeFile: string): Promise<void> {
     // Nodes read their own files while they run, so the folder stays until the end.
-    this.#folder ??= await mkdtemp(join(tmpdir(), 'dsc-reference-'));
+    this.#folder ??= createTemporaryFolder('reference');
     const folder = join(this.#folder, String(lesson.number));
     await writeSolution(folder, lesson.number);
     const code = { typescript: join(folder, 'typescript'), python: join(folder, 'python') };

@@ -1,16 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process';
-import {
-  closeSync,
-  existsSync,
-  mkdtempSync,
-  openSync,
-  readSync,
-  realpathSync,
-  rmSync,
-  writeSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, writeSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { createTemporaryFolder } from '../../../machine/files.ts';
 import { packagePath } from '../../../machine/package-root.ts';
 import { EPOCH } from '../world/epoch.ts';
 
@@ -74,7 +65,7 @@ export class PythonChild {
 /** Starts Python programs and nodes quickly, as copies of processes that have already loaded the modules they need. */
 export class PythonInterpreter {
   /** For pipes, and for the nodes' data. Python removes it after this process exits. */
-  readonly folder = mkdtempSync(join(realpathSync(tmpdir()), 'dsc-python-'));
+  readonly folder = createTemporaryFolder('python');
   readonly #process: PythonChild;
   #started = 0;
 
