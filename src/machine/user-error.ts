@@ -11,6 +11,9 @@ export const ExitCode = {
 
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 
+/** The code of an error that says what this operating system can't do. */
+export const NOT_ON_THIS_SYSTEM = 'not-on-this-system';
+
 export interface UserErrorOptions {
   /** Stable kebab-case name for programs that read `--json`. */
   code: string;

@@ -6,6 +6,8 @@ import type { CheckResult, VerifyResult } from './verdict.ts';
 export function junit(result: VerifyResult): string {
   const count = (verdicts: string[]) =>
     result.results.filter((check) => verdicts.includes(check.verdict)).length;
+  const notRun = result.notRun.map((check) => ({ ...check, why: "an earlier check didn't pass" }));
+  const skipped = [...notRun, ...result.notJudged];
   const cases = [
     ...result.results.map((check) => {
       const open = `  <testcase classname="session-${result.session}" name="${escapeXml(check.promise)}" time="${(check.ms / 1000).toFixed(3)}"`;
@@ -14,15 +16,15 @@ export function junit(result: VerifyResult): string {
       const message = check.failure?.seen ?? check.problem?.why ?? check.verdict;
       return `${open}>\n    <${tag} type="${check.verdict}" message="${escapeXml(message)}">${escapeXml(details(check).join('\n'))}</${tag}>\n  </testcase>`;
     }),
-    ...result.notRun.map(
+    ...skipped.map(
       (check) =>
-        `  <testcase classname="session-${result.session}" name="${escapeXml(check.promise)}"><skipped message="an earlier check didn't pass"/></testcase>`,
+        `  <testcase classname="session-${result.session}" name="${escapeXml(check.promise)}"><skipped message="${escapeXml(check.why)}"/></testcase>`,
     ),
   ];
-  const tests = result.results.length + result.notRun.length;
+  const tests = result.results.length + skipped.length;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuite name="dsc session ${result.session}" tests="${tests}" failures="${count(['fail'])}" errors="${count(['inconclusive', 'environment'])}" skipped="${result.notRun.length}" time="${(result.ms / 1000).toFixed(3)}">`,
+    `<testsuite name="dsc session ${result.session}" tests="${tests}" failures="${count(['fail'])}" errors="${count(['inconclusive', 'environment'])}" skipped="${skipped.length}" time="${(result.ms / 1000).toFixed(3)}">`,
     ...cases,
     '</testsuite>',
     '',

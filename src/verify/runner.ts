@@ -1,3 +1,4 @@
+import { NOT_ON_THIS_SYSTEM } from '../machine/user-error.ts';
 import { NodeDidNotStart } from '../stack/node-did-not-start.ts';
 import type { Stack } from '../stack/stack.ts';
 import { attemptCheck } from './attempt.ts';
@@ -10,6 +11,7 @@ import {
   CheckEnded,
   type CheckResult,
   Inconclusive,
+  type NotJudged,
   overall,
   PromiseBroken,
   type VerifyResult,
@@ -30,6 +32,7 @@ export async function verify(options: RunOptions & { stack: Stack }): Promise<Ve
   const patience = new MeasuredPatience();
   const run: Run = { ...options, patience };
   const results: CheckResult[] = [];
+  const notJudged: NotJudged[] = [];
   const names = checks.map(({ id, promise }) => ({ id, promise }));
   onEvent({ type: 'started', session: lesson.number, runtime: stack.runtimeName, seed, checks: names });
   process.on('unhandledRejection', forgetLateVerdict);
@@ -38,6 +41,10 @@ export async function verify(options: RunOptions & { stack: Stack }): Promise<Ve
       options.signal.throwIfAborted();
       onEvent({ type: 'check-started', id: check.id, promise: check.promise });
       const result = await runCheck(check, run, results.length === 0);
+      if (result.problem?.code === NOT_ON_THIS_SYSTEM) {
+        notJudged.push({ id: check.id, promise: check.promise, why: result.problem.why });
+        continue;
+      }
       results.push(result);
       onEvent({ type: 'check-finished', result });
       const hopeless = result.verdict === 'environment' || result.failure?.notStarted !== undefined;
@@ -58,7 +65,8 @@ export async function verify(options: RunOptions & { stack: Stack }): Promise<Ve
     patience: patience.factor,
     results,
     acts: [{ runtime: stack.runtimeName, checks: results.length, ms: performance.now() - began }],
-    notRun: names.slice(results.length),
+    notRun: names.slice(results.length + notJudged.length),
+    notJudged,
   };
   onEvent({ type: 'finished', result });
   return result;

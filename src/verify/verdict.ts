@@ -99,6 +99,15 @@ export interface VerifyResult {
   acts: Act[];
   /** Checks that didn't run because an earlier one didn't pass. */
   notRun: { id: string; promise: string }[];
+  /** Promises that this run couldn't judge. They count as neither kept nor broken. */
+  notJudged: NotJudged[];
+}
+
+export interface NotJudged {
+  id: string;
+  promise: string;
+  /** One or two sentences. */
+  why: string;
 }
 
 /** The verdict of a whole run: `fail` outweighs everything, and `environment` outweighs `inconclusive`. */

@@ -61,6 +61,7 @@ const RESULT: VerifyResult = {
   patience: 1,
   acts: [],
   notRun: [],
+  notJudged: [],
   results: [
     {
       id: 'echo-comes-back',

@@ -32,6 +32,7 @@ function failing(seen: string): VerifyResult {
     results: [{ ...check, verdict: 'fail', failure: { ...failure, began: 0, output: [] } }],
     acts: [],
     notRun: [],
+    notJudged: [],
   };
 }
 

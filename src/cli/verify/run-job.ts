@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import { RunRecorder } from '../../live/recorder.ts';
 import { removeFolder } from '../../machine/files.ts';
-import { combineActs } from '../../verify/acts.ts';
+import { accountFor, combineActs } from '../../verify/acts.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { verify } from '../../verify/runner.ts';
 import { LIVE_ONLY } from '../../verify/simulated/tasks.ts';
@@ -16,6 +16,8 @@ import type { VerifyJob } from './verify-job.ts';
 import { type Checklist, liveChecklist, present, type Verified } from './verify-output.ts';
 import { recordVirtual, type Threads, verifyVirtually } from './virtual-act.ts';
 
+const NEEDS_VIRTUAL_TIME = '--live leaves out everything that needs virtual time.';
+
 export interface RunSettings {
   /** Threads that judge the code in virtual time; undefined to use only live nodes. */
   threads: Threads | undefined;
@@ -28,8 +30,8 @@ export interface RunSettings {
 /** What the live act needs from the run so far. */
 interface Progress {
   checklist: Checklist;
-  /** The result of the first act, if there was one. */
-  simulated: VerifyResult | undefined;
+  /** Adds the first act to the result of the live one. */
+  complete: (live: VerifyResult) => VerifyResult;
   onNodes: RunSettings['onNodes'];
 }
 
@@ -45,10 +47,9 @@ export async function verifyJob(job: VerifyJob, settings: RunSettings): Promise<
     if (options.solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
     const virtual = threads && (await verifyVirtually(job, threads, checklist));
     const isUndecided = virtual?.result.verdict === 'inconclusive';
-    const isLiveOnly =
-      isUndecided && virtual.result.results.some(({ problem }) => problem?.code === LIVE_ONLY);
+    const liveOnly = isUndecided && virtual.result.results.find(({ problem }) => problem?.code === LIVE_ONLY);
     const canBeLive = job.checks.some(({ seeds }) => seeds === undefined);
-    const simulated = isLiveOnly && canBeLive && !options.simulated ? undefined : virtual?.result;
+    const simulated = liveOnly && canBeLive && !options.simulated ? undefined : virtual?.result;
     const live = simulated ? job.checks.filter((check) => check.live !== undefined) : job.checks;
     const isDecided = simulated?.verdict !== 'pass' || options.simulated || live.length === 0;
     if (simulated && (isDecided || (await beforeLive?.()) === false)) {
@@ -57,34 +58,46 @@ export async function verifyJob(job: VerifyJob, settings: RunSettings): Promise<
       await present({ result: simulated, ...(run && { run }), nodesRun, healed: [] }, job);
       return simulated;
     }
-    return await verifyNodes({ ...job, checks: live }, { checklist, simulated, onNodes });
+    const complete = (result: VerifyResult) => {
+      if (simulated) return combineActs(simulated, result);
+      if (!liveOnly) return accountFor([...job.functions, ...job.checks], result, NEEDS_VIRTUAL_TIME);
+      const both = combineActs(onlyFunctions(virtual.result, job), result);
+      return accountFor(job.checks, both, liveOnly.problem!.why);
+    };
+    return await verifyNodes({ ...job, checks: live }, { checklist, complete, onNodes });
   } finally {
     checklist.end();
     if (options.solution) await removeFolder(target.home);
   }
 }
 
+/** What remains of the first act if the nodes can't be simulated. */
+function onlyFunctions(simulated: VerifyResult, { functions }: VerifyJob): VerifyResult {
+  const results = simulated.results.filter(({ id }) => functions.some((each) => each.id === id));
+  return { ...simulated, results, acts: simulated.acts.map((act) => ({ ...act, checks: results.length })) };
+}
+
 /** Verifies live nodes, reports the result, and leaves the machine as it was. */
 async function verifyNodes(
   job: VerifyJob,
-  { checklist, simulated, onNodes }: Progress,
+  { checklist, complete, onNodes }: Progress,
 ): Promise<VerifyResult> {
   const nodes = await prepare(job);
   onNodes?.(nodes);
-  return nodes.stack.undisturbed('verify', () => verifyThese(nodes, job, { checklist, simulated }));
+  return nodes.stack.undisturbed('verify', () => verifyThese(nodes, job, { checklist, complete }));
 }
 
 async function verifyThese(
   nodes: CheckedNodes,
   job: VerifyJob,
-  { checklist, simulated }: Pick<Progress, 'checklist' | 'simulated'>,
+  { checklist, complete }: Pick<Progress, 'checklist' | 'complete'>,
 ): Promise<VerifyResult> {
   const isRestarted = nodes.afterward === 'restart';
   let result: VerifyResult | undefined;
   try {
     const healed = [...new Set((await nodes.stack.faults.ledger()).map(({ what }) => what))];
     const recorded = await recordedRun(nodes, job, checklist);
-    result = simulated ? combineActs(simulated, recorded.result) : recorded.result;
+    result = complete(recorded.result);
     await present({ ...recorded, result, nodesRun: isRestarted, healed }, job);
     return result;
   } finally {

@@ -1,7 +1,7 @@
 import widthOf from 'fast-string-width';
 import { replayAddress } from '../../book/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { CheckResult, VerifyResult } from '../../verify/verdict.ts';
+import type { CheckResult, NotJudged, VerifyResult } from '../../verify/verdict.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
@@ -135,10 +135,14 @@ function wrongFunction(check: CheckResult, result: VerifyResult, options: Summar
 
 /** Shortens paths in a traceback as everywhere else, so that the learner's files stand out. */
 function withShownPaths(line: string, { shownPath }: SummaryOptions): string {
-  return line.replace(/(?:file:\/\/)?(\/[^\s"'():]+)/g, (written, path: string) => {
-    const shown = shownPath(path);
-    return shown === path ? written : shown;
-  });
+  return line.replace(
+    /(?:file:\/\/)?(\/?\b[a-z]:[\\/]|\/)([^\s"'():]+)/gi,
+    (written, root: string, rest: string) => {
+      const path = root.replace(/^\/(?=.:)/, '') + rest;
+      const shown = shownPath(path);
+      return shown === path ? written : shown;
+    },
+  );
 }
 
 /** The number of lines these texts take up on a terminal, which wraps long ones. */
@@ -183,9 +187,13 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   const { paint, own, whole, nodesRun, next } = options;
   const facts = result.results.flatMap((check) => check.facts);
   const count = result.results.length;
-  const kept = count === 1 ? 'The promise was kept' : `All ${count} promises kept`;
-  const lines = [paint.green.bold(`${kept} in ${seconds(result.ms)}.`)];
+  const all = count + result.notJudged.length;
+  const allKept = count === 1 ? 'The promise was kept' : `All ${count} promises kept`;
+  const kept = count === all ? allKept : `${count} of ${all} promises kept`;
+  const rest = count === all ? '' : `, and ${all - count} not judged`;
+  const lines = [paint.green.bold(`${kept} in ${seconds(result.ms)}${rest}.`)];
   lines.push(...section('What this run showed', facts, options));
+  lines.push(...section('Not judged', byReason(result.notJudged), options));
   if (!own) return lines;
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
   lines.push('', row('Compare', `dsc solution ${lesson.number} --diff`, options));
@@ -194,6 +202,11 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
     lines.push(row('Break it', `${unbroken(fault.command)}   ${paint.dim(fault.watch)}`, options));
   }
   return [...lines, ...nodesToStart(lesson, options), ...next];
+}
+
+function byReason(promises: readonly NotJudged[]): string[] {
+  const reasons = [...Map.groupBy(promises, ({ why }) => why)];
+  return reasons.map(([why, some]) => `${some.map(({ id }) => id).join(', ')}: ${why}`);
 }
 
 /**
@@ -217,5 +230,6 @@ function count(result: VerifyResult): string {
     return number > 0 ? [`${number} ${word}`] : [];
   });
   if (result.notRun.length > 0) parts.push(`${result.notRun.length} not checked yet`);
+  if (result.notJudged.length > 0) parts.push(`${result.notJudged.length} not judged`);
   return parts.join(', ');
 }

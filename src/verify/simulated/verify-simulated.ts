@@ -1,7 +1,7 @@
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Promised } from '../check.ts';
 import { helpWith } from '../help.ts';
-import { type CheckResult, overall, type VerifyResult } from '../verdict.ts';
+import { type CheckResult, type NotJudged, overall, type VerifyResult } from '../verdict.ts';
 import { handOut, isReview, type Work } from './hand-out.ts';
 import { type Done, reduce } from './reduce.ts';
 import type { Reference } from './reference.ts';
@@ -37,6 +37,7 @@ async function judgeInOrder(options: SimulatedOptions, over: AbortSignal): Promi
   const names = all.map(({ id, promise }) => ({ id, promise }));
   onEvent({ type: 'started', session: lesson.number, runtime: 'simulated', seed, checks: names });
   const results: CheckResult[] = [];
+  const notJudged: NotJudged[] = [];
   let done = 0;
   const review = new AbortController();
   const judging = await handOut(options, { all: over, review: AbortSignal.any([over, review.signal]) });
@@ -47,7 +48,10 @@ async function judgeInOrder(options: SimulatedOptions, over: AbortSignal): Promi
     onEvent({ type: 'check-started', id: check.id, promise: check.promise });
     const run = await unlessAborted(judging[index]!, options.signal);
     if (run.judged.failure?.unwritten && checks.length > 0) review.abort();
-    if (checks.length > 0 && index < functions.length && isLeftToChecks(run.judged)) continue;
+    if (checks.length > 0 && index < functions.length && isLeftToChecks(run.judged)) {
+      if (run.judged.problem) notJudged.push({ ...names[index]!, why: run.judged.problem.why });
+      continue;
+    }
     // One reason to judge the code on live nodes is enough. The remaining checks can still show that it's wrong.
     const isLiveOnly = run.judged.problem?.code === LIVE_ONLY;
     if (isLiveOnly && !options.all && results.some(({ problem }) => problem?.code === LIVE_ONLY)) continue;
@@ -72,6 +76,7 @@ async function judgeInOrder(options: SimulatedOptions, over: AbortSignal): Promi
     results,
     acts: [{ runtime: 'simulated', checks: results.length, ms: performance.now() - began }],
     notRun: names.slice(done),
+    notJudged,
   };
   onEvent({ type: 'finished', result });
   return result;
