@@ -13,6 +13,7 @@ import keyword
 import math
 import os
 import re
+import sys
 import types
 import typing
 from collections.abc import Callable, Mapping
@@ -20,6 +21,16 @@ from collections.abc import Set as AbstractSet
 from typing import Any
 
 from simulation.identity import address_of
+
+if sys.version_info >= (3, 14):
+    import annotationlib
+
+    # Python evaluates type hints only when someone asks for them (PEP 649), so correct code can have some that fail.
+    _AS_TEXT = {"annotation_format": annotationlib.Format.STRING}
+    _written_hints = functools.partial(annotationlib.get_annotations, format=annotationlib.Format.STRING)
+else:
+    _AS_TEXT: dict[str, Any] = {}
+    _written_hints = inspect.get_annotations
 
 _PLAIN = {types.NoneType, bool, int, str}
 
@@ -50,9 +61,9 @@ def find(owner: Any, name: str) -> Any:
         raise NotCallable(str(error)) from error
 
 
-@functools.cache
 def _module(file: str) -> types.ModuleType:
-    return importlib.import_module(file.replace("-", "_").replace("/", "."))
+    name = file.replace("-", "_").replace("/", ".")
+    return sys.modules.get(name) or importlib.import_module(name)
 
 
 def includes(value: Any, wanted: Any) -> bool:
@@ -170,7 +181,7 @@ class Values:
 def _parameters(function: Any) -> tuple[list[Any], int]:
     """The types of a function's parameters, and how many of them are required. A class has those of its constructor."""
     try:
-        parameters = inspect.signature(function).parameters
+        parameters = inspect.signature(function, **_AS_TEXT).parameters
     except ValueError:  # An error without a constructor of its own.
         return [str], 0
     hints = _hints(function.__init__ if isinstance(function, type) else function)  # type: ignore[misc]
@@ -206,8 +217,17 @@ def _fields(kind: Any) -> list[tuple[str, str, Any, bool]] | None:
 def _hints(owner: Any) -> dict[str, Any]:
     try:
         return typing.get_type_hints(owner)
-    except NameError:  # Something that's imported only for the type checker.
-        return dict.fromkeys(owner.__annotations__, Any)
+    except (NameError, TypeError):
+        # A name is imported only for the type checker, or a method named `list` hides the type.
+        names = vars(sys.modules[owner.__module__])
+        return {name: _evaluate(hint, names) for name, hint in _written_hints(owner).items()}
+
+
+def _evaluate(hint: Any, names: dict[str, Any]) -> Any:
+    try:
+        return eval(hint, names) if isinstance(hint, str) else hint
+    except (NameError, TypeError):
+        return Any
 
 
 @functools.cache
