@@ -37,6 +37,8 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         self._guard = guard
         self._turn_ends = clock.now + LONGEST_TURN_S
         self._busy_rounds = 0
+        # The base class runs timers this much too early, in s. It would ask the system, and Windows says 15.6 ms.
+        self._clock_resolution = 1e-9
         # The base class waits with `self._selector.select(timeout)`.
         self._selector = self
         self._transports: dict[int, Transport] = {}

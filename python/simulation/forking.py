@@ -27,12 +27,7 @@ OPEN_WITHIN_S = 60
 
 
 def main(folder: str) -> None:
-    requests: IO[bytes] = os.fdopen(os.dup(0), "rb")
-    responses: IO[bytes] = os.fdopen(os.dup(1), "wb")
-    # Whatever a program prints while it's being loaded must not end up among the responses.
-    nothing = os.open(os.devnull, os.O_RDWR)
-    os.dup2(nothing, 0)
-    os.dup2(nothing, 1)
+    requests, responses = take_standard_streams()
     # This way, the system cleans up processes that have ended.
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     node = Node()
@@ -53,6 +48,15 @@ def main(folder: str) -> None:
         gc.enable()
         node.run(inbox, outbox, **start)
     node.perform(inbox, outbox, **start)
+
+
+def take_standard_streams() -> tuple[IO[bytes], IO[bytes]]:
+    """Takes stdin and stdout away from programs, so that what they print can't end up among the responses."""
+    streams = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
+    nothing = os.open(os.devnull, os.O_RDWR)
+    os.dup2(nothing, 0)
+    os.dup2(nothing, 1)
+    return streams
 
 
 def fork_on_request(requests: IO[bytes], responses: IO[bytes]) -> tuple[IO[bytes], IO[bytes], Any] | None:

@@ -29,13 +29,18 @@ def load_in_advance(folder: str, modules: Sequence[str], clock: Clock, entropy: 
     args, sys.argv = sys.argv, []
     before = _what_differs(clock, entropy)
     for module in modules:
-        load_module(module)
+        _load_module(module)
     if environment.was_read or _what_differs(clock, entropy) != before:
-        for name, loaded in list(sys.modules.items()):
-            if (getattr(loaded, "__file__", None) or "").startswith(f"{folder}/"):
-                del sys.modules[name]
+        forget_modules(folder)
     sys.argv = args
     os.environ._data = dict(environment)  # type: ignore[attr-defined]
+
+
+def forget_modules(folder: str) -> None:
+    """Makes the next import load the learner's modules again."""
+    for name, loaded in list(sys.modules.items()):
+        if (getattr(loaded, "__file__", None) or "").startswith(folder + os.sep):
+            del sys.modules[name]
 
 
 class _Environment(dict[Any, Any]):
@@ -55,7 +60,7 @@ def _what_differs(clock: Clock, entropy: Entropy) -> object:
     return clock.now, entropy.state, random.getstate()
 
 
-def load_module(name: str) -> None:
+def _load_module(name: str) -> None:
     """Loads a module, unless that fails or takes too long."""
     signal.signal(signal.SIGPROF, _give_up)
     signal.setitimer(signal.ITIMER_PROF, MOST_CPU_S)

@@ -1,12 +1,13 @@
 """A node: the learner's program, and what it gets in place of an operating system."""
 
 import asyncio
+import contextlib
 import gc
+import importlib
 import io
 import json
 import os
 import runpy
-import signal
 import sys
 import traceback
 import warnings
@@ -23,7 +24,7 @@ from simulation.entropy import Entropy
 from simulation.event_loop import VirtualEventLoop
 from simulation.functions import Functions
 from simulation.identity import number_objects
-from simulation.loading import PACKAGES, load_in_advance, load_module
+from simulation.loading import PACKAGES, forget_modules, load_in_advance
 from simulation.unsimulated import Guard
 from simulation.values import NotCallable
 from simulation.watchdog import MOST_CPU_S, Watchdog
@@ -66,7 +67,13 @@ class Node:
     def load_packages(self) -> None:
         """Loads the course's packages, which takes up most of the startup time."""
         for package in PACKAGES:
-            load_module(package)
+            # If it's missing, the nodes will say so.
+            with contextlib.suppress(ImportError):
+                importlib.import_module(package)
+
+    def use(self, folder: str) -> None:
+        """Makes imports find the learner's code in this folder."""
+        self._folder = sys.path[0] = folder
 
     def load(self, folder: str, modules: Sequence[str]) -> None:
         """Loads modules of the learner's code, for all nodes that will run it.
@@ -74,9 +81,8 @@ class Node:
         Args:
             folder: The learner's code.
         """
-        self._folder = folder
+        self.use(folder)
         os.chdir(folder)
-        sys.path[0] = folder
         self._guard.is_active = True
         load_in_advance(folder, modules, self._clock, self._entropy)
         self._guard.is_active = False
@@ -129,16 +135,16 @@ class Node:
         """Calls the program's functions until the inbox is closed, and then ends the process.
 
         Args:
-            inbox: Has a list of scenarios on each line, as JSON.
-            outbox: Gets a line of JSON for each: `outcomes`, and `endless` or `notCallable` if not all scenarios have
-                ended. In that case, the process ends.
+            inbox: Has a list of scenarios on each line, as JSON. `null` makes the modules load again.
+            outbox: Gets a line of JSON for each list: `outcomes`, and `endless` or `notCallable` if not all
+                scenarios have ended. In that case, the process ends.
         """
         sys.stdout = sys.stderr = output = io.StringIO()
         self._clock.epoch = epoch
         functions = Functions(self._clock, self._entropy, output)
 
         def answer(**why: Any) -> None:
-            signal.setitimer(signal.ITIMER_PROF, 0)
+            watchdog.lift_limit()
             # The watchdog must not blame the program for the time that dsc takes.
             self._channel.is_listening = True
             line = json.dumps({"outcomes": functions.outcomes, **why}, check_circular=False)
@@ -155,14 +161,19 @@ class Node:
         self._guard.report = lambda what: give_up(notCallable=what)
         self._guard.is_active = True
         self._channel.is_listening = True
-        Watchdog(self._channel, report_endless, report_endless).start()
-        # The watchdog doesn't notice a loop that lets time pass, like one with `time.sleep` or `asyncio.sleep(0)`.
-        signal.signal(signal.SIGPROF, lambda *_: give_up(notCallable="it takes too long"))
+        watchdog = Watchdog(self._channel, report_endless, report_endless)
+        watchdog.start()
         for scenarios in map(json.loads, inbox):
-            signal.setitimer(signal.ITIMER_PROF, SCENARIOS_CPU_S)
+            if scenarios is None:
+                forget_modules(self._folder)
+                continue
+            # A loop that lets time pass, like one with `time.sleep` or `asyncio.sleep(0)`, always ends its turn.
+            watchdog.limit(SCENARIOS_CPU_S, lambda _: give_up(notCallable="it takes too long"))
             self._channel.open(Alone())
             try:
-                functions.perform(scenarios)
+                # Only for now, because Windows can't delete a folder that a process is in.
+                with contextlib.chdir(self._folder):
+                    functions.perform(scenarios)
             except NotCallable as error:
                 give_up(notCallable=str(error))
             answer()
@@ -195,12 +206,12 @@ class Node:
         while frame is not None:
             file = frame.f_code.co_filename
             if self._is_learners(file):
-                return file.removeprefix(f"{self._folder}/"), frame.f_lineno
+                return file.removeprefix(self._folder + os.sep).replace(os.sep, "/"), frame.f_lineno
             frame = frame.f_back
         return None, None
 
     def _is_learners(self, file: str) -> bool:
-        return file.startswith(f"{self._folder}/") and "/site-packages/" not in file
+        return file.startswith(self._folder + os.sep) and "site-packages" not in file.split(os.sep)
 
 
 class Output(io.TextIOBase):

@@ -1,9 +1,9 @@
 import { mkdtempSync, realpathSync } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
+import { rename, rm, statfs } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { isWindows } from './system.ts';
+import { isLinux, isWindows } from './system.ts';
 
 /*
  * Windows refuses to rename or delete a file while another program has it open. Virus scanners and search
@@ -41,4 +41,23 @@ async function onceUnused(change: () => Promise<void>): Promise<void> {
       await pause(attempt * RETRY_MS);
     }
   }
+}
+
+/**
+ * What statfs(2) returns as `f_type` for file systems that can change without this kernel noticing: NFS, SMB
+ * (three versions), 9P (Windows drives in WSL), FUSE (sshfs, folders shared with a virtual machine),
+ * VirtualBox.
+ */
+const REMOTE = new Set([0x6969, 0x517b, 0xff534d42, 0xfe534d42, 0x01021997, 0x65735546, 0x786f4256]);
+
+/** Whether the system can miss changes in any of these folders. Known only on Linux. */
+export async function isRemote(folders: readonly string[]): Promise<boolean> {
+  if (!isLinux) return false;
+  const types = folders.map((folder) =>
+    statfs(folder).then(
+      ({ type }) => type,
+      () => 0,
+    ),
+  );
+  return (await Promise.all(types)).some((type) => REMOTE.has(type));
 }

@@ -5,15 +5,16 @@ import { basename, dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { nameFile, temporaryName } from './atomic-write.ts';
 import { folderIdentity } from './folder-identity.ts';
-import { procStat } from './proc-stat.ts';
+import { identify, processState } from './processes.ts';
 import { shellWord } from './shell-word.ts';
+import { isWindows } from './system.ts';
 import { UserError } from './user-error.ts';
 
 /** The process that holds a lock. */
 interface Holder {
   pid: number;
   host: string;
-  /** From /proc, or empty. Distinguishes the process from a later one with the same id. */
+  /** Empty if unknown. Distinguishes the process from a later one with the same id. */
   processStart: string;
   /** Identity of the locked folder. If the folder is copied, the copy isn't locked. */
   folder?: string | undefined;
@@ -96,7 +97,7 @@ async function create(file: string, command: string): Promise<boolean> {
   const holder: Holder = {
     pid: process.pid,
     host: hostname(),
-    processStart: procStat(process.pid)?.startedAt ?? '',
+    processStart: startOf(process.pid) ?? '',
     folder: folderIdentity(dirname(file)),
     command,
     since: new Date().toISOString(),
@@ -163,8 +164,17 @@ function isAlive(holder: Holder): boolean {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false;
   }
-  const start = procStat(holder.pid)?.startedAt;
+  const start = startOf(holder.pid);
   return start === undefined || holder.processStart === '' || start === holder.processStart;
+}
+
+/** Undefined if the system doesn't tell. The pid alone has to do then. */
+function startOf(pid: number): string | undefined {
+  try {
+    return identify(pid)?.startedAt;
+  } catch {
+    return undefined;
+  }
 }
 
 function busy(file: string, holder: Holder): UserError {
@@ -181,9 +191,10 @@ function busy(file: string, holder: Holder): UserError {
 
 function wayOut(file: string, { pid, host }: Holder): string {
   if (host !== hostname())
-    return `It's running on ${host}. Wait until it's done, or if it no longer exists: rm ${shellWord(file)}`;
+    return `It's running on ${host}. Wait until it's done, or if it no longer exists: ${isWindows ? 'del' : 'rm'} ${shellWord(file)}`;
+  if (isWindows) return `Wait until it's done, or stop it: taskkill /f /pid ${pid}`;
   // A suspended process doesn't notice a SIGTERM until it continues.
-  if (procStat(pid)?.state === 'T')
+  if (processState({ pid, startedAt: startOf(pid) ?? '' }) === 'paused')
     return `It's suspended. Type fg in its terminal, or kill it: kill ${pid}; kill -CONT ${pid}`;
   return `Wait until it's done, or stop it: kill ${pid}`;
 }

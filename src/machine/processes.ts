@@ -1,95 +1,104 @@
-import { execFileSync } from 'node:child_process';
-import { procStat } from './proc-stat.ts';
+/** Starts, pauses, and ends background processes, each together with the processes that it has started. */
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import { posix } from './posix-processes.ts';
+import type { Ending, ProcessControl, ProcessIdentity, ProcessState } from './process-control.ts';
+import { isWindows } from './system.ts';
+import { windows } from './windows-processes.ts';
 
-/** Identifies a process, even across dsc commands. The start time distinguishes it from a later one with the same pid. */
-export interface ProcessIdentity {
-  pid: number;
-  /** Letters, digits, and dashes; only compared for equality. */
-  startedAt: string;
+/** This system's way to control processes. */
+const control: ProcessControl = isWindows ? windows : posix;
+
+/**
+ * Options for a child whose own children `killOrphans` has to find. On Windows, a detached process has no
+ * console, so each of its children would open a window.
+ */
+export const AS_GROUP = { detached: !isWindows, windowsHide: true } as const;
+
+/**
+ * Starts a process that can outlive this one.
+ * @param options.env all of its environment
+ */
+export function startInBackground(
+  program: string,
+  args: readonly string[],
+  options: Pick<SpawnOptions, 'cwd' | 'stdio'> & { env: NodeJS.ProcessEnv },
+): ChildProcess {
+  const child = spawn(program, args, { ...options, env: stoppable(options.env), detached: true });
+  child.unref();
+  return child;
 }
 
-export type ProcessState = 'running' | 'stopped' | 'gone';
+/** Adds what a process needs so that `askToStop` and `interrupt` reach it. */
+export function stoppable(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  return control.stoppable(environment);
+}
 
 /** @returns the identity of a live process, or undefined if there's none with this pid */
 export function identify(pid: number): ProcessIdentity | undefined {
-  const found = inspect(pid);
+  const found = control.inspect(pid);
   return found && found.state !== 'gone' ? { pid, startedAt: found.startedAt } : undefined;
 }
 
-/**
- * `stopped` means suspended by SIGSTOP. A zombie counts as gone, because it holds neither memory nor ports.
- */
+/** A zombie counts as gone, because it holds neither memory nor ports. */
 export function processState(identity: ProcessIdentity): ProcessState {
-  const found = inspect(identity.pid);
+  const found = control.inspect(identity.pid);
   return found && found.startedAt === identity.startedAt ? found.state : 'gone';
 }
 
-/**
- * Whether the process is still running. Never starts `ps`, so it's cheap enough to poll. Without /proc, a later process with
- * the same pid counts as the same one.
- */
+/** Whether the process is still there. Cheap enough to poll, but on macOS, a later one with the same pid counts, too. */
 export function stillRuns(identity: ProcessIdentity): boolean {
-  if (process.platform === 'linux') return processState(identity) !== 'gone';
-  try {
-    return process.kill(identity.pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
-  }
+  return control.exists?.(identity.pid) ?? processState(identity) !== 'gone';
 }
 
-/** Signals the process and its group, if it's still the same process. */
-export function signal(identity: ProcessIdentity, name: NodeJS.Signals): void {
-  if (processState(identity) !== 'gone') signalGroup(identity.pid, name);
+/** Ends the process at once, as SIGKILL does. */
+export function kill(identity: ProcessIdentity): void {
+  if (processState(identity) !== 'gone') control.kill(identity);
+}
+
+/** Kills what a process has started. Call it right after the process has ended, before its pid can be reused. */
+export function killOrphans(identity: ProcessIdentity): void {
+  control.kill(identity);
+}
+
+/** Stops all threads of the process, as SIGSTOP does. */
+export function pause(identity: ProcessIdentity): void {
+  if (processState(identity) === 'running') control.pause(identity);
+}
+
+export function resume(identity: ProcessIdentity): void {
+  if (processState(identity) !== 'gone') control.resume(identity);
 }
 
 /**
- * Kills the rest of a dead process's group. Call it right after the process has ended, before its pid can be
- * reused.
+ * Sends SIGTERM, even to a paused process.
+ * @returns false if this system can't deliver it to this program
  */
-export function killOrphans(leader: number): void {
-  signalGroup(leader, 'SIGKILL');
+export function askToStop(identity: ProcessIdentity): boolean {
+  resume(identity);
+  return processState(identity) === 'gone' || control.askToStop(identity);
 }
 
-function signalGroup(leader: number, name: NodeJS.Signals): void {
-  try {
-    process.kill(-leader, name);
-  } catch (error) {
-    // The group is empty. On macOS, EPERM means that only zombies are left.
-    if (!['ESRCH', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+/** Does to a child what Ctrl-C would do. Its environment must be `stoppable`. */
+export function interrupt(child: ChildProcess): void {
+  const identity = isWindows && child.pid !== undefined && identify(child.pid);
+  if (!identity || !askToStop(identity)) child.kill('SIGINT');
+}
+
+/** How a child has ended. */
+export function endingOf({ exitCode, signalCode }: ChildProcess): Ending {
+  return control.ending({ exitCode, signal: signalCode });
+}
+
+/**
+ * Does what Ctrl-Z normally does: suspends this command's whole process group, including npx. Windows has no
+ * such key.
+ * @param continued called when the command continues
+ */
+export function suspendSelf(continued: () => void): void {
+  if (isWindows) {
+    continued();
+    return;
   }
-}
-
-function inspect(pid: number): { startedAt: string; state: ProcessState } | undefined {
-  return process.platform === 'linux' ? inspectProc(pid) : inspectPs(pid);
-}
-
-/** If only the main thread is a zombie, the others are still dying, and the process still holds its ports. */
-function inspectProc(pid: number): { startedAt: string; state: ProcessState } | undefined {
-  const stat = procStat(pid);
-  if (!stat) return undefined;
-  const { state, threads, startedAt } = stat;
-  const dying = state === 'Z' && threads > 1;
-  return { state: dying ? 'running' : stateOf(state), startedAt };
-}
-
-function inspectPs(pid: number): { startedAt: string; state: ProcessState } | undefined {
-  try {
-    // The format of the start time depends on locale and time zone, which can differ between dsc commands.
-    const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' };
-    const line = execFileSync('ps', ['-o', 'state=,lstart=', '-p', String(pid)], {
-      encoding: 'utf8',
-      env,
-    }).trim();
-    return {
-      state: stateOf(line[0] ?? ''),
-      startedAt: line.slice(line.indexOf(' ')).trim().replace(/\W+/g, '-'),
-    };
-  } catch {
-    return undefined;
-  }
-}
-
-function stateOf(letter: string): ProcessState {
-  if (letter === 'T' || letter === 't') return 'stopped';
-  return letter === 'Z' || letter === 'X' || letter === '' ? 'gone' : 'running';
+  process.once('SIGCONT', continued);
+  process.kill(0, 'SIGTSTP');
 }

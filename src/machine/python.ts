@@ -2,13 +2,15 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { devNull } from 'node:os';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { atomicWrite } from './atomic-write.ts';
 import { cacheFolder, cacheFolders } from './cache-folder.ts';
 import { removeFolder } from './files.ts';
 import { withLock } from './lock.ts';
 import { packagePath } from './package-root.ts';
+import { isWindows } from './system.ts';
 import { UserError } from './user-error.ts';
 
 /** How long to wait for another dsc command to install the packages, ms. */
@@ -17,7 +19,34 @@ const INSTALL_WITHIN_MS = 300_000;
 /** This file marks an environment as complete. */
 const COMPLETE = 'complete';
 
-const CANDIDATES = ['python3', 'python3.14', 'python3.13', 'python3.12', 'python3.11', 'python'];
+/** `py` is the launcher that Python's installer for Windows puts on PATH. By default, it adds nothing else. */
+const CANDIDATES = isWindows
+  ? ['py', 'python', 'python3']
+  : ['python3', 'python3.14', 'python3.13', 'python3.12', 'python3.11', 'python'];
+
+/** The course's code needs Python 3.11. */
+const LEAST_MINOR = 11;
+
+/** The environment variables of every Python that runs a learner's code. */
+export const PYTHON_SETTINGS = {
+  // Python compares only time and size, and would sometimes run outdated code.
+  PYTHONDONTWRITEBYTECODE: '1',
+  // As in a container. On Windows, the default depends on the user's language.
+  PYTHONUTF8: '1',
+  // Otherwise, aiohttp spends a quarter of its startup time loading certificates that nodes don't need.
+  SSL_CERT_FILE: devNull,
+};
+
+/** Overrides settings, from the environment or from pip's files, that would install packages somewhere else. */
+const INTO_THE_ENVIRONMENT = {
+  PIP_USER: '0',
+  PIP_TARGET: undefined,
+  PIP_PREFIX: undefined,
+  PIP_ROOT: undefined,
+};
+
+/** What pip prints if it can't reach a registry. */
+const NO_NETWORK = /connection|timed out|name resolution|getaddrinfo|proxy|certificate/i;
 
 const PRINT_PATH_AND_VERSION = 'import sys; print(sys.executable); print("%d.%d.%d" % sys.version_info[:3])';
 
@@ -26,7 +55,7 @@ let found: Awaited<ReturnType<typeof findPython>> | undefined;
 
 /**
  * Finds or creates a virtual environment with the course's Python packages, in the user's cache.
- * @returns absolute path of the environment's `python3`
+ * @returns absolute path of the environment's Python
  * @throws UserError if there's no Python >= 3.11, or the packages can't be installed
  */
 export async function pythonEnvironment(report: (step: string) => void): Promise<string> {
@@ -46,18 +75,7 @@ export async function pythonEnvironment(report: (step: string) => void): Promise
     if (findComplete(name)) return;
     report("creating a Python environment with the course's packages (only once)");
     await removeFolder(directory);
-    await run(base.path, ['-m', 'venv', directory], {
-      what: "Python can't create a virtual environment.",
-      fix: 'Install the venv module (Debian and Ubuntu: apt install python3-venv), then run the command again.',
-    });
-    await run(
-      interpreter(directory),
-      ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', '-r', requirements],
-      {
-        what: "The course's Python packages couldn't be installed.",
-        fix: 'Check your network, then run the command again. The download is needed only once. Or use --lang ts.',
-      },
-    );
+    await createEnvironment(base.path, directory, ['-r', requirements]);
     await atomicWrite(join(directory, COMPLETE), '');
   };
   // Another dsc command might already be creating it. If so, this one waits and uses the result.
@@ -65,8 +83,53 @@ export async function pythonEnvironment(report: (step: string) => void): Promise
   return interpreter(findComplete(name) ?? directory);
 }
 
+/**
+ * Creates a virtual environment, and installs packages in it.
+ * @param packages arguments for `pip install`
+ * @throws UserError `python-setup`
+ */
+export async function createEnvironment(
+  python: string,
+  directory: string,
+  packages: readonly string[],
+  signal?: AbortSignal,
+): Promise<void> {
+  const { execa } = await import('execa');
+  const options = {
+    reject: false,
+    all: true,
+    env: INTO_THE_ENVIRONMENT,
+    ...(signal && { cancelSignal: signal }),
+  } as const;
+  const refuse = (what: string, output: string, fix: string) =>
+    new UserError(what, { code: 'python-setup', why: output.trim().split(/\r?\n/).at(-1) ?? '', fix });
+  const created = await execa(python, ['-m', 'venv', directory], options);
+  if (created.failed) {
+    const fix =
+      'Install the venv module (Debian and Ubuntu: apt install python3-venv), then run the command again.';
+    throw refuse("Python can't create a virtual environment.", created.all, fix);
+  }
+  const pip = ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', ...packages];
+  const { failed, all } = await execa(interpreter(directory), pip, options);
+  if (!failed) return;
+  const fix = NO_NETWORK.test(all)
+    ? 'Check your network, then run the command again. The download is needed only once.'
+    : "Check pip's settings (pip config list), then run the command again.";
+  throw refuse("The course's Python packages couldn't be installed.", all, `${fix} Or use --lang ts.`);
+}
+
+/** The path of a program in a virtual environment. */
+export function inEnvironment(directory: string, program: string): string {
+  return isWindows ? join(directory, 'Scripts', `${program}.exe`) : join(directory, 'bin', program);
+}
+
 function interpreter(directory: string): string {
-  return join(directory, 'bin', 'python3');
+  return inEnvironment(directory, isWindows ? 'python' : 'python3');
+}
+
+/** The same Python, for a background process. On Windows, python.exe would open a console window. */
+export function backgroundPython(python: string): string {
+  return isWindows ? join(dirname(python), 'pythonw.exe') : python;
 }
 
 /** Finds an environment that's complete, and whose Python is still installed. */
@@ -76,27 +139,26 @@ function findComplete(name: string): string | undefined {
   );
 }
 
-/** Finds the machine's Python. @throws UserError if there's none >= 3.11 */
-export async function findPython(): Promise<{ path: string; version: string }> {
+/**
+ * Finds the machine's Python.
+ * @param leastMinor 9 accepts Python 3.9 and newer
+ * @throws UserError if there's none that's new enough
+ */
+export async function findPython(leastMinor = LEAST_MINOR): Promise<{ path: string; version: string }> {
   const wanted = process.env.DSC_PYTHON;
   for (const candidate of wanted ? [wanted] : CANDIDATES) {
     // Every `dsc verify` gets here, and loading execa would take longer than asking.
-    const asked = await promisify(execFile)(candidate, ['-c', PRINT_PATH_AND_VERSION]).catch(() => undefined);
+    const options = { env: { ...process.env, PYTHONIOENCODING: 'utf-8' }, windowsHide: true };
+    const asked = await promisify(execFile)(candidate, ['-c', PRINT_PATH_AND_VERSION], options).catch(
+      () => undefined,
+    );
     const [path, version] = asked?.stdout.split(/\r?\n/) ?? [];
     const [major = 0, minor = 0] = version?.split('.').map(Number) ?? [];
-    if (path && version && (major > 3 || (major === 3 && minor >= 11))) return { path, version };
+    if (path && version && (major > 3 || (major === 3 && minor >= leastMinor))) return { path, version };
   }
-  throw new UserError('dsc found no Python 3.11 or newer.', {
+  throw new UserError(`dsc found no Python 3.${leastMinor} or newer.`, {
     code: 'python-missing',
     why: `Python nodes need it. dsc looked for ${wanted ?? CANDIDATES.join(', ')}.`,
-    fix: 'Install Python 3.11 or newer (or set DSC_PYTHON to its path), or use --lang ts.',
+    fix: `Install Python 3.${leastMinor} or newer (or set DSC_PYTHON to its path), or use --lang ts.`,
   });
-}
-
-async function run(command: string, args: string[], error: { what: string; fix: string }): Promise<void> {
-  const { execa } = await import('execa');
-  const result = await execa(command, args, { reject: false, all: true });
-  if (result.exitCode === 0) return;
-  const lines = (result.all ?? '').trim().split('\n');
-  throw new UserError(error.what, { code: 'python-setup', why: lines.at(-1) ?? '', fix: error.fix });
 }

@@ -23,7 +23,7 @@ export async function newestLines(path: string, from = 0, most = MOST_BYTES): Pr
     const start = Math.max(first, size - most);
     const block = Buffer.alloc(size - start);
     const { bytesRead } = await file.read(block, 0, block.length, start);
-    const lines = block.toString('utf8', 0, bytesRead).split('\n');
+    const lines = block.toString('utf8', 0, bytesRead).split(/\r?\n/);
     if (lines.at(-1) === '') lines.pop();
     // The first line is incomplete.
     return start > first ? lines.slice(1) : lines;

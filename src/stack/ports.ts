@@ -9,9 +9,6 @@ import { until } from './until.ts';
 /** How long a port can stay taken after its process has ended, in ms. */
 const GIVEN_BACK_WITHIN_MS = 1_000;
 
-/** How much of a command line is shown, in characters. */
-const LONGEST_COMMAND = 60;
-
 /** The discard service (RFC 863). Almost no machine runs it, and connecting to it is harmless. */
 const DISCARD = 9;
 
@@ -64,19 +61,6 @@ export async function portIsLost(url: string, { status }: NodeState): Promise<bo
 /** Whether a new stack can use this port: it's free, and not reserved for a dead node of another stack. */
 export async function portIsAvailable(port: number): Promise<boolean> {
   return !(await reservedPorts()).has(port) && (await portIsFree(port));
-}
-
-/**
- * Describes the program that's listening on a local TCP port: `process 4711 (python3 -m http.server)`.
- * @returns undefined if there is none, if it belongs to another user, or if this machine has no lsof
- */
-export async function listenerOn(port: number): Promise<string | undefined> {
-  const { execa } = await import('execa');
-  const ask = async (program: string, ...args: string[]) =>
-    (await execa(program, args, { reject: false })).stdout?.split('\n')[0];
-  const pid = await ask('lsof', '-nPt', `-iTCP:${port}`, '-sTCP:LISTEN');
-  const command = pid && (await ask('ps', '-o', 'args=', '-p', pid));
-  return command && `process ${pid} (${command.slice(0, LONGEST_COMMAND)})`;
 }
 
 /**

@@ -1,6 +1,6 @@
+import { listenerOn } from '../machine/listening.ts';
 import { UserError } from '../machine/user-error.ts';
 import { NodeDidNotStart } from '../stack/node-did-not-start.ts';
-import { listenerOn } from '../stack/ports.ts';
 import { refusedByMachine } from '../stack/refused-by-machine.ts';
 import type { Patience } from './patience.ts';
 import type { LiveTrial } from './trial.ts';

@@ -1,5 +1,5 @@
-import { availableParallelism, loadavg } from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { measureSlowness } from '../machine/load.ts';
 
 /**
  * Slack to add to time limits on an idle machine, in ms: for scheduling, a loopback round trip, and a garbage
@@ -8,7 +8,6 @@ import { monitorEventLoopDelay } from 'node:perf_hooks';
 const IDLE_SLACK_MS = 250;
 /** Waiting times are extended by at most this factor. */
 const MOST_PATIENT = 12;
-const SPIN_MS = 4;
 
 /** How long to wait for things, relative to an idle machine. */
 export interface Patience {
@@ -57,27 +56,11 @@ export class MeasuredPatience implements Patience {
     return Math.round(IDLE_SLACK_MS * this.factor + 4 * Math.max(0, late));
   }
 
-  /** Takes about 12 ms of CPU time. */
   measure(): void {
-    const load = (loadavg()[0] ?? 0) / availableParallelism();
-    const [, middle = 1] = [contention(), contention(), contention()].sort((a, b) => a - b);
-    this.#slowness = Math.max(1, load, middle);
+    this.#slowness = measureSlowness(MOST_PATIENT);
   }
 
   stop(): void {
     this.#delay.disable();
   }
-}
-
-/**
- * Wall time divided by CPU time for a short busy loop: 1 if the loop had the CPU to itself, 2 if it had half
- * of it.
- */
-function contention(): number {
-  const cpu = process.cpuUsage();
-  const began = performance.now();
-  while (performance.now() - began < SPIN_MS);
-  const used = process.cpuUsage(cpu);
-  const usedMs = (used.user + used.system) / 1000;
-  return usedMs > 0.5 ? (performance.now() - began) / usedMs : MOST_PATIENT;
 }

@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { withLock } from '../../src/machine/lock.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { procStat } from '../../src/machine/proc-stat.ts';
+import { identify, processState } from '../../src/machine/processes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const holder = { pid: process.pid, host: hostname(), processStart: '', command: 'verify' };
@@ -33,7 +33,7 @@ test.runIf(existsSync('/proc/self/stat'))('a suspended dsc has to continue befor
   const { pid } = suspended;
   try {
     suspended.kill('SIGSTOP');
-    await expect.poll(() => procStat(pid!)?.state).toBe('T');
+    await expect.poll(() => processState(identify(pid!)!)).toBe('paused');
     await writeLock(folder, { ...holder, pid });
     await expect(withLock(folder, 'stop', async () => {})).rejects.toMatchObject({
       fix: `It's suspended. Type fg in its terminal, or kill it: kill ${pid}; kill -CONT ${pid}`,

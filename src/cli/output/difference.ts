@@ -10,9 +10,11 @@ export async function renderDifference(
   solution: string,
   paint: ChalkInstance,
 ): Promise<string[]> {
-  if (theirs === solution) return [];
+  // On Windows, editors and Git can change the line endings.
+  const yours = theirs.replaceAll('\r\n', '\n');
+  if (yours === solution) return [];
   const { structuredPatch } = await import('diff');
-  const { hunks } = structuredPatch(path, path, theirs, solution);
+  const { hunks } = structuredPatch(path, path, yours, solution);
   const lines = [paint.bold(`--- ${path} (yours)`), paint.bold(`+++ ${path} (solution)`)];
   for (const hunk of hunks) {
     lines.push(paint.cyan(`@@ -${hunk.oldStart},${hunk.oldLines} +${hunk.newStart},${hunk.newLines} @@`));

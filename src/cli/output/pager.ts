@@ -1,9 +1,6 @@
 import type { Context } from '../context.ts';
 import { runInForeground } from '../program/interruption.ts';
 
-/** What a shell returns for a missing command. */
-const NOT_FOUND = 127;
-
 /** Prints a text. If it's too long for the terminal, opens it in `$PAGER` or `less`. */
 export async function printInPages(text: string, context: Context): Promise<void> {
   const { env, stdout, isTTY } = context;
@@ -11,7 +8,7 @@ export async function printInPages(text: string, context: Context): Promise<void
   if (!isTTY || fits || env.PAGER === '' || !(await showInPager(text, env))) context.print(text);
 }
 
-/** @returns false if there's no such program */
+/** @returns false if the program is missing, which each shell reports in its own way, or fails */
 async function showInPager(text: string, env: NodeJS.ProcessEnv): Promise<boolean> {
   const { execa } = await import('execa');
   const options = {
@@ -24,8 +21,8 @@ async function showInPager(text: string, env: NodeJS.ProcessEnv): Promise<boolea
     reject: false,
   } as const;
   // In a pager, Ctrl-C only cancels a search.
-  const { code, exitCode } = await runInForeground(async () =>
+  const { failed, signal } = await runInForeground(async () =>
     execa(env.PAGER || 'less', env.PAGER ? [] : ['-R'], options),
   );
-  return code !== 'ENOENT' && exitCode !== NOT_FOUND;
+  return !failed || signal !== undefined;
 }

@@ -1,5 +1,5 @@
 import { lstat, readlink, symlink, unlink } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { pythonEnvironment } from '../../machine/python.ts';
 import type { Report } from '../../stack/runtime.ts';
 
@@ -12,7 +12,8 @@ export async function linkPython(workspace: string, report: Report): Promise<voi
   const link = join(workspace, '.venv');
   const present = await lstat(link).catch(() => undefined);
   if (present && !present.isSymbolicLink()) return;
-  if (present && (await readlink(link)) === environment) return;
+  if (present && resolve(await readlink(link)) === environment) return;
   if (present) await unlink(link);
-  await symlink(environment, link, 'dir');
+  // On Windows, only a junction needs no special rights. Some disks have no links at all, and dsc works without this one.
+  await symlink(environment, link, 'junction').catch(() => {});
 }

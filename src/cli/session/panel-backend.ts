@@ -11,6 +11,7 @@ import type { LiveEvent } from '../../live/model/events.ts';
 import { observe } from '../../live/observe.ts';
 import { chosenCheck, readRun, replaySteps } from '../../live/runs.ts';
 import { packagePath } from '../../machine/package-root.ts';
+import { interrupt, stoppable } from '../../machine/processes.ts';
 import { Queue } from '../../machine/queue.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { parseDuration } from '../../stack/duration.ts';
@@ -108,7 +109,7 @@ export class WorkspaceBackend implements PanelBackend {
     const verify = this.#verify;
     if (verify) {
       const ended = new Promise((resolve) => verify.once('close', resolve));
-      verify.kill('SIGINT');
+      interrupt(verify);
       await ended;
     }
     await Promise.all(this.#unfinished);
@@ -166,11 +167,12 @@ export class WorkspaceBackend implements PanelBackend {
       });
     }
     const command = [packagePath('bin', 'dsc.js'), 'verify'];
-    const env = { ...process.env, NO_COLOR: '1' };
+    const env = stoppable({ ...process.env, NO_COLOR: '1' });
     const verify = spawn(process.execPath, command, {
       cwd: this.#workspace,
       env,
       stdio: ['ignore', 'pipe', 'pipe'],
+      windowsHide: true,
     });
     this.#verify = verify;
     let complaint = '';

@@ -34,7 +34,7 @@ export async function verifyRuns(
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
   if (options.output) await prepareReport(resolve(context.cwd, options.output));
   const job = await chooseJob(options, context);
-  const threads = workers && canBeSimulated(job) ? { workers, reference: new Reference() } : undefined;
+  const threads = workers && { workers, reference: new Reference() };
   try {
     const exitCode = options.watch ? await watch(job, threads) : await verifyNow(job, threads);
     await context.written(); // A verdict that no one could read isn't a success.
@@ -50,13 +50,6 @@ function verifyNow(job: VerifyJob, threads: Threads | undefined): Promise<ExitCo
     if ((job.options.repeat ?? 1) > 1) return repeat(job, { threads });
     return EXIT_CODES[(await verifyJob(job, { threads })).verdict];
   });
-}
-
-/** Simulating Python nodes takes fork(), which Windows doesn't have. In that case, this says so. */
-function canBeSimulated({ target, context }: VerifyJob): boolean {
-  if (process.platform !== 'win32' || !target.languages.includes('python')) return true;
-  context.stderr.write("On Windows, Python nodes can't be simulated, so they're only judged live.\n");
-  return false;
 }
 
 /** Verifies several times, each with its own seed, and prints the pass rate. */

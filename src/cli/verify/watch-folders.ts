@@ -1,6 +1,6 @@
-import { statfs } from 'node:fs/promises';
 import { relative, sep } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
+import { isRemote } from '../../machine/files.ts';
 
 /**
  * Changes within this many ms count as one, because editors save a file in several steps, and git changes
@@ -16,13 +16,6 @@ const SOURCE = /(\.([cm]?[jt]s|py|json|toml|txt)|Dockerfile)$/;
 
 /** Folders that programs write to: packages, compiled code, a node's data. */
 const IGNORED = new Set(['node_modules', '__pycache__', 'data']);
-
-/**
- * What statfs(2) returns as `f_type` for file systems that can change without this kernel noticing: NFS, SMB
- * (three versions), 9P (Windows drives in WSL), FUSE (sshfs, folders shared with a virtual machine),
- * VirtualBox.
- */
-const REMOTE = new Set([0x6969, 0x517b, 0xff534d42, 0xfe534d42, 0x01021997, 0x65735546, 0x786f4256]);
 
 export interface FolderListener {
   /** Called with the absolute paths of the changed files whenever some were saved, added, or removed. */
@@ -95,17 +88,6 @@ function isIgnored(folders: readonly string[], path: string): boolean {
   return relative(folder, path)
     .split(sep)
     .some((name) => name.startsWith('.') || IGNORED.has(name));
-}
-
-async function isRemote(folders: readonly string[]): Promise<boolean> {
-  if (process.platform !== 'linux') return false;
-  const types = folders.map((folder) =>
-    statfs(folder).then(
-      ({ type }) => type,
-      () => 0,
-    ),
-  );
-  return (await Promise.all(types)).some((type) => REMOTE.has(type));
 }
 
 function reason({ code, message }: NodeJS.ErrnoException): string {

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { suspendSelf } from '../../machine/processes.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../stack/sleep.ts';
@@ -138,12 +139,10 @@ function listenToKeys({ stdin }: Context, wished: (wish: Wish) => void): () => v
 }
 
 function interrupt(): void {
-  process.kill(process.pid, 'SIGINT');
+  process.emit('SIGINT', 'SIGINT');
 }
 
-/** Does what Ctrl-Z normally does: suspends this command's whole process group, including npx. */
 function suspend(stdin: Context['stdin']): void {
   stdin.setRawMode(false);
-  process.once('SIGCONT', () => stdin.setRawMode(true));
-  process.kill(0, 'SIGTSTP');
+  suspendSelf(() => stdin.setRawMode(true));
 }

@@ -4,6 +4,7 @@ import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { execa } from 'execa';
 import { nodePackages } from '../../course/workspace/node-packages.ts';
+import { fitsContainers } from '../../machine/system.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { filesBelow, type ImageFile } from './image-files.ts';
 import { sharedLibraries } from './shared-libraries.ts';
@@ -183,12 +184,11 @@ async function fingerprint(paths: readonly string[]): Promise<string> {
 /** @throws UserError if this host's programs can't run in the engine's containers */
 export function requireSameSystem(engineArchitecture: string): void {
   const own = { x64: 'amd64', arm64: 'arm64', arm: 'arm' }[process.arch as string] ?? process.arch;
-  const why =
-    process.platform !== 'linux'
-      ? 'That works only on Linux.'
-      : own !== engineArchitecture
-        ? `The engine runs ${engineArchitecture} containers, but this machine's programs are for ${own}.`
-        : undefined;
+  const why = !fitsContainers
+    ? 'That works only on Linux.'
+    : own !== engineArchitecture
+      ? `The engine runs ${engineArchitecture} containers, but this machine's programs are for ${own}.`
+      : undefined;
   if (!why) return;
   throw new UserError("dsc can't make a base image from this machine.", { code: 'no-base-image', why });
 }

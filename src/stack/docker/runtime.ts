@@ -1,6 +1,5 @@
-import { readFile } from 'node:fs/promises';
 import type Dockerode from 'dockerode';
-import { listeningSockets } from '../../machine/listening.ts';
+import { isInContainer, listeningSockets } from '../../machine/listening.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
@@ -134,8 +133,7 @@ export class DockerRuntime implements Runtime {
   async listening(service: string): Promise<string[] | undefined> {
     const found = await this.#containers.inspect(service);
     const pid = found?.State.Pid ?? 0;
-    const group = await readFile(`/proc/${pid}/cgroup`, 'utf8').catch(() => '');
-    if (!found || !group.includes(found.Id)) return undefined;
+    if (!found || !(await isInContainer(pid, found.Id))) return undefined;
     const sockets = await listeningSockets(pid);
     // Leaves out Docker's name server, which also listens in the container.
     return sockets?.map(({ address }) => address).filter((address) => !address.startsWith('127.0.0.11:'));

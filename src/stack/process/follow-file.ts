@@ -74,7 +74,7 @@ async function* readToItsEnd(
           afterGap = true;
         }
         for (const line of lines) {
-          yield { text: line.toString('utf8'), ...(afterGap && { afterGap }) };
+          yield { text: line.toString('utf8').replace(/\r$/, ''), ...(afterGap && { afterGap }) };
           afterGap = false;
         }
       }

@@ -1,7 +1,8 @@
 import { readdir, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { killOrphans, type ProcessIdentity, stillRuns } from '../../machine/processes.ts';
+import type { ProcessIdentity } from '../../machine/process-control.ts';
+import { killOrphans, stillRuns } from '../../machine/processes.ts';
 import { registerStack, unregisterStack } from '../registry.ts';
 import { readProcessRecords } from './records.ts';
 
@@ -40,14 +41,14 @@ export async function keep(project: string): Promise<never> {
     }
     for (const [key, node] of running) {
       if (stillRuns(node)) continue;
-      killOrphans(node.pid);
+      killOrphans(node);
       running.delete(key);
       ended.add(key);
     }
     // A full or read-only disk must not stop the keeper.
     await Promise.all([capLogs(), registerStack({ project, home, runtime: 'process' })]).catch(() => {});
   }
-  for (const { pid } of running.values()) killOrphans(pid);
+  for (const node of running.values()) killOrphans(node);
   await unregisterStack(project).catch(() => {});
   process.exit(0);
 }

@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { constants } from 'node:fs';
 import { mkdir, open, readdir, readFile, realpath, stat, writeFile } from 'node:fs/promises';
@@ -6,16 +6,22 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { removeFolder } from '../../machine/files.ts';
 import { listeningSockets, openSockets } from '../../machine/listening.ts';
+import type { Ending, ProcessIdentity } from '../../machine/process-control.ts';
 import {
+  askToStop,
+  endingOf,
   identify,
+  kill,
   killOrphans,
-  type ProcessIdentity,
+  pause,
   processState,
-  signal,
+  resume,
+  startInBackground,
 } from '../../machine/processes.ts';
-import { pythonEnvironment } from '../../machine/python.ts';
+import { backgroundPython, PYTHON_SETTINGS, pythonEnvironment } from '../../machine/python.ts';
+import { inheritedEnvironment, withSlashes } from '../../machine/system.ts';
 import { asUserError } from '../../machine/system-error.ts';
-import { UserError } from '../../machine/user-error.ts';
+import { NOT_ON_THIS_SYSTEM, UserError } from '../../machine/user-error.ts';
 import { readEntrypoint } from '../compose/dockerfile.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
@@ -107,10 +113,7 @@ export class ProcessRuntime implements Runtime {
     return {
       // Safe, because Node checks whether a file's content has changed.
       NODE_COMPILE_CACHE: join(this.#home, 'compiled'),
-      // Python compares only time and size, and would sometimes run outdated code.
-      PYTHONDONTWRITEBYTECODE: '1',
-      // Otherwise, aiohttp spends a quarter of its startup time loading certificates that nodes don't need.
-      SSL_CERT_FILE: '/dev/null',
+      ...PYTHON_SETTINGS,
     };
   }
 
@@ -130,7 +133,7 @@ export class ProcessRuntime implements Runtime {
   async kill(service: string): Promise<void> {
     const record = await this.#record(service);
     if (!record || processState(record) === 'gone') return;
-    signal(record, 'SIGKILL');
+    kill(record);
     await until(() => processState(record) === 'gone', { withinMs: 10_000, what: `${service} to die` });
   }
 
@@ -138,11 +141,16 @@ export class ProcessRuntime implements Runtime {
     const record = await this.#record(service);
     const began = performance.now();
     if (!record || processState(record) === 'gone') return { exitCode: null, ms: 0 };
-    signal(record, 'SIGCONT');
-    signal(record, 'SIGTERM');
+    if (!askToStop(record)) {
+      throw new UserError(`dsc can't send a SIGTERM to ${service}.`, {
+        code: NOT_ON_THIS_SYSTEM,
+        why: 'Windows has no signals. dsc can imitate them only in programs that run on Node or Python.',
+        fix: 'Use --runtime docker.',
+      });
+    }
     try {
       await until(() => processState(record) === 'gone', { withinMs: graceMs, what: `${service} to exit` });
-      killOrphans(record.pid);
+      killOrphans(record);
     } catch {
       await this.kill(service);
     }
@@ -153,7 +161,7 @@ export class ProcessRuntime implements Runtime {
   async pause(service: string): Promise<void> {
     const record = await this.#record(service);
     if (!record) return;
-    signal(record, 'SIGSTOP');
+    pause(record);
     await until(() => processState(record) !== 'running', {
       withinMs: 5_000,
       what: `${service} to pause`,
@@ -162,7 +170,7 @@ export class ProcessRuntime implements Runtime {
 
   async resume(service: string): Promise<void> {
     const record = await this.#record(service);
-    if (record) signal(record, 'SIGCONT');
+    if (record) resume(record);
   }
 
   async slow(service: string, share: number): Promise<void> {
@@ -178,9 +186,7 @@ export class ProcessRuntime implements Runtime {
     const record = await this.#record(service);
     if (!record) return { status: 'absent' };
     const state = processState(record);
-    if (state === 'running') return { status: 'running' };
-    if (state === 'stopped') return { status: 'paused' };
-    return { status: 'exited', ...(await this.#end(record)) };
+    return state === 'gone' ? { status: 'exited', ...(await this.#end(record)) } : { status: state };
   }
 
   async states(): Promise<Record<string, NodeState>> {
@@ -212,7 +218,7 @@ export class ProcessRuntime implements Runtime {
     for (const entry of await readdir(root, { recursive: true, withFileTypes: true })) {
       if (!entry.isFile()) continue;
       const path = join(entry.parentPath, entry.name);
-      files.set(relative(root, path), await readFile(path));
+      files.set(withSlashes(relative(root, path)), await readFile(path));
     }
     return files;
   }
@@ -245,15 +251,13 @@ export class ProcessRuntime implements Runtime {
     await mkdir(join(this.#home, 'logs'), { recursive: true });
     const log = await open(this.#log(service), constants.O_APPEND | constants.O_CREAT | constants.O_WRONLY);
     try {
-      const child = spawn(program, args, {
+      const child = startInBackground(program, args, {
         cwd,
-        env: { PATH: process.env.PATH, HOME: process.env.HOME, ...environment },
+        env: { ...inheritedEnvironment(), ...environment },
         stdio: ['ignore', log.fd, log.fd],
-        detached: true,
       });
       await once(child, 'spawn');
       const pid = child.pid!;
-      child.unref();
       const identity = identify(pid) ?? { pid, startedAt: 'gone' };
       this.#children.set(keyOf(identity), child);
       await writeProcessRecord(this.#home, { service, ...identity });
@@ -289,13 +293,13 @@ export class ProcessRuntime implements Runtime {
   }
 
   /** How a process ended, if this dsc command started it. */
-  async #end(record: ProcessIdentity): Promise<{ exitCode: number | null; signal: string | null }> {
+  async #end(record: ProcessIdentity): Promise<Ending> {
     const child = this.#children.get(keyOf(record));
     if (!child) return { exitCode: null, signal: null };
     // The process disappears shortly before Node gets its exit event.
     const told = () => child.exitCode !== null || child.signalCode !== null;
     await until(told, { withinMs: 10_000, everyMs: 1, what: `process ${record.pid} to exit` });
-    return { exitCode: child.exitCode, signal: child.signalCode };
+    return endingOf(child);
   }
 
   async #entrypoint(service: Service): Promise<string[]> {
@@ -314,7 +318,7 @@ export class ProcessRuntime implements Runtime {
     if (program === 'node') return process.execPath;
     if (!program.startsWith('python')) return program;
     this.#python ??= await pythonEnvironment(() => {});
-    return this.#python;
+    return backgroundPython(this.#python);
   }
 
   async #record(service: string): Promise<ProcessIdentity | undefined> {

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { inEnvironment } from '../../machine/python.ts';
 import type { CodePlace, OwnCode } from './own-code.ts';
 
 /** What dsc knows about an error beyond what the runtime prints. */
@@ -28,12 +29,15 @@ const CAUSES: readonly [RegExp, Explain][] = [
   [/^Cannot find module '(.+)' imported from (.+)$/, missingFile],
   [/^Directory import '(.+)' is not supported .*imported from (.+)$/, importedFolder],
   [/^Cannot find package '(.+)' imported from (.+)$/, missingPackage],
-  [/^Package subpath .+\/node_modules\/(.+)\/package\.json imported from (.+)$/, missingPartOfPackage],
-  [/^Module "file:\/\/(.+\.json)" needs an import attribute/, importedJson],
+  [
+    /^Package subpath .+[\\/]node_modules[\\/](.+)[\\/]package\.json imported from (.+)$/,
+    missingPartOfPackage,
+  ],
+  [/^Module "(file:.+\.json)" needs an import attribute/, importedJson],
   [/^The requested module '(.+)' does not provide an export named '(.+)'$/, missingExport],
   [/^TypeScript (.+) is not supported in strip-only mode$/, notOnlyTypes],
   [/^Expected .*, got .*$/, notInPairs],
-  [/address already in use\D*(?:[\d.]*:)?(\d+)?/i, portInUse],
+  [/(?:address already in use|only one usage of each socket address)\D*(?:[\d.]*:)?(\d+)?/i, portInUse],
   [/^No module named '(.+)'$/, missingModule],
   [/^'?([A-Z][A-Z0-9_]{2,})'?(?: is missing| is not .*| has an entry .*| names .*)?$/, wrongSetting],
 ];
@@ -156,7 +160,7 @@ async function missingModule({ groups: [name = ''], code }: Found): Promise<Caus
   }
   const requirements = `${basename(code.folder)}/requirements.txt`;
   return {
-    fix: `If the name is right, install it: .venv/bin/pip install ${name} (and for Docker, add it to ${requirements})`,
+    fix: `If the name is right, install it: ${inEnvironment('.venv', 'pip')} install ${name} (and for Docker, add it to ${requirements})`,
   };
 }
 

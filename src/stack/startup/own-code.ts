@@ -1,5 +1,7 @@
 import { readdir, readFile, realpath } from 'node:fs/promises';
 import { basename, join, relative, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { withSlashes } from '../../machine/system.ts';
 import { readWorkdir } from '../compose/dockerfile.ts';
 
 /** A place in a node's code, as its author would refer to it. */
@@ -19,46 +21,50 @@ export interface CodePlace {
 }
 
 /** Installed packages are someone else's code. */
-const INSTALLED = /(^|\/)(node_modules|site-packages|\.venv)\//;
+const INSTALLED = /(^|[\\/])(node_modules|site-packages|\.venv)[\\/]/;
 
 /** The folder with a node's code, and the paths under which the node sees it. */
 export class OwnCode {
   readonly folder: string;
-  /** All paths to the folder: on this machine, without symbolic links, and in a container. */
-  readonly #names: readonly string[];
+  /** How paths and URLs in the folder begin: on this machine, without symbolic links, and in a container. */
+  readonly #prefixes: readonly string[];
 
-  private constructor(folder: string, names: readonly string[]) {
+  private constructor(folder: string, prefixes: readonly string[]) {
     this.folder = folder;
-    this.#names = names;
+    this.#prefixes = prefixes;
   }
 
   /** The code in a build context. In a container, it's in the Dockerfile's WORKDIR. */
   static async of({ context, dockerfile }: { context: string; dockerfile: string }): Promise<OwnCode> {
     const inContainer = await readWorkdir(join(context, dockerfile));
-    return new OwnCode(context, [context, await realpath(context).catch(() => context), inContainer]);
+    const here = [context, await realpath(context).catch(() => context)];
+    const urls = [...here.map((path) => pathToFileURL(path).href), `file://${inContainer}`];
+    const paths = [...here.map((path) => path + sep), `${inContainer}/`];
+    return new OwnCode(context, [...urls.map((url) => `${url}/`), ...paths]);
   }
 
-  /** @returns the file's path on this machine, or undefined if it isn't part of this code */
-  find(path: string): string | undefined {
-    const name = this.#names.find((each) => path.startsWith(`${each}/`));
-    if (name === undefined) return undefined;
-    const within = path.slice(name.length + 1);
+  /**
+   * @param printed a path or a file URL, as Node or Python prints it
+   * @returns the file's path on this machine, or undefined if it isn't part of this code
+   */
+  find(printed: string): string | undefined {
+    const prefix = this.#prefixes.find((each) => printed.startsWith(each));
+    if (prefix === undefined) return undefined;
+    const rest = printed.slice(prefix.length);
+    const within = prefix.startsWith('file:') ? decodeURIComponent(rest) : rest;
     return INSTALLED.test(within) ? undefined : join(this.folder, within);
   }
 
   /** Shortens the paths in a message to what the author would write. */
   shorten(message: string): string {
-    return this.#names.reduce(
-      (text, name) => text.replaceAll(`file://${name}/`, '').replaceAll(`${name}/`, ''),
-      message,
-    );
+    return this.#prefixes.reduce((text, prefix) => text.replaceAll(prefix, ''), message);
   }
 
   readonly isOwn = (path: string): boolean => this.find(path) !== undefined;
 
   /** A file's path in the folder: `messaging/inbox.ts`. */
   within(file: string): string {
-    return relative(this.folder, file).split(sep).join('/');
+    return withSlashes(relative(this.folder, file));
   }
 
   place(file: string, line: number, part: Pick<CodePlace, 'column' | 'width' | 'source'>): CodePlace {

@@ -8,7 +8,7 @@ interface Underlined {
 }
 
 export interface PrintedPlace {
-  /** An absolute path on this machine or in a container. */
+  /** An absolute path or a file URL, on this machine or in a container. */
   file: string;
   /** From 1. */
   line: number;
@@ -46,7 +46,7 @@ const NODE_STACK = /^\s+at /;
 /** `SyntaxError [ERR_INVALID_TYPESCRIPT_SYNTAX]: Expression expected` */
 const NODE_ERROR = /^(?:Uncaught )?([A-Za-z_$][\w$]*)(?: \[(\w+)\])?(?:: (.*))?$/;
 /** `file:///course/main.ts:18`, on a line of its own above the source code. */
-const NODE_PLACE = /^((?:file:\/\/)?\/.+):(\d+)$/;
+const NODE_PLACE = /^((?:file:|[a-zA-Z]:)?[\\/].+):(\d+)$/;
 /** The maximum number of lines in a message, or in the source code above it. */
 const MOST_LINES_ABOVE = 12;
 
@@ -85,9 +85,8 @@ function placeAbove(
   isOwn: IsOwn,
 ): PrintedPlace | undefined {
   for (let index = header - 1; index >= Math.max(earlier, header - MOST_LINES_ABOVE); index--) {
-    const [, url = '', line] = NODE_PLACE.exec(lines[index]!) ?? [];
+    const [, file = '', line] = NODE_PLACE.exec(lines[index]!) ?? [];
     if (line === undefined) continue;
-    const file = pathOf(url);
     if (!isOwn(file)) return undefined;
     const below = lines.slice(index + 1, header);
     const underline = below.findIndex((text) => /^\s*\^+\s*$/.test(text));
@@ -101,15 +100,10 @@ function innermostFrame(stack: readonly string[], isOwn: IsOwn): PrintedPlace | 
   // A module couldn't be loaded. The stack shows only what imported the first module.
   if (stack[0]?.includes('node:internal/modules/')) return undefined;
   for (const frame of stack) {
-    const [, url = '', line, column] = NODE_FRAME.exec(frame) ?? [];
-    const file = pathOf(url);
+    const [, file = '', line, column] = NODE_FRAME.exec(frame) ?? [];
     if (line !== undefined && isOwn(file)) return { file, line: Number(line), column: Number(column) };
   }
   return undefined;
-}
-
-function pathOf(url: string): string {
-  return url.startsWith('file://') ? decodeURIComponent(url.slice('file://'.length)) : url;
 }
 
 const PYTHON_FRAME = /^\s+File "(.+)", line (\d+)/;

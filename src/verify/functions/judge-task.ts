@@ -4,7 +4,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import { realNow } from '../../stack/simulated/host.ts';
 import { LeftSimulation } from '../../stack/simulated/left-simulation.ts';
-import type { PythonProgram } from '../../stack/simulated/python/interpreter.ts';
+import type { Callable } from '../../stack/simulated/python/interpreter.ts';
 import { findUnwritten, newestOf } from '../explain.ts';
 import { helpWith } from '../help.ts';
 import { type Judged, NOT_CALLABLE, type Setup, type Task } from '../simulated/tasks.ts';
@@ -25,7 +25,7 @@ export async function judgeFunctionTask(
   check: FunctionCheck,
   task: Task,
   setup: Setup,
-  python: PythonProgram | undefined,
+  python: Callable | undefined,
   counter: Int32Array<ArrayBufferLike>,
 ): Promise<Judged> {
   const began = realNow();

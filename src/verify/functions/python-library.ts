@@ -1,4 +1,4 @@
-import type { PythonChild, PythonProgram } from '../../stack/simulated/python/interpreter.ts';
+import type { Callable, Caller } from '../../stack/simulated/python/interpreter.ts';
 import type { Place } from '../../stack/simulated/world/world.ts';
 import { mapFields } from './map-fields.ts';
 import { isSpecial, type Library, NotCallable, type Outcome, type Scenario } from './scenario.ts';
@@ -12,16 +12,16 @@ interface Answer {
 
 /** The Python functions in a folder. python/simulation/functions.py calls them. */
 export class PythonLibrary implements Library {
-  readonly #program: PythonProgram;
-  #caller: PythonChild | undefined;
+  readonly #program: Callable;
+  #caller: Caller | undefined;
 
-  constructor(program: PythonProgram) {
+  constructor(program: Callable) {
     this.#program = program;
   }
 
   async perform(scenarios: readonly Scenario[]): Promise<Outcome[]> {
     this.#caller ??= this.#program.startCaller();
-    const answer = this.#caller.exchange(scenarios.map(withoutMaps)) as Answer | undefined;
+    const answer = (await this.#caller.exchange(scenarios.map(withoutMaps))) as Answer | undefined;
     if (!answer) throw new NotCallable('Python exited');
     const { outcomes, endless, notCallable } = answer;
     if (notCallable !== undefined) throw new NotCallable(notCallable);

@@ -2,10 +2,12 @@
 import { flushCompileCache } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import { languageOf } from '../../course/lessons/languages.ts';
+import { canFork } from '../../machine/system.ts';
 import { runningNode, stopClockForFiles } from '../../stack/simulated/host.ts';
 import { compile, NodeProcess } from '../../stack/simulated/node-process.ts';
-import { PythonInterpreter, type PythonProgram } from '../../stack/simulated/python/interpreter.ts';
+import { type Callable, PythonInterpreter, PythonProgram } from '../../stack/simulated/python/interpreter.ts';
 import { PythonProcess } from '../../stack/simulated/python/process.ts';
+import { SpawnedProgram } from '../../stack/simulated/python/spawned-program.ts';
 import type { MakeNode } from '../../stack/simulated/runtime.ts';
 import type { Check, Promised } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
@@ -21,8 +23,8 @@ interface Ready {
   setup: Setup;
   checks: Check[];
   functions: FunctionCheck[];
-  /** Starts Python nodes, if there are any. */
-  python: PythonProgram | undefined;
+  /** The learner's program, if any node runs Python. */
+  python: Callable | undefined;
 }
 
 /** What the next task needs, if that isn't loaded yet. A thread that gets no task loads nothing. */
@@ -77,15 +79,18 @@ async function prepare(
   const known = before?.setup.functions?.reference;
   if (known && known.code === setup.functions?.reference.code) setup.functions.reference = known;
   const { number } = setup.lesson;
-  const pythonPath = process.platform !== 'win32' && setup.python;
   // Python loads its packages while this thread loads the checks.
-  if (pythonPath) interpreter ??= new PythonInterpreter(pythonPath);
+  if (setup.python && canFork) interpreter ??= new PythonInterpreter(setup.python);
   const checks = await loadChecks(number);
   const functions = setup.functions ? await loadFunctions(number, setup.languages[0]!) : [];
   // Node would do this when the thread ends, but not if it's terminated.
   flushCompileCache();
-  const python = pythonPath ? interpreter!.load(setup.code.python, setup.lesson.system) : undefined;
-  return { setup, checks, functions, python };
+  return { setup, checks, functions, python: loadPython(setup) };
+}
+
+function loadPython({ python, code, lesson }: Setup): Callable | undefined {
+  if (!python) return undefined;
+  return interpreter ? interpreter.load(code.python, lesson.system) : new SpawnedProgram(python, code.python);
 }
 
 async function judgeTask(task: Task, lane: number, cluster: Cluster | undefined): Promise<Judged> {
@@ -94,8 +99,9 @@ async function judgeTask(task: Task, lane: number, cluster: Cluster | undefined)
   // A function's inputs go to Python in batches, so there are hardly any turns to speed up.
   if (task.isFunction) return judgeFunctionTask(functions.find(isIt)!, task, setup, python, workerData);
   const whole = { ...setup, ...cluster! };
-  const run = () => judge(checks.find(isIt)!, task, whole, nodesOf(whole, python));
-  return python ? python.inLane(lane, run) : run();
+  const forks = python instanceof PythonProgram ? python : undefined;
+  const run = () => judge(checks.find(isIt)!, task, whole, nodesOf(whole, forks));
+  return forks ? forks.inLane(lane, run) : run();
 }
 
 function nodesOf(

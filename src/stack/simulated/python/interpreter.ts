@@ -1,23 +1,33 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, writeSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { createTemporaryFolder } from '../../../machine/files.ts';
 import { packagePath } from '../../../machine/package-root.ts';
+import { PYTHON_SETTINGS } from '../../../machine/python.ts';
+import { threadId } from '../../../machine/system.ts';
 import { EPOCH } from '../world/epoch.ts';
 
 const NEWLINE = '\n'.charCodeAt(0);
 const buffer = Buffer.alloc(1024 * 1024);
 
-/** The system's id for this thread. It's available only on Linux. */
-const THREAD_ID = existsSync('/proc/thread-self')
-  ? Number(basename(realpathSync('/proc/thread-self')))
-  : undefined;
+/** The hash seed keeps sets in the same order in every run. */
+export const ENVIRONMENT = { PATH: process.env.PATH, ...PYTHON_SETTINGS, PYTHONHASHSEED: '0' };
 
-/**
- * Keeps sets in the same order in every run, writes nothing to the learner's folder, and doesn't waste time
- * loading certificates.
- */
-const ENVIRONMENT = { PYTHONHASHSEED: '0', PYTHONDONTWRITEBYTECODE: '1', SSL_CERT_FILE: '/dev/null' };
+const THREAD_ID = threadId();
+
+/** A learner's program whose functions can be called. */
+export interface Callable {
+  /** Starts over with freshly loaded modules. See `perform` in python/simulation/node.py. */
+  startCaller(): Caller;
+  /** Call this only when nothing uses the program anymore. */
+  close(): void;
+}
+
+export interface Caller {
+  /** Sends scenarios. @returns the response or a promise of it; undefined if the process has ended */
+  exchange(message: unknown): unknown;
+  end(hasExited: true): void;
+}
 
 /**
  * A process that runs python/simulation, and the pipes to it. Its functions block, so that virtual time
@@ -78,7 +88,7 @@ export class PythonInterpreter {
     const [stdin, stdout] = [openSync(inbox, 'r'), openSync(outbox, 'w')];
     const child = spawn(python, ['-m', 'simulation', this.folder], {
       cwd: packagePath('python'),
-      env: { PATH: process.env.PATH, ...ENVIRONMENT },
+      env: ENVIRONMENT,
       stdio: [stdin, stdout, 'ignore'],
       // Ctrl-C in the terminal would end it before it has removed its folder.
       detached: true,
@@ -117,7 +127,7 @@ export class PythonInterpreter {
 }
 
 /** A learner's program, ready to run. */
-export class PythonProgram {
+export class PythonProgram implements Callable {
   readonly #interpreter: PythonInterpreter;
   readonly #process: PythonChild;
 
@@ -140,7 +150,6 @@ export class PythonProgram {
     return this.#interpreter.fork(this.#process, { ...start, epoch: EPOCH / 1_000 });
   }
 
-  /** Starts a process that calls the program's functions. See `perform` in python/simulation/node.py. */
   startCaller(): PythonChild {
     return this.#interpreter.fork(this.#process, { epoch: EPOCH / 1_000 });
   }
@@ -158,7 +167,6 @@ export class PythonProgram {
     }
   }
 
-  /** Call this only when all of the program's nodes have ended. */
   close(): void {
     this.#process.end();
   }

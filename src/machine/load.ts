@@ -1,0 +1,26 @@
+import { availableParallelism, loadavg } from 'node:os';
+import { isWindows } from './system.ts';
+
+/** Windows counts CPU time in ticks of 15.6 ms, so a short busy loop would often seem to get none at all. */
+const SPINS_MS = isWindows ? [80] : [4, 4, 4];
+
+/**
+ * How many times longer things take right now than on an idle machine. Takes 12 ms of CPU time, or 80 on
+ * Windows, which has no load average.
+ * @param most the result for a busy loop that gets no CPU time at all
+ */
+export function measureSlowness(most: number): number {
+  const load = (loadavg()[0] ?? 0) / availableParallelism();
+  const spins = SPINS_MS.map((ms) => contention(ms) ?? most).sort((a, b) => a - b);
+  return Math.max(1, load, spins[Math.floor(spins.length / 2)]!);
+}
+
+/** Wall time divided by CPU time for a busy loop: 1 if the loop had the CPU to itself, 2 if it had half of it. */
+function contention(ms: number): number | undefined {
+  const cpu = process.cpuUsage();
+  const began = performance.now();
+  while (performance.now() - began < ms);
+  const used = process.cpuUsage(cpu);
+  const usedMs = (used.user + used.system) / 1000;
+  return usedMs > 0.5 ? (performance.now() - began) / usedMs : undefined;
+}
