@@ -5,12 +5,16 @@ import { ExitCode, UserError } from '../machine/user-error.ts';
 import { type Context, processContext } from './context.ts';
 import { BrokenPipe } from './program/interruption.ts';
 import { buildProgram } from './program/program.ts';
+import { mentionOtherVersion } from './session/upgrade.ts';
 
 /**
  * Errors that mean a command ended early: Ctrl-C in a prompt or during its work, or a reader that closed the
  * pipe.
  */
 const INTERRUPTED = new Set(['ExitPromptError', 'AbortError', BrokenPipe.name]);
+
+/** These commands ask about an upgrade themselves, or don't use the course folder. */
+const SAYS_NO_VERSION = new Set(['start', 'next', 'reset', 'completion']);
 
 /** What every file in `commands/` exports. */
 interface CommandModule {
@@ -27,6 +31,8 @@ export async function main(argv: readonly string[]): Promise<ExitCode> {
   const words = argv.filter((word) => word !== '--verbose');
   let exitCode: ExitCode = ExitCode.ok;
   const dispatch = async (command: string, options: Record<string, unknown>) => {
+    if (process.versions.pnp) throw underYarn();
+    if (!SAYS_NO_VERSION.has(command) && !options.json) await mentionOtherVersion(context);
     const { run } = await loadCommand(command);
     exitCode = await run(options, context);
   };
@@ -41,6 +47,14 @@ export async function main(argv: readonly string[]): Promise<ExitCode> {
     const notice = cacheNotice();
     if (notice !== undefined) context.stderr.write(`${notice}\n`);
   }
+}
+
+function underYarn(): UserError {
+  return new UserError("dsc can't run with yarn dlx or Yarn's Plug'n'Play.", {
+    code: 'yarn-pnp',
+    why: 'Your nodes need its files on the disk, even after this command ends. Yarn keeps them in ZIP files, and dlx deletes those.',
+    fix: 'Use npx, which comes with Node.js, instead of yarn dlx.',
+  });
 }
 
 /** With `dsc logs -f | head -1`, the reader closes the pipe, which isn't an error. */

@@ -1,40 +1,42 @@
-import { chmod, rename, rm } from 'node:fs/promises';
+import { copyFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { writeDscCommand } from '../../src/course/workspace/dsc-command.ts';
+import { rememberInstallation } from '../../src/course/workspace/dsc-command.ts';
+import { packagePath } from '../../src/machine/package-root.ts';
 import { writeTree } from '../support/course-fixture.ts';
+import { smallDsc } from '../support/small-dsc.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-/** A clone of dsc whose Node prints its arguments. One course folder is in the clone, another next to it. */
-async function clone() {
+/** A clone of dsc, with one course folder in it and another next to it. */
+async function clone(folderVersion = '1.9.0') {
   const folder = await temporaryFolder();
   const dsc = join(folder, "somebody's clone");
-  const node = join(dsc, 'node_modules/.bin/node');
-  await writeTree(dsc, {
-    'bin/dsc.js': '',
-    'package.json': '{\n  "name": "dsc"\n}\n',
-    'node_modules/.bin/node': '#!/bin/sh\necho "$0" "$@"\n',
-  });
-  await chmod(node, 0o755);
+  await writeTree(dsc, smallDsc('1.10.0'));
   const beside = join(folder, 'a course');
-  for (const workspace of [join(dsc, 'course'), beside]) await writeDscCommand(workspace, dsc, node);
+  for (const workspace of [join(dsc, 'course'), beside]) {
+    await writeTree(workspace, {
+      'package.json': '{ "type": "module" }',
+      'dsc.json': JSON.stringify({ dsc: { version: folderVersion, from: 'unknown' } }),
+      '.dsc/installation.json': 'damaged',
+    });
+    await copyFile(packagePath('bin', 'run-dsc.js'), join(workspace, 'run-dsc.js'));
+    await rememberInstallation(workspace, dsc);
+  }
   return { folder, dsc, beside };
 }
 
-function call(workspace: string) {
-  return execa(join(workspace, 'node_modules/.bin/dsc'), ['call', '{"a": 1}'], { cwd: '/', reject: false });
+function call(workspace: string, words = ['call', '{"a": 1}']) {
+  return execa(process.execPath, [join(workspace, 'run-dsc.js'), ...words], { reject: false });
 }
 
 test("a course's dsc command finds a renamed clone", async () => {
   const { folder, dsc, beside } = await clone();
-  const ran = (root: string) => ({
-    stdout: `${root}/node_modules/.bin/node ${root}/bin/dsc.js call {"a": 1}`,
-    exitCode: 0,
-  });
+  const ran = (root: string) => ({ stdout: `1.10.0 in ${root}: call {"a": 1}`, exitCode: 0 });
   expect(await call(join(dsc, 'course'))).toMatchObject(ran(dsc));
   expect(await call(beside)).toMatchObject(ran(dsc));
   const renamed = join(folder, 'renamed');
+  await writeTree(join(folder, 'another clone'), smallDsc('1.10.0'));
   await rename(dsc, renamed);
   expect(await call(join(renamed, 'course'))).toMatchObject(ran(renamed));
   expect(await call(beside)).toMatchObject(ran(renamed));
@@ -42,8 +44,17 @@ test("a course's dsc command finds a renamed clone", async () => {
   expect(await call(join(folder, 'moved out'))).toMatchObject(ran(renamed));
 });
 
-test("a course's dsc command says where dsc was if it's gone", async () => {
+test("a course's dsc command says what to do if it can't get dsc again", async () => {
   const { dsc, beside } = await clone();
   await rm(dsc, { recursive: true });
-  expect(await call(beside)).toMatchObject({ exitCode: 3, stderr: expect.stringContaining(dsc) });
+  expect(await call(beside)).toMatchObject({
+    exitCode: 3,
+    stderr: expect.stringMatching(/needs dsc 1\.9\.0.*Why: .*Fix: /s),
+  });
+  expect(JSON.parse((await call(beside, ['list', '--json'])).stderr).error.code).toBe('dsc-missing');
+});
+
+test("a course's dsc command doesn't run a dsc that's older than the folder", async () => {
+  const { beside } = await clone('2.0.0');
+  expect(await call(beside)).toMatchObject({ exitCode: 3, stdout: '' });
 });

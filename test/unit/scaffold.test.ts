@@ -153,13 +153,13 @@ test('a fresh start does the same, and two within a second get separate backups'
   expect(backups).not.toContain(undefined);
 });
 
-test("node_modules has Node's types and a dsc command that works anywhere in the workspace", async () => {
+test("node_modules has Node's types, and the dsc command works anywhere in the workspace", async () => {
   const { start, workspace } = await course();
   await start(1);
   for (const name of ['@types/node', 'undici-types']) {
     await expect(stat(join(workspace, 'node_modules', name, 'package.json'))).resolves.toBeTruthy();
   }
-  const { stdout } = await execa(join(workspace, 'node_modules/.bin/dsc'), ['progress', '--json'], {
+  const { stdout } = await execa(process.execPath, [join(workspace, 'run-dsc.js'), 'progress', '--json'], {
     cwd: join(workspace, 'typescript/messaging'),
   });
   expect(JSON.parse(stdout)).toMatchObject({ workspace, session: 1 });

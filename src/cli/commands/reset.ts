@@ -5,6 +5,7 @@ import { withLock } from '../../machine/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { unbroken } from '../output/paragraph.ts';
+import { mayWriteFiles } from '../session/upgrade.ts';
 
 /** `dsc reset`: moves the learner's code for a session to a dated backup, and restores its starter. */
 export async function run(options: { session?: string; yes?: boolean }, context: Context): Promise<ExitCode> {
@@ -12,6 +13,7 @@ export async function run(options: { session?: string; yes?: boolean }, context:
   const { session, languages } = await readProgress(workspace);
   const number = chooseSession(options.session, session);
   const lesson = await loadLesson(number);
+  if (!(await mayWriteFiles(workspace, options.yes, context))) return ExitCode.ok;
   const folders = [...new Set(languages)].map((language) => `${language}/${lesson.system}`).join(' and ');
   if (
     !options.yes &&

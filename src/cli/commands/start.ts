@@ -27,6 +27,7 @@ import { linkPython } from '../session/link-python.ts';
 import { removeEarlier } from '../session/replace-nodes.ts';
 import { codeFolders, openStack, type SessionTarget, sessionTarget } from '../session/session-target.ts';
 import { parseSettings } from '../session/settings.ts';
+import { mayWriteFiles } from '../session/upgrade.ts';
 
 export interface StartOptions {
   session: string;
@@ -48,6 +49,7 @@ export interface StartOptions {
 export async function run(options: StartOptions, context: Context): Promise<ExitCode> {
   const lesson = await loadLesson(parseSession(options.session));
   const found = await findWorkspace(options.dir ? resolve(context.cwd, options.dir) : context.cwd);
+  if (found && !(await mayWriteFiles(found, options.yes, context))) return ExitCode.ok;
   const directory = found ?? (await chooseDirectory(options, context));
   const languages = await chooseLanguages(options, found, context);
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.

@@ -1,67 +1,46 @@
-import { mkdir, readFile } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+import { readFile, stat } from 'node:fs/promises';
+import { relative } from 'node:path';
 import { atomicWrite, removeLeftovers } from '../../machine/atomic-write.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { shellWord } from '../../machine/shell-word.ts';
+import { stateFolder } from './workspace.ts';
+import type { GivenFile } from './write-files.ts';
+
+/** Not `dsc.js`: in its folder, cmd would take that file for the command, and open it with Windows Script Host. */
+const LAUNCHER = 'run-dsc.js';
 
 /**
- * Puts a `dsc` command into the workspace's node_modules, so that `npx dsc` runs this installation of dsc,
- * even offline. The command still finds dsc after the workspace or dsc itself has been moved or renamed.
- * @param dsc dsc's root folder
- * @param node the path of the Node executable that runs it
+ * Makes `npx dsc` work in a workspace. npx looks at the commands in the nearest package.json before anything
+ * else, so it never asks a registry for "dsc", even if node_modules is missing.
+ * @param files what dsc is about to write into the workspace
+ * @returns those files with a `dsc` command in each package.json, and the files that these commands run
  */
-export async function writeDscCommand(
-  workspace: string,
-  dsc = packagePath(),
-  node = process.execPath,
-): Promise<void> {
-  const folder = join(workspace, 'node_modules', '.bin');
-  await mkdir(folder, { recursive: true });
-  await removeLeftovers(join(folder, 'dsc'));
-  await writeIfChanged(join(folder, 'dsc'), shellScript(folder, dsc, node));
-  await writeIfChanged(join(folder, 'dsc.cmd'), batchFile(folder, dsc, node));
+export async function withDscCommand(files: readonly GivenFile[]): Promise<GivenFile[]> {
+  const launcher = await readFile(packagePath('bin', LAUNCHER), 'utf8');
+  return files.flatMap((file) => {
+    const folder = /^(.*\/|)package\.json$/.exec(file.path)?.[1];
+    if (folder === undefined) return file;
+    // npx fails on a package without a name.
+    const manifest = { name: 'my-nodes', ...JSON.parse(file.content.toString()), bin: { dsc: LAUNCHER } };
+    const up = folder.replace(/[^/]+/g, '..');
+    const script = up
+      ? `#!/usr/bin/env node\n// Makes \`npx dsc\` work in this folder, too. Your nodes don't use it.\nimport '${up}${LAUNCHER}';\n`
+      : launcher;
+    return [
+      { ...file, content: Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`) },
+      { path: folder + LAUNCHER, content: Buffer.from(script), mode: 0o755 },
+    ];
+  });
 }
 
 /**
- * The workspace is often inside dsc's clone, so this looks for dsc relative to the workspace first. Then it
- * tries dsc's old path and the folders next to it, in case the clone was renamed.
+ * Notes where dsc is on this machine, for `bin/run-dsc.js`. The state folder must exist, and the caller holds
+ * the workspace's lock.
+ * @param folder dsc's root folder
  */
-function shellScript(folder: string, dsc: string, node: string): string {
-  return `#!/bin/sh
-# Runs the dsc that made this course folder, even if either one has been moved since.
-unset CDPATH
-here=$(cd -- "$(dirname -- "$0")" && pwd)
-was=${shellWord(dsc)}
-for place in "$here"/${shellWord(relative(folder, dsc))} "$was" "$(dirname -- "$was")"/*; do
-  [ -f "$place/bin/dsc.js" ] && grep -q '"name": "dsc"' "$place/package.json" || continue
-  root=$(cd -- "$place" && pwd)
-  for node in ${shellWord(node)} "$root/node_modules/.bin/node"; do
-    [ -x "$node" ] && exec "$node" "$root/bin/dsc.js" "$@"
-  done
-  exec node "$root/bin/dsc.js" "$@"
-done
-echo "✖ dsc isn't in $was anymore.
-  Why: It has been moved or deleted since it made this course folder.
-  Fix: node <where dsc is now>/bin/dsc.js verify   (After that, npx dsc works here again.)" >&2
-exit 3
-`;
-}
-
-function batchFile(folder: string, dsc: string, node: string): string {
-  const script = join(dsc, 'bin', 'dsc.js');
-  return [
-    '@echo off',
-    'setlocal',
-    `set "dsc=%~dp0${relative(folder, script)}"`,
-    `if not exist "%dsc%" set "dsc=${script}"`,
-    `set "node=${node}"`,
-    'if not exist "%node%" set "node=node"',
-    '"%node%" "%dsc%" %*',
-    '',
-  ].join('\r\n');
-}
-
-async function writeIfChanged(file: string, text: string): Promise<void> {
-  const present = await readFile(file, 'utf8').catch(() => undefined);
-  if (present !== text) await atomicWrite(file, text, 0o755);
+export async function rememberInstallation(workspace: string, folder = packagePath()): Promise<void> {
+  const file = stateFolder(workspace, 'installation.json');
+  const { uid: owner, ino: inode } = await stat(folder);
+  const text = JSON.stringify({ folder, fromCourse: relative(workspace, folder), owner, inode });
+  await removeLeftovers(file);
+  if (text !== (await readFile(file, 'utf8').catch(() => undefined))) await atomicWrite(file, text);
 }

@@ -1,6 +1,5 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeDscCommand } from './dsc-command.ts';
 import { installNodePackages, installTypes, nodePackagePath } from './node-packages.ts';
 import type { GivenFile } from './write-files.ts';
 
@@ -22,20 +21,20 @@ export async function editorFiles(): Promise<GivenFile[]> {
     'tsconfig.json': json(TSCONFIG),
     'pyproject.toml': PYPROJECT,
     '.gitignore': GITIGNORE,
+    // With other line endings, every file in a clone would look as if the learner had changed it.
+    '.gitattributes': '* text=auto eol=lf\n',
     'README.md': README,
   };
   return Object.entries(files).map(([path, text]) => ({ path, content: Buffer.from(text) }));
 }
 
 /**
- * Fills the workspace's node_modules with the packages that nodes import, their types, and a `dsc` command.
- * That way, nodes run, editors show no false errors, and `npx dsc` works, even offline. Skips whatever
- * already exists.
+ * Fills the workspace's node_modules with the packages that nodes import, and their types. That way, nodes run
+ * and editors show no false errors, even offline. Skips whatever already exists.
  */
 export async function fillNodeModules(workspace: string): Promise<void> {
   await installNodePackages(workspace);
   await installTypes(workspace);
-  await writeDscCommand(workspace);
 }
 
 function json(value: unknown): string {
@@ -91,7 +90,8 @@ const README = `# My distributed systems course
 | --- | --- |
 | \`typescript/\`, \`python/\` | your nodes' code; the functions that you'll write say \`not implemented\` |
 | \`compose/\` | the Docker Compose file of each system, which \`dsc start\` runs with your changes |
-| \`dsc.json\` | your progress; keep it with the code |
+| \`dsc.json\` | your progress, and which dsc made this folder; keep it with the code |
+| \`run-dsc.js\` | what \`npx dsc\` runs here; if dsc is gone, it gets the same one again |
 | \`backups/\` | what \`dsc reset\` and \`dsc start --fresh\` moved out of the way |
 | \`.dsc/\` | logs and data of running nodes |
 

@@ -22,9 +22,24 @@ export interface SessionProgress {
   hints: Record<string, 1 | 2>;
 }
 
+/** Which dsc set up a workspace. `bin/run-dsc.js` uses this to get the same one again. */
+export interface DscOrigin {
+  version: string;
+  /** `unknown` after a global install, or one that wasn't made by npm. */
+  from: 'registry' | 'tarball' | 'clone' | 'unknown';
+  /** `name@version`, the tarball's path or URL, or the repository's address. */
+  source?: string;
+  /** The tarball's `sha512-...`, or the clone's commit. */
+  hash?: string;
+  /** The clone's path, relative to the workspace. */
+  folder?: string;
+}
+
 /** The contents of `dsc.json`, which learners keep with their code and can take to another machine. */
 export interface Progress {
   format: 1;
+  /** Missing until a session's files have been written. */
+  dsc?: DscOrigin;
   /** The language of each service, in order. */
   languages: Language[];
   /** The most recently started session, or 0 if there's none yet. */
@@ -151,6 +166,6 @@ function newer(file: string, format: number): UserError {
   return new UserError('This workspace needs a newer dsc.', {
     code: 'progress-newer',
     why: `${file} has format ${format}; this dsc knows only format 1, so it leaves the file alone.`,
-    fix: 'Use npx dsc@latest, or the dsc that wrote the file.',
+    fix: "In the course folder, npx dsc runs the folder's own version.",
   });
 }

@@ -12,6 +12,8 @@ import {
   type IgnoredLine,
   writeComposeEnvironment,
 } from './compose-folder.ts';
+import { rememberInstallation, withDscCommand } from './dsc-command.ts';
+import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { starterFiles } from './given-files.ts';
 import { readProgress, updateProgress } from './progress.ts';
@@ -50,10 +52,12 @@ export async function scaffold(
   });
   const course = [...(await codeFiles(source, lesson, languages)), ...(await composeFiles(source, lesson))];
   const backup = options.fresh ? await backUp(workspace, lesson, course) : undefined;
-  const written = await writeAll(workspace, [...course, ...(await editorFiles())]);
+  const written = await writeAll(workspace, await withDscCommand([...course, ...(await editorFiles())]));
+  await recordOrigin(workspace);
   const ignored = await writeComposeEnvironment(workspace, lesson, languages);
   await fillNodeModules(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
+  await rememberInstallation(workspace);
   return { ...written, ignored, ...(backup && { backup }) };
 }
 
@@ -69,6 +73,7 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
   }
   await fillNodeModules(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
+  if (!(await otherVersion(workspace))) await rememberInstallation(workspace);
   if (await hasOwnEnvironment(workspace, lesson)) return [];
   return writeComposeEnvironment(workspace, lesson, (await readProgress(workspace)).languages);
 }

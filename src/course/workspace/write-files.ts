@@ -10,6 +10,8 @@ export interface GivenFile {
   content: Buffer;
   /** Whether the learner writes code in it. If so, dsc never puts a newer version next to theirs. */
   exercise?: boolean;
+  /** Permissions, if it's a program. */
+  mode?: number;
 }
 
 /** Paths in the workspace. */
@@ -42,12 +44,12 @@ export async function writeFiles(
     const given = sha256(file.content);
     const before = shipped[file.path];
     if (present === undefined) {
-      await atomicWrite(target, file.content);
+      await atomicWrite(target, file.content, file.mode);
       written.created.push(file.path);
     } else if (sha256(present) === given) {
       written.kept.push(file.path);
     } else if (sha256(present) === before) {
-      await atomicWrite(target, file.content);
+      await atomicWrite(target, file.content, file.mode);
       written.updated.push(file.path);
     } else if (given === before || file.exercise) {
       written.kept.push(file.path);

@@ -1,0 +1,92 @@
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join, relative, resolve, sep } from 'node:path';
+import { promisify } from 'node:util';
+import { readJson } from '../../machine/json-file.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { type DscOrigin, PROGRESS_FILE, type Progress, updateProgress } from './progress.ts';
+import { stateFolder } from './workspace.ts';
+
+export interface Versions {
+  /** The version of dsc that set up the workspace. */
+  folder: string;
+  /** The version that's running. */
+  running: string;
+  folderIsOlder: boolean;
+  /** The session that the workspace is in. */
+  session: number;
+}
+
+/** @returns undefined if the workspace is from this release of dsc, or doesn't say */
+export async function otherVersion(workspace: string): Promise<Versions | undefined> {
+  // Unlike readProgress, this leaves a damaged file alone.
+  const progress = await readJson<Progress>(
+    join(workspace, PROGRESS_FILE),
+    ({ dsc }) => typeof dsc.version === 'string',
+  );
+  if (!progress?.dsc) return undefined;
+  const folder = progress.dsc.version;
+  const { version: running } = await manifestOf(packagePath());
+  const release = (version: string) => version.split('-')[0]!;
+  const order = release(folder).localeCompare(release(running), 'en', { numeric: true });
+  return order === 0 ? undefined : { folder, running, folderIsOlder: order < 0, session: progress.session };
+}
+
+/**
+ * Writes into `dsc.json` which dsc this is, and how to get it again.
+ * @param root dsc's root folder
+ */
+export async function recordOrigin(workspace: string, root = packagePath()): Promise<void> {
+  const { name, version } = await manifestOf(root);
+  const isClone = existsSync(join(root, 'src', 'cli'));
+  const origin = isClone
+    ? await cloneOrigin(root, workspace)
+    : await packageOrigin(root, `${name}@${version}`);
+  const tellsNothingNew = origin.from === 'unknown' || root.startsWith(stateFolder(workspace) + sep);
+  await updateProgress(workspace, (progress) => {
+    if (progress.dsc?.version !== version || !tellsNothingNew) progress.dsc = { version, ...origin };
+  });
+}
+
+type Origin = Omit<DscOrigin, 'version'>;
+type Installed = { packages: Record<string, { resolved?: string; integrity?: string }> };
+
+async function manifestOf(root: string): Promise<{ name: string; version: string }> {
+  return JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
+}
+
+async function cloneOrigin(root: string, workspace: string): Promise<Origin> {
+  const origin = { from: 'clone', folder: relative(workspace, root).replaceAll(sep, '/') } as const;
+  // Sources from a ZIP file can be inside some other repository.
+  if (!existsSync(join(root, '.git'))) return origin;
+  const git = (...words: string[]) =>
+    promisify(execFile)('git', words, { cwd: root }).then(
+      ({ stdout }) => stdout.trim(),
+      () => undefined,
+    );
+  const [remote, hash] = await Promise.all([git('remote', 'get-url', 'origin'), git('rev-parse', 'HEAD')]);
+  return hash ? { ...origin, source: withoutLogin(remote ?? root), hash } : origin;
+}
+
+/** npm keeps a list of what it put into a node_modules folder, except for the global one. */
+async function packageOrigin(root: string, nameAndVersion: string): Promise<Origin> {
+  const project = root.slice(0, root.lastIndexOf(`${sep}node_modules${sep}`) + 1);
+  const list = await readJson<Installed>(
+    join(project, 'node_modules', '.package-lock.json'),
+    ({ packages }) => packages,
+  );
+  const { resolved, integrity: hash } = list?.packages[root.slice(project.length).replaceAll(sep, '/')] ?? {};
+  if (!hash || resolved?.startsWith('git')) return { from: 'unknown' };
+  if (resolved?.startsWith('file:')) {
+    return { from: 'tarball', source: resolve(project, resolved.slice('file:'.length)), hash };
+  }
+  const isRegistry = !resolved || /\/-\/[^/]+\.tgz$/.test(resolved);
+  if (isRegistry) return { from: 'registry', source: nameAndVersion, hash };
+  return { from: 'tarball', source: withoutLogin(resolved), hash };
+}
+
+/** Learners publish `dsc.json` with their code. */
+function withoutLogin(address: string): string {
+  return address.replace(/^(https?:\/\/)[^/]*@/, '$1');
+}
