@@ -34,8 +34,8 @@ async function addFile(archive: Pack, from: string, owner: { name: string; uid: 
   const { size, mtime, mode } = await stat(path);
   const entry = archive.entry({ ...owner, size, mtime, mode: mode & 0o777 });
   // The header has the size, so don't read more even if the file is growing.
-  const content = createReadStream(path, { end: Math.max(0, size - 1) });
-  await pipeline(size === 0 ? Readable.from([]) : content, entry as unknown as NodeJS.WritableStream);
+  const content = size === 0 ? Readable.from([]) : createReadStream(path, { end: size - 1 });
+  await pipeline(content, entry as unknown as NodeJS.WritableStream);
 }
 
 /**
