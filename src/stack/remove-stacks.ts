@@ -2,6 +2,8 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { cacheFolder } from '../machine/cache-folder.ts';
 import { folderIdentity } from '../machine/folder-identity.ts';
+import { UserError } from '../machine/user-error.ts';
+import type { Engine, NoEngine } from './docker/engine.ts';
 import { isInPlace, type RegisteredStack, registeredStacks, unregisterStack } from './registry.ts';
 import type { Report } from './runtime.ts';
 
@@ -9,19 +11,29 @@ import type { Report } from './runtime.ts';
  * Removes all of this user's stacks on this machine, in any workspace. That includes unregistered containers,
  * which it finds by their labels, and images from earlier versions of dsc.
  * @returns the names of the removed projects
+ * @throws UserError if containers might still be running, because their engine doesn't respond
  */
 export async function removeAllStacks(report: Report): Promise<string[]> {
+  const engine = await anEngine();
   const removed = new Set<string>();
+  const left: string[] = [];
   for (const stack of await registeredStacks()) {
     report(`stopping ${stack.project}`);
-    if (await removeStack(stack)) removed.add(stack.project);
+    if (await removeStack(stack, engine)) removed.add(stack.project);
+    else left.push(stack.project);
   }
-  for (const project of await labeledProjects()) {
-    report(`stopping ${project}`);
-    await removeContainers(project);
-    removed.add(project);
+  if (engine.found) {
+    for (const project of await labeledProjects(engine)) {
+      report(`stopping ${project}`);
+      await removeContainers(project, engine);
+      removed.add(project);
+    }
+    const { removeOldImages } = await import('./docker/remove.ts');
+    await removeOldImages(engine);
+  } else if (engine.isSilent && left.length > 0) {
+    const { why, fix } = engine;
+    throw new UserError(`dsc couldn't stop ${left.join(', ')}.`, { code: 'docker-gone', why, fix });
   }
-  await removeImages();
   return [...removed];
 }
 
@@ -46,12 +58,12 @@ export async function removeRemains(home: string): Promise<string[]> {
 }
 
 /** @returns false if no engine responds; the stack then stays registered */
-async function removeStack(stack: RegisteredStack): Promise<boolean> {
+async function removeStack(stack: RegisteredStack, engine?: Engine | NoEngine): Promise<boolean> {
   const { project, home, runtime } = stack;
   if (runtime === 'process') {
     const { ProcessRuntime } = await import('./process/runtime.ts');
     await new ProcessRuntime(home).remove();
-  } else if (!(await removeContainers(project))) return false;
+  } else if (!(await removeContainers(project, engine ?? (await anEngine())))) return false;
   if (isInPlace(stack)) await removeRecords(home);
   await unregisterStack(project);
   return true;
@@ -66,14 +78,13 @@ export async function removeRecords(home: string): Promise<void> {
  * This user's projects that still have containers or networks; none if no engine responds. On a shared engine, the
  * projects of other users and machines are left out.
  */
-export async function labeledProjects(): Promise<string[]> {
-  const { findEngine } = await import('./docker/engine.ts');
-  const engine = await findEngine(process.env);
+export async function labeledProjects(known?: Engine): Promise<string[]> {
+  const engine = known ?? (await anEngine());
   if (!engine.found) return [];
-  const filters = { label: ['dsc.project'] };
+  const { listContainers, listNetworks } = await import('./docker/listing.ts');
   const [containers, networks] = await Promise.all([
-    engine.docker.listContainers({ all: true, filters }),
-    engine.docker.listNetworks({ filters }),
+    listContainers(engine, ['dsc.project']),
+    listNetworks(engine, ['dsc.project']),
   ]);
   const { ownedByThisUser } = await import('./docker/names.ts');
   const labels = [...containers, ...networks].map(({ Labels }) => Labels ?? {}).filter(ownedByThisUser);
@@ -81,19 +92,14 @@ export async function labeledProjects(): Promise<string[]> {
 }
 
 /** @returns false if no engine responds */
-async function removeContainers(project: string): Promise<boolean> {
-  const { findEngine } = await import('./docker/engine.ts');
-  const engine = await findEngine(process.env);
+async function removeContainers(project: string, engine: Engine | NoEngine): Promise<boolean> {
   if (!engine.found) return false;
   const { DockerRuntime } = await import('./docker/runtime.ts');
   await new DockerRuntime(engine, project, cacheFolder()).remove();
   return true;
 }
 
-async function removeImages(): Promise<void> {
+async function anEngine(): Promise<Engine | NoEngine> {
   const { findEngine } = await import('./docker/engine.ts');
-  const engine = await findEngine(process.env);
-  if (!engine.found) return;
-  const { removeOldImages } = await import('./docker/remove.ts');
-  await removeOldImages(engine);
+  return findEngine(process.env);
 }

@@ -63,6 +63,14 @@ export interface ListenAddress {
   port: number;
 }
 
+/** A node's container that `docker compose` created. Its links don't go through the wire. */
+export interface ByHand {
+  /** When it was created, epoch ms. */
+  since: number;
+  /** Where clients reach it; undefined if it has no port right now. */
+  url: string | undefined;
+}
+
 /** A position in a node's output. Only the runtime that returned it can interpret it. */
 export type LogMark = number | string;
 
@@ -120,6 +128,9 @@ export interface Runtime {
 
   state(service: string): Promise<NodeState>;
   states(): Promise<Record<string, NodeState>>;
+
+  /** The nodes that dsc didn't create, by service. Only containers can be started by hand. */
+  startedByHand?(): Promise<Record<string, ByHand>>;
 
   /**
    * The node's output, oldest first, across restarts of the current stack. With `follow`, it continues until the

@@ -115,7 +115,11 @@ async function importImage(image: string): Promise<void> {
   archive.finalize();
   const [repo, tag] = image.split(':');
   const stream = Readable.from(archive);
-  const progress = (await engine.docker.importImage(stream, { repo, tag })) as NodeJS.ReadableStream;
+  const progress = (await engine.docker.importImage(stream, {
+    repo,
+    tag,
+    changes: ['LABEL dsc.wire=1'],
+  })) as NodeJS.ReadableStream;
   await new Promise((resolve, reject) => {
     engine.docker.modem.followProgress(progress, (error) => (error ? reject(error) : resolve(undefined)));
   });

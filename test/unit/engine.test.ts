@@ -31,7 +31,9 @@ async function fakeEngine(
 ) {
   const server = createServer((request, response) => {
     const body = { Version: '1.2.3+extra', Arch: 'amd64', Components: components.map((Name) => ({ Name })) };
-    response.writeHead(request.url?.endsWith('/version') ? 200 : 404, { 'content-type': 'application/json' });
+    response.writeHead(/\/(version|_ping)$/.test(request.url!) ? 200 : 404, {
+      'content-type': 'application/json',
+    });
     response.end(JSON.stringify(body));
   });
   servers.push(server);

@@ -4,6 +4,7 @@ import type { Report } from '../runtime.ts';
 import type { Engine } from './engine.ts';
 import { type HostImage, hostNodeImage, hostPythonImage, requireSameSystem } from './host-image.ts';
 import { tarOf } from './image-files.ts';
+import { versionsOf } from './remove.ts';
 
 export type BaseLanguage = 'node' | 'python';
 
@@ -55,7 +56,7 @@ async function ensureBaseImage(
 ): Promise<string> {
   const official = OFFICIAL_IMAGES[language];
   if (await hasImage(engine, official)) return official;
-  const made = await engine.docker.listImages({ filters: { reference: [`dsc-base-${language}`] } });
+  const made = await versionsOf(engine, `dsc-base-${language}`);
   // Once dsc has made an image here, it doesn't try the registry again, so that later starts are fast.
   const refusal = made.length > 0 ? undefined : await pull(engine, official, report);
   if (made.length === 0 && !refusal) return official;
@@ -126,13 +127,13 @@ async function importImage(
   report: Report,
 ): Promise<void> {
   report(`making a base image from this machine's ${language === 'node' ? 'Node' : 'Python'} (only once)`);
-  const [repo, tag] = image.name.split(':');
   const changes = [
     ...Object.entries(image.environment).map(([name, value]) => `ENV ${name}=${value}`),
     `LABEL dsc.base=${language}`,
   ];
   const archive = tarOf(await image.files());
-  const stream = await engine.docker.importImage(archive, { repo, tag, changes });
+  // The tag is part of `repo`, because Podman ignores a separate one.
+  const stream = await engine.docker.importImage(archive, { repo: image.name, changes });
   for await (const step of jsonLines(stream)) {
     if (step.error) {
       throw new UserError("The base image couldn't be made.", { code: 'no-base-image', why: step.error });

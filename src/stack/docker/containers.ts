@@ -4,6 +4,7 @@ import { freePorts } from '../ports.ts';
 import type { NodeState } from '../runtime.ts';
 import type { Engine } from './engine.ts';
 import { isPortTaken, unless } from './errors.ts';
+import { listContainers } from './listing.ts';
 import { PROJECT_LABEL, SERVICE_LABEL } from './names.ts';
 import { removeContainer } from './remove.ts';
 
@@ -57,7 +58,7 @@ export class DockerContainers {
   }
 
   withLabels(label: string[]): Promise<Dockerode.ContainerInfo[]> {
-    return this.#docker.listContainers({ all: true, filters: { label } });
+    return listContainers(this.#engine, label);
   }
 
   /** A container that was never started counts as absent. */
@@ -145,7 +146,20 @@ export class DockerContainers {
   /** Limits a container to this share of one CPU. 1 removes the limit. */
   async limit(id: string, share: number): Promise<void> {
     const quota = share >= 1 ? -1 : Math.round(Math.max(share, SMALLEST_SHARE) * CPU_PERIOD);
-    await this.get(id).update({ CpuPeriod: CPU_PERIOD, CpuQuota: quota });
+    if (this.#engine.product === 'Docker') {
+      await this.get(id).update({ CpuPeriod: CPU_PERIOD, CpuQuota: quota });
+      return;
+    }
+    // Podman 4 can do this only through its own API.
+    const request = {
+      method: 'POST',
+      path: `/v4.3.0/libpod/containers/${id}/update?`,
+      options: { _query: {}, _body: { cpu: { period: CPU_PERIOD, quota } } },
+      statusCodes: { 200: true, 201: true },
+    };
+    await new Promise((resolve, reject) => {
+      this.#docker.modem.dial(request, (error, result) => (error ? reject(error) : resolve(result)));
+    });
   }
 
   /** @throws UserError if a container that isn't a node of this project already has the name */

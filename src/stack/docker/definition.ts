@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type Dockerode from 'dockerode';
 import type { ComposeModel, Service } from '../compose/model.ts';
-import { containerLabels, names } from './names.ts';
+import { containerLabels, names, ROLE_LABEL } from './names.ts';
 
 export interface DefinitionOptions {
   image: string;
@@ -61,7 +61,12 @@ export function containerDefinition(
   return {
     ...definition,
     name: names.container(project, service.name),
-    Labels: { ...service.labels, ...options.labels, ...containerLabels(model, service, hash) },
+    Labels: {
+      ...service.labels,
+      ...options.labels,
+      ...containerLabels(model, service, hash),
+      [ROLE_LABEL]: 'node',
+    },
   };
 }
 

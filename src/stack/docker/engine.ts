@@ -26,11 +26,15 @@ export interface NoEngine {
   found: false;
   why: string;
   fix: string;
+  /** Set if there's an engine that doesn't respond. Its containers might still be running. */
+  isSilent?: true;
 }
 
-/** How long to wait for an engine's version, ms. If no engine is running, the connection fails immediately. */
-const LOCAL_PATIENCE_MS = 5_000;
-const REMOTE_PATIENCE_MS = 10_000;
+/** How long to wait for a sign of life, ms. If no engine is running, the connection fails immediately. */
+const PING_WITHIN_MS = 10_000;
+
+/** How long to wait for the version after that, ms. On a busy machine, Podman takes many seconds. */
+const VERSION_WITHIN_MS = 60_000;
 
 const LOOPBACK = '127.0.0.1';
 
@@ -75,7 +79,8 @@ async function connect(
   const remoteHost = ['tcp:', 'http:', 'https:', 'ssh:'].includes(url.protocol) ? url.hostname : '';
   const isLocal = ['', 'localhost', LOOPBACK, '[::1]'].includes(remoteHost);
   const docker = new Docker(connection(address, url, environment));
-  const version = await askVersion(docker, isLocal ? LOCAL_PATIENCE_MS : REMOTE_PATIENCE_MS);
+  await ask(docker, 'ping', PING_WITHIN_MS);
+  const version = await ask<Version>(docker, 'version', VERSION_WITHIN_MS);
   const product = version.Components?.some(({ Name }) => Name.startsWith('Podman')) ? 'Podman' : 'Docker';
   return {
     found: true,
@@ -121,11 +126,11 @@ function connection(address: EngineAddress, url: URL, environment: Environment):
 }
 
 /** Aborts the request on a timeout, because a pending one would keep the process alive. */
-async function askVersion(docker: Dockerode, patienceMs: number): Promise<Version> {
+async function ask<T>(docker: Dockerode, what: 'ping' | 'version', patienceMs: number): Promise<T> {
   const abortSignal = AbortSignal.timeout(patienceMs);
-  const version = docker.version as unknown as (options: { abortSignal: AbortSignal }) => Promise<Version>;
+  const request = docker[what] as unknown as (options: { abortSignal: AbortSignal }) => Promise<T>;
   try {
-    return await version.call(docker, { abortSignal });
+    return await request.call(docker, { abortSignal });
   } catch (error) {
     throw abortSignal.aborted ? Object.assign(new Error('no response'), { code: 'ETIMEDOUT' }) : error;
   }
@@ -155,7 +160,10 @@ function explain(address: EngineAddress, error: NodeJS.ErrnoException): NoEngine
         `Start it: sudo systemctl start docker, or Docker Desktop.${correct}`,
       );
     case 'ETIMEDOUT':
-      return no(`${named || `${url}: `}it isn't responding`, `Restart that engine.${correct}`);
+      return {
+        ...no(`${named || `${url}: `}it isn't responding`, `Restart that engine.${correct}`),
+        isSilent: true,
+      };
     case 'ENOTFOUND':
     case 'EAI_AGAIN':
       return no(`${named}that host is unknown`, `Check the name.${correct}`);

@@ -18,6 +18,21 @@ export async function unless<T>(statuses: readonly number[], work: Promise<T>): 
   }
 }
 
+/**
+ * Ignores a failure to create something that exists by now. Engines report that in different ways, or only if two
+ * requests race.
+ */
+export async function unlessPresent(
+  object: { inspect(): Promise<unknown> },
+  creating: Promise<unknown>,
+): Promise<void> {
+  try {
+    await creating;
+  } catch (error) {
+    if (!(await unless([404], object.inspect()))) throw error;
+  }
+}
+
 /** Whether a container didn't start because its host port is taken. */
 export function isPortTaken(error: unknown): boolean {
   return /port is already allocated|address already in use|ports are not available/i.test(String(error));

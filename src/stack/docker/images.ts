@@ -7,6 +7,7 @@ import { hasImage, jsonLines, pull } from './base-images.ts';
 import type { Engine } from './engine.ts';
 import { statusOf, unless } from './errors.ts';
 import { filesBelow, type ImageFile, tarOf } from './image-files.ts';
+import { listImages } from './listing.ts';
 import { names, PROJECT_LABEL } from './names.ts';
 import { removeImages } from './remove.ts';
 
@@ -143,10 +144,9 @@ function buildFailed(what: string, error: string, output: readonly string[]): Us
 
 /** Removes the project's images that newer ones replaced, except those that a container still uses. */
 async function removeReplaced(engine: Engine, project: string): Promise<void> {
-  const filters = { dangling: ['true'], label: [`dsc.project=${project}`] };
-  const images = await engine.docker.listImages({ filters });
+  const images = await listImages(engine, [`dsc.project=${project}`]);
   await removeImages(
     engine,
-    images.map(({ Id }) => Id),
+    images.flatMap(({ id, tags }) => (tags.length === 0 ? id : [])),
   );
 }

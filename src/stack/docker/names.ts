@@ -51,6 +51,9 @@ export function volumeLabels(project: string, volume: string): Record<string, st
 export const PROJECT_LABEL = 'com.docker.compose.project';
 export const SERVICE_LABEL = 'com.docker.compose.service';
 
+/** `node` or `wire`, on the containers that dsc creates. Images don't have it, so no other container inherits it. */
+export const ROLE_LABEL = 'dsc.role';
+
 function prefixed(labels: Record<string, string>): Record<string, string> {
   return Object.fromEntries(
     Object.entries(labels).map(([name, value]) => [`com.docker.compose.${name}`, value]),

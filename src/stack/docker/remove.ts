@@ -1,6 +1,7 @@
 import { until } from '../until.ts';
 import type { Engine } from './engine.ts';
 import { statusOf, unless } from './errors.ts';
+import { type ListedImage, listContainers, listImages, listNetworks, listVolumes } from './listing.ts';
 import { PROJECT_LABEL } from './names.ts';
 
 /** How long to wait for the engine to remove a container, ms. */
@@ -17,16 +18,13 @@ export async function removeProject(engine: Engine, project: string): Promise<vo
   const { docker } = engine;
   const labels = [`dsc.project=${project}`, `${PROJECT_LABEL}=${project}`];
   for (let round = 1; ; round++) {
-    const containers = await found(labels, (filters) => docker.listContainers({ all: true, filters }));
+    const containers = await found(labels, (label) => listContainers(engine, label));
     await Promise.all(containers.map(({ Id }) => removeContainer(engine, Id)));
-    const networks = await found(labels, (filters) => docker.listNetworks({ filters }));
-    const volumes = await found(
-      labels,
-      async (filters) => (await docker.listVolumes({ filters })).Volumes ?? [],
-    );
+    const networks = await found(labels, (label) => listNetworks(engine, label));
+    const volumes = await found(labels, (label) => listVolumes(engine, label));
     const removals = await Promise.allSettled([
       ...networks.map(({ Id }) => removeNetwork(engine, Id)),
-      ...volumes.map(({ Name }) => unless([404], docker.getVolume(Name).remove({ force: true }))),
+      ...volumes.map(({ Name }) => unless([404], docker.getVolume(Name).remove({}))),
     ]);
     const failed = removals.find((removal) => removal.status === 'rejected');
     if (!failed) break;
@@ -40,16 +38,25 @@ export async function removeProject(engine: Engine, project: string): Promise<vo
     // reuses it.
     if (isLast) break;
   }
-  const images = await docker.listImages({ filters: { label: [`dsc.project=${project}`] } });
+  const images = await listImages(engine, [`dsc.project=${project}`]);
+  // If someone has given an image another name, it stays under that name.
+  const isOwn = (tag: string) => tag.startsWith(`${project}-`);
   await removeImages(
     engine,
-    images.map(({ Id }) => Id),
-    { force: true },
+    images.flatMap(({ id, tags }) => (tags.length === 0 ? id : tags.filter(isOwn))),
   );
 }
 
-/** Images that all projects share. There's a new one for each version of dsc, Node, or Python. */
-const SHARED_IMAGES = ['dsc-wire', 'dsc-base-node', 'dsc-base-python'];
+/** Images that all projects share, and their labels. There's a new one for each version of dsc, Node, or Python. */
+const SHARED_IMAGES = { 'dsc-wire': 'dsc.wire', 'dsc-base-node': 'dsc.base', 'dsc-base-python': 'dsc.base' };
+
+/** The versions of a shared image, newest first, each with only the tags that dsc gave it. */
+export async function versionsOf(engine: Engine, name: keyof typeof SHARED_IMAGES): Promise<ListedImage[]> {
+  return (await listImages(engine, [SHARED_IMAGES[name]]))
+    .map((image) => ({ ...image, tags: image.tags.filter((tag) => tag.startsWith(`${name}:`)) }))
+    .filter(({ tags }) => tags.length > 0)
+    .sort((a, b) => b.created - a.created);
+}
 
 /** A week, in s. Another checkout might still be using images that are newer. */
 const A_WEEK = 7 * 24 * 3600;
@@ -60,11 +67,9 @@ const A_WEEK = 7 * 24 * 3600;
  * @param now epoch seconds
  */
 export async function removeOldImages(engine: Engine, now = Date.now() / 1000): Promise<void> {
-  for (const reference of SHARED_IMAGES) {
-    const images = await engine.docker.listImages({ filters: { reference: [reference] } });
-    const [, ...earlier] = images.toSorted((a, b) => b.Created - a.Created);
-    const old = earlier.filter(({ Created }) => now - Created > A_WEEK);
-    const tags = old.flatMap(({ RepoTags }) => RepoTags ?? []);
+  for (const name of Object.keys(SHARED_IMAGES) as (keyof typeof SHARED_IMAGES)[]) {
+    const [, ...earlier] = await versionsOf(engine, name);
+    const tags = earlier.flatMap(({ created, tags }) => (now - created > A_WEEK ? tags : []));
     await removeImages(engine, tags);
   }
 }
@@ -73,14 +78,11 @@ export async function removeOldImages(engine: Engine, now = Date.now() / 1000): 
  * Removes images by id or tag, except those in use. The engine also removes layers that nothing else needs, and reports an
  * error if another removal has just deleted the same layers. That error is ignored, because the image is gone by then.
  */
-export async function removeImages(
-  { docker }: Engine,
-  names: readonly string[],
-  options: { force?: boolean } = {},
-): Promise<void> {
+export async function removeImages({ docker }: Engine, names: readonly string[]): Promise<void> {
   for (const name of names) {
     try {
-      await unless([404, 409], docker.getImage(name).remove(options));
+      // Never by force: Podman would also remove the containers that use it, and the same goes for volumes.
+      await unless([404, 409], docker.getImage(name).remove());
     } catch (error) {
       if (!/unrecognized image ID/i.test(String(error))) throw error;
     }
@@ -108,11 +110,11 @@ async function removeNetwork(engine: Engine, id: string): Promise<void> {
   await unless([404], network.remove());
 }
 
-/** Lists objects with any of the labels, without duplicates. The engine's own filter requires all of them. */
+/** Lists objects with any of the labels, without duplicates. */
 async function found<T extends { Id?: string; Name?: string }>(
   labels: readonly string[],
-  list: (filters: { label: string[] }) => Promise<T[]>,
+  list: (label: string[]) => Promise<T[]>,
 ): Promise<T[]> {
-  const lists = await Promise.all(labels.map((label) => list({ label: [label] })));
+  const lists = await Promise.all(labels.map((label) => list([label])));
   return [...new Map(lists.flat().map((thing) => [thing.Id ?? thing.Name, thing])).values()];
 }

@@ -4,6 +4,7 @@ import { UserError } from '../../machine/user-error.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
 import type {
+  ByHand,
   ListenAddress,
   LogLine,
   LogMark,
@@ -19,11 +20,12 @@ import { DockerContainers, isAlive } from './containers.ts';
 import { dataDirectory, readFolder, writeIntoFolder } from './data.ts';
 import { containerDefinition, containerPort } from './definition.ts';
 import type { Engine } from './engine.ts';
-import { isPortTaken, onEngine, unless } from './errors.ts';
+import { isPortTaken, onEngine, unless, unlessPresent } from './errors.ts';
 import { imageId, prepareImages } from './images.ts';
+import { listVolumes } from './listing.ts';
 import { DockerLogArchive } from './log-archive.ts';
 import { followLog, readLog, readNewest, type StampedLine } from './logs.ts';
-import { dscLabels, names, SERVICE_LABEL, volumeLabels } from './names.ts';
+import { dscLabels, names, PROJECT_LABEL, ROLE_LABEL, SERVICE_LABEL, volumeLabels } from './names.ts';
 import { hostUrl, placeInDocker, publishAddress } from './place.ts';
 import { removeContainer, removeProject } from './remove.ts';
 import { waitForWire, wireDefinition, wireImage } from './wire.ts';
@@ -83,7 +85,7 @@ export class DockerRuntime implements Runtime {
       const image = await wireImage(this.#engine, model);
       const options = { hostIp: publishAddress(this.#engine), labels: this.#labels };
       const define = () => wireDefinition(this.#project, image, { ...placement, control }, options);
-      const find = () => this.#containers.withLabels([`dsc.project=${this.#project}`, 'dsc.role=wire']);
+      const find = () => this.#containers.withLabels([`dsc.project=${this.#project}`, `${ROLE_LABEL}=wire`]);
       const [present] = await find();
       const same = present?.State === 'running' && present.Labels['dsc.hash'] === define().Labels['dsc.hash'];
       if (present && !same) await removeContainer(this.#engine, present.Id);
@@ -198,6 +200,24 @@ export class DockerRuntime implements Runtime {
     });
   }
 
+  startedByHand(): Promise<Record<string, ByHand>> {
+    return onEngine('checking the nodes', async () => {
+      const nodes: Record<string, ByHand> = {};
+      for (const { Id, Labels } of await this.#containers.nodes()) {
+        const found =
+          ROLE_LABEL in Labels ? undefined : await unless([404], this.#containers.get(Id).inspect());
+        if (!found) continue;
+        const ports = found.State.Running ? found.NetworkSettings.Ports : found.HostConfig.PortBindings;
+        const port = Number(
+          Object.values<{ HostPort: string }[] | null>(ports ?? {}).find(Boolean)?.[0]?.HostPort,
+        );
+        const url = port > 0 ? hostUrl(this.#engine, port) : undefined;
+        nodes[Labels[SERVICE_LABEL]!] = { since: Date.parse(found.Created), url };
+      }
+      return nodes;
+    });
+  }
+
   async *logs(service: string, options: LogOptions): AsyncIterable<LogLine> {
     const { follow, signal, tail } = options;
     const asLine = ({ stamp, ...line }: StampedLine) => ({ node: service, at: Date.parse(stamp), ...line });
@@ -259,14 +279,13 @@ export class DockerRuntime implements Runtime {
   wipeData(service: string): Promise<void> {
     return onEngine(`deleting ${service}'s data`, async () => {
       const found = await this.#containers.inspect(service);
-      const mounted = (found?.Mounts ?? []).flatMap(({ Type, Name }) =>
-        Type === 'volume' && Name && Name !== names.compiled(this.#project) ? Name : [],
-      );
+      const mounted = (found?.Mounts ?? []).map(({ Name }) => Name);
       if (found) await this.#replace(service, found.Id);
-      const label = [`dsc.project=${this.#project}`, `dsc.service=${service}`];
-      const labeled = (await this.#docker.listVolumes({ filters: { label } })).Volumes ?? [];
-      const volumes = new Set([...mounted, ...labeled.map(({ Name }) => Name)]);
-      await Promise.all([...volumes].map((name) => unless([404], this.#docker.getVolume(name).remove({}))));
+      // A container that was started by hand can also have volumes that aren't the project's.
+      const volumes = (await listVolumes(this.#engine, [`${PROJECT_LABEL}=${this.#project}`]))
+        .filter(({ Name, Labels }) => Labels['dsc.service'] === service || mounted.includes(Name))
+        .map(({ Name }) => Name);
+      await Promise.all(volumes.map((name) => unless([404], this.#docker.getVolume(name).remove({}))));
     });
   }
 
@@ -284,11 +303,10 @@ export class DockerRuntime implements Runtime {
     return containerDefinition(model, service, { image, publish, labels: this.#labels });
   }
 
-  /** False for a container that was started by hand, because it's on Compose's own network. */
-  #isUpToDate(present: Dockerode.ContainerInfo, definition: Dockerode.ContainerCreateOptions): boolean {
-    const hash = 'com.docker.compose.config-hash';
-    const wired = Object.hasOwn(present.NetworkSettings.Networks, names.network(this.#project));
-    return wired && present.Labels[hash] === definition.Labels?.[hash];
+  #isUpToDate({ Labels }: Dockerode.ContainerInfo, definition: Dockerode.ContainerCreateOptions): boolean {
+    return [ROLE_LABEL, 'com.docker.compose.config-hash'].every(
+      (name) => Labels[name] === definition.Labels?.[name],
+    );
   }
 
   /** Removes a container, but keeps its output. */
@@ -300,21 +318,27 @@ export class DockerRuntime implements Runtime {
   /** Creates the network only once, even if all services start at the same time. */
   #makeNetwork(): Promise<unknown> {
     const definition = { Name: names.network(this.#project), CheckDuplicate: true, Labels: this.#labels };
-    // 409: it already exists.
-    this.#network ??= unless([409], this.#docker.createNetwork(definition)).catch((error: unknown) => {
-      this.#network = undefined;
-      throw error;
-    });
+    const network = this.#docker.getNetwork(definition.Name);
+    this.#network ??= unlessPresent(network, this.#docker.createNetwork(definition)).catch(
+      (error: unknown) => {
+        this.#network = undefined;
+        throw error;
+      },
+    );
     return this.#network;
   }
 
   async #makeVolumes(service: Service): Promise<void> {
-    await this.#docker.createVolume({ Name: names.compiled(this.#project), Labels: this.#labels });
+    await this.#makeVolume(names.compiled(this.#project), {});
     for (const { volume } of service.volumes) {
       const labels = { ...volumeLabels(this.#project, volume), 'dsc.service': service.name };
-      const Name = names.volume(this.#project, volume);
-      await this.#docker.createVolume({ Name, Labels: { ...this.#labels, ...labels } });
+      await this.#makeVolume(names.volume(this.#project, volume), labels);
     }
+  }
+
+  #makeVolume(Name: string, labels: Record<string, string>): Promise<void> {
+    const creating = this.#docker.createVolume({ Name, Labels: { ...this.#labels, ...labels } });
+    return unlessPresent(this.#docker.getVolume(Name), creating);
   }
 }
 

@@ -13,7 +13,7 @@ import type { Engine } from './engine.ts';
 import { filesBelow, type ImageFile } from './image-files.ts';
 import { buildImage } from './images.ts';
 import { readLog } from './logs.ts';
-import { names } from './names.ts';
+import { names, ROLE_LABEL } from './names.ts';
 
 /** The wire runs from source in a checkout, and as compiled code in the published package. */
 const EXTENSION = import.meta.filename.slice(-3);
@@ -92,7 +92,7 @@ export function wireDefinition(
     NetworkingConfig: { EndpointsConfig: { [network]: { Aliases: ['wire'] } } },
   };
   const hash = createHash('sha256').update(JSON.stringify(definition)).digest('hex');
-  return { ...definition, Labels: { ...options.labels, 'dsc.role': 'wire', 'dsc.hash': hash } };
+  return { ...definition, Labels: { ...options.labels, [ROLE_LABEL]: 'wire', 'dsc.hash': hash } };
 }
 
 /** @throws UserError `docker-wire` with the wire's output if it exits or doesn't respond */
