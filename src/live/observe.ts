@@ -94,7 +94,8 @@ class StackWatch {
   }
 
   /**
-   * Checks whether the stack's record has changed. Without a record, it has to ask the engine now and then.
+   * Checks whether the stack's record has changed. Now and then, it also has to ask the engine, because
+   * `docker compose` can start or replace nodes at any time.
    */
   async #mayHaveChanged(): Promise<boolean> {
     const file = join(stateFolder(this.#options.workspace), 'stack.json');
@@ -103,7 +104,6 @@ class StackWatch {
       this.#record = record;
       return true;
     }
-    if (record !== undefined) return false;
     const now = performance.now();
     if (now - this.#askedEngineAt < ASK_ENGINE_EVERY_MS) return false;
     this.#askedEngineAt = now;

@@ -3,7 +3,7 @@ import { Queue } from '../machine/queue.ts';
 import { UserError } from '../machine/user-error.ts';
 import { definitionOf, type Fault } from './fault.ts';
 import type { InjectedFault, Ledger } from './ledger.ts';
-import type { Runtime } from './runtime.ts';
+import type { ByHand, Runtime } from './runtime.ts';
 import type { WireClient } from './wire/client.ts';
 
 /** Identifies a fault in the ledger. */
@@ -110,6 +110,14 @@ export class Faults {
   /** Call this when a node has just started: it's no longer dead, paused, or slow. */
   async forget(node: string): Promise<void> {
     await this.#strike((fault) => nodeOf(fault) === node);
+  }
+
+  /** Call this when `docker compose` has replaced nodes. That ended their earlier faults, and all faults on links. */
+  async forgetReplaced(nodes: Readonly<Record<string, ByHand>>): Promise<void> {
+    const isOnLinks = (fault: Fault) => nodeOf(fault) === undefined;
+    // The wire is still running, and would apply its rules to nodes that dsc starts later.
+    if ((await this.ledger()).some(isOnLinks)) await this.#wire?.heal().catch(() => {});
+    await this.#strike((fault) => isOnLinks(fault) || fault.at < (nodes[nodeOf(fault)!]?.since ?? 0));
   }
 
   #strike(which: (fault: InjectedFault) => boolean): Promise<void> {

@@ -2,6 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { cacheFolder } from '../machine/cache-folder.ts';
 import { withLock } from '../machine/lock.ts';
+import { UserError } from '../machine/user-error.ts';
 import type { ComposeModel, Service } from './compose/model.ts';
 import { unknownNode } from './fault-arguments.ts';
 import { Faults, noWire } from './faults.ts';
@@ -14,7 +15,16 @@ import { type Output, outputFromNow } from './output.ts';
 import { portIsLost } from './ports.ts';
 import { registerStack, unregisterStack } from './registry.ts';
 import { removeRecords, removeRemains } from './remove-stacks.ts';
-import type { LogLine, LogOptions, NodeState, Placement, Report, Runtime, RuntimeName } from './runtime.ts';
+import type {
+  ByHand,
+  LogLine,
+  LogOptions,
+  NodeState,
+  Placement,
+  Report,
+  Runtime,
+  RuntimeName,
+} from './runtime.ts';
 import { readStackRecord, type StackRecord, writeStackRecord } from './stack-record.ts';
 import { type CodeError, findCodeError } from './startup/code-error.ts';
 import type { StartingNode } from './startup/explain-failure.ts';
@@ -120,7 +130,8 @@ export class Stack {
 
   /**
    * The stack that an earlier command started in this home folder. Undefined if there is none, if its record
-   * is damaged, or if the folder is a copy of the stack's actual home.
+   * is damaged, or if the folder is a copy of the stack's actual home. If `docker compose` has replaced any of its
+   * containers since, it counts as started by hand.
    * @param makeRuntime creates the runtime that the stack runs on
    */
   static async open(
@@ -132,7 +143,17 @@ export class Stack {
     const { model } = record;
     // Its home folder might have moved. For a stack of processes, the keeper notices that.
     if (record.runtime === 'docker') await registerStack({ project: model.project, home, runtime: 'docker' });
-    return new Stack(home, model, record, await makeRuntime(record.runtime, model.project));
+    const runtime = await makeRuntime(record.runtime, model.project);
+    const stack = new Stack(home, model, record, runtime);
+    const byHand = (await runtime.startedByHand?.()) ?? {};
+    if (Object.keys(byHand).length === 0) return stack;
+    await stack.faults.forgetReplaced(byHand);
+    return new Stack(
+      home,
+      model,
+      { ...record, placement: withoutWire(record.placement.nodes, byHand) },
+      runtime,
+    );
   }
 
   /**
@@ -148,7 +169,7 @@ export class Stack {
     const { readCompose } = await import('./compose/read-compose.ts');
     const model = await readCompose(composeFile, { environment: { ...process.env, ...variables } });
     const nodes = model.services.map(({ name, ports }) => [name, `http://127.0.0.1:${ports[0]?.host}`]);
-    const placement: Placement = { nodes: Object.fromEntries(nodes), links: [], moved: [] };
+    const placement = withoutWire(Object.fromEntries(nodes), (await runtime.startedByHand?.()) ?? {});
     return new Stack(home, model, { placement, started: {} }, runtime);
   }
 
@@ -162,9 +183,17 @@ export class Stack {
     return this.#wire ?? noWire();
   }
 
-  /** Whether the wire responds: false after the machine has restarted, or if the stack has no wire. */
+  /** Whether it was started with `docker compose`, so that there's no wire that could break its links. */
+  get isByHand(): boolean {
+    return this.#wire === undefined;
+  }
+
+  /**
+   * Whether the wire responds: false after the machine has restarted, or if the stack has no wire.
+   * @throws UserError `wire-silent` if it takes so long that dsc can't tell
+   */
   async wireResponds(): Promise<boolean> {
-    return this.#wire !== undefined && (await this.#wire.alive());
+    return this.#wire !== undefined && (await this.#wire.isThere());
   }
 
   get services(): string[] {
@@ -269,6 +298,20 @@ export class Stack {
   /** See `portIsLost`. */
   async hasLostPort(name: string): Promise<boolean> {
     return portIsLost(this.url(name), await this.#runtime.state(name));
+  }
+
+  /**
+   * A node's URL, for a command that's about to talk to it.
+   * @throws UserError if there's no such node, or if it's down and another program would respond in its place
+   */
+  async ownUrl(name: string): Promise<string> {
+    const url = this.url(name);
+    if (!(await this.hasLostPort(name))) return url;
+    throw new UserError(`${name} isn't running.`, {
+      code: 'port-lost',
+      why: `Another program is listening at its address, ${url}.`,
+      fix: `dsc chaos restart ${name}`,
+    });
   }
 
   /**
@@ -384,4 +427,10 @@ export class Stack {
     const { model, placement, settings } = this;
     await writeStackRecord(this.#home, { runtime, model, placement, settings, started: this.#started });
   }
+}
+
+/** @param urls where the nodes are expected; a container that was started by hand knows better */
+function withoutWire(urls: Placement['nodes'], byHand: Readonly<Record<string, ByHand>>): Placement {
+  const nodes = Object.entries(urls).map(([name, url]) => [name, byHand[name]?.url ?? url]);
+  return { nodes: Object.fromEntries(nodes), links: [], moved: [] };
 }

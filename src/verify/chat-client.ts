@@ -10,7 +10,7 @@ export async function chatClient(
   stack: Stack,
   { node, userId, roomId }: { node: string; userId: string; roomId: string },
 ): Promise<ChatClient> {
-  const { host } = new URL(stack.url(node));
+  const { host } = new URL(await stack.ownUrl(node));
   const service = stack.model.services.find(({ name }) => name === node);
   const heartbeatMs = Number(service?.environment.HEARTBEAT_MS) || DEFAULT_HEARTBEAT_MS;
   const file = pathToFileURL(packagePath('solutions', 'chat', 'page', 'chat-client.js'));

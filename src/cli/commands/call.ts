@@ -37,7 +37,7 @@ export async function run(options: CallOptions, context: Context): Promise<ExitC
   const everyMs = options.every === undefined ? undefined : parseDuration(options.every);
   const first = requestOf(options, 1);
   const { stack } = await requireStack(context.cwd);
-  const origin = stack.url(options.node);
+  const origin = await stack.ownUrl(options.node);
   const { signal } = context;
   setMaxListeners(0, signal);
   let exitCode: ExitCode = ExitCode.ok;

@@ -12,7 +12,7 @@ export async function run(options: { json?: boolean }, context: Context): Promis
   const [nodes, faults, wired] = await Promise.all([
     stack.status(),
     stack.faults.ledger(),
-    stack.wireResponds(),
+    stack.wireResponds().catch(() => false),
   ]);
   if (options.json) {
     const { number } = target.lesson;
@@ -29,7 +29,8 @@ export async function run(options: { json?: boolean }, context: Context): Promis
     return ExitCode.ok;
   }
   const { paint } = context;
-  const by = wired ? '' : ", started by hand, so dsc can't break links";
+  const unwired = stack.isByHand ? 'started by hand' : "but the wire isn't responding";
+  const by = wired ? '' : `, ${unwired}, so dsc can't break links`;
   context.print(
     paint.bold(`Session ${target.lesson.number}: ${target.lesson.title}`),
     paint.dim(`runtime ${stack.runtimeName}${by}`),

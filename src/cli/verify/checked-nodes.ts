@@ -71,8 +71,8 @@ async function findNodes(
 ): Promise<CheckedNodes> {
   const wanted = runtime ?? (await chosenRuntime(target.workspace));
   const running = await findStack(target);
-  const alive = running && (isByHand(running) || (await running.wireResponds()));
-  const fitting = alive && !isByHand(running) && fits(running, target, runtime);
+  const alive = running && (running.isByHand || (await running.wireResponds()));
+  const fitting = alive && !running.isByHand && fits(running, target, runtime);
   if (fitting && (await isCurrent(running.model))) {
     report('preparing your code');
     await running.prepare(report);
@@ -126,9 +126,4 @@ function fits(stack: Stack, target: SessionTarget, runtime: RuntimeName | undefi
     (runtime ?? stack.runtimeName) === stack.runtimeName &&
     stack.model.services.every(({ build }, index) => build?.context === codeOf(index))
   );
-}
-
-/** Started with `docker compose`, so there's no wire that could break their links. */
-function isByHand(stack: Stack): boolean {
-  return stack.placement.control === undefined;
 }

@@ -6,9 +6,6 @@ import type { Glance } from './record.ts';
 /** How long to wait for a response, in addition to `waitMs`, ms. */
 const RESPONSE_WITHIN_MS = 10_000;
 
-/** How long `alive` waits, ms. */
-const ALIVE_WITHIN_MS = 1_000;
-
 /**
  * A typed client for the wire's control API. Every method throws UserError `wire-silent` if the wire doesn't
  * respond.
@@ -26,14 +23,23 @@ export class WireClient {
     this.#token = token;
   }
 
-  /** Whether this wire responds, rather than another program on its port. Never throws. */
-  async alive(): Promise<boolean> {
+  /**
+   * Whether this wire is listening, rather than nothing or another program. A slow wire counts.
+   * @throws UserError `wire-silent` if something accepts the request, but doesn't respond
+   */
+  async isThere(): Promise<boolean> {
     try {
-      const { text } = await this.#send('GET', '/rules', undefined, ALIVE_WITHIN_MS);
-      return Array.isArray(JSON.parse(text).rules);
-    } catch {
+      return Array.isArray(await this.rules());
+    } catch (error) {
+      const { cause } = error as Error;
+      if (cause instanceof NoResponse && cause.kind === 'timeout') throw error;
       return false;
     }
+  }
+
+  /** Like `isThere`, for callers that ask until it is. Never throws. */
+  alive(): Promise<boolean> {
+    return this.isThere().catch(() => false);
   }
 
   /** The active rules, one for each direction. */
@@ -157,16 +163,17 @@ export class WireClient {
       });
       return { status: response.status, text: response.body.toString('utf8') };
     } catch (error) {
-      if (error instanceof NoResponse) throw wireSilent(this.#url, `${error.message}.`);
+      if (error instanceof NoResponse) throw wireSilent(this.#url, error);
       throw error;
     }
   }
 }
 
-function wireSilent(url: string, why: string): UserError {
+function wireSilent(url: string, cause: NoResponse): UserError {
   return new UserError("The wire isn't responding.", {
     code: 'wire-silent',
-    why: `To break links, dsc uses the wire, a proxy between the nodes. Its control address is ${url}. ${why}`,
+    why: `To break links, dsc uses the wire, a proxy between the nodes. Its control address is ${url}. ${cause.message}.`,
     fix: 'dsc stop, then dsc start.',
+    cause,
   });
 }
