@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { shellWord } from '../../src/machine/shell-word.ts';
 
 test('a shell reads every path as one word', () => {
-  expect(['dsc-course', '/home/jörg/コース', 'a/b_c.d'].map(shellWord)).toEqual([
+  expect(['dsc-course', '/home/jörg/コース', 'a/b_c.d'].map((path) => shellWord(path))).toEqual([
     'dsc-course',
     '/home/jörg/コース',
     'a/b_c.d',
@@ -25,4 +25,9 @@ test('a shell reads every path as one word', () => {
     const read = execFileSync('sh', ['-c', `printf '<%s>' ${shellWord(path)}`], { encoding: 'utf8' });
     expect(read).toBe(`<${path}>`);
   }
+});
+
+test("on Windows, a path has no quotes or double ones, because cmd doesn't know single ones", () => {
+  const paths = ['..\\dsc-course', 'C:\\Users\\Ann Lee\\course', "C:\\Users\\O'Neil"];
+  expect(paths.map((path) => shellWord(path, 'win32'))).toEqual([paths[0], `"${paths[1]}"`, `"${paths[2]}"`]);
 });

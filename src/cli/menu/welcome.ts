@@ -103,11 +103,14 @@ export function nextSteps(lesson: Lesson, here: string, book: BookBeside | undef
   const { paint, width } = page;
   const chapter = `npx ${readCommand(lesson.chapters[0]!)}`;
   const note = (text: string) => paint.dim(paragraph('       ', text, width));
-  const enter = here === '.' ? '' : `cd ${shellWord(here)} && `;
   const read = book?.url
     ? [`Read:  ${book.url}`, note('Your nodes are beside the text: watch them, and break them.')]
     : book?.why
       ? [`Read:  ${chapter} --terminal`, note(`The book can't be shown in a browser: ${book.why}`)]
       : [`Read:  ${chapter}   ${paint.dim('(--terminal: here)')}`];
-  return [...read, `Next:  ${paint.bold(`${enter}npx dsc verify`)}`];
+  const commands = [...(here === '.' ? [] : [`cd ${shellWord(here)}`]), 'npx dsc verify'];
+  return [
+    ...read,
+    ...commands.map((command, at) => `${at === 0 ? 'Next:' : '     '}  ${paint.bold(command)}`),
+  ];
 }
