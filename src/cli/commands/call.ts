@@ -38,6 +38,7 @@ export async function run(options: CallOptions, context: Context): Promise<ExitC
   const first = requestOf(options, 1);
   const { stack } = await requireStack(context.cwd);
   const origin = await stack.ownUrl(options.node);
+  await import('undici'); // Loading it mustn't count as the first response's time.
   const { signal } = context;
   setMaxListeners(0, signal);
   let exitCode: ExitCode = ExitCode.ok;
