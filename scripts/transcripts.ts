@@ -76,7 +76,7 @@ async function runTranscript({ name, session, steps }: Transcript): Promise<stri
   const env = { ...anyPorts, PATH, NO_COLOR: '1' };
   const shells: number[] = [];
   const run = (command: string, cwd: string) => {
-    const shell = execa('sh', ['-c', command], {
+    const shell = execa('sh', ['-c', `exec 2>&1; ${command}`], {
       cwd,
       env,
       all: true,
@@ -105,7 +105,7 @@ async function runTranscript({ name, session, steps }: Transcript): Promise<stri
     for (const { command, shown } of steps) {
       const typed = replacePorts(command, real);
       if (!shown) await must(typed, workspace);
-      const output = shown ? (await run(typed, workspace)).all.trimEnd() : '';
+      const output = shown ? shortened((await run(typed, workspace)).all.trimEnd()) : '';
       const back = new Map([...real].map(([wanted, got]) => [got, wanted]));
       outputs.push(replacePorts(output, back).replaceAll(workspace, 'dsc-course'));
     }
@@ -115,6 +115,12 @@ async function runTranscript({ name, session, steps }: Transcript): Promise<stri
     for (const shell of shells) endGroup(shell);
     await rm(folder, { recursive: true, force: true });
   }
+}
+
+/** Of a hundred responses, the book shows the first and the last. */
+function shortened(output: string): string {
+  const lines = output.split('\n');
+  return lines.length < 100 ? output : [...lines.slice(0, 2), '...', ...lines.slice(-2)].join('\n');
 }
 
 /** Kills a command's background processes, such as a client that's still listening. */
@@ -145,11 +151,13 @@ async function defaultPorts(session: number): Promise<Map<string, string>> {
   );
 }
 
-/** Creates a folder with a `dsc` command, for PATH. */
+/** Creates a folder with a `dsc` command, for PATH, and an `npx` that doesn't take half a second to find it. */
 async function toolFolder(folder: string): Promise<string> {
   const file = join(folder, 'bin', 'dsc');
   await execa('mkdir', ['-p', dirname(file)]);
   await writeFile(file, `#!/bin/sh\nexec "${process.execPath}" "${packagePath('bin', 'dsc.js')}" "$@"\n`);
   await chmod(file, 0o755);
+  const npx = '#!/bin/sh\nnpm_lifecycle_event=npx npm_lifecycle_script=$1 exec "$@"\n';
+  await writeFile(join(dirname(file), 'npx'), npx, { mode: 0o755 });
   return dirname(file);
 }

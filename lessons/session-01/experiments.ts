@@ -1,7 +1,8 @@
 import type { Experiment } from '../../src/verify/experiment.ts';
 import { type Send, sendsIn } from './sends.ts';
 
-const ADD = `dsc call node1 POST /send -d '{"to":"node2","type":"add","data":{"n":1},"deadlineMs":800}'`;
+const ADD = 'dsc call node1 POST /send to=node2 type=add data.n:=1';
+const HURRIED_ADD = `${ADD} deadlineMs:=800`;
 
 /** An attempt waits this long for its response, so a longer delay in both directions can't work, ms. */
 const ATTEMPT_MS = 300;
@@ -33,7 +34,7 @@ export const experiments: Experiment[] = [
       }
       return {
         missing: 'no message to a paused node has reached its deadline.',
-        next: paused ? ADD : 'dsc chaos pause node2',
+        next: paused ? HURRIED_ADD : 'dsc chaos pause node2',
       };
     },
   },
@@ -55,7 +56,7 @@ export const experiments: Experiment[] = [
       }
       if (lossy.length === 0) return { missing: 'nothing was lost.', next: 'dsc chaos loss 0.5 node2' };
       const all = silent.length === 0 ? 'got a reply in the end' : 'ended in a 504';
-      return { missing: `every message ${all}.`, next: `Send a few more: ${ADD}` };
+      return { missing: `every message ${all}.`, next: `Send a few more: ${HURRIED_ADD}` };
     },
   },
   {
@@ -113,7 +114,7 @@ export const experiments: Experiment[] = [
       }
       return {
         missing: `${adds.length} messages were handled, and ${copied} of them arrived more than once.`,
-        next: `dsc chaos loss 0.5 node2, and then ten times: ${ADD.replace(',"deadlineMs":800', '')}`,
+        next: `dsc chaos loss 0.5 node2, and then: ${ADD} --repeat 10`,
       };
     },
   },

@@ -3,8 +3,8 @@ import { count } from '../shared/count.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { Task } from './queue.ts';
 
-const SLOW_TASK = `dsc call broker POST /task -d '{"data":{"op":"sleep","ms":8000}}'`;
-const POISON = `dsc call broker POST /task -d '{"data":{"op":"fail","times":99}}'`;
+const SLOW_TASK = 'dsc call broker POST /task data.op=sleep data.ms:=8000';
+const POISON = 'dsc call broker POST /task data.op=fail data.times:=99';
 
 export const experiments: Experiment[] = [
   {

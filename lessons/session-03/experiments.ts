@@ -48,7 +48,7 @@ export const experiments: Experiment[] = [
       if (ring.replicas > 1) {
         return {
           missing: `each key has ${ring.replicas} copies.`,
-          next: 'REPLICAS=1 dsc start session-3, and then dsc chaos kill node2',
+          next: 'dsc start session-3 --set REPLICAS=1, and then dsc chaos kill node2',
         };
       }
       for (const fruit of FRUITS) {
@@ -84,11 +84,11 @@ export const experiments: Experiment[] = [
         };
       }
       if (rest.length === 0) {
-        return { missing: 'there are no keys.', next: `dsc call node1 PUT /apple -d '{"value":"red"}'` };
+        return { missing: 'there are no keys.', next: 'dsc call node1 PUT /apple value=red' };
       }
       return {
         missing: 'all live nodes are on the ring.',
-        next: `dsc call node1 PUT /_ring -d '{"nodes":["node1","node3"]}'`,
+        next: 'dsc call node1 PUT /_ring nodes.0=node1 nodes.1=node3',
       };
     },
   },
@@ -122,8 +122,8 @@ export const experiments: Experiment[] = [
         return {
           missing: 'no write has lost to another one.',
           next: isAp
-            ? "dsc chaos partition 'node1|node2,node3', write the same key to node1 and to node3, and then dsc chaos heal"
-            : 'MODE=ap dsc start session-3',
+            ? 'dsc chaos partition node1 "node2,node3", write the same key to node1 and to node3, and then dsc chaos heal'
+            : 'dsc start session-3 --set MODE=ap',
         };
       }
       const { key, reason } = conflict;

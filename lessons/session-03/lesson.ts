@@ -12,7 +12,7 @@ export const lesson: Lesson = {
     diagram: 'A key on the ring; a node that joins; a cut, and two ways to respond',
     demo: 'Coats that have to move, and then the cut',
     exercise: 'buildRing, canServe, merge',
-    run: 'dsc verify; dsc chaos partition "node1|node2,node3"',
+    run: 'dsc verify; dsc chaos partition node1 "node2,node3"',
     summary: 'Who decides if two sides can both write? A leader',
   },
   exercises: [
@@ -37,7 +37,7 @@ export const lesson: Lesson = {
   ],
   tryNext: [
     {
-      command: 'dsc chaos partition "node1|node2,node3"',
+      command: 'dsc chaos partition node1 "node2,node3"',
       watch: 'PUT the same key to node1 and to node2, and then read it from both.',
     },
     {

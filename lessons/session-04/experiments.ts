@@ -63,7 +63,7 @@ export const experiments: Experiment[] = [
         ({ entry, acceptedBy }) => entry.key !== null && acceptedBy.length > 0,
       );
       if (promised.length === 0) {
-        return { missing: 'nothing has been written.', next: `dsc call node1 PUT /x -d '{"value":1}'` };
+        return { missing: 'nothing has been written.', next: 'dsc call node1 PUT /x value:=1' };
       }
       const leader = evidence.nodes.find(({ health }) => health?.role === 'leader')?.name;
       const log = leader && (await evidence.read<LogEntry[]>(leader, '/_log'));

@@ -65,7 +65,7 @@ export const experiments: Experiment[] = [
         return {
           missing: 'no follower has passed a session read on to the leader.',
           next: 'Write something, and read it from a slow follower:',
-          command: `curl -H 'X-Session-Token: <token>' '${follower.url}/track?consistency=session'`,
+          command: `dsc call ${follower.name} GET "/track?consistency=session" X-Session-Token:<token>`,
         };
       }
       const { from, to, path, response, sentAt, returnedAt } = asked;
@@ -91,8 +91,8 @@ export const experiments: Experiment[] = [
         const leader = evidence.nodes.find(({ health }) => health?.role === 'leader')?.name ?? 'node1';
         return {
           missing: 'no leader has taken a write while it was alone.',
-          next: 'Isolate the leader and write to it in a single line, because it steps down within a second:',
-          command: `dsc chaos isolate ${leader} && dsc call ${leader} PUT '/track?ack=one' -d '{"value":9}'`,
+          next: `A leader that's alone steps down within a second. For more time, run dsc start session-5 --set ELECTION_MIN_MS=15000 --set ELECTION_MAX_MS=20000. Then run dsc chaos isolate ${leader} (if it's the leader), and:`,
+          command: `dsc call ${leader} PUT "/track?ack=one" value:=9`,
         };
       }
       const { entry, leader } = written;

@@ -27,7 +27,7 @@ export const experiments: Experiment[] = [
       }
       return {
         missing: 'all clients are sending their pings.',
-        next: 'Freeze one with kill -STOP, and run dsc exercise 8.3 five seconds later.',
+        next: 'Freeze one (dsc book troubleshooting says how), and run dsc exercise 8.3 five seconds later.',
       };
     },
   },

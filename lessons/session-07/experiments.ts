@@ -38,7 +38,7 @@ export const experiments: Experiment[] = [
       }
       return {
         missing: 'in every room, the timestamps are in the same order as the numbers.',
-        next: 'Talk, then dsc chaos kill chat2, then CLOCK_SKEW_MS=-60000 dsc chaos restart chat2, and talk again.',
+        next: 'Talk, then dsc chaos kill chat2, then dsc chaos restart chat2 --set CLOCK_SKEW_MS=-60000, and talk again.',
       };
     },
   },

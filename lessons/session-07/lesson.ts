@@ -13,7 +13,7 @@ export const lesson: Lesson = {
       'A message that arrives at the wrong server; a client that comes back; a buffer that waits for 18',
     demo: 'Clocks lie: an answer that is older than its question',
     exercise: 'sequence, catchUp, OrderingBuffer.accept',
-    run: 'dsc verify; dsc chaos partition "chat1|chat2"',
+    run: 'dsc verify; dsc chaos partition chat1 chat2',
     summary: 'The number machine broke. Which server takes over?',
   },
   exercises: [
@@ -29,7 +29,7 @@ export const lesson: Lesson = {
   routine: ['GET /health', 'ping', 'pong', 'POST /_presence', 'POST /_subscribe'],
   tryNext: [
     {
-      command: 'dsc chaos partition "chat1|chat2"',
+      command: 'dsc chaos partition chat1 chat2',
       watch:
         'Write in a room whose messages the other server numbers, and you get room_unavailable. Heal the network, and the waiting message is sent once.',
     },

@@ -103,7 +103,7 @@ export const experiments: Experiment[] = [
       if (term === undefined || !nodes) {
         return {
           missing: 'every election had a winner.',
-          next: 'ELECTION_MIN_MS=500 ELECTION_MAX_MS=500 dsc start session-8, then dsc chaos delay 100ms, and then dsc chaos kill-leader',
+          next: 'dsc start session-8 --set ELECTION_MIN_MS=500 --set ELECTION_MAX_MS=500, then dsc chaos delay 100ms, and then dsc chaos kill-leader',
         };
       }
       const next = reigns.find((reign) => reign.term > term);

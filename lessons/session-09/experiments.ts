@@ -25,8 +25,8 @@ export const experiments: Experiment[] = [
         const name = leader ?? 'node1';
         return {
           missing: 'no command has timed out.',
-          next: 'Isolate the leader and send it a command in a single line, because it steps down within a second:',
-          command: `dsc chaos isolate ${name} && dsc call ${name} POST /command -d '{"key":"cinema","value":"Friday"}'`,
+          next: `A leader that's alone steps down within a second. For more time, run dsc start session-9 --set ELECTION_MIN_MS=15000 --set ELECTION_MAX_MS=20000. Then run dsc chaos isolate ${name} (if it's the leader), and:`,
+          command: `dsc call ${name} POST /command key=cinema value=Friday`,
         };
       }
       const { entry, acceptedAt, at } = waiting;

@@ -22,7 +22,7 @@ export const experiments: Experiment[] = [
       if (keys.length === 0)
         return {
           missing: 'nothing was written.',
-          next: `dsc call node1 PUT /kv/roof -d '{"value":"tiles"}'`,
+          next: 'dsc call node1 PUT /kv/roof value=tiles',
         };
       for (const key of keys) {
         const copies: (Held & { node: string })[] = [];
@@ -93,10 +93,11 @@ export const experiments: Experiment[] = [
         (entries) => new Set(entries.map(({ term }) => term)).size > 1,
       );
       if (!repeated) {
+        const follower = evidence.nodes.find(({ health }) => health?.role === 'follower')?.name ?? 'node1';
         return {
           missing: 'no request was repeated in a later term.',
           next: 'Send this before and after dsc chaos kill-leader:',
-          command: `curl -X POST -H 'X-Client-Id: ann' -H 'X-Request-Id: 1' ${evidence.nodes[0]!.url}/kv/bill -d '{"append":"milk "}'`,
+          command: `dsc call ${follower} POST /kv/bill X-Client-Id:ann X-Request-Id:1 append=milk`,
         };
       }
       const { key, value, clientId, requestId } = repeated[0]!.command!;

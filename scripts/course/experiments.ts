@@ -26,7 +26,7 @@ export async function checkExperiments(session: number): Promise<Problem[]> {
     let number = '';
     for (const [index, text] of lines.entries()) {
       number = /^(\d+)\. /.exec(text)?.[1] ?? number;
-      const exercise = /`dsc exercise ([\d.]+)`/.exec(text)?.[1];
+      const exercise = /`npx dsc exercise ([\d.]+)`/.exec(text)?.[1];
       if (exercise === undefined) continue;
       mentioned.add(exercise);
       const report = (message: string) =>
@@ -39,7 +39,7 @@ export async function checkExperiments(session: number): Promise<Problem[]> {
   const silent = known.filter((exercise) => !mentioned.has(exercise));
   const report = (message: string) => problems.push({ file, line: 1, message });
   for (const exercise of silent)
-    report(`exercise ${exercise} in the book doesn't say \`dsc exercise ${exercise}\``);
+    report(`exercise ${exercise} in the book doesn't say \`npx dsc exercise ${exercise}\``);
   if (known.length < FEWEST)
     report(`a session has at least ${FEWEST} experiments, and this one has ${known.length}`);
   if (predictions === 0)

@@ -1,4 +1,5 @@
 import { escapeHtml } from './escape-html.ts';
+import { CAPTION } from './transcript.ts';
 
 /** Roles in a node's output: `"state":"leader"`, but not the key `"leader":` or `kill-leader`. */
 const ROLES = /(?<![\w-])(leader|candidate|follower|killed|isolated)(?![\w-]|&quot;:)/g;
@@ -22,7 +23,7 @@ export function codeBlock(language: string, code: string, numbered = false): str
   return `<pre><code class="language-${language}">${lines.join('')}</code></pre>`;
 }
 
-/** Commands, each after a `$`, and their output, as HTML. */
+/** Commands, each after a `$` or described in parentheses, and their output, as HTML. */
 export function terminalBlock(record: string): string {
   const lines = record
     .trimEnd()
@@ -30,6 +31,7 @@ export function terminalBlock(record: string): string {
     .map((text) => {
       const html = escapeHtml(text);
       if (text.startsWith('$ ')) return `<span class="line typed"><i>$ </i>${html.slice(2)}\n</span>`;
+      if (CAPTION.test(text)) return `<span class="line typed told">${html}\n</span>`;
       return lineHtml(html.replace(ROLES, roleHtml).replace(/,(?=&quot;|\{)/g, ',<wbr>'));
     });
   return `<pre class="terminal"><code class="nohighlight">${lines.join('')}</code></pre>`;

@@ -1,6 +1,7 @@
 import { type Chapter, chapterNumber } from '../course/lessons/chapter.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { type Activity, SESSION_PLAN } from '../course/lessons/session-plan.ts';
+import { withNpx } from '../live/model/with-npx.ts';
 import type { Directive, Use } from './directive.ts';
 
 /**
@@ -25,12 +26,12 @@ function tables({ sources }: Use): string {
 function planOf({ number, title, steps }: Lesson, chapters: Chapter[]): string {
   const minutesIn = (activity: Activity) =>
     chapters.map(({ minutes }) => minutes[activity]).filter((minutes) => minutes > 0);
-  const quiz = chapters.map((chapter) => `\`dsc quiz ${chapterNumber(chapter)}\``).join(', ');
+  const quiz = chapters.map((chapter) => `\`npx dsc quiz ${chapterNumber(chapter)}\``).join(', ');
   const rows = SESSION_PLAN.map(({ activity, title }) => {
     const parts = minutesIn(activity);
     const sum = parts.reduce((total, each) => total + each, 0);
     const shares = parts.length > 1 ? ` (${parts.join(' + ')})` : '';
-    return `| ${title} | ${sum}${shares} | ${activity === 'quiz' ? quiz : inCell(steps[activity])} |`;
+    return `| ${title} | ${sum}${shares} | ${activity === 'quiz' ? quiz : inCell(withNpx(steps[activity]))} |`;
   });
   const heading = `**Session ${number}, ${title}: ${total(chapters)} minutes**`;
   return [heading, table('| part | minutes | what |', '| --- | --- | --- |', rows)].join('\n\n');

@@ -1,4 +1,8 @@
-/** A recorded terminal session: `book/transcripts/*.console`. */
+/**
+ * A recorded terminal session: `book/transcripts/*.console`. A command after `$` is shown, so it has to work in every
+ * shell. A command after `%` is for `sh`, and hidden. If there's a line in parentheses above it, the book shows that
+ * line in its place, and then its output: `(Alice types: hello)`.
+ */
 export interface Transcript {
   name: string;
   /** The commands run in a fresh cluster with this session's complete solution. */
@@ -8,13 +12,18 @@ export interface Transcript {
 
 export interface Step {
   command: string;
-  /** Whether the book shows the command (`$`), or it's only there as preparation (`%`). */
+  /** Whether the book shows the step and its output, or it's only there as preparation. */
   shown: boolean;
+  /** What the book shows instead of the command, with its parentheses. */
+  caption?: string;
   /** Without a trailing newline. */
   output: string;
   /** From 1. */
   line: number;
 }
+
+/** Matches a step's caption. */
+export const CAPTION = /^\(.+\)$/;
 
 /** @throws Error with `file:line` if the session's number is missing */
 export function parseTranscript(name: string, text: string): Transcript {
@@ -22,10 +31,21 @@ export function parseTranscript(name: string, text: string): Transcript {
   const session = Number(/^# session (\d+)$/.exec(head)?.[1]);
   if (!session) throw new Error(`${fileOf(name)}:1: the first line must be "# session <number>"`);
   const steps: Step[] = [];
+  const captionAt = (index: number) =>
+    CAPTION.test(lines[index] ?? '') && lines[index + 1]?.startsWith('% ') ? lines[index] : undefined;
   for (const [index, text] of lines.entries()) {
+    if (captionAt(index)) continue;
     const [, mark, command] = /^([$%]) (.+)$/.exec(text) ?? [];
     const step = steps.at(-1);
-    if (command) steps.push({ command, shown: mark === '$', output: '', line: index + 2 });
+    const caption = captionAt(index - 1);
+    if (command)
+      steps.push({
+        command,
+        shown: mark === '$' || Boolean(caption),
+        ...(caption && { caption }),
+        output: '',
+        line: index + 2,
+      });
     else if (step) step.output += `${text}\n`;
     else if (text !== '') throw new Error(`${fileOf(name)}:${index + 2}: output before the first command`);
   }
@@ -35,8 +55,9 @@ export function parseTranscript(name: string, text: string): Transcript {
 
 /** The transcript as the text of its file. */
 export function writeTranscript({ session, steps }: Transcript): string {
-  const lines = steps.flatMap(({ command, shown, output }) => [
-    `${shown ? '$' : '%'} ${command}`,
+  const lines = steps.flatMap(({ command, shown, caption, output }) => [
+    ...(caption ? [caption] : []),
+    `${shown && !caption ? '$' : '%'} ${command}`,
     ...(shown && output ? [output] : []),
   ]);
   return `# session ${session}\n${lines.join('\n')}\n`;
@@ -46,7 +67,7 @@ export function writeTranscript({ session, steps }: Transcript): string {
 export function shownText({ steps }: Transcript): string {
   return steps
     .filter(({ shown }) => shown)
-    .flatMap(({ command, output }) => [`$ ${command}`, ...(output ? [output] : [])])
+    .flatMap(({ command, caption, output }) => [caption ?? `$ ${command}`, ...(output ? [output] : [])])
     .join('\n');
 }
 

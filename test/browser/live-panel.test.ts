@@ -265,7 +265,7 @@ test('a prediction in the text is made and measured on the cluster beside it', a
 
 test.each([
   ['fundamentals/03-queue-system', { do: 'kill', args: ['worker1'], for: '7s' }],
-  ['data-store/05-cap-theorem', { do: 'partition', args: ['node1|node2,node3'] }],
+  ['data-store/05-cap-theorem', { do: 'partition', args: ['node1', 'node2,node3'] }],
 ])('the prediction in %s has the arguments of its command', async (chapter, action) => {
   const page = await read({}, `${chapter}.html`);
   const box = page.locator('aside.callout.predict');

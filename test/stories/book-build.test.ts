@@ -166,8 +166,8 @@ describe('the build fails and names the file and line for', () => {
     [
       'output that nobody checks',
       CHAPTER,
-      '$ dsc hint',
-      '$ dsc hint\nThink!',
+      '$ npx dsc hint',
+      '$ npx dsc hint\nThink!',
       /02-message-passing\.md:\d+: output that nobody checks/,
     ],
   ])('%s', async (_, file, from, to, message) => {

@@ -130,6 +130,14 @@ describe('a transcript', () => {
     expect(shownText(transcript)).toBe('$ dsc a\none\n\ntwo\n$ dsc b');
   });
 
+  test('can describe a step in words, and show only its output', () => {
+    const told = "# session 6\n$ dsc a\n(output)\n(Bob's terminal shows:)\n% cat bob.txt\nhello\n% sleep 1\n";
+    const transcript = parseTranscript('x', told);
+    expect(shownText(transcript)).toBe("$ dsc a\n(output)\n(Bob's terminal shows:)\nhello");
+    expect(transcript.steps.map(({ output }) => output)).toEqual(['(output)', 'hello', '']);
+    expect(writeTranscript(transcript)).toBe(told);
+  });
+
   test('is refused with file and line if it has no session, or output before the first command', () => {
     expect(() => parseTranscript('x', '$ a')).toThrow('book/transcripts/x.console:1: ');
     expect(() => parseTranscript('x', '# session 1\nout')).toThrow('book/transcripts/x.console:2: ');

@@ -72,7 +72,7 @@ test('each row of the schedule has as many cells as its header, whatever the tex
   const content: string = JSON.parse(stdout).items[0].Chapter.content;
   const tables = content.match(/(?:^\|.*\n?)+/gm)!;
   expect(tables.length).toBeGreaterThan(10);
-  expect(tables.join('\n')).toContain('node1\\|node2');
+  expect(tables.join('\n')).toContain('| npx dsc verify; npx dsc chaos partition node1 "node2,node3" |');
   for (const table of tables) {
     const bars = table
       .trim()

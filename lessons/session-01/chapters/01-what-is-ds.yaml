@@ -1,5 +1,5 @@
 page: fundamentals/01-what-is-ds.md
-minutes: { review: 5, concept: 9, diagram: 1, demo: 6, exercise: 3, run: 4, quiz: 4 }
+minutes: { review: 5, concept: 10, diagram: 1, demo: 6, exercise: 3, run: 3, quiz: 4 }
 
 objectives:
   difference: say what makes a distributed system different from a program on one computer
@@ -103,7 +103,7 @@ quiz:
       - text: 3, because node1 made three attempts.
         why: That would happen if node2 handled every copy it gets. But it recognizes a copy by its id.
     try:
-      command: dsc chaos pause node2
+      command: npx dsc chaos pause node2
       transcript: paused-node
       shows: '"counter": 1'
 
@@ -123,7 +123,7 @@ quiz:
       - text: The message, once for each attempt.
         why: Each attempt was lost on the way. And a node that remembers ids lists a message only once.
     try:
-      command: dsc chaos isolate node2
+      command: npx dsc chaos isolate node2
       transcript: isolated-node
       shows: "[]"
 

@@ -1,5 +1,5 @@
 page: fundamentals/02-message-passing.md
-minutes: { concept: 14, diagram: 1, demo: 3, exercise: 22, run: 9, quiz: 4, summary: 1 }
+minutes: { concept: 14, diagram: 1, demo: 4, exercise: 22, run: 9, quiz: 4, summary: 1 }
 
 objectives:
   send: send a message with a limit for each attempt and a deadline for all of them
@@ -98,11 +98,9 @@ quiz:
       - text: It handles all five, because there was no stored reply yet when they arrived.
         why: That would happen if node2 stored only the finished reply. It stores the promise right away.
     try:
-      command: >-
-        for n in 1 2 3 4 5; do echo "$(curl -s http://localhost:8082/message -d
-        '{"id":"slow-1","type":"slow","from":"node1","to":"node2","data":{"ms":500}}')" & done; wait
+      command: npx dsc call node2 POST /message id=slow-1 type=slow from=node1 to=node2 data.ms:=500 --repeat 5 --every 0ms
       transcript: five-copies
-      shows: '[{"id":"slow-1","type":"slow","from":"node1","data":{"ms":500},"receivedAt":'
+      shows: '[ { "id": "slow-1", "type": "slow", "from": "node1", "data": { "ms": 500 }, "receivedAt":'
 
   - id: ch02-jitter
     objective: pauses
@@ -144,9 +142,9 @@ quiz:
       - text: It knows the id, and replies as before without handling the message.
         why: For that, the ids would have to be on disk. Here, they're only in memory.
     try:
-      command: dsc chaos kill node2
+      command: npx dsc chaos kill node2
       transcript: restart-forgets
-      shows: '[{"id":"pizza-1","type":"add"'
+      shows: '[ { "id": "pizza-1", "type": "add"'
 
   - id: ch02-new-id
     objective: answers

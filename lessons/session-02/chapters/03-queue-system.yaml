@@ -85,9 +85,9 @@ quiz:
       - text: As `failed`, because the worker didn't finish it.
         why: One failed delivery isn't the end of a task. And the broker doesn't know about this one yet.
     try:
-      command: dsc chaos kill worker1
+      command: npx dsc chaos kill worker1
       transcript: dead-worker
-      shows: '"processing":1'
+      shows: '"processing": 1'
 
   - id: ch03-acknowledge
     objective: twice
@@ -127,7 +127,7 @@ quiz:
       - text: "`pending`. There are two results now, so the task is done again."
         why: A late report changes nothing at all. A completed task stays completed.
     try:
-      command: dsc chaos pause worker1
+      command: npx dsc chaos pause worker1
       transcript: paused-worker
       shows: "worker1 ends task dish: lease_lost"
 
@@ -157,6 +157,6 @@ quiz:
         right: true
         why: It's delivered once, and then there are three retries. After the fourth failure, it's a dead letter.
     try:
-      command: dsc call broker POST /task -d '{"id":"poison","data":{"op":"fail","times":99}}'
+      command: npx dsc call broker POST /task id=poison data.op=fail data.times:=99
       transcript: poison
       shows: "lease poison:4, retries 3"

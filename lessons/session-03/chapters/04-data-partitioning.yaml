@@ -74,9 +74,9 @@ quiz:
       - text: About 33, and some of them go from `node1` to `node2`.
         why: For that, one of `node2`'s points would have to move. But its points depend only on the name `node2`.
     try:
-      command: curl -s -X PUT http://localhost:8081/_ring -d '{"nodes":["node1","node2","node3"]}'
+      command: npx dsc call node1 PUT /_ring nodes.0=node1 nodes.1=node2 nodes.2=node3
       transcript: coats
-      shows: '"moved":36'
+      shows: '"moved": 36'
 
   - id: ch04-remainder
     objective: moves
@@ -118,7 +118,7 @@ quiz:
       - text: None
         why: There's an arc in front of every point, even if it's a small one.
     try:
-      command: for node in node1 node2 node3; do REPLICAS=1 VNODES=1 dsc chaos restart $node; done
+      command: npx dsc chaos restart node1 node2 node3 --set REPLICAS=1 --set VNODES=1
       transcript: one-point
       shows: "node3 13"
 
@@ -150,9 +150,9 @@ quiz:
       - text: "`node3`, and then `node3`, because it kept what it was given."
         why: A node keeps only the keys it owns. Otherwise, nobody would know where to look.
     try:
-      command: 'curl -s -X PUT http://localhost:8083/apple -d ''{"value": "red"}'''
+      command: npx dsc call node3 PUT /apple value=red
       transcript: any-node
-      shows: '"servedBy":"node2"'
+      shows: '"servedBy": "node2"'
 
   - id: ch04-hot-key
     objective: limits

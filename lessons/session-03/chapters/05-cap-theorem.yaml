@@ -62,7 +62,7 @@ quiz:
       - text: 200 and 200, because each node has its own copy.
         why: That's `ap`. In `cp`, having your own copy isn't enough.
     try:
-      command: dsc chaos partition 'node1|node2,node3'
+      command: npx dsc chaos partition node1 "node2,node3"
       transcript: cut-cp
       shows: "balance -> 503"
 
@@ -81,7 +81,7 @@ quiz:
         right: true
         why: The 70 has the larger timestamp. `/_conflicts` lists the write of 80, and that's all that's left of it.
     try:
-      command: for node in node1 node2 node3; do MODE=ap dsc chaos restart $node; done
+      command: npx dsc chaos restart node1 node2 node3 --set MODE=ap
       transcript: cut-ap
       shows: "the larger timestamp wins"
 
@@ -99,7 +99,7 @@ quiz:
       - text: The side with `node2`, because that's the first owner.
         why: The first owner has no special rights here. It takes a majority of the owners.
     try:
-      command: for node in node1 node2 node3; do REPLICAS=2 dsc chaos restart $node; done
+      command: npx dsc chaos restart node1 node2 node3 --set REPLICAS=2
       transcript: two-owners
       shows: "only node2 can be reached"
 
@@ -119,7 +119,7 @@ quiz:
       - text: "`first` from `node1`, and `second` from `node2`."
         why: All owners apply the same rule to the same two timestamps, and `node2` is no exception.
     try:
-      command: MODE=ap CLOCK_SKEW_MS=-5000 dsc chaos restart node2
+      command: npx dsc chaos restart node2 --set MODE=ap --set CLOCK_SKEW_MS=-5000
       transcript: slow-clock
       shows: '"value": "first",'
 

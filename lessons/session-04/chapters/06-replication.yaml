@@ -1,5 +1,5 @@
 page: data-store/06-replication.md
-minutes: { review: 5, concept: 16, diagram: 1, demo: 9, exercise: 23, run: 7, quiz: 4, summary: 1 }
+minutes: { review: 5, concept: 16, diagram: 1, demo: 10, exercise: 23, run: 7, quiz: 4, summary: 1 }
 
 objectives:
   log: explain why a single log, applied in order, keeps copies identical
@@ -67,7 +67,7 @@ quiz:
         right: true
         why: Two of three have it on disk. `node3` gets it whenever it gets it.
     try:
-      command: dsc chaos delay 1500ms node3
+      command: npx dsc chaos delay 1500ms node3
       transcript: slow-copy
       shows: "node2: 1, node3: 0"
 
@@ -109,9 +109,9 @@ quiz:
       - text: A 404, because the data was on the leader.
         why: It's on all three nodes.
     try:
-      command: dsc chaos kill-leader
+      command: npx dsc chaos kill-leader
       transcript: kill-leader
-      shows: '"error":"timeout"'
+      shows: '"error": "timeout"'
 
   - id: ch06-two-leaders
     objective: election
@@ -141,7 +141,7 @@ quiz:
         right: true
         why: The last entry of B has the later term. In term 2, there was a leader with a majority, and A missed it.
     try:
-      command: dsc chaos isolate node1
+      command: npx dsc chaos isolate node1
       transcript: long-wrong-log
       shows: "no_such_key"
 
@@ -159,6 +159,6 @@ quiz:
       - text: It stays on `node1`, because that node has it in its log.
         why: "`node1` is a follower now, and its log becomes a copy of the one on `node2`."
     try:
-      command: dsc chaos isolate node1
+      command: npx dsc chaos isolate node1
       transcript: cut-leader
       shows: "is in the leader's log, but not enough nodes"

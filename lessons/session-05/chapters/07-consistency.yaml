@@ -1,5 +1,5 @@
 page: data-store/07-consistency.md
-minutes: { review: 5, concept: 16, diagram: 2, demo: 7, exercise: 22, run: 6, quiz: 4, summary: 2 }
+minutes: { review: 5, concept: 16, diagram: 2, demo: 9, exercise: 22, run: 6, quiz: 4, summary: 2 }
 
 objectives:
   stale: explain where a stale read comes from, and when it's a bug
@@ -59,9 +59,9 @@ quiz:
         right: true
         why: "`eventual` makes no promise about age. `quorum` does, and a node that can't keep a promise says so."
     try:
-      command: dsc chaos isolate node3
+      command: npx dsc chaos isolate node3
       transcript: stale-read
-      shows: '"value":4,"version":2,"servedBy":"node3"'
+      shows: '"value": 4, "version": 2, "servedBy": "node3"'
 
   - id: ch07-election
     objective: levels
@@ -75,9 +75,9 @@ quiz:
       - text: All of them, because two of three nodes are alive.
         why: Two of three can elect a leader, and then `strong` reads work again. Until then, they don't.
     try:
-      command: dsc chaos kill-leader
+      command: npx dsc chaos kill-leader
       transcript: no-leader-reads
-      shows: '"servedBy":"node3"'
+      shows: '"servedBy": "node3"'
 
   - id: ch07-invisible
     objective: levels
@@ -147,7 +147,7 @@ quiz:
       - text: The value is on `node1`, but not on the others.
         why: All the logs end up the same. A value never stays on just some of the nodes.
     try:
-      command: dsc chaos isolate node1
+      command: npx dsc chaos isolate node1
       transcript: hope
       shows: no_such_key
 
@@ -165,6 +165,6 @@ quiz:
       - text: Only `strong` reads, because they go to the leader.
         why: "`quorum` doesn't go to the leader, but it does ask other nodes."
     try:
-      command: dsc chaos delay 100ms node2
+      command: npx dsc chaos delay 100ms node2
       transcript: bill
       shows: "consistency=quorum -> 200"

@@ -112,7 +112,7 @@ quiz:
       - text: Nothing at all, because the connection never breaks.
         why: The server breaks it after ten seconds without a ping.
     try:
-      command: dsc chat --user bob --room garden
+      command: npx dsc chat --user bob --room garden
       transcript: silent-client
       shows: "alice is gone"
 

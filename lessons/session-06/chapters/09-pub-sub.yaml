@@ -77,7 +77,7 @@ quiz:
         right: true
         why: Nothing is kept. He gets what's said from the moment he joins the room.
     try:
-      command: dsc chat --user bob --room garden
+      command: npx dsc chat --user bob --room garden
       transcript: late-listener
       shows: "#3 alice: Hello, Bob."
 
@@ -119,7 +119,7 @@ quiz:
         right: true
         why: A member is a connection, but presence is about a person. Bob is offline when his *last* connection is gone.
     try:
-      command: dsc chat --user bob --room garden
+      command: npx dsc chat --user bob --room garden
       transcript: two-windows
       shows: "- bob is here\n#1 alice: Is Bob still there?"
 
@@ -137,6 +137,6 @@ quiz:
       - text: Bob sees it a little later.
         why: Nothing carries it from `chat1` to `chat2`.
     try:
-      command: dsc chat --user bob --room garden --node chat2
+      command: npx dsc chat --user bob --room garden --node chat2
       transcript: two-servers
       shows: "#1 bob: hi"

@@ -48,7 +48,7 @@ quiz:
       - text: The answer has the smaller number, because messages are sorted by time.
         why: The number is one more than the last one. No clock is involved.
     try:
-      command: CLOCK_SKEW_MS=-60000 dsc chaos restart chat2
+      command: npx dsc chaos restart chat2 --set CLOCK_SKEW_MS=-60000
       transcript: clock-set-back
       shows: "#2 bob: My answer is yes."
 
@@ -94,7 +94,7 @@ quiz:
         right: true
         why: Message 2 was on disk before the server acknowledged it. The next number is one more than the last one on disk.
     try:
-      command: dsc chaos kill chat2
+      command: npx dsc chaos kill chat2
       transcript: killed-sequencer
       shows: "#3 alice: three"
 
@@ -154,6 +154,6 @@ quiz:
       - text: It's lost, because the sequencer never got it.
         why: The client still has it, because it never got an `ack`.
     try:
-      command: "dsc chaos partition 'chat1|chat2'"
+      command: npx dsc chaos partition chat1 chat2
       transcript: cut-servers
       shows: "room_unavailable"

@@ -72,7 +72,7 @@ quiz:
         right: true
         why: One of three can't decide anything. When a second node is back, one of the two is elected.
     try:
-      command: dsc chaos kill-leader
+      command: npx dsc chaos kill-leader
       transcript: two-of-three
       shows: '"state": "candidate"'
 

@@ -1,5 +1,5 @@
 page: consensus/12-raft-algorithm.md
-minutes: { concept: 11, diagram: 1, demo: 6, run: 1, quiz: 4 }
+minutes: { concept: 11, diagram: 1, demo: 7, run: 1, quiz: 4 }
 
 objectives:
   terms: explain what a term is, what a node does when it hears of an earlier or a later one, and what a high term doesn't mean
@@ -56,9 +56,9 @@ quiz:
       - text: It's in term 1, and its leader is `node2`.
         why: Every message carries a term, and a node that hears of a later one enters it immediately.
     try:
-      command: dsc chaos kill-leader
+      command: npx dsc chaos kill-leader
       transcript: terms
-      shows: '"state":"follower","currentTerm":2,"votedFor":null,"leader":"node2"'
+      shows: '"state": "follower", "currentTerm": 2, "votedFor": null, "leader": "node2"'
 
   - id: ch12-cut-off
     objective: terms
@@ -76,7 +76,7 @@ quiz:
           The election is unnecessary, but harmless. The winner depends on the logs and on whose timer fires first, not on who has
           the highest term.
     try:
-      command: dsc chaos isolate node3
+      command: npx dsc chaos isolate node3
       transcript: cut-off-and-back
       shows: '"currentTerm":6'
 
@@ -122,7 +122,7 @@ quiz:
 
   - id: ch12-two-leaders
     objective: terms
-    ask: "`dsc status` shows two nodes that claim to be the leader. Does that break one of Raft's promises?"
+    ask: "`npx dsc status` shows two nodes that claim to be the leader. Does that break one of Raft's promises?"
     options:
       - text: Only if both are in the same term.
         right: true

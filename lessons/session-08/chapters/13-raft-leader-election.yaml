@@ -67,7 +67,7 @@ quiz:
           In the next term, both become candidates again and vote for themselves first. And there can't be two leaders in one
           term.
     try:
-      command: dsc chaos delay 150ms
+      command: npx dsc chaos delay 150ms
       transcript: equal-timers
       shows: '"state":"candidate","currentTerm":6'
 
@@ -112,7 +112,7 @@ quiz:
           The vote was on disk. Once the disk is wiped, the node forgets its vote, and two candidates end up with a vote from the
           same node in the same term.
     try:
-      command: dsc chaos restart node2 --wipe
+      command: npx dsc chaos restart node2 --wipe
       transcript: wiped-voter
       shows: '"voteGranted": false'
 
@@ -162,9 +162,9 @@ quiz:
       - text: Two, in the same term.
         why: That would be the end of Raft. The new leader was elected in a later term.
     try:
-      command: dsc chaos isolate node1
+      command: npx dsc chaos isolate node1
       transcript: two-leaders
-      shows: '"term":1'
+      shows: '"term": 1'
 
   - id: ch13-candidate
     objective: give-way

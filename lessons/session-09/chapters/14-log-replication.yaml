@@ -1,5 +1,5 @@
 page: consensus/14-log-replication.md
-minutes: { review: 5, concept: 24, diagram: 1, demo: 14, exercise: 25, run: 6, quiz: 4, summary: 1 }
+minutes: { review: 5, concept: 24, diagram: 1, demo: 15, exercise: 25, run: 6, quiz: 4, summary: 1 }
 
 objectives:
   matching: explain what index and term together identify, and why a single question is enough to compare two whole logs
@@ -82,9 +82,9 @@ quiz:
       - text: They win, because `node1`'s log is longer.
         why: Its last term is 1. A node that has an entry from term 2 doesn't vote for it.
     try:
-      command: dsc chaos isolate node1
+      command: npx dsc chaos isolate node1
       transcript: two-diaries
-      shows: '"index":3,"term":2'
+      shows: '"index": 3, "term": 2'
 
   - id: ch14-next-index
     objective: repair
@@ -112,9 +112,7 @@ quiz:
         right: true
         why: Nothing differs, so nothing is removed. And this message says nothing about entries 2 and 3.
     try:
-      command: >-
-        dsc call node2 POST /raft -d
-        '{"type":"AppendEntries","term":5,"from":"node1","to":"node2","data":{"prevLogIndex":0,"prevLogTerm":0,"entries":[{"index":1,"term":5,"command":null}],"leaderCommit":0}}'
+      command: npx dsc call node2 POST /raft type=AppendEntries term:=5 from=node1 to=node2 data.prevLogIndex:=0 data.prevLogTerm:=0 data.entries.0.index:=1 data.entries.0.term:=5 data.entries.0.command:=null data.leaderCommit:=0
       transcript: old-message
       shows: '"matchIndex": 1'
 
@@ -168,9 +166,9 @@ quiz:
           It's in the leader's log, and the leader keeps replicating it. If another node had been elected instead, the command
           could have disappeared.
     try:
-      command: dsc chaos isolate node1
+      command: npx dsc chaos isolate node1
       transcript: maybe
-      shows: '"command":{"key":"cinema","value":"Friday"'
+      shows: '"command": { "key": "cinema", "value": "Friday"'
 
   - id: ch14-believe
     objective: follower-commit
@@ -186,8 +184,6 @@ quiz:
       - text: 0, because it refuses the heartbeat.
         why: The heartbeat passes the test. The node has entry 2 from term 5.
     try:
-      command: >-
-        dsc call node2 POST /raft -d
-        '{"type":"AppendEntries","term":6,"from":"node3","to":"node2","data":{"prevLogIndex":2,"prevLogTerm":5,"entries":[],"leaderCommit":3}}'
+      command: npx dsc call node2 POST /raft type=AppendEntries term:=6 from=node3 to=node2 data.prevLogIndex:=2 data.prevLogTerm:=5 data.entries:="[]" data.leaderCommit:=3
       transcript: careful-heartbeat
-      shows: '"commitIndex":2'
+      shows: '"commitIndex": 2'

@@ -1,5 +1,5 @@
 page: consensus/15-consensus-system.md
-minutes: { review: 5, concept: 19, diagram: 1, demo: 6, exercise: 24, run: 7, quiz: 4, summary: 2 }
+minutes: { review: 5, concept: 19, diagram: 1, demo: 9, exercise: 24, run: 7, quiz: 4, summary: 2 }
 
 objectives:
   apply: explain what a replicated state machine is, and what its apply is allowed to depend on
@@ -83,9 +83,9 @@ quiz:
         right: true
         why: The node can't find out whether its value is the newest, and it says so. A 503 is a response, too.
     try:
-      command: dsc chaos isolate node1
+      command: npx dsc chaos isolate node1
       transcript: old-leader-reads
-      shows: '"error":"no_quorum"'
+      shows: '"error": "no_quorum"'
 
   - id: ch15-new-leader
     objective: reads
@@ -113,9 +113,9 @@ quiz:
       - text: A 409, because the number has already been used.
         why: The same number means a repeated request, and that gets the same response. The 409 is for a smaller number.
     try:
-      command: dsc chaos kill-leader
+      command: npx dsc chaos kill-leader
       transcript: asked-twice
-      shows: '"key":"bill","value":"milk "'
+      shows: '"key": "bill", "value": "milk "'
 
   - id: ch15-raft-alone
     objective: limits
@@ -145,9 +145,9 @@ quiz:
       - text: None at all, because the map was only in memory.
         why: The map was, but the log is on disk, and the nodes apply it again.
     try:
-      command: dsc chaos kill node3
+      command: npx dsc chaos kill node3
       transcript: all-down
-      shows: '"value":"straw"'
+      shows: '"value": "straw"'
 
   - id: ch15-choose
     objective: choose

@@ -8,6 +8,7 @@ import type { Experiment, Finding } from '../../verify/experiment.ts';
 import { LiveEvidence } from '../../verify/live-evidence.ts';
 import { loadExperiments } from '../../verify/load-checks.ts';
 import type { Context } from '../context.ts';
+import { asTyped } from '../output/as-typed.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { findTarget, requireStack, type SessionTarget } from '../session/session-target.ts';
 
@@ -145,6 +146,6 @@ function describe({ exercise, task, outcome }: Experiment, finding: Finding, con
     line(`${paint.yellow('?')} ${exercise}  `, task),
     line('    So far: ', finding.missing),
     line('    Next: ', finding.next),
-    ...(finding.command ? [`    ${finding.command}`] : []),
+    ...(finding.command ? [`    ${asTyped(finding.command)}`] : []),
   ];
 }

@@ -89,7 +89,7 @@ async function list(workspace: string, options: ReplayOptions, context: Context)
     context.print(JSON.stringify({ runs }));
     return ExitCode.ok;
   }
-  if (runs.length === 0) context.print("You haven't run dsc verify here yet.");
+  if (runs.length === 0) context.say("You haven't run dsc verify here yet.");
   const rows = runs.map(({ id, session, verdict, failed }) => [
     id,
     `session ${session}`,

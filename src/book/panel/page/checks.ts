@@ -1,4 +1,5 @@
 import type { CheckState, RunState } from '../../../live/model/cluster-model.ts';
+import { withNpx } from '../../../live/model/with-npx.ts';
 import type { CheckResult } from '../../../verify/verdict.ts';
 import { element, keyed, write } from './dom.ts';
 import { timelineView } from './timeline.ts';
@@ -33,7 +34,7 @@ export class Checks {
     const state = verdict === 'pass' ? 'all kept' : verdict && WORDS[verdict];
     write(
       this.#summary,
-      run ? `${kept} of ${checks.length} kept · ${state}` : "You haven't run dsc verify yet.",
+      run ? `${kept} of ${checks.length} kept · ${state}` : "You haven't run npx dsc verify yet.",
     );
     keyed(
       this.#list,
@@ -80,11 +81,11 @@ function why({ id, failure, problem, hints, chapter }: CheckResult, run: string)
         ['Expected', [failure.expected]],
         ['Seen', [failure.seen]],
         ['Evidence', failure.evidence],
-        ['Hint', [hints[0]]],
+        ['Hint', [withNpx(hints[0] ?? '')]],
       ]
     : [
         ['Why', [problem?.why ?? '']],
-        ['Next', [problem?.next ?? '']],
+        ['Next', [withNpx(problem?.next ?? '')]],
       ];
   const rows = facts
     .filter(([, texts]) => texts.length > 0)

@@ -1,4 +1,5 @@
 import type { LiveEvent } from '../../../live/model/events.ts';
+import { withNpx } from '../../../live/model/with-npx.ts';
 import type { LearnersCode, PanelAction, PanelBackend, RecordedCheck } from '../backend.ts';
 
 /** A batch of events from the server. */
@@ -45,7 +46,7 @@ export class Connection {
    */
   async act(action: PanelAction): Promise<string> {
     const { did } = await this.#post('act', action);
-    return did;
+    return withNpx(did);
   }
 
   /** See `PanelBackend`. @throws Refused */
@@ -79,11 +80,11 @@ export class Connection {
 
   async #ask(path: string, options: RequestInit = {}): Promise<any> {
     const response = await fetch(`${path_to_root}live/${path}`, options).catch(() => {
-      throw new Refused("This book's server isn't responding. Run dsc book to restart it.");
+      throw new Refused("This book's server isn't responding. Run npx dsc book to restart it.");
     });
     if (response.status === 403) throw new Refused(MOVED);
     const body = await response.json();
     if (response.ok) return body;
-    throw new Refused([body.error, body.why, body.fix].filter(Boolean).join(' '), body.code);
+    throw new Refused(withNpx([body.error, body.why, body.fix].filter(Boolean).join(' ')), body.code);
   }
 }

@@ -256,7 +256,7 @@ class Panel {
     const about = cluster
       ? `Session ${cluster.session}: ${cluster.title} · ${running} of ${nodes.length} nodes running · ${cluster.runtime}`
       : cluster === null
-        ? 'No nodes are running. In a terminal: dsc start session-1'
+        ? 'No nodes are running. In a terminal: npx dsc start session-1'
         : 'Looking for your nodes ...';
     write(
       this.#about,

@@ -3,8 +3,8 @@ import type { PredictedAction } from '../backend.ts';
 import type { Connection } from './connection.ts';
 import { button, element, write } from './dom.ts';
 
-/** A word of a command, which can be in single quotes. */
-const WORD = /'([^']*)'|\S+/g;
+/** A word of a command, which can be in double quotes. */
+const WORD = /"([^"]*)"|\S+/g;
 
 /**
  * Turns the page's "Predict, break, compare" boxes into forms that try the fault on the cluster beside the
@@ -21,11 +21,11 @@ export function enablePredictions(connection: Connection): void {
 }
 
 /**
- * The fault in `dsc chaos partition 'node1|node2,node3' --for 7s --predict`. Undefined for any other text.
+ * The fault in `npx dsc chaos partition node1 "node2,node3" --for 7s --predict`. Undefined for any other text.
  */
 function predictedIn(command: string): PredictedAction | undefined {
   const words = Array.from(command.matchAll(WORD), ([word, quoted]) => quoted ?? word);
-  const [dsc, chaos, fault, ...rest] = words;
+  const [, dsc, chaos, fault, ...rest] = words;
   if (dsc !== 'dsc' || chaos !== 'chaos' || fault === undefined || rest.pop() !== '--predict')
     return undefined;
   const option = rest.indexOf('--for');
