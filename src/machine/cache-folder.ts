@@ -1,8 +1,12 @@
-import { lstatSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
+import { createTemporaryFolder } from './files.ts';
 import { homeFolder, userName } from './this-user.ts';
 import { UserError } from './user-error.ts';
+
+/** A folder for code that's older than this was left behind by a crash, ms. */
+const ABANDONED_AFTER_MS = 7 * 24 * 3_600_000;
 
 /** Whether each folder is writable. Each is tried only once. */
 const found = new Map<string, boolean>();
@@ -31,6 +35,22 @@ export function cacheFolders(...parts: string[]): string[] {
 export function compileCache(): string | undefined {
   const usual = usualFolder();
   return usual && join(usual, 'compiled');
+}
+
+/**
+ * Creates a temporary folder for code that dsc bundles or runs. It's in the cache, because Node and esbuild
+ * look for packages and settings in every parent folder, and anyone can put those in /tmp.
+ * @returns its path without symbolic links
+ * @throws UserError `no-cache`
+ */
+export function createCodeFolder(purpose: string): string {
+  const parent = cacheFolder('code');
+  mkdirSync(parent, { recursive: true, mode: 0o700 });
+  for (const folder of readdirSync(parent).map((name) => join(parent, name))) {
+    const changedAt = lstatSync(folder, { throwIfNoEntry: false })?.mtimeMs ?? Infinity;
+    if (Date.now() - changedAt > ABANDONED_AFTER_MS) rmSync(folder, { recursive: true, force: true });
+  }
+  return createTemporaryFolder(purpose, parent);
 }
 
 /** One line for the user if this command had to create the temporary folder. */

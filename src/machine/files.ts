@@ -15,11 +15,11 @@ const RETRIES = isWindows ? 20 : 0;
 const RETRY_MS = 10;
 
 /**
- * Creates a temporary folder that only this user can open.
+ * Creates a temporary folder that only this user can open. For code, use `createCodeFolder`.
  * @returns its path without symbolic links, which is how Node and esbuild report the files in it
  */
-export function createTemporaryFolder(purpose: string): string {
-  return realpathSync.native(mkdtempSync(join(tmpdir(), `dsc-${purpose}-`)));
+export function createTemporaryFolder(purpose: string, parent = tmpdir()): string {
+  return realpathSync.native(mkdtempSync(join(parent, `dsc-${purpose}-`)));
 }
 
 /** Renames a file or a folder. A file replaces the one that's already there. */

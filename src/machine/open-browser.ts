@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import open from 'open';
 import { atomicWrite, PRIVATE } from './atomic-write.ts';
+import { isWindows } from './system.ts';
 
 /**
  * Opens a URL in the user's browser.
@@ -11,7 +12,7 @@ import { atomicWrite, PRIVATE } from './atomic-write.ts';
  */
 export async function openInBrowser(url: string, privateIn?: string): Promise<void> {
   // Windows hides command lines from other users.
-  const isWindowsBrowser = process.platform === 'win32' || process.env.WSL_DISTRO_NAME !== undefined;
+  const isWindowsBrowser = isWindows || process.env.WSL_DISTRO_NAME !== undefined;
   if (privateIn === undefined || isWindowsBrowser) return void (await open(url));
   const page = join(privateIn, 'open.html');
   const html = `<!DOCTYPE html><meta http-equiv="refresh" content="0; url=${url}"><a href="${url}">${url}</a>\n`;

@@ -1,7 +1,7 @@
-import { mkdir, stat, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, readdir, stat, utimes, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { cacheFolder, cacheFolders, cacheNotice } from '../../src/machine/cache-folder.ts';
+import { cacheFolder, cacheFolders, cacheNotice, createCodeFolder } from '../../src/machine/cache-folder.ts';
 import { userName } from '../../src/machine/this-user.ts';
 import { registeredStacks, registerStack, unregisterStack } from '../../src/stack/registry.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -46,4 +46,12 @@ test('a stack is found in either cache', async () => {
   expect((await registeredStacks()).map(({ project }) => project)).toEqual(['before', 'since']);
   await unregisterStack('since');
   expect((await registeredStacks()).map(({ project }) => project)).toEqual(['before']);
+});
+
+test('folders for code that a crash left behind are removed, but not those that might be in use', async () => {
+  vi.stubEnv('XDG_CACHE_HOME', '');
+  const [abandoned, inUse] = [createCodeFolder('a'), createCodeFolder('b')];
+  await utimes(abandoned, 0, 0);
+  const latest = createCodeFolder('c');
+  expect((await readdir(cacheFolder('code'))).sort()).toEqual([basename(inUse), basename(latest)]);
 });

@@ -3,7 +3,8 @@ import { basename, join } from 'node:path';
 import { Script } from 'node:vm';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
-import { createTemporaryFolder, removeFolder } from '../../machine/files.ts';
+import { createCodeFolder } from '../../machine/cache-folder.ts';
+import { removeFolder } from '../../machine/files.ts';
 import { moduleExtension } from '../../machine/package-root.ts';
 import { writeTree } from '../../machine/write-tree.ts';
 import { buildPageProgram, FOR_PAGES } from '../../stack/simulated/page/bundle.ts';
@@ -41,7 +42,7 @@ export function codeForPages(code: string, system: string): Promise<string> {
 
 /** @param write writes the system's code into a folder @returns an expression: a `CompiledProgram` */
 async function programForPages(system: string, write: (folder: string) => Promise<unknown>): Promise<string> {
-  const folder = createTemporaryFolder('page');
+  const folder = createCodeFolder('page');
   try {
     await write(folder);
     return await buildPageProgram(folder, system);

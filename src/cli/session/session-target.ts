@@ -12,7 +12,7 @@ import {
   stateFolder,
 } from '../../course/workspace/workspace.ts';
 import type { Observed } from '../../live/stack-observer.ts';
-import { createTemporaryFolder } from '../../machine/files.ts';
+import { createCodeFolder } from '../../machine/cache-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { reopenRuntime } from '../../stack/choose-runtime.ts';
@@ -124,7 +124,7 @@ export async function findContainers(target: SessionTarget): Promise<Runtime | u
 export async function solutionTarget(cwd: string, session?: string): Promise<SessionTarget> {
   const workspace = await findWorkspace(cwd);
   if (!workspace && session === undefined) await requireWorkspace(cwd);
-  const root = workspace ?? createTemporaryFolder('solution');
+  const root = workspace ?? createCodeFolder('solution');
   const progress = workspace ? await readProgress(workspace) : undefined;
   const lesson = await loadLesson(chooseSession(session, progress?.session ?? 0));
   const target = sessionTarget(root, lesson, progress?.languages ?? ['typescript']);

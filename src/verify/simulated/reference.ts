@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { createTemporaryFolder, removeFolder } from '../../machine/files.ts';
+import { createCodeFolder } from '../../machine/cache-folder.ts';
+import { removeFolder } from '../../machine/files.ts';
 import { writeSolution } from '../write-solution.ts';
 import { prepare } from './prepare.ts';
 import type { Task } from './tasks.ts';
@@ -29,7 +30,7 @@ export class Reference {
 
   async #setUp(workers: Workers, lesson: Lesson, composeFile: string): Promise<void> {
     // Nodes read their own files while they run, so the folder stays until the end.
-    this.#folder ??= createTemporaryFolder('reference');
+    this.#folder ??= createCodeFolder('reference');
     const folder = join(this.#folder, String(lesson.number));
     await writeSolution(folder, lesson.number);
     const code = { typescript: join(folder, 'typescript'), python: join(folder, 'python') };
