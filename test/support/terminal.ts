@@ -8,12 +8,17 @@ import { TEST_ENVIRONMENT } from './dsc.ts';
 const WITHIN_MS = 60_000;
 
 /** Runs dsc in a terminal until the end of the test. */
-export function dscInTerminal(words: readonly string[], cwd: string, columns = 80) {
+export function dscInTerminal(
+  words: readonly string[],
+  cwd: string,
+  columns = 80,
+  more: Record<string, string> = {},
+) {
   const command = [process.execPath, packagePath('bin', 'dsc.js'), ...words].join(' ');
   const { CI: _ci, ...env } = process.env;
   const child = execa('script', ['-qec', `stty columns ${columns} rows 40 && exec ${command}`, '/dev/null'], {
     cwd,
-    env: { ...env, ...TEST_ENVIRONMENT, TERM: 'xterm' },
+    env: { ...env, ...TEST_ENVIRONMENT, TERM: 'xterm', ...more },
     extendEnv: false,
     reject: false,
     all: true,
