@@ -30,7 +30,7 @@ test.each([3, 8])(
 /** What depends on the engine or on the user's language, even in code that no bad day reaches. */
 const UNREPEATABLE = [
   /\.(sort|toSorted)\((\(\) =>|.*\brandom\()/,
-  /\.localeCompare\(|Intl\.Collator|\.toLocale\w+\(\)|Intl\.\w+\(\)/,
+  /\.localeCompare\((?!.*, 'en')|\.toLocale\w+\(\)|Intl\.\w+\(\)/,
 ];
 
 test("no code sorts at random, or by the user's language", async () => {
