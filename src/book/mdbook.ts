@@ -97,8 +97,12 @@ async function runBehind(command: string, args: string[], signal: AbortSignal | 
   const identity = pid === undefined ? undefined : (identify(pid) ?? { pid, startedAt: 'gone' });
   const { PRIORITY_BELOW_NORMAL } = constants.priority;
   if (pid !== undefined && getPriority() < PRIORITY_BELOW_NORMAL) setPriority(pid, PRIORITY_BELOW_NORMAL);
+  // On an abort, execa would wait for the program's children, which keep its output open.
+  const killAll = () => identity && killOrphans(identity);
+  signal?.addEventListener('abort', killAll);
   const ended = await running;
-  if (identity) killOrphans(identity);
+  signal?.removeEventListener('abort', killAll);
+  killAll();
   return ended;
 }
 
