@@ -27,7 +27,9 @@ test('dsc call sends fields, headers, and a query, once or many times', async ()
     body: [{ index: 1 }],
   });
   expect((await run('call node1 GET /nothing --only value')).stdout).toContain('"error"');
-  expect(await run('call node1 PUT /kv/a value=1 -d {}')).toMatchObject({ exitCode: 2 });
+  for (const words of ['PUT /kv/a value=1 -d {}', '/health GET', 'GET /health --every 1s']) {
+    expect(await run(`call node1 ${words}`)).toMatchObject({ exitCode: 2 });
+  }
 
   await run('chaos kill node3');
   const unanswered = await run('call node3 GET /health --repeat 2 --every 0ms');

@@ -34,6 +34,8 @@ const MOST_COLUMNS = 120;
  * `--json`, both go to stdout. With `--repeat`, a request without a response doesn't stop the others.
  */
 export async function run(options: CallOptions, context: Context): Promise<ExitCode> {
+  if (options.every !== undefined && options.repeat === undefined)
+    throw misused('--every needs --repeat.', 'Add --repeat 100.');
   const everyMs = options.every === undefined ? undefined : parseDuration(options.every);
   const first = requestOf(options, 1);
   const { stack } = await requireStack(context.cwd);
@@ -63,13 +65,9 @@ type Request = ReturnType<typeof requestOf>;
 function requestOf({ method, path, items = [], data, repeat }: CallOptions, n: number) {
   const numbered = (text: string) => (repeat === undefined ? text : text.replaceAll('{n}', String(n)));
   const { body: fields, headers, query } = parseItems(items.map(numbered));
-  if (fields && data !== undefined) {
-    throw new UserError('The request has two bodies.', {
-      code: 'two-bodies',
-      fix: 'Use either --data or items such as to=node2.',
-      exitCode: ExitCode.usage,
-    });
-  }
+  if (fields && data !== undefined)
+    throw misused('The request has two bodies.', 'Use either --data or items such as to=node2.');
+  if (!/^[a-z]+$/i.test(method)) throw misused(`"${method}" isn't a method.`, 'dsc call node1 GET /health');
   const body = data === undefined ? fields && JSON.stringify(fields) : numbered(data);
   const more = query.size === 0 ? '' : `${path.includes('?') ? '&' : '?'}${query}`;
   return {
@@ -117,4 +115,8 @@ async function send(origin: string, request: Request, options: CallOptions, cont
   context.print(
     typeof value === 'string' ? text.trimEnd() : showJson(value, Math.min(context.width, MOST_COLUMNS)),
   );
+}
+
+function misused(what: string, fix: string): UserError {
+  return new UserError(what, { code: 'call-usage', fix, exitCode: ExitCode.usage });
 }
