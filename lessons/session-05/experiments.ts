@@ -52,7 +52,7 @@ export const experiments: Experiment[] = [
   },
   {
     exercise: '7.6',
-    task: 'Delay a follower by a second, write a value, and read it from that follower with and without your token.',
+    task: 'Delay a follower by ten seconds, write a value, and read it from that follower with and without your token.',
     outcome: 'With the token, the follower knew that its copy was too old for you, and asked the leader.',
     async observe(evidence) {
       const reads = (await evidence.messages()).filter(({ method }) => method === 'GET');

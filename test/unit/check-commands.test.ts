@@ -1,5 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { commandsOn, findInCode, problemOf } from '../../scripts/check-commands.ts';
+import { commandsOn, findInCode, learnersPages, problemOf } from '../../scripts/check-commands.ts';
+import { parseItems } from '../../src/cli/call/request-items.ts';
+import { buildProgram } from '../../src/cli/program/program.ts';
+import { packagePath } from '../../src/machine/package-root.ts';
 
 test.each([
   `npx dsc call node1 POST /send -d '{"to":"node2"}'`,
@@ -63,4 +67,15 @@ test.each([
   ['say("Run dsc chaos heal, and see \'what\' happens.")', 0],
 ])('%s has %d commands that work only in some shells', (code, count) => {
   expect(findInCode(code)).toHaveLength(count);
+});
+
+test("dsc understands every command in the book's blocks and transcripts", async () => {
+  const commands = learnersPages().flatMap((page) => commandsOn(readFileSync(packagePath(page), 'utf8')));
+  const typed = commands.filter(({ isInline, text }) => !isInline && /^npx dsc \w/.test(text));
+  expect(typed.length).toBeGreaterThan(300);
+  for (const text of new Set(typed.map(({ text }) => text))) {
+    const words = text.match(/(?:"[^"]*"|\S)+/g)!.map((word) => word.replaceAll('"', '').replace('{n}', '1'));
+    const program = buildProgram(async (_, { items = [] }) => void parseItems(items as string[]));
+    await expect(program.parseAsync(words.slice(2), { from: 'user' }), text).resolves.toBe(program);
+  }
 });
