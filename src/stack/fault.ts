@@ -81,7 +81,7 @@ const KINDS = {
   slow: {
     make: (node: string, share: number) => ({ kind: 'slow', node, share }),
     args: '<node> [share]',
-    does: "limit a node's CPU time (containers only)",
+    does: "limit a node's CPU time",
     parse: (typed) => {
       const share = parseShare(typed.amount() ?? '5%');
       return { kind: 'slow', node: typed.node(), share };

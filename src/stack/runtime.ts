@@ -120,10 +120,7 @@ export interface Runtime {
   pause(service: string): Promise<void>;
   resume(service: string): Promise<void>;
 
-  /**
-   * Limits the service to this share (0..1) of one processor; 1 removes the limit.
-   * Throws UserError `needs-containers` if this runtime can't do that.
-   */
+  /** Limits the service to this share (0..1) of one processor; 1 removes the limit. */
   slow(service: string, share: number): Promise<void>;
 
   state(service: string): Promise<NodeState>;

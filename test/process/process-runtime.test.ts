@@ -5,7 +5,7 @@ import { createServer, type Server } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { identify } from '../../src/machine/processes.ts';
+import { identify, processState } from '../../src/machine/processes.ts';
 import { readCompose } from '../../src/stack/compose/read-compose.ts';
 import { findLinks } from '../../src/stack/links.ts';
 import { NodeDidNotStart } from '../../src/stack/node-did-not-start.ts';
@@ -188,11 +188,6 @@ describe('a node', () => {
       const state = await until(ended, { withinMs: WITHIN_MS, everyMs: 0, what: 'node1 to end' });
       expect(state).toEqual({ status: 'exited', exitCode: 7, signal: null });
     }
-  });
-
-  test("can't be slowed down without a container, and dsc says so", async () => {
-    const { runtime } = await cluster();
-    await expect(runtime.slow('node1', 0.1)).rejects.toMatchObject({ code: 'needs-containers' });
   });
 
   test("reports why it can't be started", async () => {
@@ -641,10 +636,33 @@ describe('a stack', () => {
 
     test("removes faults that can't be injected", async () => {
       const { stack } = await create();
-      await expect(stack.faults.inject({ kind: 'slow', node: 'node1', share: 0.1 })).rejects.toMatchObject({
-        code: 'needs-containers',
-      });
+      const refusing = vi.spyOn(ProcessRuntime.prototype, 'pause').mockRejectedValue(new Error('refused'));
+      onTestFinished(() => refusing.mockRestore());
+      await expect(stack.faults.inject({ kind: 'pause', node: 'node1' })).rejects.toThrow('refused');
       expect(await kinds(stack)).toEqual([]);
+    });
+
+    test('slows down a node, which can still be paused and resumed, until heal', async () => {
+      const { stack } = await create();
+      await stack.run(['node1']);
+      const node = identify((await pidOf(stack, 'node1')) as number)!;
+      const becomes = (state: string) =>
+        until(() => processState(node) === state, { withinMs: WITHIN_MS, everyMs: 1, what: state });
+      await stack.faults.inject({ kind: 'slow', node: 'node1', share: 0.2 });
+      for (const state of ['paused', 'running', 'paused']) await becomes(state);
+      expect(await stack.state('node1')).toEqual({ status: 'running' });
+      expect(await stack.health('node1', WITHIN_MS)).toBeDefined();
+
+      await stack.faults.inject({ kind: 'pause', node: 'node1' });
+      expect(await stack.state('node1')).toEqual({ status: 'paused' });
+      await until(async () => !(await stack.health('node1')), { withinMs: WITHIN_MS, what: 'silence' });
+      await stack.faults.resume('node1');
+      expect(await stack.health('node1', WITHIN_MS)).toBeDefined();
+
+      await stack.faults.heal();
+      await expect(
+        until(() => processState(node) === 'paused', { withinMs: 500, what: 'a pause' }),
+      ).rejects.toThrow();
     });
 
     test('records faults that are injected at the same time, and heals them all', async () => {

@@ -5,6 +5,7 @@ import type { ProcessIdentity } from '../../machine/process-control.ts';
 import { killOrphans, stillRuns } from '../../machine/processes.ts';
 import { registerStack, unregisterStack } from '../registry.ts';
 import { readProcessRecords } from './records.ts';
+import { enforceThrottle } from './throttle.ts';
 
 /** How often the keeper checks the stack, ms. */
 const KEEPER_INTERVAL_MS = 250;
@@ -18,6 +19,7 @@ const RECORDED_WITHIN_MS = 10_000;
 /**
  * Looks after a stack's processes until the stack's home folder is removed. Then it kills them and exits.
  * - When a node dies, its child processes are killed, because they could hold its port.
+ * - Nodes that are slowed down get only their share of the time.
  * - Logs that grow too large are emptied, so they can't fill the disk.
  * - The registry is kept up to date, so `dsc stop --all` finds the stack even after its home has been moved.
  *
@@ -27,6 +29,7 @@ const RECORDED_WITHIN_MS = 10_000;
 export async function keep(project: string): Promise<never> {
   const running = new Map<string, ProcessIdentity>();
   const ended = new Set<string>();
+  const enforcing = new Set<string>();
   let isRecorded = false;
   for (let waitedMs = 0; ; waitedMs += KEEPER_INTERVAL_MS) {
     await pause(KEEPER_INTERVAL_MS);
@@ -44,6 +47,12 @@ export async function keep(project: string): Promise<never> {
       killOrphans(node);
       running.delete(key);
       ended.add(key);
+    }
+    for (const [key, node] of running) {
+      if (enforcing.has(key)) continue;
+      enforcing.add(key);
+      const done = () => enforcing.delete(key);
+      enforceThrottle('.', node).then(done, done);
     }
     // A full or read-only disk must not stop the keeper.
     await Promise.all([capLogs(), registerStack({ project, home, runtime: 'process' })]).catch(() => {});

@@ -43,6 +43,7 @@ import { PORT_TAKEN, type WireConfig } from '../wire/config.ts';
 import { followFile } from './follow-file.ts';
 import { LOOPBACK, moveProcess, placeProcesses, placeWire } from './place.ts';
 import { readProcessRecords, writeProcessRecord } from './records.ts';
+import { readThrottle, writeThrottle } from './throttle.ts';
 
 /** How long to wait for the wire's first response, ms. */
 const WIRE_WITHIN_MS = 20_000;
@@ -141,6 +142,7 @@ export class ProcessRuntime implements Runtime {
     const record = await this.#record(service);
     const began = performance.now();
     if (!record || processState(record) === 'gone') return { exitCode: null, ms: 0 };
+    await this.#notePause(record, false);
     if (!askToStop(record)) {
       throw new UserError(`dsc can't send a SIGTERM to ${service}.`, {
         code: NOT_ON_THIS_SYSTEM,
@@ -161,6 +163,7 @@ export class ProcessRuntime implements Runtime {
   async pause(service: string): Promise<void> {
     const record = await this.#record(service);
     if (!record) return;
+    await this.#notePause(record, true);
     pause(record);
     await until(() => processState(record) !== 'running', {
       withinMs: 5_000,
@@ -170,23 +173,31 @@ export class ProcessRuntime implements Runtime {
 
   async resume(service: string): Promise<void> {
     const record = await this.#record(service);
-    if (record) resume(record);
+    if (!record) return;
+    await this.#notePause(record, false);
+    resume(record);
   }
 
   async slow(service: string, share: number): Promise<void> {
-    if (share === 1) return;
-    throw new UserError(`${service} can't be slowed down on the process runtime.`, {
-      code: 'needs-containers',
-      why: "dsc can limit a node's processor time only in a container.",
-      fix: `dsc chaos delay ${service} 500 slows its messages instead.`,
-    });
+    const [record, { status }] = [await this.#record(service), await this.state(service)];
+    if (!record || (status !== 'running' && status !== 'paused')) return;
+    const isThrottled = async () => (await readThrottle(this.#home, record)) !== undefined;
+    if (share === 1 && !(await isThrottled())) return;
+    await writeThrottle(this.#home, record, { share, isPaused: status === 'paused' });
+    if (share < 1) return;
+    const isOver = async () => !(await isThrottled()) || (await this.state('wire')).status !== 'running';
+    await until(isOver, { withinMs: 10_000, what: `${service} to run at full speed` });
+    if (status === 'running') resume(record);
   }
 
   async state(service: string): Promise<NodeState> {
     const record = await this.#record(service);
     if (!record) return { status: 'absent' };
     const state = processState(record);
-    return state === 'gone' ? { status: 'exited', ...(await this.#end(record)) } : { status: state };
+    if (state === 'gone') return { status: 'exited', ...(await this.#end(record)) };
+    // A node that's slowed down is paused most of the time, but that's not how it's supposed to look.
+    const throttle = await readThrottle(this.#home, record);
+    return { status: throttle ? (throttle.isPaused ? 'paused' : 'running') : state };
   }
 
   async states(): Promise<Record<string, NodeState>> {
@@ -290,6 +301,12 @@ export class ProcessRuntime implements Runtime {
       why: printed.slice(-15).join('\n  '),
       fix: "dsc doctor shows what's missing on this machine.",
     });
+  }
+
+  /** Keeps a throttle from resuming a paused node, and from leaving a resumed one paused. */
+  async #notePause(record: ProcessIdentity, isPaused: boolean): Promise<void> {
+    const throttle = await readThrottle(this.#home, record);
+    if (throttle) await writeThrottle(this.#home, record, { ...throttle, isPaused });
   }
 
   /** How a process ended, if this dsc command started it. */
