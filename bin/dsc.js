@@ -55,7 +55,9 @@ if (words[0] === '--version' || words[0] === '-V') {
 } else if (ownNode()) {
   const child = spawn(ownNode(), [here('./dsc.js')].concat(words), { stdio: 'inherit' });
   // `kill` signals only this process, but Ctrl-C signals both. dsc counts two simultaneous signals as one.
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => child.kill(name));
+  // On Windows, passing a signal on would kill dsc before it has cleaned up.
+  const passOn = (name) => process.platform !== 'win32' && child.kill(name);
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => passOn(name));
   child.on('exit', (code) => (process.exitCode = code === null ? 130 : code));
   child.on('error', (error) => {
     console.error(`dsc couldn't start its own Node.js: ${error.message}`);

@@ -55,6 +55,11 @@ export function kill(identity: ProcessIdentity): void {
   if (processState(identity) !== 'gone') control.kill(identity);
 }
 
+/** Kills a process that's known to be alive, and that has no children. */
+export function killOnly(pid: number): void {
+  process.kill(pid, 'SIGKILL');
+}
+
 /** Kills what a process has started. Call it right after the process has ended, before its pid can be reused. */
 export function killOrphans(identity: ProcessIdentity): void {
   control.kill(identity);

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import {
   anchorNames,
@@ -7,11 +8,13 @@ import {
   snippet,
   type View,
 } from '../../src/course/derive/derive.ts';
-import { deriveTree } from '../../src/course/derive/derive-tree.ts';
+import { deriveTree, solutionFiles } from '../../src/course/derive/derive-tree.ts';
 import { type ExerciseTexts, readExerciseTexts } from '../../src/course/derive/exercise-texts.ts';
 import { dropUnusedImports } from '../../src/course/derive/imports.ts';
 import { inLanguage, stubLines } from '../../src/course/derive/stub.ts';
 import { LANGUAGES } from '../../src/course/lessons/languages.ts';
+import { writeTree } from '../../src/machine/write-tree.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const SOURCE = `import { b, c } from './b.ts';
 
@@ -172,6 +175,18 @@ describe('deriveTree', () => {
     expect(before!.get(main)).toContain('partitioned');
     expect(after!.get(main)).toContain('replicated');
     expect([...before!.keys(), ...after!.keys()].filter((path) => path.includes('until'))).toEqual([]);
+  });
+
+  it('refuses to make a starter without a stub, as from solutions with CRLF', async () => {
+    const root = await temporaryFolder();
+    const files = [...(await solutionFiles('typescript'))];
+    await writeTree(
+      join(root, 'solutions'),
+      new Map(files.map(([path, text]) => [path, text.replaceAll('\n', '\r\n')])),
+    );
+    await expect(deriveTree('typescript', { session: 1, kind: 'starter' }, root)).rejects.toThrow(
+      'has no stub',
+    );
   });
 });
 

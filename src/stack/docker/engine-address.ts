@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { usualEngineSockets } from '../../machine/engine-sockets.ts';
 import { readJson } from '../../machine/json-file.ts';
 import { homeFolder } from '../../machine/this-user.ts';
 
@@ -37,13 +38,17 @@ export interface MissingContext {
  */
 export async function engineAddresses(
   environment: Environment,
-  platform: NodeJS.Platform = process.platform,
+  platform?: NodeJS.Platform,
 ): Promise<EngineAddress[] | MissingContext> {
   const directory = environment.DOCKER_CONFIG || join(homeOf(environment), '.docker');
   if (environment.DOCKER_HOST) return [await fromDockerHost(environment.DOCKER_HOST, environment, directory)];
   const current = await readJson<{ currentContext?: string }>(join(directory, 'config.json'), Boolean);
   const context = environment.DOCKER_CONTEXT || current?.currentContext;
-  if (!context || context === 'default') return usualPlaces(environment, platform);
+  if (!context || context === 'default') {
+    return usualEngineSockets(homeOf(environment), environment.XDG_RUNTIME_DIR, platform).map((url) => ({
+      url,
+    }));
+  }
   const source = environment.DOCKER_CONTEXT ? 'DOCKER_CONTEXT' : join(directory, 'config.json');
   return fromContext(context, source, directory);
 }
@@ -90,24 +95,6 @@ async function contextNames(contexts: string): Promise<string[]> {
   const ids = await readdir(join(contexts, 'meta')).catch(() => []);
   const metas = await Promise.all(ids.map((id) => readMeta(contexts, id)));
   return ['default', ...metas.flatMap((meta) => meta?.Name ?? []).sort()];
-}
-
-function usualPlaces(environment: Environment, platform: NodeJS.Platform): EngineAddress[] {
-  if (platform === 'win32') {
-    return ['docker_engine', 'podman-machine-default'].map((pipe) => ({ url: `npipe:////./pipe/${pipe}` }));
-  }
-  const home = homeOf(environment);
-  const runtime = environment.XDG_RUNTIME_DIR;
-  const sockets = [
-    '/var/run/docker.sock',
-    join(home, '.docker/run/docker.sock'),
-    join(home, '.docker/desktop/docker.sock'),
-    ...(runtime ? [join(runtime, 'docker.sock')] : []),
-    join(home, '.colima/default/docker.sock'),
-    ...(runtime ? [join(runtime, 'podman/podman.sock')] : []),
-    '/run/podman/podman.sock',
-  ];
-  return sockets.map((socket) => ({ url: `unix://${socket}` }));
 }
 
 async function readTls(directory: string): Promise<EngineTls> {

@@ -3,6 +3,7 @@ import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, writeS
 import { join } from 'node:path';
 import { createTemporaryFolder } from '../../../machine/files.ts';
 import { packagePath } from '../../../machine/package-root.ts';
+import { killOnly } from '../../../machine/processes.ts';
 import { PYTHON_SETTINGS } from '../../../machine/python.ts';
 import { threadId } from '../../../machine/system.ts';
 import { EPOCH } from '../world/epoch.ts';
@@ -53,7 +54,7 @@ export class PythonChild {
 
   /** @param hasExited whether the process has already exited, or will as soon as its pipes are closed */
   end(hasExited = false): void {
-    if (!hasExited) process.kill(this.pid, 'SIGKILL');
+    if (!hasExited) killOnly(this.pid);
     closeSync(this.#inbox);
     closeSync(this.#outbox);
   }
