@@ -1,0 +1,28 @@
+import { expect } from 'vitest';
+import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
+import { loadChecks } from '../../src/verify/load-checks.ts';
+import type { VerifyResult } from '../../src/verify/verdict.ts';
+import { dsc, json, type Run } from './dsc.ts';
+
+/** The session that tests run on other platforms. Its nodes use their disks, and its functions use the clock. */
+export const SESSION = 2;
+
+/** Both acts, without Docker. With this seed, a function notices a timer that fires early. */
+export const VERIFY = ['verify', String(SESSION), '--runtime', 'process', '--seed', '162172', '--json'];
+
+/** How many promises a run kept in each act. Expects that it left none out. */
+export function promisesKept(run: Run): { all: number; simulated: number; live: number } {
+  const { results, acts, notJudged } = json(run) as VerifyResult;
+  expect(results.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
+  expect(notJudged).toEqual([]);
+  expect(results.find(({ id }) => id === 'torn-record')?.facts.join()).toContain('half a record');
+  return { all: results.length, simulated: acts[0]!.checks, live: acts[1]!.checks };
+}
+
+/** The same for our solution on this machine, as it is. */
+export async function promisesKeptHere(): Promise<ReturnType<typeof promisesKept>> {
+  const kept = promisesKept(await dsc([...VERIFY, '--solution'], '/'));
+  const promises = [...(await loadFunctions(SESSION, 'typescript')), ...(await loadChecks(SESSION))];
+  expect(kept.all).toBe(promises.length);
+  return kept;
+}
