@@ -78,7 +78,7 @@ export function fileOf(name: string): string {
 
 /**
  * Details that change from run to run or from one language to the other, but don't matter: durations, times, ports,
- * generated ids, and how many elections a simulated cluster went through.
+ * generated ids, and how many elections a cluster went through, which a session token reflects.
  */
 const VARIES: readonly [RegExp, string][] = [
   [/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g, '<id>'],
@@ -87,6 +87,7 @@ const VARIES: readonly [RegExp, string][] = [
   [/("uptimeMs": ?)\d+(\.\d+)?/g, '$1<ms>'],
   [/\b\d+(\.\d+)? (ms|s)\b/g, '<duration>'],
   [/\b\d+ terms\b/g, '<terms>'],
+  [/(?<=, X-Session-Token: )\d+/g, '<index>'],
   [/(127\.0\.0\.1|localhost):\d+/g, '$1:<port>'],
 ];
 
