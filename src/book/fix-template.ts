@@ -21,4 +21,14 @@ export async function fixTemplate(folder: string): Promise<void> {
       if (fixed !== html) await writeFile(page, fixed);
     }),
   );
+  await linkFonts(join(folder, 'fonts'));
+}
+
+/** mdBook adds a hash to each font's name. On Windows, it then fails to put those names into the style sheet. */
+async function linkFonts(folder: string): Promise<void> {
+  const names = await readdir(folder);
+  const hashed = (name: string) => names.find((each) => each.replace(/-[0-9a-f]{8}\./, '.') === name) ?? name;
+  for (const sheet of names.filter((name) => name.endsWith('.css')).map((name) => join(folder, name))) {
+    await writeFile(sheet, (await readFile(sheet, 'utf8')).replace(/[\w-]+\.woff2/g, hashed));
+  }
 }
