@@ -6,7 +6,6 @@ import re
 import signal
 import sys
 import traceback
-from collections.abc import Callable
 from typing import Protocol
 
 from shared.config import ConfigError, Environment
@@ -27,19 +26,15 @@ async def main(args: list[str], env: Environment) -> None:
         raise ConfigError(f'no such program: "{" ".join(args)}"')
     program: Program = importlib.import_module(f"{system}.main").create(rest, env)
     stopping = asyncio.Event()
+    loop = asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
-        on_signal(number, stopping.set)
+        try:
+            loop.add_signal_handler(number, stopping.set)
+        except NotImplementedError:  # On Windows.
+            signal.signal(number, lambda *_: loop.call_soon_threadsafe(stopping.set))
     await program.start()
     await stopping.wait()
     await program.stop()
-
-
-def on_signal(number: int, handler: Callable[[], None]) -> None:
-    loop = asyncio.get_running_loop()
-    try:
-        loop.add_signal_handler(number, handler)
-    except NotImplementedError:  # On Windows.
-        signal.signal(number, lambda *_: loop.call_soon_threadsafe(handler))
 
 
 if __name__ == "__main__":
