@@ -40,6 +40,7 @@ test('on the starter of session 3, start, verify, and kill-leader work one after
   );
   expect(await killLeader()).toMatch(/^node2 was killed/);
   expect(await killLeader()).toMatch(/^node3 was killed/);
+  expect((await run('chaos pause node1')).stderr).toContain("node1 isn't running");
   expect(await dead()).toEqual(['node1', 'node2', 'node3']);
   expect(await run('chaos kill-leader')).toMatchObject({
     exitCode: ExitCode.inconclusive,

@@ -108,12 +108,24 @@ export async function chooseFault(
   }
   if (isFaultKind(name)) {
     const fault = parseFault(name, args, stack.services);
+    if (fault.kind === 'pause' || fault.kind === 'slow') await expectAlive(stack, fault.node);
     return { fault, did: definitionOf(fault).did(fault) };
   }
   throw new UserError(`There's no fault called ${name}.`, {
     code: 'unknown-fault',
     why: `The faults are ${Object.keys(CHAOS_USAGE).join(', ')}.`,
     fix: 'dsc chaos kill node2',
+    exitCode: ExitCode.usage,
+  });
+}
+
+/** @throws UserError `node-dead`, because a fault that changes nothing mustn't be reported as done */
+async function expectAlive(stack: Stack, node: string): Promise<void> {
+  const { status } = await stack.state(node);
+  if (status === 'running' || status === 'paused') return;
+  throw new UserError(`${node} isn't running.`, {
+    code: 'node-dead',
+    fix: `dsc chaos restart ${node}`,
     exitCode: ExitCode.usage,
   });
 }
