@@ -67,10 +67,14 @@ describe('on Windows, a course in TypeScript', () => {
     expect(first?.error?.place).toMatchObject({ name: 'typescript/workqueue/broker.ts', line: 1 });
   });
 
-  test('leaves no process behind', async () => {
+  test('stops while the book follows its logs, and leaves no process behind', async () => {
+    await writeSolution(course, SESSION);
+    const [book] = /http:\/\/127\.0\.0\.1:\d+\/[\w-]{16}/.exec((await dsc('start', String(SESSION))).stdout)!;
+    const events = (await fetch(`${book}/live/events`)).body!.pipeThrough(new TextDecoderStream());
+    for await (const text of events.values({ preventCancel: true })) if (text.includes('"type":"log"')) break;
     expect(await wine.programs()).toContain('node.exe');
-    await dsc('stop');
-    expect(await wine.programs()).not.toContain('node.exe');
+    expect(await dsc('stop')).toMatchObject({ exitCode: 0 });
+    await expect.poll(wine.programs, { timeout: 30_000 }).not.toContain('node.exe');
   });
 });
 

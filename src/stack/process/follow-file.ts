@@ -42,19 +42,29 @@ export async function* followFile(
   } while (follow);
 }
 
-/** Reads one file to its end. With `follow`, continues until the file is removed. */
+/**
+ * Reads one file to its end. With `follow`, continues until the file is removed. It's closed between looks,
+ * because Windows can refuse to delete the folder of an open file.
+ */
 async function* readToItsEnd(
   path: string,
   { follow, signal }: { follow?: boolean; signal?: AbortSignal },
   tail?: number,
 ): AsyncIterable<FollowedLine> {
-  const file = await open(path);
-  try {
-    let position = tail === undefined ? 0 : await startOfTail(file, tail);
-    let rest: Buffer = Buffer.alloc(0);
-    let afterGap = false;
-    for (let looks = 0; !signal?.aborted; looks++) {
-      const { size, nlink } = await file.stat();
+  let position = 0;
+  let rest: Buffer = Buffer.alloc(0);
+  let afterGap = false;
+  let inode: number | undefined;
+  for (let looks = 0; !signal?.aborted; looks++) {
+    const file = await open(path).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ENOENT' && existsSync(path)) throw error;
+    });
+    if (!file) break;
+    try {
+      if (looks === 0 && tail !== undefined) position = await startOfTail(file, tail);
+      const { size, ino } = await file.stat();
+      inode ??= ino;
+      if (ino !== inode) break;
       const isBehind = looks > 0 && size - position > BLOCK_BYTES;
       if (isBehind || size < position) {
         position = isBehind ? await startOfTail(file, AFTER_GAP) : 0;
@@ -78,13 +88,13 @@ async function* readToItsEnd(
           afterGap = false;
         }
       }
-      if (!follow || nlink === 0) break;
-      await sleep(FOLLOW_EVERY_MS, signal);
+    } finally {
+      await file.close();
     }
-    if (rest.length > 0) yield { text: rest.toString('utf8') };
-  } finally {
-    await file.close();
+    if (!follow) break;
+    await sleep(FOLLOW_EVERY_MS, signal);
   }
+  if (rest.length > 0) yield { text: rest.toString('utf8') };
 }
 
 /** Splits text into lines. The last one is whatever follows the last newline, and can be empty. */

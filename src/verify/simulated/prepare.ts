@@ -57,7 +57,7 @@ async function didNotStart(
   folder: string,
 ): Promise<NodeDidNotStart> {
   const broken = model.services.filter(({ build }) => build?.context === folder);
-  const output = async () => message.split('\n');
+  const output = async () => message.split(/\r?\n/);
   const exit = { status: 'exited', exitCode: 1, signal: null } as const;
   return new NodeDidNotStart(
     await Promise.all(broken.map((service) => explainExit({ service, output }, exit))),
