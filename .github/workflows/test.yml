@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: sudo apt-get update && sudo apt-get install --yes docker-compose tmux zsh
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends docker-compose tmux zsh
       - run: npm ci
       - run: npm run lint
       - run: npm test

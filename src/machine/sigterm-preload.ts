@@ -1,5 +1,5 @@
 /** On Windows, Node loads this before a node's own code, so that dsc can send it a SIGTERM. See windows-processes.ts. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
@@ -9,6 +9,7 @@ const LOOK_EVERY_MS = 25;
 if (isMainThread) {
   const file = join(process.env.DSC_SIGTERM_FOLDER!, String(process.pid));
   writeFileSync(file, '');
+  process.once('exit', () => rmSync(file, { force: true }));
   const looking = setInterval(() => {
     if (existsSync(file)) return;
     clearInterval(looking);

@@ -4,7 +4,7 @@ import { packagePath } from '../../src/machine/package-root.ts';
 
 /** What only works on some operating systems, or asks which one this is. */
 const NOT_PORTABLE =
-  /process\.platform|process\.kill\(|\bis(Windows|Linux)\b|\btmpdir\(|\bloadavg\(|['`]\/(proc\/|dev\/null)/;
+  /process\.platform|process\.kill\(|\bis(Windows|Linux)\b|\btmpdir\(|await rename\(|\bloadavg\(|['`]\/(proc\/|dev\/null)/;
 
 test('only src/machine knows how operating systems differ', async () => {
   const places: string[] = [];

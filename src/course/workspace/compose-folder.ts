@@ -58,7 +58,7 @@ export async function writeComposeEnvironment(
   const file = join(folder, '.env');
   await mkdir(folder, { recursive: true });
   await removeLeftovers(file);
-  const present = (await readFile(file, 'utf8').catch(() => '')).split('\n');
+  const present = (await readFile(file, 'utf8').catch(() => '')).split(/\r?\n/);
   const isNote = (line: string) => line.startsWith(NOTE);
   const setsOneOf = (names: object) => (line: string) => Object.hasOwn(names, nameOf(line));
   const ours = linesFor(variables);
@@ -87,7 +87,7 @@ export async function writeComposeEnvironment(
  */
 export async function hasOwnEnvironment(workspace: string, lesson: Lesson): Promise<boolean> {
   const file = join(workspace, 'compose', lesson.stack, '.env');
-  const lines = (await readFile(file, 'utf8').catch(() => '')).split('\n');
+  const lines = (await readFile(file, 'utf8').catch(() => '')).split(/\r?\n/);
   return lines.includes(`COMPOSE_PROJECT_NAME=${projectName(workspace, lesson.system)}`);
 }
 

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
-import { cp, mkdir, rename, rm } from 'node:fs/promises';
+import { cp, mkdir } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { removeLeftovers, temporaryName } from '../../machine/atomic-write.ts';
+import { move, removeFolder } from '../../machine/files.ts';
 
 const require = createRequire(import.meta.url);
 
@@ -46,8 +47,8 @@ async function copyPackage(from: string, to: string): Promise<void> {
   await removeLeftovers(to);
   try {
     await cp(from, aside, { recursive: true, dereference: true });
-    await rename(aside, to);
+    await move(aside, to);
   } finally {
-    await rm(aside, { recursive: true, force: true });
+    await removeFolder(aside);
   }
 }
