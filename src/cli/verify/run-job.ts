@@ -62,7 +62,7 @@ export async function verifyJob(job: VerifyJob, settings: RunSettings): Promise<
       if (simulated) return combineActs(simulated, result);
       if (!liveOnly) return accountFor([...job.functions, ...job.checks], result, NEEDS_VIRTUAL_TIME);
       const both = combineActs(onlyFunctions(virtual.result, job), result);
-      return accountFor(job.checks, both, liveOnly.problem!.why);
+      return accountFor(job.checks, both, `${liveOnly.problem!.why} That rules out virtual time.`);
     };
     return await verifyNodes({ ...job, checks: live }, { checklist, complete, onNodes });
   } finally {

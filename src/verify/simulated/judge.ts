@@ -50,7 +50,7 @@ export async function judge(
     };
     return attemptCheck(check, run, true);
   };
-  const outcome = await drive(world, attempt()).catch(liveOnly);
+  const outcome = await drive(world, attempt()).catch((error) => liveOnly(error, check));
   // Nodes can outlive a run that had to be broken off.
   await runtime.remove();
   // The best explanation comes first.
@@ -69,11 +69,15 @@ function describeEndless({ endless }: World, known: readonly Endless[]): string[
 }
 
 /** If a program leaves the simulation, only live nodes can show whether it's correct. */
-function liveOnly(error: unknown): Outcome & Pick<Judged, 'unsimulated'> {
+function liveOnly(error: unknown, { seeds }: Check): Outcome & Pick<Judged, 'unsimulated'> {
   if (!(error instanceof LeftSimulation)) throw error;
   const { node, what, place } = error.by;
   const where = place ? ` (${place.file}:${place.line})` : '';
   const why = `${node} uses ${what}${where}, which can only be judged live.`;
-  const problem = { code: LIVE_ONLY, why, next: 'dsc verify --live judges it on live nodes.' };
+  const next =
+    seeds === undefined
+      ? 'dsc verify --live judges it on live nodes.'
+      : 'This promise needs virtual time, but dsc verify judges the others on live nodes.';
+  const problem = { code: LIVE_ONLY, why, next };
   return { verdict: 'inconclusive', facts: [], problem, unsimulated: error.by };
 }
