@@ -59,7 +59,7 @@ test('the terminal shows what learners write only if they ask for it', async () 
   const [first, solved] = await Promise.all(
     [false, true].map((withSolution) => terminalPage(page, { language: 'typescript', withSolution })),
   );
-  expect(first).toContain('`dsc book 2 --terminal --with-solution`');
+  expect(first).toContain('`npx dsc book 2 --terminal --with-solution`');
   expect(first).not.toContain('function backoffMs');
   expect(solved).toContain('function backoffMs');
   const answer = 'Without the memory, the counter ends up well above 10';
@@ -92,7 +92,9 @@ test.each(pages)('%s fits the terminal', async (path) => {
     for (const width of [50, 80]) {
       const lines = stripVTControlCharacters(renderMarkdown(markdown, { paint, width })).split('\n');
       // A single word or a command can't be split across lines.
-      const tooLong = lines.filter((line) => widthOf(line) > width && !/^\W*(\S+|dsc .*)$|\$ /.test(line));
+      const tooLong = lines.filter(
+        (line) => widthOf(line) > width && !/^\W*(\S+|(npx )?dsc .*)$|\$ /.test(line),
+      );
       expect(tooLong).toEqual([]);
       // Code is indented, and can contain any characters.
       expect(lines.filter((line) => /^(#+ |\S.*(\*\*|\]\(|\{\{#|\[!))/.test(line))).toEqual([]);
