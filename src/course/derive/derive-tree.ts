@@ -1,12 +1,10 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join, posix, sep } from 'node:path';
 import { packagePath } from '../../machine/package-root.ts';
-import { exerciseFile, type Language } from '../lessons/languages.ts';
-import type { Exercise } from '../lessons/lesson.ts';
+import type { Language } from '../lessons/languages.ts';
 import { loadLesson } from '../lessons/sessions.ts';
 import { anchorNames, derive, isExercise, snippet, type View } from './derive.ts';
 import { loadExerciseTexts } from './exercise-texts.ts';
-import { hasStub } from './stub.ts';
 
 /** Folders that every session includes, no matter which system it's about. */
 const ALWAYS = new Set(['shared', 'data']);
@@ -28,7 +26,7 @@ export async function deriveTree(
   view: View,
   source = packagePath(),
 ): Promise<Map<string, string>> {
-  const { system, exercises } = await loadLesson(view.session);
+  const { system } = await loadLesson(view.session);
   const tree = new Map<string, string>();
   const texts = await loadExerciseTexts();
   for (const [path, text] of filesOf(view.session, await solutionFiles(language, source))) {
@@ -43,21 +41,7 @@ export async function deriveTree(
     const isNeeded = path.endsWith('/__init__.py') ? needsPackage(needed, path) : needed.has(path);
     if (isCode(path) && !isNeeded) tree.delete(path);
   }
-  if (view.kind === 'starter') expectStubs(exercises, language, tree);
   return tree;
-}
-
-/** If markers weren't recognized, a starter would contain the solution, and pass. */
-function expectStubs(
-  exercises: readonly Exercise[],
-  language: Language,
-  tree: ReadonlyMap<string, string>,
-): void {
-  for (const { id, file } of exercises) {
-    const path = exerciseFile(file, language);
-    if (hasStub(tree.get(path) ?? '')) continue;
-    throw new Error(`${path}: the starter has no stub for ${id}. Do the solution's lines end in CRLF?`);
-  }
 }
 
 /** Before session 7, `topics-until-7.ts` replaces `topics.ts`. */

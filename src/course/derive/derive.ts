@@ -46,7 +46,12 @@ export function derive(source: string, view: View, file: string, texts: Exercise
   const language = languageOf(file);
   const parts = parse(source, file, texts);
   const text = (kind: View['kind']) => select(parts, { ...view, kind }, file).join('\n');
-  return closeGaps(dropUnusedImports(text(view.kind), text('snapshot'), language), language);
+  const [derived, solved] = [text(view.kind), text('snapshot')];
+  // If a marker wasn't recognized, the starter would contain the solution, and pass.
+  if (view.kind === 'starter' && source.includes(`@exercise ${view.session} `) && derived === solved) {
+    throw new Error(`${file}: the starter has no stub. Do the solution's lines end in CRLF?`);
+  }
+  return closeGaps(dropUnusedImports(derived, solved, language), language);
 }
 
 /**

@@ -33,11 +33,6 @@ export function stubLines({ session, id, text, code, indent }: Stub, language: L
   return [...comment, ...(code.length > 0 ? code : [`${indent}${missing}`])];
 }
 
-/** Whether a file has a stub. */
-export function hasStub(code: string): boolean {
-  return /TODO\(session \d+\):/.test(code);
-}
-
 function isStep(block: string): boolean {
   return /^\d+\. /.test(block);
 }
