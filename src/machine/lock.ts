@@ -168,7 +168,7 @@ function isAlive(holder: Holder): boolean {
   return start === undefined || holder.processStart === '' || start === holder.processStart;
 }
 
-/** Undefined if the system doesn't tell. The pid alone has to do then. */
+/** When a process started. If that's unknown, the lock relies on the pid alone. */
 function startOf(pid: number): string | undefined {
   try {
     return identify(pid)?.startedAt;

@@ -1,7 +1,7 @@
 /** Identifies a process, even across dsc commands. The start time distinguishes it from a later one with the same pid. */
 export interface ProcessIdentity {
   pid: number;
-  /** Letters, digits, and dashes; only compared for equality. */
+  /** Letters, digits, and dashes. The format depends on the system. */
   startedAt: string;
 }
 
@@ -16,8 +16,8 @@ export interface Ending {
 /** What an operating system has to provide for processes.ts, which documents these functions. */
 export interface ProcessControl {
   inspect(pid: number): { startedAt: string; state: ProcessState } | undefined;
-  /** A shortcut for systems where `inspect` is slow. Undefined if it isn't needed. */
-  exists?(pid: number): boolean | undefined;
+  /** A shortcut for systems where `inspect` is slow. */
+  exists?(pid: number): boolean;
   stoppable(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv;
   kill(leader: ProcessIdentity): void;
   pause(leader: ProcessIdentity): void;

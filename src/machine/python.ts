@@ -37,7 +37,7 @@ export const PYTHON_SETTINGS = {
   SSL_CERT_FILE: devNull,
 };
 
-/** Overrides settings, from the environment or from pip's files, that would install packages somewhere else. */
+/** Turns off the user's settings that would make pip install packages somewhere else. */
 const INTO_THE_ENVIRONMENT = {
   PIP_USER: '0',
   PIP_TARGET: undefined,

@@ -195,7 +195,7 @@ export class ProcessRuntime implements Runtime {
     if (!record) return { status: 'absent' };
     const state = processState(record);
     if (state === 'gone') return { status: 'exited', ...(await this.#end(record)) };
-    // A node that's slowed down is paused most of the time, but that's not how it's supposed to look.
+    // A node that's slowed down is paused most of the time, but it counts as running.
     const throttle = await readThrottle(this.#home, record);
     return { status: throttle ? (throttle.isPaused ? 'paused' : 'running') : state };
   }
