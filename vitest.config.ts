@@ -56,7 +56,7 @@ export default defineConfig({
         test: {
           name: 'stories',
           setupFiles,
-          include: ['test/stories/**/*.test.ts'],
+          include: ['test/e2e/**/*.test.ts'],
           testTimeout: 240_000,
           hookTimeout: 240_000,
           maxWorkers,

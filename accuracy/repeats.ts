@@ -10,13 +10,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { type Language, parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions, loadLesson } from '../src/course/lessons/sessions.ts';
 import { composeFile } from '../src/course/workspace/compose-folder.ts';
 import { packagePath } from '../src/machine/package-root.ts';
-import { prepare } from '../src/verify/simulated/prepare.ts';
-import { Workers } from '../src/verify/simulated/workers.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
+import { prepare } from '../src/verify/pool/prepare.ts';
+import { Workers } from '../src/verify/pool/workers.ts';
 import { burnEveryCore } from './burn-every-core.ts';
 
 const SEED = 1;

@@ -1,12 +1,12 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { writeSolution } from '../src/course/derive/write-solution.ts';
 import type { Language } from '../src/course/lessons/languages.ts';
 import { loadLesson } from '../src/course/lessons/sessions.ts';
 import { composeFile } from '../src/course/workspace/compose-folder.ts';
 import { packagePath } from '../src/machine/package-root.ts';
-import type { Code } from '../src/verify/simulated/prepare.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
+import type { Code } from '../src/verify/pool/prepare.ts';
 import { type Alteration, alter, type Of } from './alteration.ts';
 
 /** A session's complete solution, or something in its place. */

@@ -6,7 +6,7 @@
  */
 import { parseArgs } from 'node:util';
 import type { RuntimeName } from '../src/stack/runtime.ts';
-import { LIVE_ONLY } from '../src/verify/simulated/tasks.ts';
+import { LIVE_ONLY } from '../src/verify/pool/jobs.ts';
 import { variantsOf } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import { CHOICE, choose } from './choose.ts';

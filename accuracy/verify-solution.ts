@@ -4,10 +4,10 @@ import { createSessionStack, type SessionStackOptions } from '../src/stack/sessi
 import type { Check, Promised } from '../src/verify/check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../src/verify/load-checks.ts';
+import { type SimulatedOptions, verifySimulated } from '../src/verify/pool/verify-simulated.ts';
+import { Workers } from '../src/verify/pool/workers.ts';
 import type { RunOptions, VerifyEvent } from '../src/verify/run.ts';
 import { verify } from '../src/verify/runner.ts';
-import { type SimulatedOptions, verifySimulated } from '../src/verify/simulated/verify-simulated.ts';
-import { Workers } from '../src/verify/simulated/workers.ts';
 import type { VerifyResult } from '../src/verify/verdict.ts';
 import { type Solution, withCode } from './solution.ts';
 

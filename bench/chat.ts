@@ -4,11 +4,11 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { pythonEnvironment } from '../src/machine/python.ts';
+import { until } from '../src/machine/until.ts';
 import { freePorts } from '../src/stack/ports.ts';
-import { until } from '../src/stack/until.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
 import { cpuMs } from './cpu.ts';
 import { median } from './median.ts';
 

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { Agent } from 'undici';
 import { encode, Gateway } from '../accuracy/etcd/gateway.ts';
 import { pythonEnvironment } from '../src/machine/python.ts';
+import { until } from '../src/machine/until.ts';
 import { freePorts } from '../src/stack/ports.ts';
-import { until } from '../src/stack/until.ts';
 import { cpuMs } from './cpu.ts';
 
 const NODES = ['node1', 'node2', 'node3'];

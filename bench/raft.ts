@@ -2,8 +2,8 @@
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { until } from '../src/stack/until.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
+import { writeSolution } from '../src/course/derive/write-solution.ts';
+import { until } from '../src/machine/until.ts';
 import { median } from './median.ts';
 import { Cluster, type System, systemsToMeasure } from './raft-clusters.ts';
 

@@ -10,8 +10,8 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { cpus, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../src/machine/package-root.ts';
+import { until } from '../src/machine/until.ts';
 import { findEngine } from '../src/stack/docker/engine.ts';
-import { until } from '../src/stack/until.ts';
 import { median } from './median.ts';
 import { DSC, inWorkspace, timed } from './workspace.ts';
 
@@ -184,9 +184,9 @@ async function live(): Promise<void> {
 
 /** Building the book, compared with mdBook alone on pages that are already preprocessed. */
 async function book(): Promise<void> {
-  const { bookSource, findMdbook } = await import('../src/book/mdbook.ts');
-  const { listPages } = await import('../src/book/pages.ts');
-  const { BUILD_CACHE, preprocess } = await import('../src/book/preprocess.ts');
+  const { bookSource, findMdbook } = await import('../src/book/mdbook/mdbook.ts');
+  const { listPages } = await import('../src/book/pages/list-pages.ts');
+  const { BUILD_CACHE, preprocess } = await import('../src/book/mdbook/prepare-book.ts');
   const mdbook = await findMdbook(console.error);
   const folder = await mkdtemp(join(tmpdir(), 'dsc-bench-book-'));
   const build = (source: string) => timed(mdbook, ['build', source, '--dest-dir', join(folder, 'out')]);

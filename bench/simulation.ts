@@ -1,8 +1,8 @@
 /** Measures the simulation itself, on one thread: how fast time passes, and what a bad day costs. */
 import { withCode } from '../accuracy/solution.ts';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
-import { prepare } from '../src/verify/simulated/prepare.ts';
-import { Workers } from '../src/verify/simulated/workers.ts';
+import { prepare } from '../src/verify/pool/prepare.ts';
+import { Workers } from '../src/verify/pool/workers.ts';
 import { eachSession, seconds, table } from './sessions.ts';
 
 /** By language. The first seed isn't counted, because it has to load the code. */

@@ -1,8 +1,8 @@
 /** Measures how long learners wait for the verdict of `dsc verify`, as a whole command, with their nodes running. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { ExitCode } from '../src/machine/user-error.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
 import { type Measured, quietMedian } from './quiet.ts';
 import { eachSession, seconds, table } from './sessions.ts';
 import { DSC, inWorkspace } from './workspace.ts';

@@ -26,7 +26,7 @@ function ownNode() {
 
 /**
  * By default, Node caches in the shared temporary folder, where another user could replace the code. This is
- * `compileCache` from src/machine/cache-folder.ts, which would itself be slow to load without a cache.
+ * `compileCache` from src/machine/files/cache-folder.ts, which would itself be slow to load without a cache.
  */
 function cacheCompiledCode() {
   const { XDG_CACHE_HOME = '' } = process.env;

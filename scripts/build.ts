@@ -1,7 +1,7 @@
 /** Builds what the published package needs: the book, and compiled code, because Node doesn't strip types in node_modules. */
 import { cp, rm } from 'node:fs/promises';
 import { execa } from 'execa';
-import { bookSource, buildBook } from '../src/book/mdbook.ts';
+import { bookSource, buildBook } from '../src/book/mdbook/mdbook.ts';
 import { availableSessions, sessionFolder } from '../src/course/lessons/sessions.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 

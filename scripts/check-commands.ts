@@ -4,8 +4,8 @@
  * that pass to real shells.
  */
 import { globSync, readFileSync } from 'node:fs';
-import { withNpx } from '../src/live/model/with-npx.ts';
 import { packagePath } from '../src/machine/package-root.ts';
+import { withNpx } from '../src/observe/model/with-npx.ts';
 
 /** At most this share of the commands in the book's blocks and transcripts may need a Unix shell. */
 const UNIX_SHARE = 1 / 20;

@@ -9,8 +9,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import type { Page } from 'playwright-core';
+import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { packagePath } from '../src/machine/package-root.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
 import { launchChromium } from '../test/support/chromium.ts';
 
 const THEMES = { dark: 'navy', light: 'light' };

@@ -10,12 +10,12 @@ import { delimiter, dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { sideBySide, todaysShare } from '../accuracy/batch.ts';
-import { readTranscripts } from '../src/book/sources.ts';
-import { fileOf, mask, type Transcript, writeTranscript } from '../src/book/transcript.ts';
+import { fileOf, mask, type Transcript, writeTranscript } from '../src/book/directives/transcript.ts';
+import { readTranscripts } from '../src/book/pages/sources.ts';
+import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { availableSessions, loadLesson } from '../src/course/lessons/sessions.ts';
 import { portVariable } from '../src/course/workspace/compose-folder.ts';
 import { packagePath } from '../src/machine/package-root.ts';
-import { writeSolution } from '../src/verify/write-solution.ts';
 
 /** The time limit for a command, ms. No command in the book takes this long. */
 const COMMAND_WITHIN_MS = 60_000;

@@ -6,7 +6,7 @@
   /** How far below the view loading begins. */
   const NEAR = '1000px';
 
-  /** A moment that someone has shared (src/book/clusters/shared-moment.ts). Links to headings don't have an "&". */
+  /** A moment that someone has shared (src/web/player/shared-moment.ts). Links to headings don't have an "&". */
   const [, shared, id = ''] = /^#((cluster-[\w-]+)&.*)$/.exec(location.hash) ?? [];
   const sharedFigure = document.getElementById(id);
 

@@ -11,11 +11,11 @@ interface Window {
   };
 }
 
-/** Loaded by clusters.js: see src/book/clusters/page/main.ts. */
-declare const dscClusters: typeof import('../../src/book/clusters/page/main.ts');
+/** Loaded by clusters.js: see src/web/player/main.ts. */
+declare const dscClusters: typeof import('../../src/web/player/main.ts');
 
 /** Loaded by clusters.js: the nodes' program of each session. */
 declare const dscPrograms: Record<
   string,
-  import('../../src/stack/simulated/world/program-process.ts').CompiledProgram
+  import('../../src/simulator/world/program-process.ts').CompiledProgram
 >;

@@ -1,4 +1,4 @@
-import type { Predict } from '../../src/verify/prediction.ts';
+import type { Predict } from '../../src/verify/experiments/prediction.ts';
 import { OUTAGES, outageSince } from '../shared/outage.ts';
 
 /** In session 7, chat2 numbers the messages of this room. */

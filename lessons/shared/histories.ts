@@ -1,5 +1,5 @@
 import type { Broken, CallOptions, NodeClient, NodeResponse, Trial } from '../../src/verify/check.ts';
-import { KeyValueHistory, type KeyValueInput, type KeyValueOutput } from '../../src/verify/history.ts';
+import { KeyValueHistory, type KeyValueInput, type KeyValueOutput } from '../../src/verify/trial/history.ts';
 import { brief } from './brief.ts';
 import { type RunningClients, startClients } from './clients.ts';
 import { tooBusy } from './too-busy.ts';

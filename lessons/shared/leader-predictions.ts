@@ -4,7 +4,7 @@ import type {
   Predict,
   PredictionQuestion,
   ProbedCluster,
-} from '../../src/verify/prediction.ts';
+} from '../../src/verify/experiments/prediction.ts';
 import { Attempts, OUTAGES } from './outage.ts';
 
 export interface Leadership {

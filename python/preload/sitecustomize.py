@@ -1,6 +1,6 @@
 """On Windows, Python loads this before a node's own code, so that dsc can send it a SIGTERM.
 
-See src/machine/windows-processes.ts.
+See src/machine/processes/windows.ts.
 """
 
 import os

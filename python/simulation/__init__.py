@@ -5,5 +5,5 @@ connections, randomness, and disk syncs. All of it comes from the simulation. A 
 When it has nothing left to do, it tells the simulation what it has done, and pauses until it learns what
 happens next. The same seed therefore always leads to the same run.
 
-`channel` documents the protocol, `forking` starts the nodes, and src/stack/simulated/ has the other end of the pipes.
+`channel` documents the protocol, `forking` starts the nodes, and src/simulator/python/ has the other end of the pipes.
 """

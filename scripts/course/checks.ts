@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { mutantsOf, nameOf } from '../../accuracy/alteration.ts';
 import type { Catches } from '../../accuracy/catches.ts';
-import { anchorsOf, checkLink } from '../../src/book/links.ts';
-import { listPages } from '../../src/book/pages.ts';
+import { anchorsOf, checkLink } from '../../src/book/pages/links.ts';
+import { listPages } from '../../src/book/pages/list-pages.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { loadLesson, sessionFolder } from '../../src/course/lessons/sessions.ts';
 import { packagePath } from '../../src/machine/package-root.ts';

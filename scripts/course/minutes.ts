@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { measureMinutes } from '../../src/book/minutes.ts';
-import { readSources } from '../../src/book/sources.ts';
+import { measureMinutes } from '../../src/book/pages/minutes.ts';
+import { readSources } from '../../src/book/pages/sources.ts';
 import type { Chapter } from '../../src/course/lessons/chapter.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { type Activity, SESSION_PLAN } from '../../src/course/lessons/session-plan.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { alter, mutantsOf, nameOf, variantsOf } from '../../accuracy/alteration.ts';
 import type { Catches } from '../../accuracy/catches.ts';
 import { mutantsPage } from '../../accuracy/mutants-page.ts';
-import { checkLink } from '../../src/book/links.ts';
+import { checkLink } from '../../src/book/pages/links.ts';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
-import { sectionKind } from '../../src/book/callouts.ts';
-import { DEFINED_TERM } from '../../src/book/common-markdown.ts';
-import { piecesOf } from '../../src/book/page.ts';
+import { sectionKind } from '../../src/book/pages/callouts.ts';
+import { DEFINED_TERM } from '../../src/book/pages/common-markdown.ts';
+import { piecesOf } from '../../src/book/pages/page.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { loadChapters } from '../../src/course/lessons/read-chapters.ts';
 import { packagePath } from '../../src/machine/package-root.ts';

@@ -5,8 +5,8 @@ import { execa } from 'execa';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';
 import { editorFiles } from '../../src/course/workspace/editor-files.ts';
+import { writeTree } from '../../src/machine/files/write-tree.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { writeTree } from '../../src/machine/write-tree.ts';
 import { problemAt } from './problem-at.ts';
 import type { Starter } from './starters.ts';
 

@@ -1,5 +1,5 @@
 import { CommanderError } from 'commander';
-import { cacheNotice } from '../machine/cache-folder.ts';
+import { cacheNotice } from '../machine/files/cache-folder.ts';
 import { moduleExtension } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { type Context, processContext } from './context.ts';

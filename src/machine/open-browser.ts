@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import open from 'open';
-import { atomicWrite, PRIVATE } from './atomic-write.ts';
+import { atomicWrite, PRIVATE } from './files/atomic-write.ts';
 import { isWindows } from './system.ts';
 
 /**

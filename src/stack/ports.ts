@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto';
 import { connect } from 'node:net';
+import { until } from '../machine/until.ts';
 import { UserError } from '../machine/user-error.ts';
 import type { Service } from './compose/model.ts';
 import { reservedPorts } from './registry.ts';
 import type { NodeState, Placement } from './runtime.ts';
-import { until } from './until.ts';
 
 /** How long a port can stay taken after its process has ended, in ms. */
 const GIVEN_BACK_WITHIN_MS = 1_000;

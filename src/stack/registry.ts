@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { uptime } from 'node:os';
 import { basename, join } from 'node:path';
-import { atomicWrite } from '../machine/atomic-write.ts';
-import { cacheFolder, cacheFolders } from '../machine/cache-folder.ts';
-import { folderIdentity } from '../machine/folder-identity.ts';
-import { readJson } from '../machine/json-file.ts';
+import { atomicWrite } from '../machine/files/atomic-write.ts';
+import { cacheFolder, cacheFolders } from '../machine/files/cache-folder.ts';
+import { folderIdentity } from '../machine/files/folder-identity.ts';
+import { readJson } from '../machine/files/json-file.ts';
+import { until } from '../machine/until.ts';
 import type { Placement, RuntimeName } from './runtime.ts';
-import { until } from './until.ts';
 
 /** How long to wait for a damaged entry to be corrected, in ms. */
 const CORRECTED_WITHIN_MS = 1_500;

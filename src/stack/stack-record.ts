@@ -1,7 +1,7 @@
 import { join, relative, resolve } from 'node:path';
-import { atomicWrite, PRIVATE } from '../machine/atomic-write.ts';
-import { folderIdentity } from '../machine/folder-identity.ts';
-import { readJson } from '../machine/json-file.ts';
+import { atomicWrite, PRIVATE } from '../machine/files/atomic-write.ts';
+import { folderIdentity } from '../machine/files/folder-identity.ts';
+import { readJson } from '../machine/files/json-file.ts';
 import type { ComposeModel } from './compose/model.ts';
 import type { Placement, RuntimeName } from './runtime.ts';
 

@@ -1,4 +1,4 @@
-import type { FaultFunctions } from '../stack/fault.ts';
+import type { FaultFunctions } from '../stack/faults/fault.ts';
 import type { Trap, WireMessage } from '../stack/wire/protocol.ts';
 
 /** A node's response. */
@@ -95,7 +95,7 @@ export interface Line {
 }
 
 /**
- * Faults on the live nodes: `faults.isolate('node2')`, and so on for every kind in stack/fault.ts. Each one
+ * Faults on the live nodes: `faults.isolate('node2')`, and so on for every kind in stack/faults/fault.ts. Each one
  * is added to the ledger before it happens, and undone after the check.
  */
 export interface Faults extends FaultFunctions<void> {

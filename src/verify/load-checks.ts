@@ -4,8 +4,8 @@ import { pathToFileURL } from 'node:url';
 import { loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
 import { lessonsPath, moduleExtension } from '../machine/package-root.ts';
 import type { Check } from './check.ts';
-import type { Experiment } from './experiment.ts';
-import type { Predict } from './prediction.ts';
+import type { Experiment } from './experiments/experiment.ts';
+import type { Predict } from './experiments/prediction.ts';
 
 const ORDER = 'order';
 

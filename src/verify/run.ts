@@ -1,9 +1,9 @@
 import type { Language } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
-import type { FaultReference } from '../stack/faults.ts';
+import type { FaultReference } from '../stack/faults/faults.ts';
 import type { Stack } from '../stack/stack.ts';
 import type { Check, Simulation } from './check.ts';
-import type { Patience } from './patience.ts';
+import type { Patience } from './trial/patience.ts';
 import type { CheckResult, VerifyResult } from './verdict.ts';
 
 export type VerifyEvent =

@@ -1,12 +1,12 @@
 import { NOT_ON_THIS_SYSTEM } from '../machine/user-error.ts';
-import { NodeDidNotStart } from '../stack/node-did-not-start.ts';
 import type { Stack } from '../stack/stack.ts';
-import { attemptCheck } from './attempt.ts';
+import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import type { Check } from './check.ts';
-import { helpWith } from './help.ts';
-import { PORT_TAKEN } from './other-causes.ts';
-import { MeasuredPatience } from './patience.ts';
+import { helpWith } from './report/help.ts';
 import type { Run, RunOptions } from './run.ts';
+import { attemptCheck } from './trial/attempt.ts';
+import { PORT_TAKEN } from './trial/other-causes.ts';
+import { MeasuredPatience } from './trial/patience.ts';
 import {
   CheckEnded,
   type CheckResult,

@@ -1,6 +1,6 @@
 import type { StartFailure } from '../stack/startup/start-failure.ts';
 import type { Broken, Hints } from './check.ts';
-import type { Timeline } from './timeline.ts';
+import type { Timeline } from './report/timeline.ts';
 
 /**
  * `fail`: a promise was broken, and the evidence is shown. `inconclusive`: the situation that the check needs

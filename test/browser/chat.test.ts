@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { buildRing, sequencerOf } from '../../solutions/chat/ring.ts';
+import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { ProcessRuntime } from '../../src/stack/process/runtime.ts';
 import { Stack } from '../../src/stack/stack.ts';
-import { writeSolution } from '../../src/verify/write-solution.ts';
 import { findChromium, launchChromium } from '../support/chromium.ts';
 
 const require = createRequire(import.meta.url);

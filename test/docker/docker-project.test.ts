@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { until } from '../../src/machine/until.ts';
 import { readCompose } from '../../src/stack/compose/read-compose.ts';
 import { DockerRuntime } from '../../src/stack/docker/runtime.ts';
 import { httpRequest } from '../../src/stack/http.ts';
 import { findLinks } from '../../src/stack/links.ts';
-import { until } from '../../src/stack/until.ts';
 import { foreignProgram } from '../support/foreign-program.ts';
 import { COMPOSE_FILE, DockerProject, NODES, REPOSITORY } from './docker-stack.ts';
 

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { execa } from 'execa';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { until } from '../../src/machine/until.ts';
 import { DockerRuntime } from '../../src/stack/docker/runtime.ts';
 import { httpRequest } from '../../src/stack/http.ts';
 import type { LogLine } from '../../src/stack/runtime.ts';
 import type { Stack } from '../../src/stack/stack.ts';
-import { until } from '../../src/stack/until.ts';
 import { COMPOSE_FILE, DockerProject, NODES } from './docker-stack.ts';
 
 /** Runs docker-compose as a learner might. */

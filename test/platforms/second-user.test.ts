@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { userName } from '../../src/machine/this-user.ts';
-import { writeSolution } from '../../src/verify/write-solution.ts';
 import { dsc, dscIn, json } from '../support/dsc.ts';
 import { dscInTerminal } from '../support/terminal.ts';
 

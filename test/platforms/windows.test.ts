@@ -1,9 +1,9 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import type { VerifyResult } from '../../src/verify/verdict.ts';
-import { writeSolution } from '../../src/verify/write-solution.ts';
 import { replaceIn } from '../support/checkout.ts';
 import { json } from '../support/dsc.ts';
 import { promisesKept, promisesKeptHere, SESSION, VERIFY } from '../support/promises-kept.ts';

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { WorkspaceBackend } from '../../src/cli/session/panel-backend.ts';
 import { availableSessions, loadLesson } from '../../src/course/lessons/sessions.ts';
-import { probeFor } from '../../src/live/model/systems/systems.ts';
 import { ExitCode } from '../../src/machine/user-error.ts';
+import { probeFor } from '../../src/observe/systems/systems.ts';
 import { dsc, json } from '../support/dsc.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

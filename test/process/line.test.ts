@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { Line } from '../../src/verify/check.ts';
-import { frameRows, openLine, type RecordedFrame } from '../../src/verify/line.ts';
-import { buildTimeline } from '../../src/verify/timeline.ts';
+import { buildTimeline } from '../../src/verify/report/timeline.ts';
+import { frameRows, openLine, type RecordedFrame } from '../../src/verify/trial/client-socket.ts';
 import { PromiseBroken } from '../../src/verify/verdict.ts';
 
 /** What the server received. */

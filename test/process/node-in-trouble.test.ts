@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { NodeDidNotStart } from '../../src/stack/node-did-not-start.ts';
 import type { Stack } from '../../src/stack/stack.ts';
+import type { NodeDidNotStart } from '../../src/stack/startup/node-did-not-start.ts';
 import type { Trial } from '../../src/verify/check.ts';
 import { smallStack, verifyOne } from '../support/verify-one.ts';
 

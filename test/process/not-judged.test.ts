@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../src/course/workspace/workspace.ts';
 import { NOT_ON_THIS_SYSTEM, UserError } from '../../src/machine/user-error.ts';
-import { writeSolution } from '../../src/verify/write-solution.ts';
 import { replaceIn } from '../support/checkout.ts';
 import { dsc } from '../support/dsc.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

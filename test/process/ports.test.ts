@@ -1,9 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { until } from '../../src/machine/until.ts';
 import { ProcessRuntime } from '../../src/stack/process/runtime.ts';
 import { Stack } from '../../src/stack/stack.ts';
-import { until } from '../../src/stack/until.ts';
 import type { Check } from '../../src/verify/check.ts';
 import { foreignProgram } from '../support/foreign-program.ts';
 import { writeSmallCluster } from '../support/small-cluster.ts';

@@ -3,7 +3,7 @@ import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../src/machine/python.ts';
-import { Workers } from '../../src/verify/simulated/workers.ts';
+import { Workers } from '../../src/verify/pool/workers.ts';
 import { simulatedSolution } from '../support/virtual-time.ts';
 
 /** In session 1, every message to another node passes through here. */

@@ -1,10 +1,10 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../src/course/workspace/workspace.ts';
-import { simulate } from '../../src/verify/simulated/simulate.ts';
-import { Workers } from '../../src/verify/simulated/workers.ts';
-import { writeSolution } from '../../src/verify/write-solution.ts';
+import { simulate } from '../../src/verify/pool/simulate.ts';
+import { Workers } from '../../src/verify/pool/workers.ts';
 import { dsc, json } from '../support/dsc.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writtenSolution } from '../support/virtual-time.ts';

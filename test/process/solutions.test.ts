@@ -8,11 +8,11 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import WebSocket from 'ws';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import { LANGUAGES, type Language } from '../../src/course/lessons/languages.ts';
+import { writeTree } from '../../src/machine/files/write-tree.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../src/machine/python.ts';
-import { writeTree } from '../../src/machine/write-tree.ts';
+import { until } from '../../src/machine/until.ts';
 import { httpRequest } from '../../src/stack/http.ts';
-import { until } from '../../src/stack/until.ts';
 
 let directory: string;
 let running: ChildProcess[] = [];

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { writeSolution } from '../../src/verify/write-solution.ts';
+import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { dsc, json, type Run } from '../support/dsc.ts';
 import { dscInTerminal } from '../support/terminal.ts';
 

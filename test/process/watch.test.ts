@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { modelAt } from '../../src/live/model/cluster-model.ts';
-import type { LiveEvent } from '../../src/live/model/events.ts';
-import type { NodeView } from '../../src/live/model/node-view.ts';
+import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { until } from '../../src/stack/until.ts';
-import { writeSolution } from '../../src/verify/write-solution.ts';
+import { until } from '../../src/machine/until.ts';
+import { modelAt } from '../../src/observe/model/cluster-model.ts';
+import type { LiveEvent } from '../../src/observe/model/events.ts';
+import type { NodeView } from '../../src/observe/model/node-view.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../support/dsc.ts';
 import { sendWithNewIds } from '../support/new-ids.ts';
 

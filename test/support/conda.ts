@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { cacheFolder } from '../../src/machine/cache-folder.ts';
-import { withLock } from '../../src/machine/lock.ts';
+import { cacheFolder } from '../../src/machine/files/cache-folder.ts';
+import { withLock } from '../../src/machine/files/lock.ts';
 
 /**
  * Installs Python from conda-forge with micromamba, unless it's already in the cache.

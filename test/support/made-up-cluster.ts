@@ -1,6 +1,6 @@
-import type { PanelAction, PanelBackend, RecordedCheck } from '../../src/book/panel/backend.ts';
-import type { LiveEvent } from '../../src/live/model/events.ts';
 import { UserError } from '../../src/machine/user-error.ts';
+import type { LiveEvent } from '../../src/observe/model/events.ts';
+import type { PanelAction, PanelBackend, RecordedCheck } from '../../src/web/panel/backend.ts';
 
 /** A fake cluster that sends the events that a test gives it. */
 export class MadeUpCluster implements PanelBackend {

@@ -1,6 +1,6 @@
-import type { FaultView, LiveEvent } from '../../src/live/model/events.ts';
-import type { SystemView } from '../../src/live/model/systems/systems.ts';
-import { definitionOf, type Fault } from '../../src/stack/fault.ts';
+import type { FaultView, LiveEvent } from '../../src/observe/model/events.ts';
+import type { SystemView } from '../../src/observe/systems/systems.ts';
+import { definitionOf, type Fault } from '../../src/stack/faults/fault.ts';
 
 export type SystemKind = SystemView['kind'];
 

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { runOf } from '../../src/book/clusters/run.ts';
-import { parseScenario } from '../../src/book/clusters/scenario.ts';
-import { type Story, storyOf } from '../../src/book/clusters/story.ts';
-import type { ClusterRun } from '../../src/live/page/cluster-run.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
+import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
+import { parseScenario } from '../../src/web/player/figure-script.ts';
+import { type Story, storyOf } from '../../src/web/player/story.ts';
 
 /** The story of `book/clusters/<name>.yaml`, and the moment of its still picture, virtual ms. */
 export async function readStory(name: string): Promise<Story & { picture: number }> {

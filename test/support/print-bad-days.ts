@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { Workers } from '../../src/verify/simulated/workers.ts';
+import { Workers } from '../../src/verify/pool/workers.ts';
 
 const [file, ...seeds] = process.argv.slice(2);
 const workers = new Workers(1);

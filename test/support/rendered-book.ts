@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import type { Browser, BrowserContext } from 'playwright-core';
-import { bookSource, buildBook } from '../../src/book/mdbook.ts';
+import { bookSource, buildBook } from '../../src/book/mdbook/mdbook.ts';
 import { launchChromium } from './chromium.ts';
 
 export interface RenderedBook {

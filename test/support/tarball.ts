@@ -1,7 +1,7 @@
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { withLock } from '../../src/machine/lock.ts';
+import { withLock } from '../../src/machine/files/lock.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 /**

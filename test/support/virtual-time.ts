@@ -1,16 +1,16 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import type { Language } from '../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { composeFile } from '../../src/course/workspace/compose-folder.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { FunctionCheck } from '../../src/verify/functions/function-check.ts';
-import { type Code, prepare } from '../../src/verify/simulated/prepare.ts';
-import type { Setup } from '../../src/verify/simulated/tasks.ts';
-import { verifySimulated } from '../../src/verify/simulated/verify-simulated.ts';
-import type { Workers } from '../../src/verify/simulated/workers.ts';
+import type { Setup } from '../../src/verify/pool/jobs.ts';
+import { type Code, prepare } from '../../src/verify/pool/prepare.ts';
+import { verifySimulated } from '../../src/verify/pool/verify-simulated.ts';
+import type { Workers } from '../../src/verify/pool/workers.ts';
 import type { VerifyResult } from '../../src/verify/verdict.ts';
-import { writeSolution } from '../../src/verify/write-solution.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 interface Options {

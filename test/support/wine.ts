@@ -1,7 +1,7 @@
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { createTemporaryFolder, removeFolder } from '../../src/machine/files.ts';
+import { createTemporaryFolder, removeFolder } from '../../src/machine/files/files.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { condaPython } from './conda.ts';
 import { type Run, TEST_ENVIRONMENT } from './dsc.ts';

@@ -4,7 +4,7 @@ import { createServer, request } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
-import { until } from '../../src/stack/until.ts';
+import { until } from '../../src/machine/until.ts';
 import { WireClient } from '../../src/stack/wire/client.ts';
 import type { WireConfig } from '../../src/stack/wire/config.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { checkFence } from '../../src/book/fences.ts';
-import { anchorsOf, checkLink, linksOf } from '../../src/book/links.ts';
-import { piecesOf } from '../../src/book/page.ts';
-import { mask, parseTranscript, shownText, writeTranscript } from '../../src/book/transcript.ts';
+import { mask, parseTranscript, shownText, writeTranscript } from '../../src/book/directives/transcript.ts';
+import { checkFence } from '../../src/book/pages/fences.ts';
+import { anchorsOf, checkLink, linksOf } from '../../src/book/pages/links.ts';
+import { piecesOf } from '../../src/book/pages/page.ts';
 
 describe('a page', () => {
   const page = [

@@ -1,7 +1,12 @@
 import { mkdir, readdir, stat, utimes, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { cacheFolder, cacheFolders, cacheNotice, createCodeFolder } from '../../src/machine/cache-folder.ts';
+import {
+  cacheFolder,
+  cacheFolders,
+  cacheNotice,
+  createCodeFolder,
+} from '../../src/machine/files/cache-folder.ts';
 import { userName } from '../../src/machine/this-user.ts';
 import { registeredStacks, registerStack, unregisterStack } from '../../src/stack/registry.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

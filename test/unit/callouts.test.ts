@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { markCallouts, titleQuotes } from '../../src/book/callouts.ts';
-import { codeBlock, terminalBlock } from '../../src/book/code-block.ts';
+import { codeBlock, terminalBlock } from '../../src/book/directives/code-block.ts';
+import { markCallouts, titleQuotes } from '../../src/book/pages/callouts.ts';
 
 test('a prediction ends at the next heading, even with a record in between', () => {
   const texts = ['# A\n### Predict first\n1. What?', 'still the prediction\n### Next\ntext'];

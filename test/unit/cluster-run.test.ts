@@ -3,13 +3,13 @@ import { build, type Plugin } from 'esbuild';
 import { expect, test } from 'vitest';
 import { evaluate, solutionForPages } from '../../src/book/clusters/engine.ts';
 import { runOf } from '../../src/book/clusters/run.ts';
-import type { Story } from '../../src/book/clusters/story.ts';
-import type { ClusterRun } from '../../src/live/page/cluster-run.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { FOR_PAGES } from '../../src/stack/simulated/page/bundle.ts';
-import type { Command } from '../../src/stack/simulated/page/cluster.ts';
-import type { CompiledProgram } from '../../src/stack/simulated/world/program-process.ts';
+import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
+import { FOR_PAGES } from '../../src/simulator/browser/bundle.ts';
+import type { Command } from '../../src/simulator/browser/cluster.ts';
+import type { CompiledProgram } from '../../src/simulator/world/program-process.ts';
 import { seededRandom } from '../../src/stack/wire/random.ts';
+import type { Story } from '../../src/web/player/story.ts';
 import { everythingIn, readStory, runTo } from '../support/page-cluster.ts';
 
 /** What readers can do, each as likely as the others. */
@@ -96,13 +96,13 @@ const genuineModules: Plugin = {
 test("the small modules for pages give the same events as Node's own", async () => {
   const { outputFiles } = await build({
     ...FOR_PAGES,
-    entryPoints: [packagePath('src/live/page/cluster-run.ts')],
+    entryPoints: [packagePath('src/observe/playback/cluster-run.ts')],
     format: 'cjs',
     platform: 'node',
     inject: [],
     plugins: [genuineModules, ...FOR_PAGES.plugins],
   });
-  const module = { exports: {} as typeof import('../../src/live/page/cluster-run.ts') };
+  const module = { exports: {} as typeof import('../../src/observe/playback/cluster-run.ts') };
   new Function('require', 'module', outputFiles[0]!.text)(createRequire(import.meta.url), module);
   const program = evaluate<CompiledProgram>(await solutionForPages(9));
   const { plan, actions } = await readStory('old-leader');

@@ -1,13 +1,13 @@
 import { readdir } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { nodeWords } from '../../src/book/clusters/drawing/node-words.ts';
-import { stageSvg } from '../../src/book/clusters/drawing/stage.ts';
-import type { RaftView } from '../../src/live/model/systems/raft.ts';
-import type { RingView } from '../../src/live/model/systems/ring.ts';
-import type { ClusterRun } from '../../src/live/page/cluster-run.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { EPOCH } from '../../src/stack/simulated/world/epoch.ts';
+import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
+import type { RaftView } from '../../src/observe/systems/raft/raft.ts';
+import type { RingView } from '../../src/observe/systems/store/ring.ts';
+import { EPOCH } from '../../src/simulator/world/epoch.ts';
+import { nodeWords } from '../../src/web/drawing/node-words.ts';
+import { stageSvg } from '../../src/web/drawing/stage.ts';
 import { readStory, runTo } from '../support/page-cluster.ts';
 
 /** Each story shows what its question, its caption, and the text around it say. */

@@ -3,8 +3,8 @@ import { findTwoLeaders } from '../../lessons/shared/reigns.ts';
 import { availableSessions } from '../../src/course/lessons/sessions.ts';
 import type { NodeState } from '../../src/stack/runtime.ts';
 import type { NodeStatus, Stack } from '../../src/stack/stack.ts';
-import type { Evidence } from '../../src/verify/experiment.ts';
-import { LiveEvidence } from '../../src/verify/live-evidence.ts';
+import type { Evidence } from '../../src/verify/experiments/experiment.ts';
+import { LiveEvidence } from '../../src/verify/experiments/live-evidence.ts';
 import { loadExperiments } from '../../src/verify/load-checks.ts';
 
 /**

@@ -8,9 +8,9 @@ import {
   type FaultKind,
   faultFunctions,
   parseFault,
-} from '../../src/stack/fault.ts';
-import { Faults } from '../../src/stack/faults.ts';
-import { LedgerFile } from '../../src/stack/ledger-file.ts';
+} from '../../src/stack/faults/fault.ts';
+import { Faults } from '../../src/stack/faults/faults.ts';
+import { LedgerFile } from '../../src/stack/faults/ledger-file.ts';
 import { ProcessRuntime } from '../../src/stack/process/runtime.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

@@ -3,7 +3,7 @@ import { expectFigure3 } from '../../lessons/shared/figure-3.ts';
 import type { Stack } from '../../src/stack/stack.ts';
 import { MessageRecord } from '../../src/stack/wire/record.ts';
 import type { Trial } from '../../src/verify/check.ts';
-import { CheckWire } from '../../src/verify/check-wire.ts';
+import { CheckWire } from '../../src/verify/trial/check-wire.ts';
 
 const ENTRIES = Array.from({ length: 200 }, (_, n) => ({ index: n + 1, term: 1, command: null }));
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Directive } from '../../src/book/directive.ts';
+import type { Directive } from '../../src/book/directives/directive.ts';
 import { course } from '../../src/book/figures/course.ts';
 import { logs } from '../../src/book/figures/logs.ts';
 import { operations } from '../../src/book/figures/operations.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { floodOf } from '../../src/stack/flood.ts';
+import { floodOf } from '../../src/stack/startup/flood.ts';
 
 /** A fake node's output per measurement. The last value repeats. */
 function printing(...measurements: string[][]) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { helpWith } from '../../src/verify/help.ts';
+import { helpWith } from '../../src/verify/report/help.ts';
 
 test("hints fit what went wrong, and spell code as in the learner's language", () => {
   const check = { hints: ['Is it there?', 'Look at #forgetOldest in "node#i".'] } as const;

@@ -4,7 +4,7 @@ import {
   readResponse,
   requestText,
   responseText,
-} from '../../src/stack/simulated/python/http-bytes.ts';
+} from '../../src/simulator/python/http-bytes.ts';
 
 const body = Buffer.from('{"name":"Zoë"}');
 

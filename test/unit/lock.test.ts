@@ -4,9 +4,9 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { withLock } from '../../src/machine/lock.ts';
+import { withLock } from '../../src/machine/files/lock.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { identify, processState } from '../../src/machine/processes.ts';
+import { identify, processState } from '../../src/machine/processes/processes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const holder = { pid: process.pid, host: hostname(), processStart: '', command: 'verify' };
@@ -117,7 +117,7 @@ test('if many processes find a stale lock, only one at a time gets it', async ()
   await writeLock(folder, { ...holder, pid: 2 ** 22 });
   const program = `
     import { readFileSync, writeFileSync, existsSync } from 'node:fs';
-    import { withLock } from ${JSON.stringify(packagePath('src/machine/lock.ts'))};
+    import { withLock } from ${JSON.stringify(packagePath('src/machine/files/lock.ts'))};
     const file = ${JSON.stringify(join(folder, 'count'))};
     for (let round = 0; round < 20; round++) {
       await withLock(${JSON.stringify(folder)}, 'count', async () => {

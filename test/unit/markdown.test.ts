@@ -2,8 +2,8 @@ import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import widthOf from 'fast-string-width';
 import { expect, test } from 'vitest';
-import { listPages } from '../../src/book/pages.ts';
-import { terminalPage } from '../../src/book/terminal.ts';
+import { listPages } from '../../src/book/pages/list-pages.ts';
+import { terminalPage } from '../../src/book/pages/terminal.ts';
 import { inline } from '../../src/cli/output/inline.ts';
 import { renderMarkdown } from '../../src/cli/output/markdown.ts';
 

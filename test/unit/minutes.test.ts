@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { measureMinutes } from '../../src/book/minutes.ts';
-import type { Sources } from '../../src/book/sources.ts';
+import { measureMinutes } from '../../src/book/pages/minutes.ts';
+import type { Sources } from '../../src/book/pages/sources.ts';
 import type { Chapter } from '../../src/course/lessons/chapter.ts';
 
 const words = (count: number) => Array(count).fill('word').join(' ');

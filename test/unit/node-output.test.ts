@@ -1,7 +1,7 @@
 import { appendFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { newestLines } from '../../src/stack/newest-lines.ts';
+import { newestLines } from '../../src/machine/files/newest-lines.ts';
 import { type FollowedLine, followFile } from '../../src/stack/process/follow-file.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

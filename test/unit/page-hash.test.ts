@@ -1,6 +1,6 @@
 import { createHash as genuine } from 'node:crypto';
 import { expect, test } from 'vitest';
-import * as small from '../../src/stack/simulated/page/modules/hash.ts';
+import * as small from '../../src/simulator/browser/modules/hash.ts';
 
 const createHash = small.createHash as unknown as typeof genuine;
 

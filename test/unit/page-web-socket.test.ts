@@ -3,12 +3,12 @@ import type { AddressInfo } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
-import { webSocketOf } from '../../src/stack/simulated/page/client-web-socket.ts';
-import * as small from '../../src/stack/simulated/page/modules/ws.ts';
-import { WEB_SOCKETS } from '../../src/stack/simulated/page/server-web-socket.ts';
-import { builtInsOf } from '../../src/stack/simulated/world/built-ins.ts';
-import { SimulatedProcess } from '../../src/stack/simulated/world/process.ts';
-import { World } from '../../src/stack/simulated/world/world.ts';
+import { webSocketOf } from '../../src/simulator/browser/client-web-socket.ts';
+import * as small from '../../src/simulator/browser/modules/ws.ts';
+import { WEB_SOCKETS } from '../../src/simulator/browser/server-web-socket.ts';
+import { builtInsOf } from '../../src/simulator/world/built-ins.ts';
+import { SimulatedProcess } from '../../src/simulator/world/process.ts';
+import { World } from '../../src/simulator/world/world.ts';
 import { Network } from '../../src/stack/wire/network.ts';
 
 /** What one of the two ends does when it hears `end`. */

@@ -1,8 +1,8 @@
 import { closeSync, openSync, readFileSync, renameSync, statSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { DataFolder } from '../../src/stack/simulated/python/data-folder.ts';
-import { Disk } from '../../src/stack/simulated/world/disk.ts';
+import { DataFolder } from '../../src/simulator/python/data-folder.ts';
+import { Disk } from '../../src/simulator/world/disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 let disk: Disk;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findPage } from '../../src/book/pages.ts';
+import { findPage } from '../../src/book/pages/list-pages.ts';
 import { readCommand } from '../../src/cli/output/read-command.ts';
 import { rightLetter } from '../../src/course/lessons/quiz.ts';
 import { loadChapters } from '../../src/course/lessons/read-chapters.ts';

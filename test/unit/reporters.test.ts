@@ -1,6 +1,6 @@
 import { JSDOM } from 'jsdom';
 import { expect, test } from 'vitest';
-import { junit } from '../../src/verify/reporters.ts';
+import { junit } from '../../src/verify/report/reporters.ts';
 import type { VerifyResult } from '../../src/verify/verdict.ts';
 
 /** A failed check with this text in `seen`. */

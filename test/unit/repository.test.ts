@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { webAddress } from '../../src/book/repository.ts';
+import { webAddress } from '../../src/book/mdbook/repository.ts';
 
 test('the page of a repository is found from its remote, without a password', () => {
   for (const remote of [

@@ -3,8 +3,8 @@ import { request } from 'node:http';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { serveBook } from '../../src/book/serve.ts';
-import { atUsualAddress } from '../../src/book/usual-address.ts';
+import { serveBook } from '../../src/book/server/serve.ts';
+import { atUsualAddress } from '../../src/book/server/usual-address.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 interface Served {

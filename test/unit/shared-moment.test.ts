@@ -5,7 +5,7 @@ import {
   parseFragment,
   retold,
   type SharedMoment,
-} from '../../src/book/clusters/shared-moment.ts';
+} from '../../src/web/player/shared-moment.ts';
 import { everythingIn, readStory, runTo } from '../support/page-cluster.ts';
 
 const MOMENT: SharedMoment = {

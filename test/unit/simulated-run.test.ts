@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Lesson } from '../../src/course/lessons/lesson.ts';
-import { modelAt } from '../../src/live/model/cluster-model.ts';
-import { eventsOf } from '../../src/live/simulated-run.ts';
+import { modelAt } from '../../src/observe/model/cluster-model.ts';
+import { eventsOf } from '../../src/observe/recording/simulated-run.ts';
 
 const trace = (ts: number, more: object) => JSON.stringify({ ts, node: 'node1', event: 'state', ...more });
 

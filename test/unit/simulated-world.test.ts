@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { clocksOf } from '../../src/stack/simulated/world/clock.ts';
-import { filesOf } from '../../src/stack/simulated/world/files.ts';
-import { httpOf } from '../../src/stack/simulated/world/http.ts';
-import type { ServerResponse } from '../../src/stack/simulated/world/http-server.ts';
-import { SimulatedProcess } from '../../src/stack/simulated/world/process.ts';
-import { timersOf } from '../../src/stack/simulated/world/timers.ts';
-import { World } from '../../src/stack/simulated/world/world.ts';
+import { clocksOf } from '../../src/simulator/world/clock.ts';
+import { filesOf } from '../../src/simulator/world/files.ts';
+import { httpOf } from '../../src/simulator/world/http.ts';
+import type { ServerResponse } from '../../src/simulator/world/http-server.ts';
+import { SimulatedProcess } from '../../src/simulator/world/process.ts';
+import { timersOf } from '../../src/simulator/world/timers.ts';
+import { World } from '../../src/simulator/world/world.ts';
 
 const NO_FILES = { read: () => undefined, list: () => undefined };
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { slowLegsAt } from '../../src/book/clusters/drawing/legs.ts';
-import { legSvg, NODE_RADIUS } from '../../src/book/clusters/drawing/ring.ts';
-import type { MessageEvent } from '../../src/live/model/events.ts';
+import type { MessageEvent } from '../../src/observe/model/events.ts';
+import { slowLegsAt } from '../../src/web/drawing/legs.ts';
+import { legSvg, NODE_RADIUS } from '../../src/web/drawing/ring.ts';
 
 /** A message that was sent at 0 and took 1 ms there, 1 ms on the node, and 1 ms back. */
 const message: MessageEvent = {

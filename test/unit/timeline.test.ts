@@ -2,8 +2,8 @@ import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
 import { renderTimeline } from '../../src/cli/output/timeline.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';
-import { describeDifference } from '../../src/verify/difference.ts';
-import { brief, buildTimeline, type ClientCall } from '../../src/verify/timeline.ts';
+import { brief, buildTimeline, type ClientCall } from '../../src/verify/report/timeline.ts';
+import { describeDifference } from '../../src/verify/trial/difference.ts';
 
 const sources = {
   began: 1_000,

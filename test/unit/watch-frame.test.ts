@@ -5,10 +5,10 @@ import { happeningWords, renderFrame } from '../../src/cli/watch/frame.ts';
 import { validKeys } from '../../src/cli/watch/node-keys.ts';
 import { PlainLines } from '../../src/cli/watch/plain.ts';
 import { systemLines } from '../../src/cli/watch/system-lines.ts';
-import { ClusterModel } from '../../src/live/model/cluster-model.ts';
-import type { LiveEvent, MessageEvent } from '../../src/live/model/events.ts';
-import type { NodeView } from '../../src/live/model/node-view.ts';
-import type { SystemView } from '../../src/live/model/systems/systems.ts';
+import { ClusterModel } from '../../src/observe/model/cluster-model.ts';
+import type { LiveEvent, MessageEvent } from '../../src/observe/model/events.ts';
+import type { NodeView } from '../../src/observe/model/node-view.ts';
+import type { SystemView } from '../../src/observe/systems/systems.ts';
 import { madeUpFault } from '../support/made-up-events.ts';
 
 const NAMES = ['node1', 'node2', 'node3', 'node4', 'node5'];

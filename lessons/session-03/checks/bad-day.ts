@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { brief } from '../../shared/brief.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
-import { Storm } from '../../shared/storm.ts';
+import { Storm } from '../../shared/nemesis.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
 import { available, refusing } from '../settings.ts';

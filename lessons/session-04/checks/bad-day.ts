@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 import { expectFigure3 } from '../../shared/figure-3.ts';
-import { Storm } from '../../shared/storm.ts';
+import { Storm } from '../../shared/nemesis.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ELECTION_MAX_MS, stormy } from '../../store/settings.ts';

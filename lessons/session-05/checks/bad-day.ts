@@ -2,7 +2,7 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
 import { expectFigure3 } from '../../shared/figure-3.ts';
 import { startRecordedClients } from '../../shared/histories.ts';
-import { Storm } from '../../shared/storm.ts';
+import { Storm } from '../../shared/nemesis.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { Guarantees } from '../../store/guarantees.ts';
 import { pathOf } from '../../store/key-values.ts';

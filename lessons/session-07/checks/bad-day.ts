@@ -4,7 +4,7 @@ import { expectOnline, presenceOf } from '../../chat/presence.ts';
 import { SERVERS } from '../../chat/servers.ts';
 import { brisk } from '../../chat/settings.ts';
 import { expectOneTruth, Talker } from '../../chat/talker.ts';
-import { Storm } from '../../shared/storm.ts';
+import { Storm } from '../../shared/nemesis.ts';
 
 const FAULTS = 10;
 const FAULT_EVERY_MS = 600;

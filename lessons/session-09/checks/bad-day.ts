@@ -4,7 +4,7 @@ import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, stormy } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
-import { Storm } from '../../shared/storm.ts';
+import { Storm } from '../../shared/nemesis.ts';
 
 const FAULTS = 10;
 const CLIENTS = 2;

@@ -5,7 +5,7 @@ import { NODES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, stormy } from '../../consensus/settings.ts';
 import { everyKindOfRequest } from '../../consensus/workload.ts';
 import { startRecordedClients } from '../../shared/histories.ts';
-import { Storm } from '../../shared/storm.ts';
+import { Storm } from '../../shared/nemesis.ts';
 
 const FAULTS = 8;
 const CLIENTS = 2;

@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { packagePath } from '../../machine/package-root.ts';
-import type { Directive, Use } from '../directive.ts';
-import { inlineHtml } from '../inline.ts';
+import { inlineHtml } from '../../web/drawing/inline.ts';
+import { parseScenario, type Scenario } from '../../web/player/figure-script.ts';
+import { storyOf } from '../../web/player/story.ts';
+import type { Directive, Use } from '../directives/directive.ts';
 import { pictureOf } from './picture.ts';
-import { parseScenario, type Scenario } from './scenario.ts';
-import { storyOf } from './story.ts';
 
 /**
  * `{{#cluster raft-election}}`: a cluster that runs in the page and tells the story of `book/clusters/raft-election.yaml`.

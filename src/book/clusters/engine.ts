@@ -3,16 +3,16 @@ import { basename, join } from 'node:path';
 import { Script } from 'node:vm';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
-import { createCodeFolder } from '../../machine/cache-folder.ts';
-import { removeFolder } from '../../machine/files.ts';
+import { createCodeFolder } from '../../machine/files/cache-folder.ts';
+import { removeFolder } from '../../machine/files/files.ts';
+import { writeTree } from '../../machine/files/write-tree.ts';
 import { moduleExtension } from '../../machine/package-root.ts';
-import { writeTree } from '../../machine/write-tree.ts';
-import { buildPageProgram, FOR_PAGES } from '../../stack/simulated/page/bundle.ts';
+import { buildPageProgram, FOR_PAGES } from '../../simulator/browser/bundle.ts';
 
-/** The code that simulates clusters in pages, as an expression: the module `live/page/cluster-run.ts`. */
+/** The code that simulates clusters in pages, as an expression: the module `observe/playback/cluster-run.ts`. */
 export async function engineForPages(): Promise<string> {
   const { build } = await import('esbuild');
-  const entry = join(import.meta.dirname, `../../live/page/cluster-run${moduleExtension}`);
+  const entry = join(import.meta.dirname, `../../observe/playback/cluster-run${moduleExtension}`);
   const { outputFiles } = await build({ ...FOR_PAGES, entryPoints: [entry], globalName: 'engine' });
   return `(() => { ${outputFiles[0]!.text}; return engine; })()`;
 }

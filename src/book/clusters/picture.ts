@@ -1,20 +1,20 @@
-import type { ClusterModel } from '../../live/model/cluster-model.ts';
-import { signOf } from '../../live/model/node-sign.ts';
-import { chatDetailsOf, systemTable } from '../../live/model/systems/systems.ts';
-import { CLIENT } from '../../stack/simulated/page/cluster.ts';
-import { EPOCH } from '../../stack/simulated/world/epoch.ts';
-import { fence } from '../code.ts';
-import { hashRingHtml } from './drawing/hash-ring.ts';
-import { LOG_LEGEND } from './drawing/log.ts';
-import { logsIn } from './drawing/logs-in.ts';
-import { nodeWords } from './drawing/node-words.ts';
-import { personSign } from './drawing/person-sign.ts';
-import { ROOM_LEGEND } from './drawing/room.ts';
-import { stageSvg } from './drawing/stage.ts';
-import { tableHtml } from './drawing/table.ts';
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import { signOf } from '../../observe/model/node-sign.ts';
+import { chatDetailsOf, systemTable } from '../../observe/systems/systems.ts';
+import { CLIENT } from '../../simulator/browser/cluster.ts';
+import { EPOCH } from '../../simulator/world/epoch.ts';
+import { hashRingHtml } from '../../web/drawing/hash-ring.ts';
+import { LOG_LEGEND } from '../../web/drawing/log.ts';
+import { logsIn } from '../../web/drawing/logs-in.ts';
+import { nodeWords } from '../../web/drawing/node-words.ts';
+import { personSign } from '../../web/drawing/person-sign.ts';
+import { ROOM_LEGEND } from '../../web/drawing/room.ts';
+import { stageSvg } from '../../web/drawing/stage.ts';
+import { tableHtml } from '../../web/drawing/table.ts';
+import type { Scenario } from '../../web/player/figure-script.ts';
+import type { Story } from '../../web/player/story.ts';
+import { fence } from '../directives/code.ts';
 import { runOf } from './run.ts';
-import type { Scenario } from './scenario.ts';
-import type { Story } from './story.ts';
 
 /** The story's most important moment, for readers who can't watch it: as HTML, and as text for the terminal. */
 export async function pictureOf(

@@ -1,6 +1,6 @@
-import type { ClusterRun } from '../../live/page/cluster-run.ts';
+import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
+import type { Story } from '../../web/player/story.ts';
 import { engineForPages, evaluate, solutionForPages } from './engine.ts';
-import type { Story } from './story.ts';
 
 /** Loaded once, because a book has many clusters. */
 let engine: Promise<string> | undefined;
@@ -12,6 +12,6 @@ export async function runOf({ plan, actions }: Pick<Story, 'plan' | 'actions'>):
   engine ??= engineForPages();
   const program = programs.get(session) ?? solutionForPages(session);
   programs.set(session, program);
-  const module = evaluate<typeof import('../../live/page/cluster-run.ts')>(await engine);
+  const module = evaluate<typeof import('../../observe/playback/cluster-run.ts')>(await engine);
   return new module.ClusterRun(evaluate(await program), plan, actions);
 }

@@ -1,12 +1,12 @@
-import { join } from 'node:path';
-import { FOR_PAGES } from '../../stack/simulated/page/bundle.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { FOR_PAGES } from '../../simulator/browser/bundle.ts';
 import { solutionForPages } from './engine.ts';
 
 /** What pages with clusters load, by file name. @param sessions whose nodes they run */
 export async function clusterScripts(sessions: readonly number[]): Promise<Map<string, string>> {
   const { build } = await import('esbuild');
   const bundle = async (file: string, globalName = 'dscClusters') => {
-    const entryPoints = [join(import.meta.dirname, 'page', file)];
+    const entryPoints = [packagePath('src/web/player', file)];
     const { outputFiles } = await build({ ...FOR_PAGES, entryPoints, globalName });
     return outputFiles[0]!.text;
   };

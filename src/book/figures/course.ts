@@ -1,7 +1,7 @@
 import { type Chapter, chapterNumber } from '../../course/lessons/chapter.ts';
-import type { Directive, Use } from '../directive.ts';
-import { escapeHtml } from '../escape-html.ts';
-import { figureData } from './figure.ts';
+import { escapeHtml } from '../../web/drawing/escape-html.ts';
+import { figureData } from '../../web/drawing/figure.ts';
+import type { Directive, Use } from '../directives/directive.ts';
 
 interface Part {
   name: string;

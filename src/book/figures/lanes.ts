@@ -1,4 +1,4 @@
-import { escapeHtml } from '../escape-html.ts';
+import { escapeHtml } from '../../web/drawing/escape-html.ts';
 
 /** A period on a time axis. */
 export interface Stretch {

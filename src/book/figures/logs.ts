@@ -1,6 +1,6 @@
-import type { Directive, Use } from '../directive.ts';
-import { escapeHtml } from '../escape-html.ts';
-import { figureData, figureHtml, legendHtml, SIGNS, type Sign } from './figure.ts';
+import { escapeHtml } from '../../web/drawing/escape-html.ts';
+import { figureData, figureHtml, legendHtml, SIGNS, type Sign } from '../../web/drawing/figure.ts';
+import type { Directive, Use } from '../directives/directive.ts';
 
 interface Log {
   node: string;

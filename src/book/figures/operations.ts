@@ -1,8 +1,8 @@
 import { drawExplanation, layOut } from '../../verify/linearizability/draw.ts';
 import type { Bar } from '../../verify/linearizability/explain.ts';
-import type { Directive, Use } from '../directive.ts';
-import { escapeHtml } from '../escape-html.ts';
-import { figureData, figureHtml } from './figure.ts';
+import { escapeHtml } from '../../web/drawing/escape-html.ts';
+import { figureData, figureHtml } from '../../web/drawing/figure.ts';
+import type { Directive, Use } from '../directives/directive.ts';
 import { laneHtml } from './lanes.ts';
 
 /** The width of the drawing in the terminal, in columns. */

@@ -1,6 +1,6 @@
-import type { Directive } from '../directive.ts';
-import { escapeHtml } from '../escape-html.ts';
-import { figureData, figureHtml } from './figure.ts';
+import { escapeHtml } from '../../web/drawing/escape-html.ts';
+import { figureData, figureHtml } from '../../web/drawing/figure.ts';
+import type { Directive } from '../directives/directive.ts';
 
 /**
  * A picture in `book/src/pictures/` (`npm run pictures`), for light and dark themes.

@@ -1,6 +1,6 @@
-import type { Directive, Use } from '../directive.ts';
-import { figureData, figureHtml } from './figure.ts';
-import { placeOf, type Ring, ringDrawing, ringWords } from './ring-drawing.ts';
+import { figureData, figureHtml } from '../../web/drawing/figure.ts';
+import { placeOf, type Ring, ringDrawing, ringWords } from '../../web/drawing/ring-drawing.ts';
+import type { Directive, Use } from '../directives/directive.ts';
 
 /**
  * Draws a hash ring for each line, with one point per node, and an arrow from each key to its owner. Arcs

@@ -1,5 +1,5 @@
-import type { Directive, Use } from '../directive.ts';
-import { figureData, figureHtml, legendHtml, SIGNS, type Sign } from './figure.ts';
+import { figureData, figureHtml, legendHtml, SIGNS, type Sign } from '../../web/drawing/figure.ts';
+import type { Directive, Use } from '../directives/directive.ts';
 import { laneHtml, percent } from './lanes.ts';
 
 /** A period in which a node's role and term stay the same. */

@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { TerminalReader } from '../../book/directive.ts';
-import { bookSource, buildBook, buildMissingBook, renderedBook } from '../../book/mdbook.ts';
-import { findPage } from '../../book/pages.ts';
-import type { PlainBook } from '../../book/plain-book.ts';
+import type { TerminalReader } from '../../book/directives/directive.ts';
+import { bookSource, buildBook, buildMissingBook, renderedBook } from '../../book/mdbook/mdbook.ts';
+import { findPage } from '../../book/pages/list-pages.ts';
+import type { PlainBook } from '../../book/server/plain-book.ts';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
-import { cacheFolder } from '../../machine/cache-folder.ts';
+import { cacheFolder } from '../../machine/files/cache-folder.ts';
+import { sleep } from '../../machine/sleep.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import { sleep } from '../../stack/sleep.ts';
 import type { Context } from '../context.ts';
 import { printInPages } from '../output/pager.ts';
 import { unbroken } from '../output/paragraph.ts';
@@ -86,7 +86,7 @@ async function build(context: Context): Promise<void> {
 }
 
 async function read(place: Place, reader: TerminalReader, context: Context): Promise<ExitCode> {
-  const { terminalPage } = await import('../../book/terminal.ts');
+  const { terminalPage } = await import('../../book/pages/terminal.ts');
   const { renderMarkdown } = await import('../output/markdown.ts');
   const markdown = await terminalPage(place.path, { anchor: place.anchor, ...reader });
   const width = context.width === Infinity ? Infinity : Math.min(context.width, WIDEST_TEXT);
@@ -100,7 +100,7 @@ async function serve(
   options: BookOptions,
   context: Context,
 ): Promise<ExitCode> {
-  const { findServer, pageAddress } = await import('../../book/served-book.ts');
+  const { findServer, pageAddress } = await import('../../book/server/served-book.ts');
   const running = workspace && options.port === undefined ? await findServer(workspace) : undefined;
   if (running) {
     const url = pageAddress(running.url, path, anchor);
@@ -108,8 +108,8 @@ async function serve(
     await openBrowser(url, workspace, options, context);
     return ExitCode.ok;
   }
-  const { serveBook } = await import('../../book/serve.ts');
-  const { atUsualAddress } = await import('../../book/usual-address.ts');
+  const { serveBook } = await import('../../book/server/serve.ts');
+  const { atUsualAddress } = await import('../../book/server/usual-address.ts');
   const cluster = workspace === undefined ? undefined : await clusterOf(workspace);
   const plain = existsSync(join(renderedBook(), 'index.html')) ? undefined : await plainBook();
   const home = workspace === undefined ? cacheFolder() : stateFolder(workspace);
@@ -153,7 +153,7 @@ async function serveWorkspace(
   options: BookOptions,
   context: Context,
 ): Promise<void> {
-  const { forgetServer, recordedServer, recordServer } = await import('../../book/served-book.ts');
+  const { forgetServer, recordedServer, recordServer } = await import('../../book/server/served-book.ts');
   const isRecorded = async () => (await recordedServer(workspace))?.pid === process.pid;
   const record = async () => {
     await mkdir(stateFolder(workspace), { recursive: true });
@@ -192,7 +192,7 @@ function interrupted(signal: AbortSignal): Promise<void> {
 }
 
 async function plainBook(): Promise<PlainBook> {
-  const { PlainBook } = await import('../../book/plain-book.ts');
+  const { PlainBook } = await import('../../book/server/plain-book.ts');
   return new PlainBook();
 }
 

@@ -1,9 +1,9 @@
 import { setMaxListeners } from 'node:events';
+import { sleep } from '../../machine/sleep.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { parseDuration } from '../../stack/duration.ts';
+import { parseDuration } from '../../stack/faults/duration.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
-import { sleep } from '../../stack/sleep.ts';
-import { parsed } from '../../verify/timeline.ts';
+import { parsed } from '../../verify/report/timeline.ts';
 import { parseItems } from '../call/request-items.ts';
 import { onlyFields, showJson } from '../call/show-json.ts';
 import type { Context } from '../context.ts';

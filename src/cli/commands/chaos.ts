@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
+import { sleep } from '../../machine/sleep.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import { parseDuration } from '../../stack/duration.ts';
-import { sleep } from '../../stack/sleep.ts';
+import { parseDuration } from '../../stack/faults/duration.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
 import type { Context } from '../context.ts';
 import { injectFault } from '../faults/inject-fault.ts';

@@ -1,7 +1,7 @@
 import { statfs } from 'node:fs/promises';
 import { freemem } from 'node:os';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
-import { withLock } from '../../machine/lock.ts';
+import { withLock } from '../../machine/files/lock.ts';
 import { findPython } from '../../machine/python.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';

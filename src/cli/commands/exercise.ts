@@ -1,11 +1,11 @@
 import { stat } from 'node:fs/promises';
 import { chapterNumbers, loadLessons } from '../../course/lessons/sessions.ts';
 import { readProgress, updateProgress } from '../../course/workspace/progress.ts';
-import { runFile, runIds } from '../../live/run-file.ts';
+import { sleep } from '../../machine/sleep.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { sleep } from '../../stack/sleep.ts';
-import type { Experiment, Finding } from '../../verify/experiment.ts';
-import { LiveEvidence } from '../../verify/live-evidence.ts';
+import { runFile, runIds } from '../../observe/recording/run-file.ts';
+import type { Experiment, Finding } from '../../verify/experiments/experiment.ts';
+import { LiveEvidence } from '../../verify/experiments/live-evidence.ts';
 import { loadExperiments } from '../../verify/load-checks.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';

@@ -2,7 +2,7 @@ import { readProgress, sessionProgress, updateProgress } from '../../course/work
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Promised } from '../../verify/check.ts';
-import { helpWith } from '../../verify/help.ts';
+import { helpWith } from '../../verify/report/help.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';

@@ -55,7 +55,7 @@ async function showSession(
 ): Promise<ExitCode> {
   const lesson = await loadLesson(parseSession(session!));
   const entry = entries.find(({ number }) => number === lesson.number)!;
-  const { chapterPages } = await import('../../book/pages.ts');
+  const { chapterPages } = await import('../../book/pages/list-pages.ts');
   const chapters = await chapterPages(entry.chapters);
   const checks = await checksOf(lesson.number, context.cwd);
   if (json) {

@@ -1,8 +1,15 @@
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
-import type { LiveEvent } from '../../live/model/events.ts';
-import { placeOfRun } from '../../live/model/replay.ts';
-import { checkResults, chosenCheck, listRuns, newestFailed, readRun, replaySteps } from '../../live/runs.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import type { LiveEvent } from '../../observe/model/events.ts';
+import { placeOfRun } from '../../observe/model/replay.ts';
+import {
+  checkResults,
+  chosenCheck,
+  listRuns,
+  newestFailed,
+  readRun,
+  replaySteps,
+} from '../../observe/recording/runs.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';

@@ -1,7 +1,7 @@
 import { chooseSession, loadLesson } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
-import { withLock } from '../../machine/lock.ts';
+import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { unbroken } from '../output/paragraph.ts';

@@ -1,13 +1,13 @@
 import { join } from 'node:path';
+import { writeSolution } from '../../course/derive/write-solution.ts';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
-import { removeFolder } from '../../machine/files.ts';
+import { removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
-import { Reference } from '../../verify/simulated/reference.ts';
-import { type Simulation, simulate } from '../../verify/simulated/simulate.ts';
-import { Workers } from '../../verify/simulated/workers.ts';
-import { writeSolution } from '../../verify/write-solution.ts';
+import { Reference } from '../../verify/pool/reference.ts';
+import { type Simulation, simulate } from '../../verify/pool/simulate.ts';
+import { Workers } from '../../verify/pool/workers.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';

@@ -5,9 +5,9 @@ import { type Language, parseLanguages } from '../../course/lessons/languages.ts
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
-import { removeFolder } from '../../machine/files.ts';
+import { removeFolder } from '../../machine/files/files.ts';
+import { writeTree } from '../../machine/files/write-tree.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { writeTree } from '../../machine/write-tree.ts';
 import type { Context } from '../context.ts';
 import { renderDifference } from '../output/difference.ts';
 import { printInPages } from '../output/pager.ts';

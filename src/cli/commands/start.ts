@@ -11,13 +11,12 @@ import {
   findWorkspace,
   stateFolder,
 } from '../../course/workspace/workspace.ts';
-import { withLock } from '../../machine/lock.ts';
+import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { NodeDidNotStart } from '../../stack/node-did-not-start.ts';
 import type { RuntimeName } from '../../stack/runtime.ts';
 import { createSessionStack } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { ignoredByStart } from '../../verify/learners-compose.ts';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Context } from '../context.ts';
 import { type BookBeside, nextSteps, welcome } from '../menu/welcome.ts';
 import { ProgressLine } from '../output/progress.ts';
@@ -28,6 +27,7 @@ import { removeEarlier } from '../session/replace-nodes.ts';
 import { codeFolders, openStack, type SessionTarget, sessionTarget } from '../session/session-target.ts';
 import { parseSettings } from '../session/settings.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
+import { ignoredByStart } from '../verify/learners-compose.ts';
 
 export interface StartOptions {
   session: string;
@@ -138,7 +138,7 @@ async function recordStart({ workspace, lesson }: SessionTarget): Promise<void> 
 /** Writes the session's solution to a folder of its own, away from the learner's code. */
 async function solutionCode({ workspace, lesson }: SessionTarget): Promise<SessionTarget['code']> {
   const folder = stateFolder(workspace, 'given-nodes');
-  const { writeSolution } = await import('../../verify/write-solution.ts');
+  const { writeSolution } = await import('../../course/derive/write-solution.ts');
   await writeSolution(folder, lesson.number);
   return codeFolders(folder);
 }
@@ -190,7 +190,7 @@ async function serveBeside(
 ): Promise<BookBeside> {
   progress.step('serving the book');
   const { serveInBackground } = await import('../session/background-book.ts');
-  const { pageAddress } = await import('../../book/served-book.ts');
+  const { pageAddress } = await import('../../book/server/served-book.ts');
   try {
     const { url } = await serveInBackground(workspace);
     return { url: pageAddress(url, lesson.chapters[0]!) };

@@ -1,5 +1,5 @@
 import { ExitCode } from '../../machine/user-error.ts';
-import type { InjectedFault } from '../../stack/ledger.ts';
+import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { NodeState } from '../../stack/runtime.ts';
 import type { NodeStatus } from '../../stack/stack.ts';
 import type { Context } from '../context.ts';

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { forgetServer } from '../../book/served-book.ts';
+import { forgetServer } from '../../book/server/served-book.ts';
 import { requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
-import { removeFolder } from '../../machine/files.ts';
-import { withLock } from '../../machine/lock.ts';
+import { removeFolder } from '../../machine/files/files.ts';
+import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { registeredStacks } from '../../stack/registry.ts';
 import { removeAllStacks, removeRemains } from '../../stack/remove-stacks.ts';

@@ -1,5 +1,5 @@
 import type { ExitCode } from '../../machine/user-error.ts';
-import { Workers } from '../../verify/simulated/workers.ts';
+import { Workers } from '../../verify/pool/workers.ts';
 import type { Context } from '../context.ts';
 import type { VerifyOptions } from '../verify/verify-job.ts';
 

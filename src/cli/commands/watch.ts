@@ -1,9 +1,9 @@
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
-import { ClusterModel } from '../../live/model/cluster-model.ts';
-import type { LiveEvent } from '../../live/model/events.ts';
-import { observe } from '../../live/observe.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { observe } from '../../observe/live/observe.ts';
+import { ClusterModel } from '../../observe/model/cluster-model.ts';
+import type { LiveEvent } from '../../observe/model/events.ts';
 import type { Context } from '../context.ts';
 import { injectFault } from '../faults/inject-fault.ts';
 import { findObserved, requireStack } from '../session/session-target.ts';

@@ -1,4 +1,4 @@
-import type { MeasuredAnswer, PredictionQuestion } from '../../verify/prediction.ts';
+import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
 import type { Context } from '../context.ts';
 import { besideMarks, choose } from '../output/choose.ts';
 import { paragraph } from '../output/paragraph.ts';

@@ -1,4 +1,4 @@
-import { FAULTS, type FaultKind } from '../../stack/fault.ts';
+import { FAULTS, type FaultKind } from '../../stack/faults/fault.ts';
 
 /** What `dsc chaos` can do besides injecting a single fault, with arguments and a description. */
 const ACTIONS = {

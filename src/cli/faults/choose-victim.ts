@@ -1,7 +1,7 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
+import { sleep } from '../../machine/sleep.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { httpRequest } from '../../stack/http.ts';
-import { sleep } from '../../stack/sleep.ts';
 import type { NodeStatus, Stack } from '../../stack/stack.ts';
 
 /** How long to wait for an election that's under way, and how often to ask, ms. */

@@ -1,9 +1,9 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
-import { definitionOf, type Fault, isFaultKind, parseFault } from '../../stack/fault.ts';
-import { FaultArguments } from '../../stack/fault-arguments.ts';
-import type { InjectedFault } from '../../stack/ledger.ts';
+import { definitionOf, type Fault, isFaultKind, parseFault } from '../../stack/faults/fault.ts';
+import { FaultArguments } from '../../stack/faults/fault-arguments.ts';
+import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { parseSettings } from '../session/settings.ts';
 import { CHAOS_USAGE, type ChaosAction } from './chaos-usage.ts';

@@ -1,12 +1,16 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
+import { sleep } from '../../machine/sleep.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { definitionOf } from '../../stack/fault.ts';
-import type { InjectedFault } from '../../stack/ledger.ts';
-import { sleep } from '../../stack/sleep.ts';
+import { definitionOf } from '../../stack/faults/fault.ts';
+import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { LiveProbe } from '../../verify/live-probe.ts';
+import { LiveProbe } from '../../verify/experiments/live-probe.ts';
+import type {
+  MeasuredAnswer,
+  PassingFault,
+  PredictionQuestion,
+} from '../../verify/experiments/prediction.ts';
 import { loadPredictions } from '../../verify/load-checks.ts';
-import type { MeasuredAnswer, PassingFault, PredictionQuestion } from '../../verify/prediction.ts';
 import { chooseFault } from './inject-fault.ts';
 
 export interface FaultToPredict {

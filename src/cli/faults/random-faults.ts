@@ -1,5 +1,5 @@
-import type { Fault } from '../../stack/fault.ts';
-import { sleep } from '../../stack/sleep.ts';
+import { sleep } from '../../machine/sleep.ts';
+import type { Fault } from '../../stack/faults/fault.ts';
 import type { Stack } from '../../stack/stack.ts';
 
 /** The shortest and longest time for a fault, ms: enough for timeouts, but short enough to see recoveries. */

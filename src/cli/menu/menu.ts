@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chapterPages } from '../../book/pages.ts';
+import { chapterPages } from '../../book/pages/list-pages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { packagePath } from '../../machine/package-root.ts';

@@ -1,4 +1,4 @@
-import { withNpx } from '../../live/model/with-npx.ts';
+import { withNpx } from '../../observe/model/with-npx.ts';
 
 /**
  * Puts `npx` before the commands in a text if dsc was started with npx, because then it probably isn't on

@@ -1,6 +1,6 @@
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { NodeDidNotStart } from '../../stack/node-did-not-start.ts';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Context } from '../context.ts';
 import { startFailures } from '../session/start-failures.ts';
 import { type Page, paragraph } from './paragraph.ts';

@@ -1,5 +1,5 @@
 import type { ChalkInstance } from 'chalk';
-import { isWrite, type Timeline, type TimelineRow } from '../../verify/timeline.ts';
+import { isWrite, type Timeline, type TimelineRow } from '../../verify/report/timeline.ts';
 import { cut } from './cut.ts';
 
 /** The width of a lane, which must be even. */

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { mkdir, open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findServer, type ServedBook } from '../../book/served-book.ts';
+import { findServer, type ServedBook } from '../../book/server/served-book.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { until } from '../../stack/until.ts';
+import { until } from '../../machine/until.ts';
 
 /** How long to wait for the server, ms. */
 const READY_WITHIN_MS = 15_000;

@@ -1,6 +1,6 @@
 import { stateFolder } from '../../course/workspace/workspace.ts';
-import { atomicWrite } from '../../machine/atomic-write.ts';
-import { readJson } from '../../machine/json-file.ts';
+import { atomicWrite } from '../../machine/files/atomic-write.ts';
+import { readJson } from '../../machine/files/json-file.ts';
 import type { RuntimeName } from '../../stack/runtime.ts';
 
 /**

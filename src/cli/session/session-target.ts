@@ -11,10 +11,10 @@ import {
   requireWorkspace,
   stateFolder,
 } from '../../course/workspace/workspace.ts';
-import type { Observed } from '../../live/stack-observer.ts';
-import { createCodeFolder } from '../../machine/cache-folder.ts';
+import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
+import type { Observed } from '../../observe/live/stack-observer.ts';
 import { reopenRuntime } from '../../stack/choose-runtime.ts';
 import type { Runtime } from '../../stack/runtime.ts';
 import { Stack } from '../../stack/stack.ts';

@@ -4,17 +4,17 @@ import { languageOf } from '../../course/lessons/languages.ts';
 import type { IgnoredLine } from '../../course/workspace/compose-folder.ts';
 import { completeWorkspace } from '../../course/workspace/scaffold.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
-import { removeFolder } from '../../machine/files.ts';
+import { removeFolder } from '../../machine/files/files.ts';
 import { isCurrent } from '../../stack/compose/read-compose.ts';
-import { NodeDidNotStart } from '../../stack/node-did-not-start.ts';
 import type { Report, RuntimeName } from '../../stack/runtime.ts';
 import { createSessionStack } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { useCourseSettings } from '../../verify/learners-compose.ts';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { chosenRuntime } from '../session/chosen-runtime.ts';
 import { linkPython } from '../session/link-python.ts';
 import { removeEarlier } from '../session/replace-nodes.ts';
 import { findStack, type SessionTarget } from '../session/session-target.ts';
+import { useCourseSettings } from './learners-compose.ts';
 
 /** The nodes that `dsc verify` checks, and what happens to them afterward. */
 export interface CheckedNodes {

@@ -1,13 +1,13 @@
 import { join } from 'node:path';
+import { writeSolution } from '../../course/derive/write-solution.ts';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
-import { RunRecorder } from '../../live/recorder.ts';
-import { removeFolder } from '../../machine/files.ts';
+import { removeFolder } from '../../machine/files/files.ts';
+import { RunRecorder } from '../../observe/recording/recorder.ts';
 import { accountFor, combineActs } from '../../verify/acts.ts';
+import { LIVE_ONLY } from '../../verify/pool/jobs.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { verify } from '../../verify/runner.ts';
-import { LIVE_ONLY } from '../../verify/simulated/tasks.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
-import { writeSolution } from '../../verify/write-solution.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { openStack } from '../session/session-target.ts';
 import { type CheckedNodes, prepareNodes, putBack, solutionNodes } from './checked-nodes.ts';

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { Simulation } from '../../verify/simulated/simulate.ts';
+import type { Simulation } from '../../verify/pool/simulate.ts';
 import type { Context } from '../context.ts';
 import { seconds, section } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
-import { findServer } from '../../book/served-book.ts';
+import { findServer } from '../../book/server/served-book.ts';
 import { spellLanguages } from '../../course/lessons/languages.ts';
 import { sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
-import { junit } from '../../verify/reporters.ts';
+import { LIVE_ONLY } from '../../verify/pool/jobs.ts';
+import { junit } from '../../verify/report/reporters.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
-import { LIVE_ONLY } from '../../verify/simulated/tasks.ts';
 import type { CheckResult, VerifyResult } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { courseEntries, courseFinished, entryAfter } from '../menu/course-entries.ts';

@@ -1,5 +1,5 @@
 import widthOf from 'fast-string-width';
-import { replayAddress } from '../../book/served-book.ts';
+import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { CheckResult, NotJudged, VerifyResult } from '../../verify/verdict.ts';
 import { inline } from '../output/inline.ts';

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
-import { withLock } from '../../machine/lock.ts';
+import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { Reference } from '../../verify/simulated/reference.ts';
-import type { Workers } from '../../verify/simulated/workers.ts';
+import { Reference } from '../../verify/pool/reference.ts';
+import type { Workers } from '../../verify/pool/workers.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';

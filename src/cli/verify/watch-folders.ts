@@ -1,6 +1,6 @@
 import { relative, sep } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
-import { isRemote } from '../../machine/files.ts';
+import { isRemote } from '../../machine/files/files.ts';
 
 /**
  * Changes within this many ms count as one, because editors save a file in several steps, and git changes

@@ -8,8 +8,8 @@ import {
   markWords,
   messageWords,
   stateWords,
-} from '../../live/model/cluster-model.ts';
-import { type NodeSign, signOf } from '../../live/model/node-sign.ts';
+} from '../../observe/model/cluster-model.ts';
+import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';

@@ -1,4 +1,4 @@
-import { type ClusterModel, type NodeFault, possibleFaults } from '../../live/model/cluster-model.ts';
+import { type ClusterModel, type NodeFault, possibleFaults } from '../../observe/model/cluster-model.ts';
 
 /** A key, what it does, and its action in `dsc chaos`. Keys for the screen itself have no action. */
 export interface NodeKey {

@@ -1,6 +1,6 @@
-import { isNoteworthy, markWords, stateWords } from '../../live/model/cluster-model.ts';
-import type { LiveEvent } from '../../live/model/events.ts';
-import type { NodeView } from '../../live/model/node-view.ts';
+import { isNoteworthy, markWords, stateWords } from '../../observe/model/cluster-model.ts';
+import type { LiveEvent } from '../../observe/model/events.ts';
+import type { NodeView } from '../../observe/model/node-view.ts';
 import { inline } from '../output/inline.ts';
 import { MARKS } from '../verify/verify-report.ts';
 import { clock } from './clock.ts';

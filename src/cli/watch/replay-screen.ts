@@ -1,7 +1,7 @@
-import { modelAt } from '../../live/model/cluster-model.ts';
-import type { LiveEvent, ReplayStep } from '../../live/model/events.ts';
-import { decisiveStep, messageParts, placeOfRun } from '../../live/model/replay.ts';
-import { replaySteps } from '../../live/runs.ts';
+import { modelAt } from '../../observe/model/cluster-model.ts';
+import type { LiveEvent, ReplayStep } from '../../observe/model/events.ts';
+import { decisiveStep, messageParts, placeOfRun } from '../../observe/model/replay.ts';
+import { replaySteps } from '../../observe/recording/runs.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { dateStamp } from '../../machine/date-stamp.ts';
-import { move } from '../../machine/files.ts';
+import { dateStamp } from '../../machine/files/date-stamp.ts';
+import { move } from '../../machine/files/files.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
 import type { GivenFile } from './write-files.ts';

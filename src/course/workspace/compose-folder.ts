@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { atomicWrite, removeLeftovers } from '../../machine/atomic-write.ts';
+import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { type Language, languageOf } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { projectName } from './workspace.ts';

@@ -1,6 +1,6 @@
 import { readFile, stat } from 'node:fs/promises';
 import { relative } from 'node:path';
-import { atomicWrite, removeLeftovers } from '../../machine/atomic-write.ts';
+import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { stateFolder } from './workspace.ts';
 import type { GivenFile } from './write-files.ts';

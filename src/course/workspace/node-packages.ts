@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { cp, mkdir } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
-import { removeLeftovers, temporaryName } from '../../machine/atomic-write.ts';
-import { move, removeFolder } from '../../machine/files.ts';
+import { removeLeftovers, temporaryName } from '../../machine/files/atomic-write.ts';
+import { move, removeFolder } from '../../machine/files/files.ts';
 
 const require = createRequire(import.meta.url);
 

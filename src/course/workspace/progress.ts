@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { atomicWrite, removeLeftovers } from '../../machine/atomic-write.ts';
-import { dateStamp } from '../../machine/date-stamp.ts';
-import { move } from '../../machine/files.ts';
-import { withLock } from '../../machine/lock.ts';
+import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
+import { dateStamp } from '../../machine/files/date-stamp.ts';
+import { move } from '../../machine/files/files.ts';
+import { withLock } from '../../machine/files/lock.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { LANGUAGES, type Language } from '../lessons/languages.ts';
 import type { Score } from '../lessons/quiz.ts';

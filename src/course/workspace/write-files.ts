@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join, parse } from 'node:path';
-import { atomicWrite, removeLeftovers } from '../../machine/atomic-write.ts';
+import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 
 /** A file that dsc puts into a workspace. */
 export interface GivenFile {

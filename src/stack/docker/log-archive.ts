@@ -1,7 +1,7 @@
 import { appendFile, mkdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { removeFolder } from '../../machine/files.ts';
-import { MOST_BYTES, newestLines } from '../newest-lines.ts';
+import { removeFolder } from '../../machine/files/files.ts';
+import { MOST_BYTES, newestLines } from '../../machine/files/newest-lines.ts';
 import type { StampedLine } from './logs.ts';
 
 /** Saves the output of replaced containers, because the engine deletes it along with the container. */

@@ -1,6 +1,6 @@
 import type Dockerode from 'dockerode';
-import { MOST_BYTES } from '../newest-lines.ts';
-import { sleep } from '../sleep.ts';
+import { MOST_BYTES } from '../../machine/files/newest-lines.ts';
+import { sleep } from '../../machine/sleep.ts';
 import { unless } from './errors.ts';
 
 /**

@@ -1,5 +1,6 @@
 import type Dockerode from 'dockerode';
 import { isInContainer, listeningSockets } from '../../machine/listening.ts';
+import { sleep } from '../../machine/sleep.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
@@ -14,7 +15,6 @@ import type {
   Report,
   Runtime,
 } from '../runtime.ts';
-import { sleep } from '../sleep.ts';
 import { WireClient } from '../wire/client.ts';
 import { DockerContainers, isAlive } from './containers.ts';
 import { dataDirectory, readFolder, writeIntoFolder } from './data.ts';

@@ -1,8 +1,8 @@
 import { readdir, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ProcessIdentity } from '../../machine/process-control.ts';
-import { killOrphans, stillRuns } from '../../machine/processes.ts';
+import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
+import { killOrphans, stillRuns } from '../../machine/processes/processes.ts';
 import { registerStack, unregisterStack } from '../registry.ts';
 import { readProcessRecords } from './records.ts';
 import { enforceThrottle } from './throttle.ts';

@@ -1,8 +1,8 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { move } from '../../machine/files.ts';
-import { folderIdentity } from '../../machine/folder-identity.ts';
-import type { ProcessIdentity } from '../../machine/process-control.ts';
+import { move } from '../../machine/files/files.ts';
+import { folderIdentity } from '../../machine/files/folder-identity.ts';
+import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
 
 export interface ProcessRecord extends ProcessIdentity {
   service: string;

@@ -4,9 +4,10 @@ import { constants } from 'node:fs';
 import { mkdir, open, readdir, readFile, realpath, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { removeFolder } from '../../machine/files.ts';
+import { removeFolder } from '../../machine/files/files.ts';
+import { newestLines } from '../../machine/files/newest-lines.ts';
 import { listeningSockets, openSockets } from '../../machine/listening.ts';
-import type { Ending, ProcessIdentity } from '../../machine/process-control.ts';
+import type { Ending, ProcessIdentity } from '../../machine/processes/process-control.ts';
 import {
   askToStop,
   endingOf,
@@ -17,15 +18,15 @@ import {
   processState,
   resume,
   startInBackground,
-} from '../../machine/processes.ts';
+} from '../../machine/processes/processes.ts';
 import { backgroundPython, PYTHON_SETTINGS, pythonEnvironment } from '../../machine/python.ts';
 import { inheritedEnvironment, withSlashes } from '../../machine/system.ts';
 import { asUserError } from '../../machine/system-error.ts';
+import { until } from '../../machine/until.ts';
 import { NOT_ON_THIS_SYSTEM, UserError } from '../../machine/user-error.ts';
 import { readEntrypoint } from '../compose/dockerfile.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
-import { newestLines } from '../newest-lines.ts';
 import { portIsGivenBack } from '../ports.ts';
 import type {
   ListenAddress,
@@ -37,7 +38,6 @@ import type {
   Report,
   Runtime,
 } from '../runtime.ts';
-import { until } from '../until.ts';
 import { WireClient } from '../wire/client.ts';
 import { PORT_TAKEN, type WireConfig } from '../wire/config.ts';
 import { followFile } from './follow-file.ts';

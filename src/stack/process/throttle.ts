@@ -5,10 +5,10 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { atomicWrite } from '../../machine/atomic-write.ts';
-import { readJson } from '../../machine/json-file.ts';
-import type { ProcessIdentity } from '../../machine/process-control.ts';
-import { pause, resume, stillRuns } from '../../machine/processes.ts';
+import { atomicWrite } from '../../machine/files/atomic-write.ts';
+import { readJson } from '../../machine/files/json-file.ts';
+import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
+import { pause, resume, stillRuns } from '../../machine/processes/processes.ts';
 
 /** The same as for a container's CPU limit, ms. */
 const PERIOD_MS = 100;

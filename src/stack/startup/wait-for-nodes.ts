@@ -1,6 +1,6 @@
-import { NodeDidNotStart } from '../node-did-not-start.ts';
-import { refusedByMachine } from '../refused-by-machine.ts';
 import type { StartingNode } from './explain-failure.ts';
+import { NodeDidNotStart } from './node-did-not-start.ts';
+import { refusedByMachine } from './refused-by-machine.ts';
 import type { StartFailure } from './start-failure.ts';
 import { waitUntilReady } from './wait-until-ready.ts';
 

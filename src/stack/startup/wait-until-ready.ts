@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { floodOf } from '../flood.ts';
 import { askHealth, type Health } from '../health.ts';
 import type { ListenAddress } from '../runtime.ts';
 import { explainExit, explainTrouble, type StartingNode, type Trouble } from './explain-failure.ts';
+import { floodOf } from './flood.ts';
 import type { StartFailure } from './start-failure.ts';
 
 /** How long to wait for a node's first response, ms. */

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import type { Language } from '../../course/lessons/languages.ts';
-import { realNow } from '../../stack/simulated/host.ts';
-import { LeftSimulation } from '../../stack/simulated/left-simulation.ts';
-import { NOT_IMPLEMENTED } from '../not-implemented.ts';
-import type { Half } from '../simulated/tasks.ts';
+import { LeftSimulation } from '../../simulator/left-simulation.ts';
+import { realNow } from '../../simulator/node/host.ts';
+import type { Half } from '../pool/jobs.ts';
+import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
 import { findFault } from './compare.ts';
 import type { Fault, FunctionCheck } from './function-check.ts';
 import { type Library, NotCallable, type Outcome, ownCalls, type Scenario } from './scenario.ts';

@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { buildLibrary, type Program } from '../../stack/simulated/program.ts';
-import type { Code } from '../simulated/prepare.ts';
-import type { Functions } from '../simulated/tasks.ts';
+import { buildLibrary, type Program } from '../../simulator/node/program.ts';
+import type { Functions } from '../pool/jobs.ts';
+import type { Code } from '../pool/prepare.ts';
 
 /** Solutions by session. They can be reused, because they never change. */
 const references = new Map<number, Promise<Reference>>();

@@ -1,5 +1,5 @@
-import type { Callable, Caller } from '../../stack/simulated/python/interpreter.ts';
-import type { Place } from '../../stack/simulated/world/world.ts';
+import type { Callable, Caller } from '../../simulator/python/interpreter.ts';
+import type { Place } from '../../simulator/world/world.ts';
 import { mapFields } from './map-fields.ts';
 import { isSpecial, type Library, NotCallable, type Outcome, type Scenario } from './scenario.ts';
 

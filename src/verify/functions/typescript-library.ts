@@ -1,8 +1,8 @@
-import { drive } from '../../stack/simulated/host.ts';
-import { compile, NodeProcess } from '../../stack/simulated/node-process.ts';
-import type { Program } from '../../stack/simulated/program.ts';
-import type { CompiledProgram } from '../../stack/simulated/world/program-process.ts';
-import { type Place, World } from '../../stack/simulated/world/world.ts';
+import { drive } from '../../simulator/node/host.ts';
+import { compile, NodeProcess } from '../../simulator/node/node-process.ts';
+import type { Program } from '../../simulator/node/program.ts';
+import type { CompiledProgram } from '../../simulator/world/program-process.ts';
+import { type Place, World } from '../../simulator/world/world.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
 import { mapFields } from './map-fields.ts';
 import { plain } from './plain.ts';

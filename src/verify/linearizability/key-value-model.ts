@@ -9,7 +9,7 @@ import {
   text,
 } from './key-value.ts';
 import { relevant, writers } from './key-value-causes.ts';
-import { tell } from './key-value-story.ts';
+import { tell } from './key-value-explanation.ts';
 import { describe } from './key-value-words.ts';
 import { type Model, REJECTED } from './model.ts';
 

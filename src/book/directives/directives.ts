@@ -1,0 +1,79 @@
+import { inlineHtml } from '../../web/drawing/inline.ts';
+import { cluster } from '../clusters/cluster.ts';
+import { course } from '../figures/course.ts';
+import { logs } from '../figures/logs.ts';
+import { operations } from '../figures/operations.ts';
+import { picture } from '../figures/picture.ts';
+import { ring } from '../figures/ring.ts';
+import { terms } from '../figures/terms.ts';
+import { annotation } from './annotation.ts';
+import { code, fence, folded } from './code.ts';
+import { codeBlock, terminalBlock } from './code-block.ts';
+import { chapterOf, type Directive, type Use } from './directive.ts';
+import { quiz } from './quiz.ts';
+import { schedule } from './schedule.ts';
+import { fileOf, shownText } from './transcript.ts';
+
+const objectives: Directive = {
+  html: (use) => {
+    const { name = '', objectives = [] } = chapterOf(use) ?? {};
+    const items = objectives.map(
+      ({ id, text }) =>
+        `<li><label><input type="checkbox" name="${name}-${id}"> <span>${inlineHtml(text)}</span></label></li>`,
+    );
+    return ['After this chapter you can', '', '<ul class="objectives">', ...items, '</ul>'].join('\n');
+  },
+  terminal: (use) => {
+    const { objectives = [] } = chapterOf(use) ?? {};
+    return ['After this chapter you can', '', ...objectives.map(({ text }) => `- [ ] ${text}`)].join('\n');
+  },
+};
+
+/**
+ * `{{#compose 01-queue}}`: the Compose file itself, folded, because the text already explains the important
+ * parts.
+ */
+const compose: Directive = {
+  html: (use) => folded(`\`${composePath(use)}\``, codeBlock('yaml', composeFile(use))),
+  terminal: (use) => [`\`${composePath(use)}\``, fence('yaml', composeFile(use))].join('\n\n'),
+};
+
+function composePath({ argument }: Use): string {
+  return `compose/${argument}/docker-compose.yml`;
+}
+
+function composeFile(use: Use): string {
+  const text = use.sources.compose.get(use.argument);
+  if (text === undefined) use.report(`there is no ${composePath(use)}`);
+  return text ?? '';
+}
+
+/** `{{#transcript paused-node}}`: commands and their recorded output. `npm run transcripts` records them. */
+const transcript: Directive = {
+  html: (use) => terminalBlock(recordOf(use)),
+  terminal: (use) => fence('console', recordOf(use)),
+};
+
+function recordOf({ argument, sources, report }: Use): string {
+  const recorded = sources.transcripts.get(argument);
+  if (!recorded) report(`there is no ${fileOf(argument)}`);
+  return recorded ? shownText(recorded) : '';
+}
+
+/** Every `{{#name}}` that a page can use. */
+export const DIRECTIVES: Readonly<Record<string, Directive<string | Promise<string>>>> = {
+  annotation,
+  cluster,
+  code,
+  compose,
+  course,
+  logs,
+  objectives,
+  operations,
+  picture,
+  quiz,
+  ring,
+  schedule,
+  terms,
+  transcript,
+};

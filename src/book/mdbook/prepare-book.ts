@@ -1,0 +1,136 @@
+import { copyFileSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import type { Problem } from '../../course/lessons/problem.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { MERMAID } from '../directives/diagram-syntax.ts';
+import { checkLink } from '../pages/links.ts';
+import { BuildCache, hashOf } from './build-cache.ts';
+import type { BuildContext, FinishedPage } from './finish-page.ts';
+import { type Book, type PreprocessorContext, pagesOf } from './protocol.ts';
+
+/** The code that determines what's in the pages: our own modules, and packages whose output ends up there. */
+const MAKERS = [
+  'src/book',
+  'src/web',
+  'src/observe',
+  'src/simulator',
+  'src/stack',
+  'src/course',
+  'src/machine',
+  'src/verify/linearizability',
+  ...['@mermaid-js/tiny', 'marked', 'yaml'].map((name) => `node_modules/${name}/package.json`),
+];
+
+/** Everything that `readSources` reads. */
+const SOURCES = [
+  'book/src/SUMMARY.md',
+  'book/clusters',
+  'lessons',
+  'solutions',
+  'python/solutions',
+  'compose',
+  'book/transcripts',
+];
+
+/** The build cache's folder in this package. */
+export const BUILD_CACHE = 'node_modules/.cache/dsc/book';
+
+/** The folder below `src/` for what clusters load. */
+const CLUSTER_SCRIPTS = 'assets/clusters';
+
+/** What pages say in place of the repository's URL. A copy that wasn't cloned from a forge leaves it like this. */
+const REPOSITORY = '<this repository>';
+
+/** Mermaid's path below `src/`. mdBook copies it from there. Only pages with a diagram load it. */
+const MERMAID_SCRIPT = 'assets/mermaid.tiny.js';
+
+/**
+ * Turns the book's pages into Markdown for mdBook, in place: fills in directives, and checks links, code, and
+ * diagrams. Pages come from the cache if nothing they depend on has changed.
+ * @returns every problem found; if there are any, don't use the book
+ * @throws Error `file:line: ...` if a solution's markers are wrong
+ */
+export async function preprocess(context: PreprocessorContext, book: Book): Promise<Problem[]> {
+  const folder = context.config.book?.src ?? 'src';
+  const problems: Problem[] = [];
+  const build: BuildContext = {
+    cache: new BuildCache(packagePath(BUILD_CACHE), hashOf(MAKERS.map((path) => packagePath(path)))),
+    sourcesHash: hashOf(SOURCES.map((path) => packagePath(path))),
+    sources: once(async () => {
+      const { readSources } = await import('../pages/sources.ts');
+      const sources = await readSources();
+      problems.push(...sources.problems);
+      return sources;
+    }),
+    report: (problem) => void problems.push(problem),
+  };
+  const finish = async (path: string, content: string) => {
+    const page = { path, file: `${basename(context.root)}/${folder}/${path}`, content };
+    const from = JSON.stringify([build.sourcesHash, page]);
+    const finished = await build.cache.get(`page ${path}`, from, async () => {
+      const { finishPage } = await import('./finish-page.ts');
+      return finishPage(page, build);
+    });
+    return { ...page, ...finished };
+  };
+  const chapters = pagesOf(book);
+  const repository = context.config.output?.html?.['git-repository-url'] ?? REPOSITORY;
+  const pages = await Promise.all(
+    chapters.map(({ path, content }) => finish(path, content.replaceAll(REPOSITORY, repository))),
+  );
+  for (const [index, { content }] of pages.entries()) chapters[index]!.content = content;
+  problems.push(...brokenLinks(pages));
+  if (pages.some(({ hasDiagram }) => hasDiagram)) {
+    provide(packagePath(MERMAID), join(context.root, folder, MERMAID_SCRIPT));
+  }
+  await provideClusters(pages, build, join(context.root, folder, CLUSTER_SCRIPTS));
+  if (problems.length === 0) build.cache.save();
+  return problems;
+}
+
+/** Takes finished pages, because links can point to headings that directives add. */
+function brokenLinks(pages: readonly (FinishedPage & { path: string; file: string })[]): Problem[] {
+  const anchors = new Map(pages.map(({ path, anchors }) => [path, anchors]));
+  return pages.flatMap(({ path, file, links }) =>
+    links.flatMap((link) => {
+      const message = checkLink(link, path, anchors);
+      return message ? { file, line: link.line, message } : [];
+    }),
+  );
+}
+
+/** Writes the scripts of the pages' clusters, unless they're there already. */
+async function provideClusters(
+  pages: readonly FinishedPage[],
+  { cache, sourcesHash }: BuildContext,
+  folder: string,
+): Promise<void> {
+  const sessions = [...new Set(pages.flatMap(({ clusters }) => clusters))].sort((one, other) => one - other);
+  if (sessions.length === 0) return;
+  const scripts = await cache.get('cluster scripts', JSON.stringify([sourcesHash, sessions]), async () => {
+    const { clusterScripts } = await import('../clusters/scripts.ts');
+    return clusterScripts(sessions);
+  });
+  mkdirSync(folder, { recursive: true });
+  for (const [name, text] of scripts) {
+    const file = join(folder, name);
+    const isThere = statSync(file, { throwIfNoEntry: false }) && readFileSync(file, 'utf8') === text;
+    if (!isThere) writeFileSync(file, text);
+  }
+}
+
+/** Copies a file only if it's newer, because mdBook watches this folder, and would start another build. */
+function provide(from: string, to: string): void {
+  const [source, copy] = [from, to].map((file) => statSync(file, { throwIfNoEntry: false }));
+  if (source && copy && copy.size === source.size && copy.mtimeMs >= source.ctimeMs) return;
+  mkdirSync(dirname(to), { recursive: true });
+  copyFileSync(from, to);
+}
+
+function once<T>(make: () => Promise<T>): () => Promise<T> {
+  let made: Promise<T> | undefined;
+  return () => {
+    made ??= make();
+    return made;
+  };
+}

@@ -1,0 +1,60 @@
+import { readFile } from 'node:fs/promises';
+import { chapterNumber, parseChapterNumber } from '../../course/lessons/chapter.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
+
+export interface PageEntry {
+  title: string;
+  /** Below `book/src/`: `fundamentals/01-what-is-ds.md`. */
+  path: string;
+  /** The part of the book that the page is in, such as `Consensus`; empty if it isn't in any. */
+  part: string;
+}
+
+/** Every page of the book, in order. */
+export async function listPages(): Promise<PageEntry[]> {
+  const summary = await readFile(packagePath('book', 'src', 'SUMMARY.md'), 'utf8');
+  let part = '';
+  return summary.split('\n').flatMap((line) => {
+    part = line === '---' ? '' : (/^# (.*)$/.exec(line)?.[1] ?? part);
+    const [, title, path] = /\[([^\]]+)\]\(([^)]+\.md)\)/.exec(line) ?? [];
+    return title && path ? { title, path, part } : [];
+  });
+}
+
+/** The pages of these chapters. */
+export async function chapterPages(numbers: readonly number[]): Promise<(PageEntry & { number: number })[]> {
+  const pages = await listPages();
+  return numbers.map((number) => ({ number, ...pages.find((page) => numberOf(page) === number)! }));
+}
+
+/**
+ * @param text as a reader types it: `3`, `03`, `ch03`, `glossary`, or `03-queue-system`, optionally with a
+ * `#heading`
+ * @returns the page, and the heading's anchor
+ * @throws UserError `no-such-page`
+ */
+export async function findPage(text: string): Promise<PageEntry & { anchor: string | undefined }> {
+  const pages = await listPages();
+  const [name = '', anchor] = text.split('#');
+  const wanted = name.toLowerCase().replace(/\.(md|html)$/, '');
+  const number = parseChapterNumber(wanted);
+  const found = pages.find((page) =>
+    number === undefined ? nameOf(page) === wanted : numberOf(page) === number,
+  );
+  if (found) return { ...found, anchor };
+  throw new UserError(`The book has no page "${text}".`, {
+    code: 'no-such-page',
+    why: `It has ${pages.map(nameOf).join(', ')}.`,
+    fix: 'dsc book 1, or dsc book glossary',
+    exitCode: ExitCode.usage,
+  });
+}
+
+function nameOf({ path }: PageEntry): string {
+  return path.replace(/^.*\/|\.md$/g, '');
+}
+
+function numberOf(page: PageEntry): number {
+  return chapterNumber({ name: nameOf(page) });
+}

@@ -1,0 +1,37 @@
+import { codeBlock, terminalBlock } from '../directives/code-block.ts';
+import { diagramHtml } from '../directives/diagram.ts';
+import { markCallouts } from './callouts.ts';
+import type { Replacements } from './fill-in.ts';
+import type { Fence, Piece } from './page.ts';
+
+/**
+ * Puts a page together as Markdown with HTML in it.
+ * @param report called with each problem in a diagram, and its line in the page
+ */
+export function renderPage(
+  pieces: readonly Piece[],
+  replacements: Replacements,
+  report: (line: number, message: string) => void,
+): string {
+  const texts = markCallouts(pieces.filter(({ kind }) => kind === 'text').map(({ text }) => text));
+  const directives = [...replacements.directives];
+  const rendered = pieces.map((piece) => {
+    if (piece.kind === 'text') return texts.shift();
+    if (piece.kind === 'directive') return directives.shift();
+    if (!isDiagram(piece)) return fenceHtml(piece);
+    return diagramHtml(piece.code, (message, line) => report(piece.line + line, message));
+  });
+  const content = rendered.join('\n');
+  if (!replacements.frame) return content;
+  const { aboveTitle, belowTitle, end } = replacements.frame;
+  return `${content}\n\n${end}\n`.replace(/^# .*$/m, (title) => `${aboveTitle}\n\n${title}\n\n${belowTitle}`);
+}
+
+export function isDiagram(piece: Piece): piece is Fence & { info: 'mermaid' } {
+  return piece.kind === 'fence' && piece.info === 'mermaid';
+}
+
+function fenceHtml({ info, code }: Fence): string {
+  const [language = ''] = info.split(',');
+  return language === 'console' ? terminalBlock(code) : codeBlock(language, code);
+}

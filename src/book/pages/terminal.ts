@@ -1,0 +1,75 @@
+import { readFile } from 'node:fs/promises';
+import { packagePath } from '../../machine/package-root.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { howToSeeSolution } from '../directives/code.ts';
+import type { TerminalReader } from '../directives/directive.ts';
+import { DIRECTIVES } from '../directives/directives.ts';
+import { commonMarkdown } from './common-markdown.ts';
+import { headingsOf } from './links.ts';
+import { type Piece, piecesOf } from './page.ts';
+import { readSources, type Sources } from './sources.ts';
+
+/**
+ * A page as common Markdown for the terminal.
+ * @param page its path below `book/src/`
+ * @param options.anchor return only the section with this heading
+ * @throws UserError `no-such-heading`
+ */
+export async function terminalPage(
+  page: string,
+  options: TerminalReader & { anchor?: string | undefined },
+): Promise<string> {
+  const [source, sources] = await Promise.all([
+    readFile(packagePath('book', 'src', page), 'utf8'),
+    readSources(),
+  ]);
+  const pieces = piecesOf(source).map((piece) => forTerminal(piece, page, options, sources));
+  const whole = (await Promise.all(pieces)).join('\n');
+  const markdown = options.anchor === undefined ? whole : sectionOf(whole, options.anchor);
+  return markdown.replace(/^(#+ .*?) \{ #[\w-]+ \}$/gm, '$1');
+}
+
+/** From the heading to the next one of the same or a higher level. */
+function sectionOf(markdown: string, anchor: string): string {
+  const headings = headingsOf(markdown);
+  const start = headings.findIndex((heading) => heading.anchor === anchor);
+  const from = headings[start];
+  if (!from) {
+    throw new UserError(`The page has no heading "${anchor}".`, {
+      code: 'no-such-heading',
+      why: `It has ${headings.map((heading) => heading.anchor).join(', ')}.`,
+      fix: 'Leave out the # and everything after it.',
+      exitCode: ExitCode.usage,
+    });
+  }
+  const next = headings.slice(start + 1).find(({ level }) => level <= from.level);
+  return markdown
+    .split('\n')
+    .slice(from.line - 1, next && next.line - 1)
+    .join('\n');
+}
+
+/** The answers to a page's exercises, which are folded in the browser. */
+const ANSWERS = /^<details class="folded">\n<summary>(.*)<\/summary>\n([\s\S]*?)\n<\/details>$/gm;
+
+async function forTerminal(
+  piece: Piece,
+  page: string,
+  reader: TerminalReader,
+  sources: Sources,
+): Promise<string> {
+  const chapter = sources.chapters.find((each) => each.page === page);
+  if (piece.kind === 'directive') {
+    const use = { argument: piece.argument, sources, chapter, report: () => {} };
+    return DIRECTIVES[piece.name]?.terminal(use, reader) ?? '';
+  }
+  if (piece.kind === 'text') {
+    const text = piece.text.replace(ANSWERS, (_, title: string, answers: string) =>
+      reader.withSolution ? `**${title}**\n${answers}` : howToSeeSolution({ chapter }, 'the answers'),
+    );
+    return commonMarkdown(text);
+  }
+  if (piece.info === 'mermaid')
+    return `*${/accDescr: *(.*)/.exec(piece.code)?.[1] ?? 'A diagram.'}* (drawn in the browser: \`dsc book\`)`;
+  return piece.text;
+}

@@ -1,0 +1,25 @@
+import { readFile } from 'node:fs/promises';
+import { packagePath } from '../../machine/package-root.ts';
+import { withoutTypes } from '../../machine/without-types.ts';
+
+/** The browser gets these parts of `src/` under the same relative paths, so that their imports work. */
+const FILES = /^(?:web|observe\/(?:model|systems))\/(?:[\w-]+\/)*[\w-]+\.(?<type>ts|css)$/;
+
+export interface BrowserFile {
+  type: 'text/javascript' | 'text/css';
+  content: string;
+}
+
+/**
+ * One of the panel's files. Types are removed from modules; there's no other build step.
+ * @param path below `src/`
+ * @returns undefined if it isn't for browsers, or doesn't exist
+ */
+export async function browserFile(path: string): Promise<BrowserFile | undefined> {
+  const type = FILES.exec(path)?.groups?.type;
+  const content = type && (await readFile(packagePath('src', path), 'utf8').catch(() => undefined));
+  if (!content) return undefined;
+  return type === 'css'
+    ? { type: 'text/css', content }
+    : { type: 'text/javascript', content: withoutTypes(content) };
+}

@@ -1,0 +1,158 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { asUserError } from '../../machine/system-error.ts';
+import type { UserError } from '../../machine/user-error.ts';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
+import type { PanelAction, PanelBackend } from '../../web/panel/backend.ts';
+import { pathToRoot } from '../pages/path-to-root.ts';
+import { browserFile } from './browser-files.ts';
+import { EventFeed } from './event-feed.ts';
+
+const LONGEST_BODY_BYTES = 4_096;
+
+/** A request that isn't allowed or doesn't make sense. */
+class Refusal extends Error {
+  readonly status: number;
+
+  constructor(status: number, message: string) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/**
+ * The endpoints for the panel next to the book. Like its pages, they're below the book's secret address.
+ *
+ *   GET  /live/src/<file>         the panel itself
+ *   GET  /live/events             what happens in the cluster, as server-sent events
+ *   GET  /live/runs/<id>?check=   one check of a recorded run: { check, steps, events }
+ *   GET  /live/code               { system, session, version } of the learner's TypeScript; null if there's none
+ *   GET  /live/program            { program }: the same code, for the page's own clusters
+ *   POST /live/act                { do, args }: a fault or `verify`; returns { did }, or { error, why, fix }
+ *   POST /live/predict            { do, args, for, measure }: see PanelBackend
+ *
+ * Requests from other sites' pages are refused, even if they know the secret.
+ */
+export class PanelRoutes {
+  readonly #cluster: PanelBackend;
+
+  constructor(cluster: PanelBackend) {
+    this.#cluster = cluster;
+  }
+
+  /** Adds the panel to the page at this path. */
+  addPanel(page: string, pathname: string): string {
+    const folder = `${pathToRoot(pathname)}live/src/web/panel`;
+    const parts = [
+      `<link rel="stylesheet" href="${folder}/panel.css">`,
+      `<script type="module" src="${folder}/panel.ts"></script>`,
+    ];
+    return page.replace('</head>', () => `${parts.join('\n')}\n</head>`);
+  }
+
+  /** @returns false if the request isn't for the panel */
+  async handle(request: IncomingMessage, response: ServerResponse, pathname: string): Promise<boolean> {
+    if (!pathname.startsWith('/live/')) return false;
+    response.setHeader('cross-origin-resource-policy', 'same-origin');
+    try {
+      expectOwnPage(request);
+      const file = await browserFile(pathname.replace('/live/src/', ''));
+      if (file) {
+        response.writeHead(200, {
+          'content-type': `${file.type}; charset=utf-8`,
+          'cache-control': 'no-store',
+        });
+        response.end(file.content);
+      } else {
+        await this.#route(request, response, pathname);
+      }
+    } catch (error) {
+      const known = asUserError(error);
+      if (error instanceof Refusal) json(response, error.status, { error: error.message });
+      else if (known)
+        json(response, 409, { error: known.message, why: known.why, fix: known.fix, ...codeOf(known) });
+      else throw error;
+    }
+    return true;
+  }
+
+  async #route(request: IncomingMessage, response: ServerResponse, pathname: string): Promise<void> {
+    const [, id] = /^\/live\/runs\/([\w.-]+)$/.exec(pathname) ?? [];
+    const method = ['/live/act', '/live/predict'].includes(pathname) ? 'POST' : 'GET';
+    if (request.method !== method) throw new Refusal(405, `Use ${method} for this.`);
+    if (pathname === '/live/act') {
+      const { do: what, args } = await readAction(request);
+      json(response, 200, { did: await this.#cluster.act({ do: what, args }) });
+    } else if (pathname === '/live/predict') {
+      const { for: lasts, measure, ...action } = await readAction(request);
+      const predicted = {
+        ...action,
+        ...(typeof lasts === 'string' && { for: lasts }),
+        measure: measure === true,
+      };
+      json(response, 200, await this.#cluster.predict(predicted));
+    } else if (pathname === '/live/events') {
+      this.#feed(response);
+    } else if (pathname === '/live/code') {
+      json(response, 200, (await this.#cluster.code()) ?? null);
+    } else if (pathname === '/live/program') {
+      json(response, 200, await this.#cluster.program());
+    } else {
+      const check = new URL(request.url ?? '/', 'http://book').searchParams.get('check') ?? undefined;
+      const recorded = id === undefined ? undefined : await this.#cluster.recorded(id, check);
+      if (!recorded) throw new Refusal(404, "There's no such run, or no such check in it.");
+      json(response, 200, recorded);
+    }
+  }
+
+  #feed(response: ServerResponse): void {
+    const gone = new AbortController();
+    response.on('close', () => gone.abort());
+    const feed = new EventFeed(response);
+    this.#cluster.watch((event) => feed.send(event), gone.signal);
+  }
+}
+
+/** If a node didn't start, the lines of code that are to blame. */
+function codeOf(error: UserError): { code?: string } {
+  return error instanceof NodeDidNotStart ? { code: error.evidence.join('\n') } : {};
+}
+
+/** Browsers say which page sent a request. Other programs don't, but they still need the secret. */
+function expectOwnPage({ headers }: IncomingMessage): void {
+  const { host, origin } = headers;
+  const site = headers['sec-fetch-site'];
+  const foreign =
+    (origin !== undefined && origin !== `http://${host}`) || (site !== undefined && site !== 'same-origin');
+  if (foreign) throw new Refusal(403, "Other pages can't request this.");
+}
+
+/** @returns the action, and any other fields unchanged */
+async function readAction(request: IncomingMessage): Promise<PanelAction & Record<string, unknown>> {
+  // A form on another page can't send this content type.
+  if (request.headers['content-type'] !== 'application/json')
+    throw new Refusal(415, 'Send application/json.');
+  let text = '';
+  for await (const chunk of request.setEncoding('utf8')) {
+    text += chunk;
+    if (text.length > LONGEST_BODY_BYTES) throw new Refusal(413, 'Too long.');
+  }
+  const action = parse(text) as Partial<PanelAction> | null;
+  const { do: what, args = [], ...more } = action ?? {};
+  const strings = Array.isArray(args) && args.every((arg) => typeof arg === 'string');
+  if (typeof what !== 'string' || !strings)
+    throw new Refusal(400, 'Send { "do": "kill", "args": ["node2"] }.');
+  return { ...more, do: what, args };
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new Refusal(400, "The body isn't JSON.");
+  }
+}
+
+function json(response: ServerResponse, status: number, body: unknown): void {
+  response.writeHead(status, { 'content-type': 'application/json', 'cache-control': 'no-store' });
+  response.end(JSON.stringify(body));
+}

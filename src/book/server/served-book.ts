@@ -1,0 +1,60 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { stateFolder } from '../../course/workspace/workspace.ts';
+import { atomicWrite, PRIVATE } from '../../machine/files/atomic-write.ts';
+import { folderIdentity } from '../../machine/files/folder-identity.ts';
+import { readJson } from '../../machine/files/json-file.ts';
+import { isServed } from './secret.ts';
+
+/**
+ * The book server of a workspace, recorded in `.dsc/book.json` so that other commands can link to its pages.
+ */
+export interface ServedBook {
+  /** With the secret, and without a trailing slash. */
+  url: string;
+  pid: number;
+}
+
+/** Records the server that's running for this workspace. */
+export async function recordServer(workspace: string, served: ServedBook): Promise<void> {
+  const record = { ...served, folder: folderIdentity(workspace) };
+  await atomicWrite(recordOf(workspace), `${JSON.stringify(record)}\n`, PRIVATE);
+}
+
+/** Deletes the record. A server that `dsc start` started exits when it notices that its record is gone. */
+export async function forgetServer(workspace: string): Promise<void> {
+  await rm(recordOf(workspace), { force: true });
+}
+
+/**
+ * The recorded server, running or not. A copied folder has none, because the record is only valid in the
+ * original folder.
+ */
+export function recordedServer(workspace: string): Promise<ServedBook | undefined> {
+  const folder = folderIdentity(workspace);
+  const isOwn = (record: ServedBook & { folder: string }) =>
+    record.folder === folder && URL.canParse(record.url) && typeof record.pid === 'number';
+  return readJson(recordOf(workspace), isOwn);
+}
+
+/** The recorded server, if it's still running. */
+export async function findServer(workspace: string): Promise<ServedBook | undefined> {
+  const served = await recordedServer(workspace);
+  return served && (await isServed(served.url)) ? served : undefined;
+}
+
+/** The URL of a page, from its path in `book/src`. */
+export function pageAddress(server: string, path: string, anchor?: string): string {
+  return `${server}/${path.replace(/\.md$/, '.html')}${anchor ? `#${anchor}` : ''}`;
+}
+
+/** The URL where the panel replays a check from a recorded run, next to the check's chapter. */
+export function replayAddress(server: string, run: string, check: { id: string; chapter: string }): string {
+  const [path = '', anchor] = check.chapter.split('#');
+  const query = new URLSearchParams({ run, check: check.id });
+  return `${pageAddress(server, path)}?${query}${anchor ? `#${anchor}` : ''}`;
+}
+
+function recordOf(workspace: string): string {
+  return join(stateFolder(workspace), 'book.json');
+}

@@ -1,0 +1,56 @@
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { atomicWrite, PRIVATE } from '../../machine/files/atomic-write.ts';
+import { folderIdentity } from '../../machine/files/folder-identity.ts';
+import { readJson } from '../../machine/files/json-file.ts';
+import { until } from '../../machine/until.ts';
+import { freePorts } from '../../stack/ports.ts';
+import { isServed, newSecret } from './secret.ts';
+import { type BookServer, bookUrl } from './serve.ts';
+
+/** What `book-address.json` contains. */
+interface Address {
+  port: number;
+  secret: string;
+  /** The identity of the file's folder. A copy of it, which might be someone else's, gets its own address. */
+  folder: string | undefined;
+}
+
+/** After `dsc stop`, the last server can keep its port this long, ms. */
+const GIVEN_BACK_WITHIN_MS = 3_000;
+
+/**
+ * Serves the book where it was last time, so that open tabs, bookmarks, and the answers that the browser has
+ * saved keep working. If another program has that port, it might have seen the secret, so both are replaced.
+ * @param home the folder in which the address is kept
+ * @param wanted the port that the reader asked for, if any
+ * @throws UserError `port-taken` if that port is taken
+ */
+export async function atUsualAddress(
+  home: string,
+  wanted: number | undefined,
+  serve: (port: number, secret: string) => Promise<BookServer>,
+): Promise<BookServer> {
+  const file = join(home, 'book-address.json');
+  const isOwn = ({ port, secret, folder }: Address) =>
+    folder === folderIdentity(home) && Number.isInteger(port) && /^[\w-]{16}$/.test(secret);
+  const last = await readJson<Address>(file, isOwn);
+  let isInUse = false;
+  if (last && (wanted ?? last.port) === last.port) {
+    const again = () => serve(last.port, last.secret).catch(() => undefined);
+    const options = { withinMs: GIVEN_BACK_WITHIN_MS, everyMs: 100, what: "the book's port" };
+    const server = await until(again, options).catch(() => undefined);
+    if (server) return server;
+    isInUse = await isServed(bookUrl(last.port, last.secret));
+  }
+  const [port, secret] = [wanted || (await freePorts(1))[0]!, newSecret()];
+  const server = await serve(port, secret);
+  const keep = async () => {
+    await mkdir(home, { recursive: true });
+    const address: Address = { port, secret, folder: folderIdentity(home) };
+    await atomicWrite(file, `${JSON.stringify(address)}\n`, PRIVATE);
+  };
+  // A second server leaves the first one's address alone. And the book is served even if the disk is full.
+  if (!isInUse) await keep().catch(() => {});
+  return server;
+}

@@ -1,0 +1,18 @@
+import { join } from 'node:path';
+import { writeTree } from '../../machine/files/write-tree.ts';
+import { LANGUAGES } from '../lessons/languages.ts';
+import { installNodePackages } from '../workspace/node-packages.ts';
+import { deriveTree } from './derive-tree.ts';
+
+/**
+ * Writes the complete solution of a session, ready to run in every language: `<root>/typescript`,
+ * `<root>/python`.
+ * @throws Error if a solution's markers are wrong
+ */
+export async function writeSolution(root: string, session: number): Promise<void> {
+  for (const language of LANGUAGES) {
+    const tree = await deriveTree(language, { session, kind: 'snapshot' });
+    await writeTree(join(root, language), tree);
+  }
+  await installNodePackages(root);
+}

@@ -1,0 +1,63 @@
+import { mkdtempSync, realpathSync } from 'node:fs';
+import { rename, rm, statfs } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { isLinux, isWindows } from '../system.ts';
+
+/*
+ * Windows refuses to rename or delete a file while another program has it open. Virus scanners and search
+ * indexers open every new file for a moment, and so do other dsc commands.
+ */
+const IN_USE = ['EPERM', 'EACCES', 'EBUSY', 'ENOTEMPTY'];
+/** How often to try again. Each wait is `RETRY_MS` longer than the one before, which adds up to about 2 s. */
+const RETRIES = isWindows ? 20 : 0;
+const RETRY_MS = 10;
+
+/**
+ * Creates a temporary folder that only this user can open. For code, use `createCodeFolder`.
+ * @returns its path without symbolic links, which is how Node and esbuild report the files in it
+ */
+export function createTemporaryFolder(purpose: string, parent = tmpdir()): string {
+  return realpathSync.native(mkdtempSync(join(parent, `dsc-${purpose}-`)));
+}
+
+/** Renames a file or a folder. A file replaces the one that's already there. */
+export function move(from: string, to: string): Promise<void> {
+  return onceUnused(() => rename(from, to));
+}
+
+/** Deletes a folder and everything in it, if it exists. */
+export function removeFolder(folder: string): Promise<void> {
+  return onceUnused(() => rm(folder, { recursive: true, force: true }));
+}
+
+async function onceUnused(change: () => Promise<void>): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await change();
+    } catch (error) {
+      if (attempt > RETRIES || !IN_USE.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+      await pause(attempt * RETRY_MS);
+    }
+  }
+}
+
+/**
+ * What statfs(2) returns as `f_type` for file systems that can change without this kernel noticing: NFS, SMB
+ * (three versions), 9P (Windows drives in WSL), FUSE (sshfs, folders shared with a virtual machine),
+ * VirtualBox.
+ */
+const REMOTE = new Set([0x6969, 0x517b, 0xff534d42, 0xfe534d42, 0x01021997, 0x65735546, 0x786f4256]);
+
+/** Whether the system can miss changes in any of these folders. Known only on Linux. */
+export async function isRemote(folders: readonly string[]): Promise<boolean> {
+  if (!isLinux) return false;
+  const types = folders.map((folder) =>
+    statfs(folder).then(
+      ({ type }) => type,
+      () => 0,
+    ),
+  );
+  return (await Promise.all(types)).some((type) => REMOTE.has(type));
+}

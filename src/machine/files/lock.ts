@@ -1,0 +1,200 @@
+import { rmSync } from 'node:fs';
+import { link, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { identify, processState } from '../processes/processes.ts';
+import { shellWord } from '../shell-word.ts';
+import { isWindows } from '../system.ts';
+import { UserError } from '../user-error.ts';
+import { nameFile, temporaryName } from './atomic-write.ts';
+import { folderIdentity } from './folder-identity.ts';
+
+/** The process that holds a lock. */
+interface Holder {
+  pid: number;
+  host: string;
+  /** Empty if unknown. Distinguishes the process from a later one with the same id. */
+  processStart: string;
+  /** Identity of the locked folder. If the folder is copied, the copy isn't locked. */
+  folder?: string | undefined;
+  command: string;
+  /** ISO 8601. */
+  since: string;
+}
+
+/** Removing a stale lock takes at most this many ms, even on a busy machine. */
+const REMOVAL_WITHIN_MS = 5_000;
+
+export interface LockOptions {
+  /** How long to wait for the lock, ms. Default: 0. */
+  waitMs?: number;
+  /** Stops waiting. */
+  signal?: AbortSignal | undefined;
+  /** Name of the lock file. */
+  name?: string;
+  /** If the lock can't be written, do the work without it. Even a full disk shouldn't keep nodes from being stopped. */
+  optional?: boolean;
+}
+
+/**
+ * Runs `work` while holding the directory's lock. Creates the directory if needed, and takes over locks of
+ * dead processes. The lock is released when `work` settles or the process exits.
+ * @param command the running command, which other commands name in their errors: `verify`
+ * @throws UserError `workspace-busy`, which names the process that holds the lock
+ */
+export async function withLock<T>(
+  directory: string,
+  command: string,
+  work: () => Promise<T>,
+  options: LockOptions = {},
+): Promise<T> {
+  const file = join(directory, options.name ?? '.dsc.lock');
+  try {
+    await mkdir(directory, { recursive: true });
+    await acquire(file, command, options);
+  } catch (error) {
+    if (!options.optional || error instanceof UserError) throw error;
+    return work();
+  }
+  const release = () => rmSync(file, { force: true });
+  process.once('exit', release);
+  try {
+    return await work();
+  } finally {
+    process.removeListener('exit', release);
+    release();
+  }
+}
+
+async function acquire(file: string, command: string, { waitMs = 0, signal }: LockOptions): Promise<void> {
+  const deadline = performance.now() + waitMs;
+  for (;;) {
+    if (await create(file, command)) return;
+    let holder = await readHolder(file);
+    if (holder === 'damaged') {
+      // On a file system without links, it might still be half written.
+      await pause(100);
+      holder = await readHolder(file);
+    }
+    if (holder === 'gone') continue;
+    if (holder === 'damaged' || isCopied(file, holder) || !isAlive(holder)) {
+      await removeDead(file, holder, command);
+    } else if (performance.now() >= deadline) {
+      throw busy(file, holder);
+    } else {
+      await pause(20, undefined, { signal });
+    }
+  }
+}
+
+/**
+ * Creates the lock with its whole content in one step. Linking fails if the lock exists, and no one can read a
+ * half-written file.
+ */
+async function create(file: string, command: string): Promise<boolean> {
+  const aside = join(file, '..', temporaryName(basename(file)));
+  const holder: Holder = {
+    pid: process.pid,
+    host: hostname(),
+    processStart: startOf(process.pid) ?? '',
+    folder: folderIdentity(dirname(file)),
+    command,
+    since: new Date().toISOString(),
+  };
+  try {
+    await writeFile(aside, JSON.stringify(holder));
+    await link(aside, file);
+    return true;
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'EEXIST') return false;
+    if (code !== 'EPERM' && code !== 'ENOTSUP') throw nameFile(error, file);
+    return await createWithoutLinks(file, JSON.stringify(holder));
+  } finally {
+    await rm(aside, { force: true }).catch(() => {});
+  }
+}
+
+/** For file systems without hard links (exFAT, some network drives). */
+async function createWithoutLinks(file: string, content: string): Promise<boolean> {
+  try {
+    await writeFile(file, content, { flag: 'wx' });
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+    throw error;
+  }
+}
+
+async function readHolder(file: string): Promise<Holder | 'gone' | 'damaged'> {
+  try {
+    const holder = JSON.parse(await readFile(file, 'utf8')) as Holder | null;
+    return typeof holder?.pid === 'number' && typeof holder.host === 'string' ? holder : 'damaged';
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 'gone';
+    if (error instanceof SyntaxError) return 'damaged';
+    throw error;
+  }
+}
+
+/**
+ * If two processes find the same stale lock, the slower one must not remove the faster one's new lock. So
+ * removal has its own lock, and checks the stale lock again while holding it.
+ */
+async function removeDead(file: string, dead: Holder | 'damaged', command: string): Promise<void> {
+  const removal = `${file}.removal`;
+  await acquire(removal, command, { waitMs: REMOVAL_WITHIN_MS });
+  try {
+    const found = await readHolder(file);
+    if (JSON.stringify(found) === JSON.stringify(dead)) await rm(file, { force: true });
+  } finally {
+    await rm(removal, { force: true });
+  }
+}
+
+function isCopied(file: string, { folder }: Holder): boolean {
+  return folder !== undefined && folder !== folderIdentity(dirname(file));
+}
+
+function isAlive(holder: Holder): boolean {
+  if (holder.host !== hostname()) return true;
+  try {
+    process.kill(holder.pid, 0);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false;
+  }
+  const start = startOf(holder.pid);
+  return start === undefined || holder.processStart === '' || start === holder.processStart;
+}
+
+/** When a process started. If that's unknown, the lock relies on the pid alone. */
+function startOf(pid: number): string | undefined {
+  try {
+    return identify(pid)?.startedAt;
+  } catch {
+    return undefined;
+  }
+}
+
+function busy(file: string, holder: Holder): UserError {
+  const since = new Date(holder.since).toTimeString().slice(0, 8);
+  return new UserError(
+    `dsc ${holder.command} (process ${holder.pid}) has been working in this workspace since ${since}.`,
+    {
+      code: 'workspace-busy',
+      why: 'Only one dsc can change it at a time.',
+      fix: wayOut(file, holder),
+    },
+  );
+}
+
+function wayOut(file: string, { pid, host }: Holder): string {
+  if (host !== hostname())
+    return `It's running on ${host}. Wait until it's done, or if it no longer exists: ${isWindows ? 'del' : 'rm'} ${shellWord(file)}`;
+  if (isWindows) return `Wait until it's done, or stop it: taskkill /f /pid ${pid}`;
+  // A suspended process doesn't notice a SIGTERM until it continues.
+  if (processState({ pid, startedAt: startOf(pid) ?? '' }) === 'paused')
+    return `It's suspended. Type fg in its terminal, or kill it: kill ${pid}; kill -CONT ${pid}`;
+  return `Wait until it's done, or stop it: kill ${pid}`;
+}

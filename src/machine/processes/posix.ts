@@ -1,0 +1,72 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { isLinux } from '../system.ts';
+import type { ProcessControl, ProcessIdentity, ProcessState } from './process-control.ts';
+
+/** Linux and macOS: each background process leads a process group, which gets the signals. */
+export const posix: ProcessControl = {
+  inspect: isLinux ? inspectProc : inspectPs,
+  ...(!isLinux && { exists }),
+  stoppable: (environment) => environment,
+  kill: (leader) => signalGroup(leader, 'SIGKILL'),
+  pause: (leader) => signalGroup(leader, 'SIGSTOP'),
+  resume: (leader) => signalGroup(leader, 'SIGCONT'),
+  askToStop(leader) {
+    signalGroup(leader, 'SIGTERM');
+    return true;
+  },
+  ending: (reported) => reported,
+};
+
+function signalGroup({ pid }: ProcessIdentity, name: NodeJS.Signals): void {
+  try {
+    process.kill(-pid, name);
+  } catch (error) {
+    // The group is empty. On macOS, EPERM means that only zombies are left.
+    if (!['ESRCH', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+  }
+}
+
+function exists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}
+
+/** See proc(5). */
+function inspectProc(pid: number): ReturnType<ProcessControl['inspect']> {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+    // Starts at field 3. Field 2 is the name, which is in parentheses and can contain spaces.
+    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    const [letter = '', threads, startedAt = ''] = [fields[0], Number(fields[17]), fields[19]];
+    // If only the main thread is a zombie, the others are still dying, and the process still holds its ports.
+    return { state: letter === 'Z' && threads > 1 ? 'running' : stateOf(letter), startedAt };
+  } catch {
+    return undefined;
+  }
+}
+
+function inspectPs(pid: number): ReturnType<ProcessControl['inspect']> {
+  try {
+    // The format of the start time depends on locale and time zone, which can differ between dsc commands.
+    const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' };
+    const line = execFileSync('ps', ['-o', 'state=,lstart=', '-p', String(pid)], {
+      encoding: 'utf8',
+      env,
+    }).trim();
+    return {
+      state: stateOf(line[0] ?? ''),
+      startedAt: line.slice(line.indexOf(' ')).trim().replace(/\W+/g, '-'),
+    };
+  } catch {
+    return undefined;
+  }
+}
+
+function stateOf(letter: string): ProcessState {
+  if (letter === 'T' || letter === 't') return 'paused';
+  return letter === 'Z' || letter === 'X' || letter === '' ? 'gone' : 'running';
+}

@@ -1,0 +1,109 @@
+/** Starts, pauses, and ends background processes, each together with the processes that it has started. */
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import { isWindows } from '../system.ts';
+import { posix } from './posix.ts';
+import type { Ending, ProcessControl, ProcessIdentity, ProcessState } from './process-control.ts';
+import { windows } from './windows.ts';
+
+/** This system's way to control processes. */
+const control: ProcessControl = isWindows ? windows : posix;
+
+/**
+ * Options for a child whose own children `killOrphans` has to find. On Windows, a detached process has no
+ * console, so each of its children would open a window.
+ */
+export const AS_GROUP = { detached: !isWindows, windowsHide: true } as const;
+
+/**
+ * Starts a process that can outlive this one.
+ * @param options.env all of its environment
+ */
+export function startInBackground(
+  program: string,
+  args: readonly string[],
+  options: Pick<SpawnOptions, 'cwd' | 'stdio'> & { env: NodeJS.ProcessEnv },
+): ChildProcess {
+  const child = spawn(program, args, { ...options, env: stoppable(options.env), detached: true });
+  child.unref();
+  return child;
+}
+
+/** Adds what a process needs so that `askToStop` and `interrupt` reach it. */
+export function stoppable(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  return control.stoppable(environment);
+}
+
+/** @returns the identity of a live process, or undefined if there's none with this pid */
+export function identify(pid: number): ProcessIdentity | undefined {
+  const found = control.inspect(pid);
+  return found && found.state !== 'gone' ? { pid, startedAt: found.startedAt } : undefined;
+}
+
+/** A zombie counts as gone, because it holds neither memory nor ports. */
+export function processState(identity: ProcessIdentity): ProcessState {
+  const found = control.inspect(identity.pid);
+  return found && found.startedAt === identity.startedAt ? found.state : 'gone';
+}
+
+/** Whether the process is still there. Cheap enough to poll, but on macOS, a later one with the same pid counts, too. */
+export function stillRuns(identity: ProcessIdentity): boolean {
+  return control.exists?.(identity.pid) ?? processState(identity) !== 'gone';
+}
+
+/** Ends the process at once, as SIGKILL does. */
+export function kill(identity: ProcessIdentity): void {
+  if (processState(identity) !== 'gone') control.kill(identity);
+}
+
+/** Kills a process that's known to be alive, and that has no children. */
+export function killOnly(pid: number): void {
+  process.kill(pid, 'SIGKILL');
+}
+
+/** Kills what a process has started. Call it right after the process has ended, before its pid can be reused. */
+export function killOrphans(identity: ProcessIdentity): void {
+  control.kill(identity);
+}
+
+/** Stops all threads of the process, as SIGSTOP does. */
+export function pause(identity: ProcessIdentity): void {
+  if (processState(identity) === 'running') control.pause(identity);
+}
+
+export function resume(identity: ProcessIdentity): void {
+  if (processState(identity) !== 'gone') control.resume(identity);
+}
+
+/**
+ * Sends SIGTERM, even to a paused process.
+ * @returns false if this system can't deliver it to this program
+ */
+export function askToStop(identity: ProcessIdentity): boolean {
+  resume(identity);
+  return processState(identity) === 'gone' || control.askToStop(identity);
+}
+
+/** Does to a child what Ctrl-C would do. Its environment must be `stoppable`. */
+export function interrupt(child: ChildProcess): void {
+  const identity = isWindows && child.pid !== undefined && identify(child.pid);
+  if (!identity || !askToStop(identity)) child.kill('SIGINT');
+}
+
+/** How a child has ended. */
+export function endingOf({ exitCode, signalCode }: ChildProcess): Ending {
+  return control.ending({ exitCode, signal: signalCode });
+}
+
+/**
+ * Does what Ctrl-Z normally does: suspends this command's whole process group, including npx. Windows has no
+ * such key.
+ * @param continued called when the command continues
+ */
+export function suspendSelf(continued: () => void): void {
+  if (isWindows) {
+    continued();
+    return;
+  }
+  process.once('SIGCONT', continued);
+  process.kill(0, 'SIGTSTP');
+}

@@ -1,0 +1,12 @@
+import { definitionOf } from '../stack/faults/fault.ts';
+import type { InjectedFault } from '../stack/faults/ledger.ts';
+import type { FaultView } from './model/events.ts';
+
+/** @param services all nodes of the cluster */
+export function faultView(fault: InjectedFault, services: readonly string[]): FaultView {
+  const { id, at, kind, what } = fault;
+  const definition = definitionOf(fault);
+  const rules = 'rules' in definition ? definition.rules(fault, services) : [];
+  const cuts = rules.flatMap(({ from, to, cut }): [string, string][] => (cut ? [[from, to]] : []));
+  return { id, at, kind, nodes: definition.nodes(fault), what, ...(cuts.length > 0 && { cuts }) };
+}

@@ -1,0 +1,185 @@
+import { readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { stateFolder } from '../../course/workspace/workspace.ts';
+import { Queue } from '../../machine/queue.ts';
+import { sleep } from '../../machine/sleep.ts';
+import type { LiveEvent } from '../model/events.ts';
+import { GrowingRun, readRunFile, runFile, runIds } from '../recording/run-file.ts';
+import { LOOK_EVERY_MS, type Observed, StackObserver } from './stack-observer.ts';
+
+/**
+ * How often to ask the engine for nodes that were started by hand, in ms. They leave no record, and asking is
+ * slow.
+ */
+const ASK_ENGINE_EVERY_MS = 5_000;
+
+/** If a recording hasn't grown for this many ms, its `dsc verify` was killed. */
+const RUN_SILENT_MS = 150_000;
+
+export interface ObserveWorkspaceOptions {
+  workspace: string;
+  /** Finds what's running in the workspace; undefined if nothing is. */
+  find: () => Promise<Observed | undefined>;
+  /** The maximum number of messages to report per poll. Default: 400. */
+  mostMessages?: number;
+  /** Whether to report the last `dsc verify` even if it has already ended. */
+  lastRun?: boolean;
+}
+
+/**
+ * Reports what happens to a workspace's nodes and in a running `dsc verify`, until the signal aborts. Nodes
+ * can restart in the meantime, and it doesn't matter which dsc process started them.
+ */
+export async function observe(
+  options: ObserveWorkspaceOptions,
+  tell: (event: LiveEvent) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const runs = new RunWatch(options, tell);
+  const stacks = new StackWatch(options, () => runs.goesOn(), tell, signal);
+  while (!signal.aborted) {
+    // If a file is being written, or the engine is busy, the next poll will succeed.
+    await Promise.all([stacks.look().catch(() => {}), runs.look().catch(() => {})]);
+    await sleep(LOOK_EVERY_MS, signal);
+  }
+  await stacks.end();
+}
+
+/** Notices when a stack starts, stops, or is replaced. */
+class StackWatch {
+  readonly #options: ObserveWorkspaceOptions;
+  readonly #verifying: () => Promise<boolean>;
+  readonly #tell: (event: LiveEvent) => void;
+  readonly #signal: AbortSignal;
+  #record: string | undefined;
+  #askedEngineAt = Number.NEGATIVE_INFINITY;
+  /** Identifies the observed stack; undefined before the first poll. */
+  #identity: string | undefined;
+  #observing: { stop: AbortController; ended: Promise<void> } | undefined;
+
+  constructor(
+    options: ObserveWorkspaceOptions,
+    verifying: () => Promise<boolean>,
+    tell: (event: LiveEvent) => void,
+    signal: AbortSignal,
+  ) {
+    this.#options = options;
+    this.#verifying = verifying;
+    this.#tell = tell;
+    this.#signal = signal;
+  }
+
+  async look(): Promise<void> {
+    if (!(await this.#mayHaveChanged())) return;
+    const found = await this.#options.find();
+    const identity = found ? identityOf(found) : 'nothing';
+    if (identity === this.#identity) return;
+    await this.end();
+    this.#identity = identity;
+    if (!found) return this.#tell({ type: 'cluster', at: Date.now(), cluster: null });
+    const stop = new AbortController();
+    const signal = AbortSignal.any([stop.signal, this.#signal]);
+    const { mostMessages } = this.#options;
+    const observer = new StackObserver(found, this.#tell, signal, {
+      ...(mostMessages !== undefined && { mostMessages }),
+      verifying: this.#verifying,
+    });
+    this.#observing = { stop, ended: observer.run() };
+  }
+
+  async end(): Promise<void> {
+    this.#observing?.stop.abort();
+    await this.#observing?.ended;
+    this.#observing = undefined;
+  }
+
+  /**
+   * Checks whether the stack's record has changed. Now and then, it also has to ask the engine, because
+   * `docker compose` can start or replace nodes at any time.
+   */
+  async #mayHaveChanged(): Promise<boolean> {
+    const file = join(stateFolder(this.#options.workspace), 'stack.json');
+    const record = await readFile(file, 'utf8').catch(() => undefined);
+    if (record !== this.#record) {
+      this.#record = record;
+      return true;
+    }
+    const now = performance.now();
+    if (now - this.#askedEngineAt < ASK_ENGINE_EVERY_MS) return false;
+    this.#askedEngineAt = now;
+    return true;
+  }
+}
+
+function identityOf({ stack, lesson }: Observed): string {
+  return JSON.stringify([lesson.number, stack.project, stack.placement.control, stack.placement.nodes]);
+}
+
+/** Reports the events of a running `dsc verify` from its recording. */
+class RunWatch {
+  readonly #workspace: string;
+  readonly #lastRun: boolean;
+  readonly #tell: (event: LiveEvent) => void;
+  /** The newest run at the last poll; undefined before the first one. */
+  #newest: string | null | undefined;
+  #run: GrowingRun | undefined;
+  /**
+   * Whether the run is using live nodes right now, so that its notes are reported with the cluster's events.
+   */
+  #isLive = false;
+  #heardAt = 0;
+  readonly #looks = new Queue();
+
+  constructor({ workspace, lastRun = false }: ObserveWorkspaceOptions, tell: (event: LiveEvent) => void) {
+    this.#workspace = workspace;
+    this.#lastRun = lastRun;
+    this.#tell = tell;
+  }
+
+  /** Whether `dsc verify` is running right now. */
+  async goesOn(): Promise<boolean> {
+    await this.look().catch(() => {});
+    return this.#run !== undefined;
+  }
+
+  /** Runs one poll at a time, so that nothing is reported twice. */
+  look(): Promise<void> {
+    return this.#looks.run(() => this.#look());
+  }
+
+  async #look(): Promise<void> {
+    await this.#tellNext();
+    const newest = (await runIds(this.#workspace))[0] ?? null;
+    if (newest === this.#newest) return;
+    const first = this.#newest === undefined;
+    this.#newest = newest;
+    if (newest === null) return;
+    this.#isLive = !first || (await this.#isUnfinished(newest));
+    if (!this.#isLive && !this.#lastRun) return;
+    this.#run = new GrowingRun(this.#workspace, newest);
+    this.#heardAt = performance.now();
+    await this.#tellNext();
+  }
+
+  async #tellNext(): Promise<void> {
+    const events = (await this.#run?.next()) ?? [];
+    if (events.length > 0) this.#heardAt = performance.now();
+    else if (this.#run && performance.now() - this.#heardAt > RUN_SILENT_MS) this.#run = undefined;
+    for (const event of events) {
+      if (event.type === 'cluster' && event.cluster?.runtime === 'simulated') this.#isLive = false;
+      if (event.type === 'verify' || (event.type === 'note' && this.#isLive)) this.#tell(event);
+      if (endsRun(event)) this.#run = undefined;
+    }
+  }
+
+  async #isUnfinished(id: string): Promise<boolean> {
+    const { mtimeMs } = await stat(runFile(this.#workspace, id));
+    if (Date.now() - mtimeMs > RUN_SILENT_MS) return false;
+    const events = (await readRunFile(this.#workspace, id)) ?? [];
+    return !events.some(endsRun);
+  }
+}
+
+function endsRun(event: LiveEvent): boolean {
+  return event.type === 'verify' && ['finished', 'ended'].includes(event.event.type);
+}

@@ -1,0 +1,244 @@
+import { type Language, languageOf } from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import { Queue } from '../../machine/queue.ts';
+import { sleep } from '../../machine/sleep.ts';
+import type { LogLine } from '../../stack/runtime.ts';
+import type { NodeStatus, Stack } from '../../stack/stack.ts';
+import { parseTrace, traceWords } from '../../stack/trace-line.ts';
+import { faultView } from '../fault-view.ts';
+import { messageEvent } from '../message-event.ts';
+import type { Cluster, LiveEvent, LogEvent } from '../model/events.ts';
+import type { NodeView } from '../model/node-view.ts';
+import { gistOf } from '../systems/summary.ts';
+import type { Probe } from '../systems/system.ts';
+import { probeFor, type SystemView } from '../systems/systems.ts';
+import { HttpAsker } from './http-asker.ts';
+
+/** The stack to observe, and its session. */
+export interface Observed {
+  stack: Stack;
+  lesson: Lesson;
+  /** The language of each service, in order. If there are more services, the rest use the last one. */
+  languages: readonly Language[];
+}
+
+export interface ObserveOptions {
+  /** How many messages to look at each time. If there are more, only their number is reported. */
+  mostMessages?: number;
+  /** Whether any dsc verify is running. */
+  verifying?: () => Promise<boolean>;
+}
+
+export const LOOK_EVERY_MS = 400;
+
+/** Nodes spend at most 1/25 of their time on our requests. */
+const GENTLE = 25;
+const LONGEST_PAUSE_MS = 5_000;
+
+const MOST_MESSAGES = 400;
+const MOST_TEXT = 1_024;
+
+/** How many waiting messages to look at again. */
+const MOST_WAITING = 150;
+
+/** How many lines of each node's output are reported at first. */
+const FIRST_LINES = 10;
+
+/**
+ * Events that a busy node traces thousands of times, and how many of them are reported per second and node.
+ */
+const OFTEN: ReadonlySet<string> = new Set(['apply', 'deliver', 'send', 'recv']);
+const MOST_OFTEN = 20;
+
+/** How many lines of a node's output are reported per second. */
+const MOST_LINES = 200;
+
+/** Longer lines are cut off after this many characters. */
+const LONGEST_LINE = 400;
+
+/** What's reported about a stack as a whole. */
+export function clusterOf({ stack, lesson, languages }: Observed): Cluster {
+  return {
+    session: lesson.number,
+    title: lesson.title,
+    system: lesson.system,
+    runtime: stack.runtimeName,
+    project: stack.project,
+    services: stack.services,
+    languages: stack.services.map((_, index) => languageOf(languages, index)),
+    wired: stack.placement.control !== undefined,
+  };
+}
+
+/**
+ * Observes a stack without disturbing it, and reports events. If a node, the wire, or the engine doesn't
+ * respond, it tries again later.
+ */
+export class StackObserver {
+  readonly #observed: Observed;
+  readonly #tell: (event: LiveEvent) => void;
+  readonly #signal: AbortSignal;
+  readonly #options: ObserveOptions;
+  readonly #asker: HttpAsker;
+  readonly #probe: Probe<SystemView> | undefined;
+  /** The last reported state of each type. */
+  readonly #told = new Map<string, string>();
+  #nodes: NodeView[] | undefined;
+  readonly #health = new Map<string, Record<string, unknown>>();
+  #lastSeq = -1;
+  /** Numbers of messages that are still waiting for a response. */
+  #waiting: number[] = [];
+  /** Makes sure that only one poll for messages runs at a time. */
+  readonly #looks = new Queue();
+
+  /** @param signal stops it */
+  constructor(
+    observed: Observed,
+    tell: (event: LiveEvent) => void,
+    signal: AbortSignal,
+    options: ObserveOptions = {},
+  ) {
+    this.#observed = observed;
+    this.#tell = (event) => {
+      if (!signal.aborted) tell(event);
+    };
+    this.#signal = signal;
+    this.#options = options;
+    this.#asker = new HttpAsker((node) => observed.stack.url(node), signal);
+    this.#probe = probeFor(observed.lesson);
+  }
+
+  /** Reports events until the signal aborts. */
+  async run(): Promise<void> {
+    this.#tell({ type: 'cluster', at: Date.now(), cluster: clusterOf(this.#observed) });
+    await Promise.all([
+      this.#repeat(() => this.#lookAtNodes()),
+      this.#repeat(() => this.#lookAtFaults()),
+      this.#repeat(() => this.lookAtMessages()),
+      this.#repeat(() => this.#lookAtSystem()),
+      ...this.#observed.stack.services.map((node) => this.#repeat(() => this.#followLog(node))),
+    ]);
+  }
+
+  /** Reports the messages that the nodes have sent so far. */
+  lookAtMessages(): Promise<void> {
+    return this.#looks.run(() => this.#tellMessages());
+  }
+
+  /**
+   * Keeps looking until the signal aborts, even if a look fails.
+   * @param look returns how long to leave the nodes alone, ms, or nothing
+   */
+  async #repeat(look: () => Promise<unknown>): Promise<void> {
+    while (!this.#signal.aborted) {
+      const pauseMs = await look().catch(() => undefined);
+      await sleep(Math.max(LOOK_EVERY_MS, Number(pauseMs ?? 0)), this.#signal);
+    }
+  }
+
+  async #lookAtNodes(): Promise<void> {
+    const { stack, languages } = this.#observed;
+    const status = await stack.status();
+    for (const { name, health } of status) {
+      if (health) this.#health.set(name, health);
+      else this.#health.delete(name);
+    }
+    this.#nodes = status.map((node, index) => nodeView(node, languageOf(languages, index)));
+    this.#tellState('nodes', { nodes: this.#nodes });
+  }
+
+  async #lookAtFaults(): Promise<void> {
+    const { stack } = this.#observed;
+    const ledger = await stack.faults.ledger();
+    this.#tellState('faults', { faults: ledger.map((fault) => faultView(fault, stack.services)) });
+  }
+
+  /** @returns how long to leave the nodes alone, ms */
+  async #lookAtSystem(): Promise<number> {
+    const nodes = this.#nodes;
+    if (!this.#probe || !nodes) return 0;
+    if (!this.#probe.askGivenCodeOnly && (await this.#options.verifying?.())) return 0;
+    const view = await this.#probe.look({ nodes, health: this.#health, asker: this.#asker });
+    if (view) this.#tellState('system', { view });
+    return Math.min(LONGEST_PAUSE_MS, GENTLE * this.#asker.takeSpentMs());
+  }
+
+  async #tellMessages(): Promise<void> {
+    const { stack, lesson } = this.#observed;
+    if (!stack.placement.control) return;
+    const first = this.#lastSeq < 0;
+    const most = first ? 50 : (this.#options.mostMessages ?? MOST_MESSAGES);
+    const glance = { most, text: MOST_TEXT, also: this.#waiting };
+    const messages = await stack.wire.glance(Math.max(0, this.#lastSeq), glance);
+    const newest = messages.at(-1)?.seq ?? 0;
+    const oldestNew = messages.find(({ seq }) => seq > this.#lastSeq)?.seq;
+    if (!first && oldestNew !== undefined && oldestNew > this.#lastSeq + 1) {
+      this.#tell({ type: 'left-out', at: Date.now(), messages: oldestNew - this.#lastSeq - 1 });
+    }
+    this.#lastSeq = Math.max(0, this.#lastSeq, newest);
+    const told = new Set(this.#waiting);
+    const waiting = messages.filter(({ outcome }) => outcome === 'waiting');
+    this.#waiting = waiting.map(({ seq }) => seq).slice(-MOST_WAITING);
+    for (const message of messages) {
+      const nothingNew = message.outcome === 'waiting' && told.has(message.seq);
+      if (nothingNew) continue;
+      const event = messageEvent(message, lesson.routine ?? []);
+      this.#tell({ ...event, gist: gistOf(message, event.routine) });
+    }
+  }
+
+  /** Follows what a node prints. */
+  async #followLog(node: string): Promise<void> {
+    const { stack } = this.#observed;
+    const follow = { follow: true, signal: this.#signal, tail: FIRST_LINES };
+    let second = 0;
+    let often = 0;
+    let lines = 0;
+    for await (const line of stack.logs(node, follow)) {
+      const event = logEvent(line, stack.placement.control !== undefined);
+      if (!event) continue;
+      const now = Math.floor(Date.now() / 1000);
+      if (now !== second) [second, often, lines] = [now, 0, 0];
+      if (OFTEN.has(event.trace ?? '') && ++often > MOST_OFTEN) continue;
+      if (++lines <= MOST_LINES) this.#tell(event);
+      if (lines === MOST_LINES + 1) this.#tell({ ...event, text: '... some output was left out ...' });
+    }
+  }
+
+  /** Reports states that have changed. */
+  #tellState(type: 'nodes' | 'faults' | 'system', state: object): void {
+    const text = JSON.stringify(state);
+    if (this.#told.get(type) === text) return;
+    this.#told.set(type, text);
+    this.#tell({ type, at: Date.now(), ...state } as LiveEvent);
+  }
+}
+
+/** Fields of /health that are shown elsewhere, or change all the time. */
+const SHOWN_ELSEWHERE = new Set(['id', 'status', 'uptimeMs', 'role', 'term', 'leader']);
+
+function nodeView({ name, url, state, health }: NodeStatus, language: string): NodeView {
+  const { role, term, leader } = health ?? {};
+  const more = Object.entries(health ?? {}).filter(([key]) => !SHOWN_ELSEWHERE.has(key));
+  return {
+    name,
+    url,
+    language,
+    status: state.status,
+    ...(state.status === 'exited' && { exitCode: state.exitCode }),
+    responds: health !== undefined,
+    ...(typeof role === 'string' && { role }),
+    ...(typeof term === 'number' && { term }),
+    ...((typeof leader === 'string' || leader === null) && { leader }),
+    more: more.map(([key, value]) => `${key} ${typeof value === 'object' ? JSON.stringify(value) : value}`),
+  };
+}
+
+/** @returns undefined for the trace of a message that the wire reports, too */
+function logEvent({ node, at, text }: LogLine, wired: boolean): LogEvent | undefined {
+  const trace = parseTrace(text);
+  if (!trace) return { type: 'log', at: at ?? Date.now(), node, text: text.slice(0, LONGEST_LINE) };
+  if (wired && (trace.event === 'send' || trace.event === 'recv')) return undefined;
+  const words = traceWords(trace).slice(0, LONGEST_LINE);
+  return { type: 'log', at: trace.ts, node, text: words, trace: trace.event };
+}

@@ -1,0 +1,292 @@
+import type { FaultKind } from '../../stack/faults/fault.ts';
+import type { Verdict } from '../../verify/verdict.ts';
+import type { SystemView } from '../systems/systems.ts';
+import type {
+  Cluster,
+  FaultView,
+  LiveEvent,
+  LogEvent,
+  MessageEvent,
+  NoteEvent,
+  RunEvent,
+  TimerView,
+} from './events.ts';
+import { isIsolated } from './node-sign.ts';
+import type { NodeView } from './node-view.ts';
+
+/** How much of the past is kept. */
+export const MOST_MESSAGES = 3_000;
+export const MOST_LINES = 200;
+export const MOST_MARKS = 200;
+export const MOST_HAPPENINGS = 400;
+
+/** Something that happened to a node, or to the whole cluster. */
+export interface Mark {
+  type: 'mark';
+  /** Epoch ms. */
+  at: number;
+  node: string | undefined;
+  kind: NodeView['status'] | 'leader' | 'fault' | 'healed' | 'note';
+  text: string;
+  fault: NoteEvent['fault'];
+}
+
+/** What deserves a line of text. */
+export type Happening = MessageEvent | LogEvent | Mark;
+
+export interface CheckState {
+  id: string;
+  promise: string;
+  verdict: Verdict | 'waiting' | 'running';
+  result?: Extract<RunEvent['event'], { type: 'check-finished' }>['result'];
+}
+
+/** A run of `dsc verify`. */
+export interface RunState {
+  id: string;
+  session: number;
+  verdict: Verdict | 'running' | 'interrupted';
+  checks: CheckState[];
+}
+
+/**
+ * What's known about a cluster, built up from its events. The terminal and the browser both show it. Its size
+ * is bounded.
+ */
+export class ClusterModel {
+  /** Null if nothing is running; undefined before the first event. */
+  cluster: Cluster | null | undefined;
+  /** In the order of the Compose file. */
+  nodes: NodeView[] = [];
+  faults: FaultView[] = [];
+  view: SystemView | undefined;
+  timers: TimerView[] = [];
+  messages: MessageEvent[] = [];
+  marks: Mark[] = [];
+  lines: LogEvent[] = [];
+  /** Whatever isn't routine, oldest first. */
+  happenings: Happening[] = [];
+  /** The last run of `dsc verify`. */
+  run: RunState | undefined;
+  /** How many routine messages got a response. */
+  routine = 0;
+  /** How many events were skipped, because there were too many. */
+  leftOut = 0;
+  readonly #tell: (text: string, at: number) => void;
+
+  /** @param tell called with important news: a sentence without its period, and its time in epoch ms */
+  constructor(tell: (text: string, at: number) => void = () => {}) {
+    this.#tell = tell;
+  }
+
+  take(event: LiveEvent): void {
+    switch (event.type) {
+      case 'cluster':
+        this.#takeCluster(event.cluster, event.at);
+        break;
+      case 'nodes':
+        this.#takeNodes(event.nodes, event.at);
+        break;
+      case 'faults':
+        this.#takeFaults(event.faults, event.at);
+        break;
+      case 'system':
+        this.view = event.view;
+        break;
+      case 'timers':
+        this.timers = event.timers;
+        break;
+      case 'message':
+        this.#takeMessage({ ...event });
+        break;
+      case 'left-out':
+        this.leftOut += event.messages;
+        break;
+      case 'note':
+        this.#mark(event.at, event.node, event.kind, event.text, event.fault);
+        break;
+      case 'log':
+        keep(this.lines, event, MOST_LINES);
+        if (isNoteworthy(event)) keep(this.happenings, event, MOST_HAPPENINGS);
+        break;
+      case 'verify':
+        this.#takeRun(event);
+        break;
+    }
+  }
+
+  #takeCluster(cluster: Cluster | null, at: number): void {
+    const before = this.cluster;
+    this.cluster = cluster;
+    if (before?.session !== cluster?.session || before?.project !== cluster?.project) {
+      this.nodes = [];
+      this.faults = [];
+      this.view = undefined;
+      this.marks = [];
+    }
+    // Message numbers start over, and the latest messages are reported again.
+    this.messages = [];
+    this.lines = [];
+    this.happenings = [];
+    this.routine = 0;
+    if (cluster === null && before) this.#tell('The nodes have stopped', at);
+    if (cluster && !before) this.#tell(`This cluster has ${cluster.services.length} nodes`, at);
+  }
+
+  #takeNodes(nodes: NodeView[], at: number): void {
+    const before = new Map(this.nodes.map((node) => [node.name, node]));
+    this.nodes = nodes;
+    for (const node of nodes) {
+      const then = before.get(node.name);
+      if (!then) continue;
+      const { name, status, role, term } = node;
+      // A node that has just started can't respond yet.
+      const state = stateWords({ ...node, responds: true });
+      if (then.status !== status) this.#mark(at, name, status, `${name} is ${state}`);
+      if (role === 'leader' && (then.role !== 'leader' || then.term !== term)) {
+        this.#mark(at, name, 'leader', `${name} leads${term === undefined ? '' : ` in term ${term}`}`);
+      }
+    }
+  }
+
+  #takeFaults(faults: FaultView[], at: number): void {
+    const before = this.faults;
+    this.faults = faults;
+    const isIn = (list: readonly { id: string }[], { id }: FaultView) =>
+      list.some((fault) => fault.id === id);
+    // A check's own note might have reported it already.
+    const noted = this.marks.slice(-20).flatMap(({ fault }) => fault ?? []);
+    for (const fault of faults) {
+      if (showsInState(fault) || isIn(before, fault) || isIn(noted, fault)) continue;
+      this.#mark(at, undefined, 'fault', fault.what, fault);
+    }
+    for (const fault of before) {
+      if (showsInState(fault) || isIn(faults, fault)) continue;
+      this.#mark(at, undefined, 'healed', `healed: ${fault.what}`);
+    }
+  }
+
+  /** A message is reported when it's sent, and again when its fate is known. */
+  #takeMessage(message: MessageEvent): void {
+    const isNew = message.seq > (this.messages.at(-1)?.seq ?? 0);
+    const known = isNew ? undefined : this.messages.findLast(({ seq }) => seq === message.seq);
+    if (known) Object.assign(known, message);
+    else keep(this.messages, message, MOST_MESSAGES);
+    const kept = known ?? message;
+    if (!isNoteworthy(message)) this.routine += message.outcome === 'responded' ? 1 : 0;
+    else if (!known || !this.happenings.includes(kept)) keep(this.happenings, kept, MOST_HAPPENINGS);
+  }
+
+  #takeRun({ at, run: id, event }: RunEvent): void {
+    if (event.type === 'started') {
+      const checks = event.checks.map((check) => ({ ...check, verdict: 'waiting' as const }));
+      this.run = { id, session: event.session, verdict: 'running', checks };
+      this.#tell(`dsc verify has started: ${checks.length} checks`, at);
+    }
+    const { run } = this;
+    if (run?.id !== id) return;
+    const decide = (state: Pick<CheckState, 'id' | 'verdict' | 'result'>) => {
+      const check = run.checks.find((candidate) => candidate.id === state.id);
+      if (check) Object.assign(check, state);
+    };
+    if (event.type === 'check-started') decide({ id: event.id, verdict: 'running' });
+    if (event.type === 'check-finished') {
+      const { result } = event;
+      decide({ id: result.id, verdict: result.verdict, result });
+      if (result.verdict === 'fail') this.#tell(`Check failed: ${result.promise}`, at);
+    }
+    if (event.type === 'finished') {
+      run.verdict = event.result.verdict;
+      this.#tell(`dsc verify: ${run.verdict === 'pass' ? 'all promises kept' : run.verdict}`, at);
+    }
+    if (event.type === 'ended' && run.verdict === 'running') run.verdict = 'interrupted';
+  }
+
+  #mark(at: number, node: string | undefined, kind: Mark['kind'], text: string, fault?: Mark['fault']): void {
+    const mark: Mark = { type: 'mark', at, node, kind, text, fault };
+    keep(this.marks, mark, MOST_MARKS);
+    keep(this.happenings, mark, MOST_HAPPENINGS);
+    this.#tell(text, at);
+  }
+}
+
+/** How far off a moment can be, ms, because it's the sum of two times. */
+const ROUNDING_MS = 0.001;
+
+/** The cluster as it was at a given moment of a recording, epoch ms. */
+export function modelAt(events: readonly LiveEvent[], moment: number): ClusterModel {
+  const model = new ClusterModel();
+  for (const event of events) if (event.at <= moment + ROUNDING_MS) model.take(event);
+  return model;
+}
+
+/** What can be done to a single node: faults, and the commands that undo them. */
+export type NodeFault = Extract<FaultKind, 'kill' | 'pause' | 'isolate'> | 'resume' | 'restart';
+
+/** What can be done to this node right now. */
+export function possibleFaults(
+  { cluster, nodes, faults }: ClusterModel,
+  { name, status }: NodeView,
+): NodeFault[] {
+  if (status === 'paused') return ['resume', 'kill'];
+  if (status !== 'running') return ['restart'];
+  const connected = nodes.length > 1 && !isIsolated(name, faults);
+  return cluster?.wired && connected ? ['kill', 'pause', 'isolate'] : ['kill', 'pause'];
+}
+
+/** Adds an item to a list. If the list is full, drops its oldest items first. */
+function keep<Item>(list: Item[], item: Item, most: number): void {
+  if (list.length >= most) list.splice(0, most / 10);
+  list.push(item);
+}
+
+/** Whether the node's state already shows the fault, because the node is dead or paused. */
+export function showsInState({ kind }: FaultView): boolean {
+  return kind === 'kill' || kind === 'pause';
+}
+
+/** A node's condition, in a word or two. */
+export function stateWords({ status, responds, exitCode }: NodeView): string {
+  if (status === 'running') return responds ? 'running' : 'silent';
+  if (status === 'exited') return exitCode ? `dead (exit ${exitCode})` : 'dead';
+  return status === 'absent' ? 'stopped' : status;
+}
+
+/**
+ * Whether it's worth a line of text. Routine messages aren't, unless they're lost. From a node's own trace,
+ * only timeouts and state changes are, because the rest is visible elsewhere.
+ */
+export function isNoteworthy(event: MessageEvent | LogEvent): boolean {
+  if (event.type === 'message') return !event.routine || isLost(event);
+  return event.trace === undefined || event.trace === 'state' || event.trace === 'timeout';
+}
+
+/** Whether a request or its response didn't arrive. */
+export function isLost({ outcome }: MessageEvent): boolean {
+  return !['waiting', 'responded', 'delivered'].includes(outcome);
+}
+
+const OUTCOMES: Readonly<Record<string, string>> = {
+  waiting: '...',
+  'request-lost': 'lost on the way',
+  'response-lost': 'its response was lost',
+  reset: 'connection reset',
+  unreachable: 'nobody there',
+  abandoned: 'caller gave up',
+};
+
+/** What happened to a message: `200`, `cut`, `200, delayed 120 ms`. */
+export function fateWords({ outcome, status, faults }: MessageEvent): string {
+  if (outcome === 'responded') return [String(status), ...faults].join(', ');
+  return faults.length > 0 ? faults.join(', ') : (OUTCOMES[outcome] ?? outcome);
+}
+
+/** What a message says. If it names its type, the path is left out, because all such messages share it. */
+export function messageWords({ label }: MessageEvent): string {
+  return label.replace(/^POST \S+ type=/, '');
+}
+
+/** A fault or note as it's shown in a list. */
+export function markWords({ kind, text }: Mark | NoteEvent): string {
+  return kind === 'fault' ? `⚡ ${text}` : text;
+}

@@ -1,0 +1,168 @@
+import type { FaultKind } from '../../stack/faults/fault.ts';
+import type { FaultReference } from '../../stack/faults/faults.ts';
+import type { TimelineRow } from '../../verify/report/timeline.ts';
+import type { VerifyEvent } from '../../verify/run.ts';
+import type { SystemView } from '../systems/systems.ts';
+import type { NodeView } from './node-view.ts';
+
+/**
+ * What happens in a cluster, as plain JSON: for `dsc watch`, for the panel next to the book, and in the
+ * recording of a `dsc verify`. An event that reports a state is complete, so only the latest one counts. A
+ * `message` is repeated, with the same `seq`, when more is known about it.
+ */
+export type LiveEvent =
+  | ClusterEvent
+  | NodesEvent
+  | FaultsEvent
+  | SystemEvent
+  | TimersEvent
+  | MessageEvent
+  | LogEvent
+  | NoteEvent
+  | LeftOutEvent
+  | RunEvent;
+
+interface Moment {
+  /** Epoch ms. */
+  at: number;
+}
+
+/** State: what's running in this workspace; null if nothing is. */
+export interface ClusterEvent extends Moment {
+  type: 'cluster';
+  cluster: Cluster | null;
+}
+
+export interface Cluster {
+  session: number;
+  title: string;
+  /** The folder of the code: `messaging`, `workqueue`, `store`, `chat`, `consensus`. */
+  system: string;
+  runtime: 'docker' | 'process' | 'simulated';
+  /** Compose project. */
+  project: string;
+  /** Names of the nodes, in the order of the Compose file. */
+  services: string[];
+  /** The language of each service, in the same order. */
+  languages: string[];
+  /** Which nodes send each other requests: sender and receiver. Absent if that's not known. */
+  links?: (readonly [from: string, to: string])[];
+  /** Whether messages can be observed and links broken: false for nodes that were started by hand. */
+  wired: boolean;
+}
+
+/** State: all nodes, in the order of the Compose file. */
+export interface NodesEvent extends Moment {
+  type: 'nodes';
+  nodes: NodeView[];
+}
+
+/** State: the ledger of faults, oldest first. */
+export interface FaultsEvent extends Moment {
+  type: 'faults';
+  faults: FaultView[];
+}
+
+export interface FaultView {
+  id: string;
+  /** Epoch ms. */
+  at: number;
+  kind: FaultKind;
+  /** The nodes that it names; none if it affects all links. */
+  nodes: string[];
+  /** In words: "node2 paused". */
+  what: string;
+  /** The directions in which no message passes because of it: sender and receiver. */
+  cuts?: [from: string, to: string][];
+}
+
+/** State: what matters in this system. */
+export interface SystemEvent extends Moment {
+  type: 'system';
+  view: SystemView;
+}
+
+/** State: the nodes' election timers. Only a simulation knows them. */
+export interface TimersEvent extends Moment {
+  type: 'timers';
+  timers: TimerView[];
+}
+
+export interface TimerView {
+  node: string;
+  /** When it will fire, epoch ms. */
+  at: number;
+  /** The longest that such a timer can take, ms. */
+  mostMs: number;
+}
+
+/** A message between two nodes, as the wire saw it; `at` is when it was sent. */
+export interface MessageEvent extends Moment {
+  type: 'message';
+  /** The wire's number for it. An event with the same number follows when more is known. */
+  seq: number;
+  from: string;
+  to: string;
+  method: string;
+  path: string;
+  /** In words, as in a timeline: `POST /raft type=RequestVote term=2`. */
+  label: string;
+  /** Epoch ms; null if it hasn't happened. */
+  sentAt: number;
+  deliveredAt: number | null;
+  respondedAt: number | null;
+  returnedAt: number | null;
+  status: number | null;
+  /** The wire's word: waiting, responded, request-lost, response-lost, reset, unreachable, abandoned. */
+  outcome: string;
+  /** What the wire did to it: `cut`, `delayed 120 ms`. */
+  faults: string[];
+  /** Whether such messages are sent all the time, like heartbeats. */
+  routine: boolean;
+  /** When the request, or its response, will arrive, epoch ms. Absent if that's not known. */
+  dueAt?: number;
+  /** What the request and the response say, in a word or two for a picture. Absent if there's no picture. */
+  gist?: { request: string; response: string };
+}
+
+/** A line that a node printed; trace lines in words. */
+export interface LogEvent extends Moment {
+  type: 'log';
+  node: string;
+  text: string;
+  /** For a trace line, its event: send, recv, timeout, state, apply, deliver. */
+  trace?: string;
+}
+
+/** What a check does, as it happens: it injects a fault, or leaves a note. */
+export interface NoteEvent extends Moment {
+  type: 'note';
+  kind: 'fault' | 'note';
+  node?: string;
+  text: string;
+  /** The fault in the ledger that it's about; absent for a restart, a heal, or a note. */
+  fault?: FaultReference;
+}
+
+/** How many messages were skipped, because there were too many. */
+export interface LeftOutEvent extends Moment {
+  type: 'left-out';
+  messages: number;
+}
+
+/** An event of a run of `dsc verify`. */
+export interface RunEvent extends Moment {
+  type: 'verify';
+  /** The run's id, as `dsc replay` takes it. */
+  run: string;
+  /** `ended`: the run was interrupted, and no more events follow. */
+  event: VerifyEvent | { type: 'ended' };
+}
+
+/** A moment of a failed check: a row of its timeline, with the time of day. */
+export interface ReplayStep extends TimelineRow {
+  /** Epoch ms, like `at` in the events of the run. */
+  moment: number;
+  /** What its message says, in a word or two for a picture. Empty if it has none. */
+  gist: string;
+}

@@ -1,0 +1,135 @@
+import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
+import { EPOCH } from '../../simulator/world/epoch.ts';
+import type { CompiledProgram } from '../../simulator/world/program-process.ts';
+import { faultView } from '../fault-view.ts';
+import { ClusterModel } from '../model/cluster-model.ts';
+import type { LiveEvent, MessageEvent } from '../model/events.ts';
+import { PageObserver, type RunPlan } from './observer.ts';
+
+/** Something that the reader does at a virtual moment. */
+export interface Action extends Command {
+  /** A whole number of virtual ms. Everything that's due by then happens first, so the moment is exact. */
+  at: number;
+}
+
+/** How long it takes to see that a message gets lost, ms. */
+const LOSS_MS = 60;
+
+/** How long to watch a node react to a message before the next stop, ms. */
+const REACTION_MS = 4;
+
+/** One pass through a run, from its beginning. With the same plan and the same actions, it's always the same. */
+export class Playthrough {
+  readonly model: ClusterModel;
+  /** How many of the actions have happened. */
+  done = 0;
+  /** Until when messages that aren't routine are on their way, as far as is known, virtual ms. */
+  busyUntil = 0;
+  readonly #cluster: PageCluster;
+  readonly #observer: PageObserver;
+  readonly #services: readonly string[];
+  readonly #stops: number[] = [];
+
+  /** @param tell called with important news */
+  static async begin(
+    plan: RunPlan,
+    program: CompiledProgram,
+    tell?: (text: string) => void,
+  ): Promise<Playthrough> {
+    const cluster = new PageCluster(plan, program);
+    await cluster.start();
+    return new Playthrough(plan, cluster, tell);
+  }
+
+  private constructor(plan: RunPlan, cluster: PageCluster, tell?: (text: string) => void) {
+    this.#cluster = cluster;
+    this.#services = plan.about.services;
+    this.#observer = new PageObserver(plan, cluster);
+    this.model = new ClusterModel(tell);
+    for (const event of this.#observer.beginning()) this.model.take(event);
+    this.#takeNews();
+  }
+
+  /** Virtual ms since the beginning. */
+  get now(): number {
+    return this.#cluster.now;
+  }
+
+  /** Moments that are worth a stop, because something has just changed. Virtual ms, in order. */
+  get stops(): readonly number[] {
+    return this.#stops;
+  }
+
+  /** @throws UserError if a command makes no sense */
+  check(command: Command): void {
+    this.#cluster.check(command);
+  }
+
+  /**
+   * Lets time pass.
+   * @param to virtual ms
+   * @param actions the reader's, in order
+   * @param isEnough called after each event; stops early if it returns true
+   */
+  async advance(to: number, actions: readonly Action[], isEnough = () => false): Promise<void> {
+    await this.#run(to, actions, isEnough);
+    this.model.take(this.#observer.timers());
+  }
+
+  /** Asks the nodes what they know, which takes a moment, but no virtual time. */
+  async look(): Promise<void> {
+    for (const event of await this.#observer.look(this.model.nodes)) this.model.take(event);
+  }
+
+  async #run(to: number, actions: readonly Action[], isEnough: () => boolean): Promise<void> {
+    for (;;) {
+      const action = actions[this.done];
+      const isDue = action !== undefined && action.at <= to;
+      const until = isDue ? action.at : to;
+      if (await this.#cluster.turn(until)) {
+        this.#takeNews();
+        if (isEnough()) return;
+        continue;
+      }
+      this.#cluster.passTo(until);
+      if (!isDue) return;
+      this.done += 1;
+      await this.#do(action);
+    }
+  }
+
+  async #do(action: Action): Promise<void> {
+    await this.#cluster.do(action);
+    this.#takeNews();
+    const faults = (await this.#cluster.faults).map((fault) => faultView(fault, this.#services));
+    this.model.take({ type: 'faults', at: EPOCH + this.now, faults });
+  }
+
+  #takeNews(): void {
+    for (const event of this.#observer.news()) {
+      this.model.take(event);
+      if (isWorthAStop(event)) this.#stopSoon();
+      if (event.type === 'message' && !event.routine)
+        this.busyUntil = Math.max(this.busyUntil, endOf(event) - EPOCH);
+    }
+  }
+
+  /** What happens in quick succession is one stop. */
+  #stopSoon(): void {
+    const last = this.#stops.at(-1) ?? Number.NEGATIVE_INFINITY;
+    if (last >= this.now) this.#stops.pop();
+    this.#stops.push(this.now + REACTION_MS);
+  }
+}
+
+/** Until when there's something to see of a message, as far as is known, epoch ms. */
+function endOf({ outcome, sentAt, respondedAt, dueAt = sentAt }: MessageEvent): number {
+  return outcome.endsWith('-lost') ? (respondedAt ?? sentAt) + LOSS_MS : dueAt;
+}
+
+/** Whether a node has changed, or a message that isn't routine has arrived or got lost. */
+function isWorthAStop(event: LiveEvent): boolean {
+  if (event.type !== 'message') return event.type === 'nodes';
+  const { routine, deliveredAt, respondedAt, outcome } = event;
+  return !routine && (outcome !== 'waiting' || (deliveredAt !== null && respondedAt === null));
+}

@@ -1,0 +1,165 @@
+import { type FileHandle, mkdir, open, rm } from 'node:fs/promises';
+import { dateStamp } from '../../machine/files/date-stamp.ts';
+import type { VerifyEvent } from '../../verify/run.ts';
+import { clusterOf, type Observed, StackObserver } from '../live/stack-observer.ts';
+import type { LiveEvent, RunEvent } from '../model/events.ts';
+import { runFile, runIds, runsFolder } from './run-file.ts';
+
+/** Older runs are deleted. */
+const MOST_RUNS = 20;
+
+/** The maximum number of events about the nodes to keep for a failed check. */
+const MOST_EVENTS = 3_000;
+
+/** Once a run's file has this many bytes, only verdicts are added. */
+const MOST_BYTES = 24 * 1024 * 1024;
+
+const STATES: ReadonlySet<string> = new Set(['nodes', 'faults', 'system']);
+
+/**
+ * Records a run of `dsc verify`, so that other commands can follow it now and replay it later. The events of
+ * the checks are written immediately. What the nodes do is kept in memory, and written only if a check
+ * doesn't pass.
+ */
+export class RunRecorder {
+  readonly id: string;
+  readonly #file: FileHandle;
+  readonly #observer: StackObserver;
+  readonly #ended = new AbortController();
+  #recent: LiveEvent[] = [];
+  /** The last states before the recent events. */
+  readonly #before = new Map<string, LiveEvent>();
+  #bytes = 0;
+  #writing: Promise<void> = Promise.resolve();
+  readonly #watching: Promise<void>;
+  #finished = false;
+
+  private constructor(id: string, file: FileHandle, observed: Observed) {
+    this.id = id;
+    this.#file = file;
+    const see = (event: LiveEvent) => this.#see(event);
+    this.#observer = new StackObserver(observed, see, this.#ended.signal, { verifying: async () => true });
+    this.#watching = this.#observer.run();
+  }
+
+  /** Starts a recording. */
+  static async begin(workspace: string, observed: Observed): Promise<RunRecorder> {
+    const { id, file } = await create(workspace);
+    const recorder = new RunRecorder(id, file, observed);
+    recorder.#write([{ type: 'cluster', at: Date.now(), cluster: clusterOf(observed) }]);
+    return recorder;
+  }
+
+  /** Receives the run's events, for `RunOptions.onEvent`. */
+  readonly take = (event: VerifyEvent): void => {
+    if (event.type === 'noted') {
+      this.#write([{ ...event, type: 'note' }]);
+      return;
+    }
+    const told: RunEvent = { type: 'verify', at: Date.now(), run: this.id, event };
+    if (event.type === 'check-started') this.#forget(told.at);
+    if (event.type === 'finished') this.#finished = true;
+    if (event.type === 'check-finished' && event.result.verdict !== 'pass') this.#writeRecent(told);
+    else this.#write([told]);
+  };
+
+  /** Writes what's left, and ends the recording. */
+  async end(): Promise<void> {
+    if (!this.#finished)
+      this.#write([{ type: 'verify', at: Date.now(), run: this.id, event: { type: 'ended' } }]);
+    await this.#writing;
+    this.#ended.abort();
+    await this.#watching;
+    await this.#file.close();
+  }
+
+  #see(event: LiveEvent): void {
+    if (event.type === 'cluster') return;
+    this.#recent.push(event);
+    if (this.#recent.length > 2 * MOST_EVENTS) this.#keep(this.#recent.slice(-MOST_EVENTS));
+  }
+
+  /** Once a new check starts, only the last states still matter. */
+  #forget(before: number): void {
+    this.#writing = this.#writing.then(() => this.#keep(this.#recent.filter(({ at }) => at >= before)));
+  }
+
+  /** Keeps these events, and the last states before them. */
+  #keep(kept: LiveEvent[]): void {
+    const those = new Set(kept);
+    for (const event of this.#recent) {
+      if (STATES.has(event.type) && !those.has(event)) this.#before.set(event.type, event);
+    }
+    this.#recent = kept;
+  }
+
+  /** Writes what the nodes did, and then the verdict. */
+  #writeRecent(verdict: RunEvent): void {
+    this.#writing = this.#writing.then(async () => {
+      await this.#observer.lookAtMessages().catch(() => {});
+      const seen = [...this.#before.values(), ...lastWords(this.#recent).slice(-MOST_EVENTS)];
+      seen.sort((a, b) => a.at - b.at);
+      await this.#append(this.#bytes > MOST_BYTES ? [verdict] : [...seen, verdict]);
+    });
+  }
+
+  #write(events: LiveEvent[]): void {
+    this.#writing = this.#writing.then(() => this.#append(events));
+  }
+
+  async #append(events: readonly LiveEvent[]): Promise<void> {
+    const text = events.map((event) => `${JSON.stringify(event)}\n`).join('');
+    this.#bytes += text.length;
+    // A full disk must not stop the verification, because the verdict doesn't need the recording.
+    await this.#file.appendFile(text).catch(() => {});
+  }
+}
+
+/** Keeps only the last event about each message. */
+function lastWords(events: readonly LiveEvent[]): LiveEvent[] {
+  const last = new Map<number, LiveEvent>();
+  for (const event of events) if (event.type === 'message') last.set(event.seq, event);
+  return events.filter((event) => event.type !== 'message' || last.get(event.seq) === event);
+}
+
+/**
+ * Records a run that's already over.
+ * @param cluster what happened in the cluster, perhaps in virtual time
+ * @param verify the events of the run
+ * @returns its id for `dsc replay`
+ */
+export async function keepRun(
+  workspace: string,
+  cluster: readonly LiveEvent[],
+  verify: readonly VerifyEvent[],
+): Promise<string> {
+  const { id, file } = await create(workspace);
+  const at = Date.now();
+  const told = verify.map((event) => ({ type: 'verify', at, run: id, event }));
+  const lines = [...cluster, ...told].map((event) => `${JSON.stringify(event)}\n`);
+  try {
+    await file.appendFile(lines.join(''));
+  } finally {
+    await file.close();
+  }
+  return id;
+}
+
+/**
+ * Creates a file with an unused name, because two runs can start in the same second. Deletes all but the last
+ * 20 runs.
+ */
+async function create(workspace: string): Promise<{ id: string; file: FileHandle }> {
+  await mkdir(runsFolder(workspace), { recursive: true });
+  for (const old of (await runIds(workspace)).slice(MOST_RUNS - 1)) {
+    await rm(runFile(workspace, old), { force: true });
+  }
+  for (let count = 1; ; count++) {
+    const id = count === 1 ? dateStamp() : `${dateStamp()}-${count}`;
+    try {
+      return { id, file: await open(runFile(workspace, id), 'ax') };
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    }
+  }
+}

@@ -1,0 +1,105 @@
+import { readDateStamp } from '../../machine/files/date-stamp.ts';
+import type { TimelineRow } from '../../verify/report/timeline.ts';
+import type { CheckResult, Verdict } from '../../verify/verdict.ts';
+import type { LiveEvent, ReplayStep } from '../model/events.ts';
+import { gistOf } from '../systems/summary.ts';
+import { readRunFile, runIds } from './run-file.ts';
+
+/** A recorded run of `dsc verify`. */
+export interface RunSummary {
+  id: string;
+  /** Epoch ms at which it started. */
+  at: number;
+  session: number;
+  title: string;
+  /** Null if it wasn't finished, or is still running. */
+  verdict: Verdict | null;
+  /** Ids of the checks that didn't pass. */
+  failed: string[];
+}
+
+/** The recorded runs of a workspace, newest first. */
+export async function listRuns(workspace: string): Promise<RunSummary[]> {
+  const ids = await runIds(workspace);
+  const runs = await Promise.all(
+    ids.map(async (id) => summary(id, (await readRunFile(workspace, id)) ?? [])),
+  );
+  return runs.filter((run) => run !== undefined);
+}
+
+/**
+ * What happened in a recorded run.
+ * @param id as `dsc replay` takes it
+ * @returns undefined if there's no such run
+ */
+export async function readRun(workspace: string, id: string): Promise<LiveEvent[] | undefined> {
+  const known = (await runIds(workspace)).includes(id);
+  return known ? readRunFile(workspace, id) : undefined;
+}
+
+/**
+ * The newest run in which this check didn't pass (or any check, if none is named). If there's no such run,
+ * the newest one.
+ * @returns undefined if nothing was recorded
+ */
+export async function newestFailed(
+  workspace: string,
+  check?: string,
+): Promise<{ id: string; events: LiveEvent[] } | undefined> {
+  let newest: { id: string; events: LiveEvent[] } | undefined;
+  for (const id of await runIds(workspace)) {
+    const events = (await readRunFile(workspace, id)) ?? [];
+    const run = summary(id, events);
+    if (!run) continue;
+    if (check === undefined ? run.failed.length > 0 : run.failed.includes(check)) return { id, events };
+    newest ??= { id, events };
+  }
+  return newest;
+}
+
+/** The results of the checks of a run, in order. */
+export function checkResults(events: readonly LiveEvent[]): CheckResult[] {
+  return events.flatMap((event) =>
+    event.type === 'verify' && event.event.type === 'check-finished' ? [event.event.result] : [],
+  );
+}
+
+/** The check with this id. Without an id, the first one that didn't pass, if possible one with steps to replay. */
+export function chosenCheck(events: readonly LiveEvent[], id?: string): CheckResult | undefined {
+  const results = checkResults(events);
+  if (id !== undefined) return results.find((result) => result.id === id);
+  const open = results.filter(({ verdict }) => verdict !== 'pass');
+  return open.find((result) => replaySteps(result).length > 0) ?? open[0];
+}
+
+/** The rows of a failed check's timeline, with the time of day; none if it didn't fail. */
+export function replaySteps({ failure }: CheckResult): ReplayStep[] {
+  const rows = failure?.timeline.rows ?? [];
+  return rows.map((row) => ({ ...row, moment: failure!.began + row.at, gist: gistOfRow(row) }));
+}
+
+/** What the row's message or response says, in a word or two for a picture. */
+function gistOfRow({ kind, whole }: TimelineRow): string {
+  if (!whole) return '';
+  const [method = '', path = '/ws'] = whole.what.split(' ');
+  const { status = null, body: response = '' } = whole.response ?? {};
+  const gist = gistOf({ method, path, body: whole.body, status, response }, false);
+  // If a response gets lost, the request had arrived.
+  return kind === 'response' || (kind === 'lost' && status !== null) ? gist.response : gist.request;
+}
+
+function summary(id: string, events: readonly LiveEvent[]): RunSummary | undefined {
+  const cluster = events.find((event) => event.type === 'cluster')?.cluster;
+  if (!cluster) return undefined;
+  const told = events.flatMap((event) => (event.type === 'verify' ? [event.event] : []));
+  const started = told.find((event) => event.type === 'started');
+  const finished = told.find((event) => event.type === 'finished');
+  return {
+    id,
+    at: readDateStamp(id),
+    session: started?.session ?? cluster.session,
+    title: finished?.result.title ?? cluster.title,
+    verdict: finished?.result.verdict ?? null,
+    failed: checkResults(events).flatMap(({ id: check, verdict }) => (verdict === 'pass' ? [] : [check])),
+  };
+}

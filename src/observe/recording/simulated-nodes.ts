@@ -1,0 +1,80 @@
+import type { StateChange } from '../../simulator/runtime.ts';
+import { parseTrace, type TraceLine, traceWords } from '../../stack/trace-line.ts';
+import type { Cluster, LogEvent, NodesEvent } from '../model/events.ts';
+import type { NodeView } from '../model/node-view.ts';
+
+/** Something new about a node, and when it happened, epoch ms. */
+export interface NodeChange {
+  at: number;
+  node: string;
+  now: Partial<NodeView>;
+}
+
+/** What's known about simulated nodes, built up from changes in the order in which they happened. */
+export class SimulatedNodes {
+  readonly #absent: readonly NodeView[];
+  #nodes: NodeView[];
+
+  constructor({ services, languages }: Cluster) {
+    this.#absent = services.map((name, index) => {
+      const language = languages[index]!;
+      return { name, url: '', language, status: 'absent', responds: false, more: [] };
+    });
+    this.#nodes = [...this.#absent];
+  }
+
+  get all(): readonly NodeView[] {
+    return this.#nodes;
+  }
+
+  get(name: string): NodeView | undefined {
+    return this.#nodes.find((node) => node.name === name);
+  }
+
+  change({ at, node, now }: NodeChange): NodesEvent {
+    this.#nodes = this.#nodes.map((view, index) => {
+      if (view.name !== node) return view;
+      // A new process doesn't know the role of the one before it.
+      return view.status === 'exited' ? { ...this.#absent[index]!, ...now } : { ...view, ...now };
+    });
+    return { type: 'nodes', at, nodes: this.#nodes };
+  }
+}
+
+/** A node has started, paused, resumed, or ended. */
+export function statusChange({ at, node, status }: StateChange): NodeChange {
+  return { at, node, now: { status, responds: status === 'running' } };
+}
+
+/** What a node says about its role in these lines. */
+export function roleChanges(node: string, lines: readonly string[]): NodeChange[] {
+  return lines.flatMap((line) => {
+    const trace = parseTrace(line);
+    return trace?.event === 'state' ? [{ at: trace.ts, node, now: roleIn(trace) }] : [];
+  });
+}
+
+function roleIn({ more: { role, term, leader } }: TraceLine): Partial<NodeView> {
+  return {
+    ...(typeof role === 'string' && { role }),
+    ...(typeof term === 'number' && { term }),
+    ...((typeof leader === 'string' || leader === null) && { leader }),
+  };
+}
+
+/**
+ * What a node printed, except for messages, which the wire has recorded. Only traces have a time. Whatever
+ * else a node prints gets the time of the trace before it.
+ * @param at the time of the lines before the first trace, epoch ms
+ */
+export function logEvents(node: string, lines: readonly string[], at = 0): LogEvent[] {
+  return lines.flatMap((text): LogEvent[] => {
+    const trace = parseTrace(text);
+    at = trace?.ts ?? at;
+    if (!trace) return [{ type: 'log', at, node, text }];
+    const { event } = trace;
+    return event === 'send' || event === 'recv'
+      ? []
+      : [{ type: 'log', at, node, text: traceWords(trace), trace: event }];
+  });
+}

@@ -1,0 +1,71 @@
+import { type Language, languageOf } from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import type { Recording } from '../../simulator/runtime.ts';
+import type { VerifyEvent } from '../../verify/run.ts';
+import { messageEvent } from '../message-event.ts';
+import { showsInState } from '../model/cluster-model.ts';
+import type { Cluster, FaultView, LiveEvent } from '../model/events.ts';
+import { logEvents, roleChanges, SimulatedNodes, statusChange } from './simulated-nodes.ts';
+
+/** A check's run in virtual time. */
+export interface SimulatedRun {
+  lesson: Lesson;
+  languages: readonly Language[];
+  services: readonly string[];
+  /** The faults and notes of the check. */
+  events: readonly VerifyEvent[];
+  recording: Recording;
+}
+
+/**
+ * Reports what simulated nodes did, as events like those of live nodes, in the order in which they happened.
+ */
+export function eventsOf({ lesson, languages, services, events, recording }: SimulatedRun): LiveEvent[] {
+  const involved = new Set([
+    ...recording.states.map(({ node }) => node),
+    ...recording.messages.flatMap(({ from, to }) => [from, to]),
+  ]);
+  const cluster: Cluster = {
+    session: lesson.number,
+    title: lesson.title,
+    system: lesson.system,
+    runtime: 'simulated',
+    project: 'simulated',
+    services: services.filter((name) => involved.has(name)),
+    languages: services.flatMap((name, index) => (involved.has(name) ? [languageOf(languages, index)] : [])),
+    wired: true,
+  };
+  const happened: LiveEvent[] = [
+    ...recording.messages.map((message) => messageEvent(message, lesson.routine ?? [])),
+    ...Object.entries(recording.output).flatMap(([node, lines]) => logEvents(node, lines)),
+    ...events.flatMap((event): LiveEvent[] => (event.type === 'noted' ? [{ ...event, type: 'note' }] : [])),
+    ...nodesEvents(cluster, recording),
+    ...faultsEvents(events),
+  ];
+  happened.sort((one, other) => one.at - other.at);
+  return [{ type: 'cluster', at: happened[0]?.at ?? 0, cluster }, ...happened];
+}
+
+/**
+ * Reports all faults in force whenever one is injected or they're healed, except those that a node's state
+ * already shows.
+ */
+function faultsEvents(events: readonly VerifyEvent[]): LiveEvent[] {
+  let faults: FaultView[] = [];
+  return events.flatMap((event): LiveEvent[] => {
+    if (event.type !== 'noted' || event.kind !== 'fault') return [];
+    const { at, fault, node, text: what } = event;
+    if (fault) faults = [...faults, { ...fault, at, nodes: node ? [node] : [], what }];
+    else if (node === undefined) faults = [];
+    else return [];
+    return [{ type: 'faults', at, faults: faults.filter((one) => !showsInState(one)) }];
+  });
+}
+
+/** Reports all nodes whenever the state or role of one has changed. */
+function nodesEvents(cluster: Cluster, { states, output }: Recording): LiveEvent[] {
+  const nodes = new SimulatedNodes(cluster);
+  const roles = Object.entries(output).flatMap(([node, lines]) => roleChanges(node, lines));
+  const changes = [...states.map(statusChange), ...roles].sort((one, other) => one.at - other.at);
+  return changes.map((change) => nodes.change(change));
+}

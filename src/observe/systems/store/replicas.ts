@@ -1,0 +1,72 @@
+import { type Look, number, type Probe, type SystemTable } from '../system.ts';
+import type { Held } from './held.ts';
+
+/** Sessions 4 and 5: the leader, and how far behind each copy is. */
+export interface ReplicasView {
+  kind: 'replicas';
+  nodes: {
+    name: string;
+    role?: string;
+    term?: number;
+    lastLogIndex?: number;
+    commitIndex?: number;
+    /** How many committed entries a read from this copy might miss, as far as is known. */
+    behind?: number;
+    /** ms since it heard from the leader; null if it never did, absent if it doesn't say. */
+    silentMs?: number | null;
+    /** The values that it has applied. Only known in a simulation. */
+    held?: Held[];
+  }[];
+}
+
+/**
+ * How far along each copy is, mostly from /health. From session 5 on, also how long ago it heard from the
+ * leader.
+ */
+export class ReplicasProbe implements Probe<ReplicasView> {
+  readonly askGivenCodeOnly = true;
+  readonly #tellLag: boolean;
+
+  /** @param tellLag whether the nodes support `GET /_lag` */
+  constructor(tellLag: boolean) {
+    this.#tellLag = tellLag;
+  }
+
+  async look({ nodes, health, asker }: Look): Promise<ReplicasView> {
+    const committed = nodes.map(({ name }) => health.get(name)?.commitIndex);
+    const most = Math.max(0, ...committed.filter((index) => typeof index === 'number'));
+    const rows = nodes.map(async ({ name, role, term, responds }) => {
+      const { lastLogIndex, commitIndex } = health.get(name) ?? {};
+      const lag =
+        responds && this.#tellLag ? await asker.ask<{ silentMs?: unknown }>(name, '/_lag') : undefined;
+      return {
+        name,
+        ...(role !== undefined && { role }),
+        ...number('term', term),
+        ...number('lastLogIndex', lastLogIndex),
+        ...number('commitIndex', commitIndex),
+        ...number('behind', typeof commitIndex === 'number' ? most - commitIndex : undefined),
+        ...(lag?.silentMs === null ? { silentMs: null } : number('silentMs', lag?.silentMs)),
+      };
+    });
+    return { kind: 'replicas', nodes: await Promise.all(rows) };
+  }
+}
+
+/** How far along each copy is, and what a read from it can miss. The list of nodes already has their roles. */
+export function replicasTable({ nodes }: ReplicasView): SystemTable {
+  // In session 4, no node says that.
+  const tellSilence = nodes.some(({ silentMs }) => silentMs !== undefined);
+  const rows = nodes.map(({ name, role, lastLogIndex, commitIndex, behind, silentMs }) => {
+    const stale = behind === 0 ? 'up to date' : behind && `may miss ${behind}`;
+    const heard = typeof silentMs === 'number' && role !== 'leader';
+    const committed = commitIndex === undefined ? undefined : `${commitIndex}/${lastLogIndex ?? '?'}`;
+    const silence = heard ? `${(silentMs / 1000).toFixed(1)} s ago` : undefined;
+    return [name, committed, stale, ...(tellSilence ? [silence] : [])];
+  });
+  return {
+    title: 'The replicas',
+    heads: ['Node', 'Committed', 'A local read', ...(tellSilence ? ['Heard from leader'] : [])],
+    rows,
+  };
+}

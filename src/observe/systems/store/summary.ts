@@ -1,0 +1,27 @@
+import { type Exchange, type Gist, resultWords } from '../exchange.ts';
+import { type Held, heldWords } from './held.ts';
+
+/** What the nodes of session 3 say to each other: `POST /_replica/write`. */
+export function replicaGist({ path, asked, told }: Exchange): Gist {
+  const { key, entry, entries, step } = asked;
+  const refused = told.error as string | undefined;
+  switch (path.split('/').at(-1)) {
+    case 'read':
+      return { request: `${key}?`, response: refused ?? (told.entry ? heldWords(told.entry) : 'nothing') };
+    case 'write':
+      return { request: heldWords(entry), response: refused ?? 'stored' };
+    case 'copy':
+      return { request: (entries as Held[]).map(({ key }) => key).join(', '), response: refused ?? 'stored' };
+    case 'ring':
+      return { request: `ring: ${step}`, response: refused ?? 'ok' };
+    default:
+      return { request: '', response: '' };
+  }
+}
+
+/** `ring node1 node2`: how a client changes the ring. */
+export function ringGist(exchange: Exchange): Gist {
+  const { asked, told } = exchange;
+  const { nodes = [] } = asked;
+  return { request: `ring ${nodes.join(' ')}`, response: resultWords(exchange, `${told.moved} moved`) };
+}

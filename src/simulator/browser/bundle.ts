@@ -1,0 +1,87 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { BuildOptions, Plugin } from 'esbuild';
+import { writeTree } from '../../machine/files/write-tree.ts';
+import { moduleExtension } from '../../machine/package-root.ts';
+import { buildProgram } from '../node/program.ts';
+import { PARAMETERS } from '../world/program-process.ts';
+
+/** Which file in `modules/` replaces each of Node's modules. */
+const MODULES: Readonly<Record<string, string>> = {
+  crypto: 'crypto',
+  events: 'events',
+  http: 'http',
+  stream: 'stream',
+  util: 'util',
+};
+
+/** Parts of the wire that do nothing in a page. */
+const UNUSED = /^\.\/(puppet-calls|resolve)\.[jt]s$/;
+
+/** The code that expects to be in the simulated world: the runtime, the wire, and the faults. */
+const IN_WORLD = /[\\/]stack[\\/]((wire|simulated)[\\/])?[\w-]+\.[jt]s$/;
+
+const nodeForPages: Plugin = {
+  name: 'node-for-pages',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^(node:)?[a-z]+(\/promises)?$/ }, ({ path }) => {
+      const name = MODULES[path.replace('node:', '')];
+      return name ? { path: pageModule(`modules/${name}`) } : undefined;
+    });
+    onResolve({ filter: UNUSED }, () => ({ path: pageModule('modules/unused') }));
+    onLoad({ filter: IN_WORLD }, async ({ path }) => {
+      const host = JSON.stringify(pageModule('host'));
+      const globals = `import { clearTimeout, Date, performance, setTimeout } from ${host};`;
+      return { contents: `${globals}\n${await readFile(path, 'utf8')}`, loader: 'ts' };
+    });
+  },
+};
+
+/** esbuild's options for code that simulates clusters in a page. It also runs in Node, with the same results. */
+export const FOR_PAGES = {
+  bundle: true,
+  write: false,
+  minify: true,
+  format: 'iife',
+  platform: 'browser',
+  target: 'es2022',
+  logLevel: 'silent',
+  inject: [pageModule('modules/buffer')],
+  plugins: [nodeForPages],
+} satisfies BuildOptions;
+
+/** Where programs in pages seem to be installed. */
+const INSTALLED = 'file:///code';
+
+/** What the chat's code needs besides its own files: WebSockets, and people who use it. */
+const FOR_CHATS = new Map([
+  ['node_modules/ws/index.js', "export const { WebSocketServer } = __builtIn('ws');"],
+  [
+    'person/main.ts',
+    `import { ChatClient } from '../chat/page/chat-client.js';
+    import { personProgram } from ${JSON.stringify(pageModule('person'))};
+    export const { create } = personProgram(ChatClient);`,
+  ],
+]);
+
+/**
+ * Bundles a system's code for pages.
+ * @param folder the code in TypeScript, with `main.ts`; files are added to it
+ * @returns an expression: a `CompiledProgram`
+ */
+export async function buildPageProgram(folder: string, system: string): Promise<string> {
+  const { transform } = await import('esbuild');
+  const isChat = system === 'chat';
+  if (isChat) await writeTree(folder, FOR_CHATS);
+  const { code } = await buildProgram(folder, system, isChat ? ['person'] : []);
+  const placed = code.replaceAll(pathToFileURL(folder).href, INSTALLED);
+  const program = `async (${PARAMETERS.join(', ')}) => { const { Buffer } = __builtIn('buffer'); ${placed} }`;
+  // esbuild would remove an expression that nothing uses.
+  const minified = await transform(`program = ${program}`, { minify: true, target: 'es2022' });
+  return minified.code.trim().replace(/^program=|;$/g, '');
+}
+
+function pageModule(name: string): string {
+  return join(import.meta.dirname, `${name}${moduleExtension}`);
+}

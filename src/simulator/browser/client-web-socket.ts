@@ -1,0 +1,43 @@
+import { now } from '../../stack/wire/clock.ts';
+import type { Network as Wire } from '../../stack/wire/network.ts';
+import type { Network } from '../world/network.ts';
+import type { SimulatedProcess } from '../world/process.ts';
+import { Buffer } from './modules/buffer.ts';
+import { ServerWebSocket } from './server-web-socket.ts';
+import { WebSocketEnd } from './web-socket.ts';
+
+/**
+ * The `WebSocket` of browsers, for a process in a page's world.
+ * @param network where the servers listen
+ * @param wire knows which server an address belongs to, and carries the frames
+ */
+export function webSocketOf(process: SimulatedProcess, network: Network, wire: Wire) {
+  return class WebSocket extends WebSocketEnd {
+    static readonly OPEN = 1;
+
+    constructor(address: string) {
+      const { port, pathname, search } = new URL(address);
+      const { from, to, target } = wire.links.find(({ listenPort }) => listenPort === Number(port))!;
+      super({ process, from, to }, wire);
+      const opening = { from, to, method: 'GET', path: pathname + search };
+      const request = wire.record.enter(opening, Buffer.alloc(0) as never);
+      this.travel(request, () => {
+        const server = network.listenerOn(Number(new URL(target).port));
+        if (!server || this.destroyed) {
+          request.outcome = server ? 'abandoned' : 'unreachable';
+          process.after(0, () => this.terminate());
+          return;
+        }
+        request.deliveredAt = now();
+        const socket = new ServerWebSocket({ process: server.process, from: to, to: from }, wire, request);
+        socket.peer = this;
+        this.peer = socket;
+        server.process.after(0, () => server.accept(socket as never));
+      });
+    }
+
+    addEventListener(type: string, listener: (event: object) => void): void {
+      this.on(type, (first, reason) => listener({ data: String(first), code: first, reason }));
+    }
+  };
+}

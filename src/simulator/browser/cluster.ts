@@ -1,0 +1,220 @@
+import { Queue } from '../../machine/queue.ts';
+import { isFaultKind, parseFault } from '../../stack/faults/fault.ts';
+import { Faults, type LinkFaults } from '../../stack/faults/faults.ts';
+import { type InjectedFault, PassingLedger } from '../../stack/faults/ledger.ts';
+import { findLinks, throughTheWire } from '../../stack/links.ts';
+import type { Placement } from '../../stack/runtime.ts';
+import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { SimulatedRuntime, type SimulatedService, type StateChange } from '../runtime.ts';
+import { ClientRequest } from '../world/http-client.ts';
+import type { WholeResponse } from '../world/network.ts';
+import type { CompiledProgram } from '../world/program-process.ts';
+import { World } from '../world/world.ts';
+import { Host } from './host.ts';
+import { PageProcess, type Wait } from './page-process.ts';
+
+/** What a cluster's run depends on, besides the reader. Plain JSON. */
+export interface ClusterPlan {
+  seed: number;
+  services: SimulatedService[];
+  /** Those who use a chat. Each of them runs the course's own client. */
+  people?: SimulatedService[];
+}
+
+/** Something that a reader does, in the words of `dsc chaos` and `dsc call`. */
+export interface Command {
+  do: string;
+  args: string[];
+}
+
+/** The reader's name in the network. */
+export const CLIENT = 'client';
+
+/** How long a message takes from one node to another, ms. It has to be long enough to be seen. */
+const TRAVEL_MS = [15, 30] as const;
+
+/** How long the reader's client waits for a response, ms. */
+const PATIENCE_MS = 5_000;
+
+/** A cluster that runs in a page, one event at a time. Between two calls, nothing happens. */
+export class PageCluster {
+  readonly #services: readonly SimulatedService[];
+  readonly #people: readonly SimulatedService[];
+  readonly #world: World;
+  readonly #host: Host;
+  readonly #runtime: SimulatedRuntime;
+  readonly #nodes = new Map<string, PageProcess>();
+  readonly #faults: Faults;
+  /** People aren't nodes: a node that's cut off from the others still has its clients. */
+  readonly #faultsOfPeople: Faults;
+  readonly #asks = new Queue();
+  /** Known once the cluster has started. */
+  #placement!: Placement;
+
+  constructor({ seed, services, people = [] }: ClusterPlan, program: CompiledProgram) {
+    this.#services = services;
+    this.#people = people;
+    this.#world = new World(seed);
+    this.#host = new Host(this.#world);
+    const makeNode = (world: World, { name }: SimulatedService, output: string[]) => {
+      const node = new PageProcess(world, name, program, output, this.#runtime.network!);
+      this.#nodes.set(name, node);
+      return node;
+    };
+    this.#runtime = new SimulatedRuntime(this.#world, makeNode, { travelMs: TRAVEL_MS });
+    const ledger = new PassingLedger();
+    const start = (name: string) => this.#start(name);
+    const faultsAmong = (all: readonly SimulatedService[]) => {
+      const names = all.map(({ name }) => name);
+      return new Faults(this.#runtime, this.#links(), names, ledger, start);
+    };
+    this.#faults = faultsAmong(services);
+    this.#faultsOfPeople = faultsAmong([...services, ...people]);
+  }
+
+  /** Starts all nodes. */
+  async start(): Promise<void> {
+    const services = [...this.#services, ...this.#people];
+    const ofClient = this.#services.map(({ name }) => ({ from: CLIENT, to: name, port: 0 }));
+    await this.#host.run(async () => {
+      this.#placement = await this.#runtime.place({ services }, [...findLinks({ services }), ...ofClient]);
+      await this.#runtime.startWire(undefined, this.#placement);
+      for (const { name } of services) await this.#start(name);
+    });
+  }
+
+  /** Virtual ms since the cluster began. */
+  get now(): number {
+    return this.#world.scheduler.now;
+  }
+
+  /** The messages with a greater `seq`, oldest first. The wire keeps them up to date while they travel. */
+  messages(after: number): WireMessage[] {
+    return this.#runtime.network!.record.after(after);
+  }
+
+  /** When nodes started, paused, resumed, and ended. */
+  get changes(): readonly StateChange[] {
+    return this.#runtime.changes;
+  }
+
+  /** The lines that each node has printed. To save memory, a reader can remove them. */
+  get outputs(): ReadonlyMap<string, string[]> {
+    return this.#runtime.outputs;
+  }
+
+  /** The active faults, oldest first. */
+  get faults(): Promise<InjectedFault[]> {
+    return this.#faults.ledger();
+  }
+
+  /**
+   * Runs the next event, with everything that it triggers.
+   * @param until virtual ms
+   * @returns false if no event is due by then
+   */
+  async turn(until: number): Promise<boolean> {
+    const event = this.#world.scheduler.next(until);
+    if (!event) return false;
+    await this.#host.run(() => {
+      try {
+        event.run();
+      } catch (error) {
+        if (!event.owner) throw error;
+        event.owner.crash(error);
+      }
+    });
+    return true;
+  }
+
+  /** Moves the clock, without running events. @param moment virtual ms */
+  passTo(moment: number): void {
+    this.#world.scheduler.passTo(moment);
+  }
+
+  /** @throws UserError if a command makes no sense */
+  check({ do: what, args }: Command): void {
+    if (isFaultKind(what)) parseFault(what, args, [...this.#nodes.keys()]);
+  }
+
+  /** Does what the reader wants. What follows from that takes virtual time. */
+  async do({ do: what, args }: Command): Promise<void> {
+    const [node = ''] = args;
+    const isPerson = this.#people.some(({ name }) => name === node);
+    const faults = isPerson ? this.#faultsOfPeople : this.#faults;
+    await this.#host.run(async () => {
+      if (what === 'heal') await this.#faults.heal();
+      else if (what === 'resume') await this.#faults.resume(node);
+      else if (what === 'restart') await this.#start(node);
+      else if (what === 'call') this.#call(args);
+      else if (what === 'say') this.#nodes.get(node)?.tell(args.slice(1).join(' '));
+      else if (isFaultKind(what)) await faults.inject(parseFault(what, args, [...this.#nodes.keys()]));
+    });
+  }
+
+  /**
+   * Asks a node for something, without any effect on the run: it takes no time, and no random numbers.
+   * @returns undefined if the node can't respond right now
+   */
+  ask(node: string, path: string): Promise<unknown> {
+    return this.#asks.run(() => this.#ask(node, path));
+  }
+
+  async #ask(node: string, path: string): Promise<unknown> {
+    const { scheduler, network } = this.#world;
+    const listener = network.listenerOn(Number(new URL(this.#placement.nodes[node]!).port));
+    let response: WholeResponse | undefined;
+    const { now } = scheduler;
+    await this.#host.run(() =>
+      listener?.serve({
+        request: { method: 'GET', url: path, headers: [], body: Buffer.alloc(0) },
+        respond: (whole) => {
+          response = whole;
+        },
+        breakOff: () => {},
+        onAbandoned: () => {},
+      }),
+    );
+    // Its program might have looked at the clock, which moves it.
+    scheduler.now = now;
+    return response?.status === 200 ? JSON.parse(response.body.toString()) : undefined;
+  }
+
+  /** The files of a node, by relative path. */
+  disk(node: string): Promise<Map<string, Buffer>> {
+    return this.#runtime.readData(node);
+  }
+
+  /** The timers that a node has started. Empty if it doesn't run. */
+  waits(node: string): Wait[] {
+    const process = this.#nodes.get(node);
+    return process?.isAlive ? [...process.waits] : [];
+  }
+
+  async #start(name: string): Promise<void> {
+    const service = [...this.#services, ...this.#people].find((candidate) => candidate.name === name)!;
+    const wired = throughTheWire(service, this.#placement.links);
+    await this.#runtime.start(undefined, wired, this.#placement);
+    await this.#faults.forget(name);
+  }
+
+  #call([node, method = 'GET', path = '/', body = '']: string[]): void {
+    const link = this.#placement.links.find(({ from, to }) => from === CLIENT && to === node)!;
+    const options = { method, path, port: link.listenPort, timeout: PATIENCE_MS };
+    const request = new ClientRequest(this.#world.network, this.#host, options);
+    // The wire records how it ends.
+    request.on('error', () => {});
+    request.on('timeout', () => request.destroy());
+    request.end(body);
+  }
+
+  /** The wire's faults, without its control API. */
+  #links(): LinkFaults {
+    const network = () => this.#runtime.network!;
+    return {
+      setRule: async (rule) => network().faults.setRule(rule),
+      undo: async (fault) => network().undo(fault),
+      heal: async () => network().heal(),
+    };
+  }
+}

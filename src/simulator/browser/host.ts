@@ -1,0 +1,62 @@
+import { Queue } from '../../machine/queue.ts';
+import { type BuiltIns, builtInsOf } from '../world/built-ins.ts';
+import { SimulatedProcess } from '../world/process.ts';
+import type { World } from '../world/world.ts';
+import { afterThisTask } from './tasks.ts';
+
+/** What the running world's host finds around it. */
+let running: BuiltIns;
+
+/** A page can have several clusters, but only one world runs at a time. */
+const turns = new Queue();
+
+type Globals = typeof globalThis;
+
+/*
+ * In a page, the wire and the faults see these in place of the page's own timers and clocks (`bundle.ts` makes sure of
+ * that). They belong to the world that's running.
+ */
+const setTimeout = (...args: unknown[]) => call(running.globals.setTimeout, args);
+const clearTimeout = (...args: unknown[]) => call(running.globals.clearTimeout, args);
+const now = () => (running.globals.Date as Globals['Date']).now();
+const clock = () => running.globals.performance as Performance;
+const performance = {
+  now: () => clock().now(),
+  get timeOrigin() {
+    return clock().timeOrigin;
+  },
+};
+const VirtualDate = { now };
+
+export { clearTimeout, performance, setTimeout, VirtualDate as Date };
+
+/** A function of one of the running process's modules. */
+export function fromModule(module: string, name: string): (...args: unknown[]) => unknown {
+  return (...args) => call(running.modules[module]?.[name], args);
+}
+
+function call(what: unknown, args: unknown[]): unknown {
+  return (what as (...args: unknown[]) => unknown)(...args);
+}
+
+/** dsc's own process in a simulated world. */
+export class Host extends SimulatedProcess {
+  readonly #builtIns: BuiltIns;
+
+  constructor(world: World) {
+    super(world.scheduler, 'dsc', world.randomFor('dsc'));
+    const outside = { read: () => undefined, list: () => undefined };
+    this.#builtIns = builtInsOf(world, this, { outside, lookMs: 0 });
+  }
+
+  /**
+   * Runs code that belongs to this world, and everything that it triggers. It can't wait for events.
+   * @throws whatever the code throws
+   */
+  run(code: () => unknown): Promise<void> {
+    return turns.run(async () => {
+      running = this.#builtIns;
+      await Promise.all([code(), new Promise<void>(afterThisTask)]);
+    });
+  }
+}

@@ -1,0 +1,85 @@
+import type { Network as Wire } from '../../stack/wire/network.ts';
+import type { SimulatedNode } from '../runtime.ts';
+import { builtInsOf } from '../world/built-ins.ts';
+import { type CompiledProgram, type Platform, ProgramProcess } from '../world/program-process.ts';
+import type { World } from '../world/world.ts';
+import { webSocketOf } from './client-web-socket.ts';
+import { Buffer } from './modules/buffer.ts';
+import { createHash } from './modules/hash.ts';
+import * as path from './modules/path.ts';
+import * as util from './modules/util.ts';
+import * as ws from './modules/ws.ts';
+import { WEB_SOCKETS } from './server-web-socket.ts';
+
+/** The modules that are the same for all nodes. */
+const MODULES: Record<string, object> = { buffer: { Buffer }, path, util, ws };
+
+/** A program's own files. It only checks whether they exist. */
+const PROGRAM = {
+  read: (path: string) => (path.endsWith('.ts') ? Buffer.alloc(0) : undefined) as never,
+  list: () => undefined,
+};
+
+const PAGE: Platform = {
+  builtInsOf: (world, process) => {
+    const { globals, modules } = builtInsOf(world, process, { outside: PROGRAM, bytes: WEB_SOCKETS });
+    const { wire } = process as PageProcess;
+    Object.assign(globals, notingTimers(process as PageProcess, globals as never), {
+      crypto: modules.crypto,
+      WebSocket: webSocketOf(process, world.network, wire),
+    });
+    Object.assign(modules.crypto!, { createHash });
+    return { globals, modules };
+  },
+  moduleOf: (given, simulated, leave) => {
+    const name = given.replace(/^node:/, '');
+    return simulated[name] ?? MODULES[name] ?? leave(given);
+  },
+  process: { execPath: 'node' },
+  currentPlace: () => undefined,
+};
+
+/** A timer that a program has started and that hasn't fired yet. */
+export interface Wait {
+  /** Virtual ms. */
+  startedAt: number;
+  ms: number;
+}
+
+/** A node written in TypeScript, in a world that runs in a page. */
+export class PageProcess extends ProgramProcess implements SimulatedNode {
+  readonly waits = new Set<Wait>();
+  readonly wire: Wire;
+
+  /**
+   * @param output where to add the lines it prints
+   * @param wire carries its WebSockets
+   */
+  constructor(world: World, name: string, program: CompiledProgram, output: string[], wire: Wire) {
+    super(world, name, program, output, PAGE);
+    this.wire = wire;
+  }
+}
+
+type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>;
+
+/** The timers of a process, which also note what it's waiting for. */
+function notingTimers({ waits, scheduler }: PageProcess, { setTimeout, clearTimeout }: Timers) {
+  const known = new WeakMap<object, Wait>();
+  return {
+    setTimeout: (callback: (...args: unknown[]) => void, ms: number, ...args: unknown[]) => {
+      const wait = { startedAt: scheduler.now, ms };
+      const timer = setTimeout(() => {
+        waits.delete(wait);
+        callback(...args);
+      }, ms);
+      known.set(timer, wait);
+      waits.add(wait);
+      return timer;
+    },
+    clearTimeout: (timer: NodeJS.Timeout | undefined) => {
+      if (timer) waits.delete(known.get(timer)!);
+      clearTimeout(timer);
+    },
+  };
+}

@@ -1,0 +1,45 @@
+import { now } from '../../stack/wire/clock.ts';
+import type { Network as Wire } from '../../stack/wire/network.ts';
+import type { WireMessage } from '../../stack/wire/protocol.ts';
+import type { BytesHttp } from '../world/http.ts';
+import { Buffer } from './modules/buffer.ts';
+import { type Place, WebSocketEnd } from './web-socket.ts';
+
+const SWITCHING_PROTOCOLS = 101;
+
+/** The server's end of a WebSocket, which begins as an HTTP request. */
+export class ServerWebSocket extends WebSocketEnd {
+  readonly #request: WireMessage;
+
+  /** @param request the client's, in the wire's record */
+  constructor(place: Place, wire: Wire, request: WireMessage) {
+    super(place, wire);
+    this.#request = request;
+  }
+
+  /** The path of the request, with its query. */
+  get url(): string {
+    return this.#request.path;
+  }
+
+  /** Responds to the request. From then on, both ends can send. */
+  open(): void {
+    const request = this.#request;
+    Object.assign(request, { respondedAt: now(), status: SWITCHING_PROTOCOLS });
+    this.travel(request, () => {
+      Object.assign(request, { returnedAt: now(), outcome: 'responded' });
+      this.tellPeer((client) => {
+        client.readyState = 1;
+        client.emit('open');
+      });
+    });
+  }
+}
+
+/** Lets a page's HTTP servers accept WebSockets. */
+export const WEB_SOCKETS: BytesHttp = {
+  serve: (socket, server) => {
+    const { url } = socket as unknown as ServerWebSocket;
+    server.emit('upgrade', { url, headers: {} }, socket, Buffer.alloc(0));
+  },
+};

@@ -1,0 +1,95 @@
+import crypto from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import http from 'node:http';
+import { type BuiltIns, builtInsOf } from '../world/built-ins.ts';
+import type { BytesHttp } from '../world/http.ts';
+import type { Network } from '../world/network.ts';
+import type { SimulatedProcess } from '../world/process.ts';
+import { Server } from '../world/server.ts';
+import { Socket } from '../world/socket.ts';
+import type { World } from '../world/world.ts';
+import { subtle } from './boundary.ts';
+import { fetchOf } from './fetch.ts';
+
+const { request, createServer } = http;
+
+/**
+ * Node's globals and modules, as a simulated process sees them when the world runs in Node.
+ * @param lookMs how long it takes to read the clock, ms; defaults to the time it takes a node
+ */
+export function nodeBuiltInsOf(world: World, process: SimulatedProcess, lookMs?: number): BuiltIns {
+  const { network } = world;
+  const bytes = bytesHttpOf(network, process);
+  const { globals, modules } = builtInsOf(world, process, { outside, bytes, lookMs });
+  const random = { ...modules.crypto, subtle };
+  const connect = (...args: unknown[]) =>
+    new Socket(network, process).connect(args[0] as number, ...args.slice(1));
+  const net = {
+    connect,
+    createConnection: connect,
+    createServer: (...args: unknown[]) =>
+      new Server(network, process, args.find((arg) => typeof arg === 'function') as (socket: Socket) => void),
+    Socket: socketOf(network, process),
+    Server,
+  };
+  return {
+    globals: {
+      ...globals,
+      fetch: fetchOf(network, process),
+      crypto: Object.create(crypto.webcrypto, Object.getOwnPropertyDescriptors(random)),
+    },
+    modules: { ...modules, net, crypto: random },
+  };
+}
+
+/** Node's own HTTP, on simulated connections. */
+function bytesHttpOf(network: Network, process: SimulatedProcess): BytesHttp {
+  return {
+    request: (options, onResponse) => {
+      const { createConnection = ({ port }) => new Socket(network, process).connect({ port: port ?? 80 }) } =
+        options;
+      return request(
+        {
+          ...(options as http.RequestOptions),
+          createConnection: (() => createConnection(options)) as never,
+        },
+        onResponse as never,
+      ) as never;
+    },
+    serve: (socket, server) => {
+      const reader = createServer({ keepAliveTimeout: 0 });
+      reader.on('request', (incoming, response) => server.emit('request', incoming, response));
+      if (server.listenerCount('upgrade') > 0) {
+        reader.on('upgrade', (incoming, stream, head) => server.emit('upgrade', incoming, stream, head));
+      }
+      reader.emit('connection', socket);
+    },
+  };
+}
+
+/** The program's own files. Reading them takes no virtual time. */
+const outside = {
+  read: (path: string) => orUndefined(() => readFileSync(path)),
+  list: (path: string) => orUndefined(() => readdirSync(path)),
+};
+
+function orUndefined<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
+
+/** A process's `net.Socket`. For `instanceof`, sockets that were created elsewhere count, too. */
+function socketOf(network: Network, process: SimulatedProcess) {
+  return class extends Socket {
+    constructor(options?: object) {
+      super(network, process, options);
+    }
+
+    static override [Symbol.hasInstance](value: unknown): boolean {
+      return value instanceof Socket;
+    }
+  };
+}

@@ -1,0 +1,181 @@
+import fs from 'node:fs';
+import { createRequire, syncBuiltinESMExports } from 'node:module';
+import type { HttpResponse, OutgoingRequest } from '../../stack/http.ts';
+import { LeftSimulation } from '../left-simulation.ts';
+import { ClientRequest } from '../world/http-client.ts';
+import type { IncomingMessage } from '../world/http-message.ts';
+import { SimulatedProcess } from '../world/process.ts';
+import type { Owner } from '../world/scheduler.ts';
+import type { World } from '../world/world.ts';
+import { nodeBuiltInsOf } from './built-ins.ts';
+import { isWorking, standStill } from './real-work.ts';
+
+const require = createRequire(import.meta.url);
+
+/** Modules whose functions act in the simulated world. dsc's own files stay real. */
+const MODULES = ['http', 'net', 'timers', 'timers/promises', 'crypto'];
+
+const realImmediate = setImmediate;
+const realClock = performance.now.bind(performance);
+
+/** Real ms since this thread started, no matter which world it's in. */
+export const realNow = (): number => realClock();
+
+let current: World | undefined;
+
+/** The process whose event is running, unless it's dsc. */
+export function runningNode(): Owner | undefined {
+  const running = current?.scheduler.running;
+  return running === host ? undefined : running;
+}
+
+let host: SimulatedProcess | undefined;
+
+/** What dsc is waiting for: this many more messages from the nodes. */
+let awaited: { left: number; resolve: () => void } | undefined;
+
+/**
+ * Resolves as soon as the nodes have sent this many more messages, before any of them arrives. Nothing else happens until
+ * dsc has done whatever it was waiting to do.
+ */
+export function afterMessages(count: number): Promise<void> {
+  return new Promise((resolve) => {
+    awaited = { left: count, resolve };
+  });
+}
+
+/**
+ * Moves this whole thread into a world, as one of its processes. From then on, its timers, clocks, sockets,
+ * and random numbers are simulated. The thread can't leave again, but it can enter another world.
+ */
+export function enter(world: World): SimulatedProcess {
+  current = world;
+  awaited = undefined;
+  host = new SimulatedProcess(world.scheduler, 'dsc', world.randomFor('dsc'));
+  const { globals, modules } = nodeBuiltInsOf(world, host, 0);
+  replace(globalThis, globals);
+  // Node's real HTTP module, which upgrades connections to WebSockets, needs the real `net.Server`.
+  const { Server: _, ...net } = modules.net!;
+  for (const name of MODULES) replace(require(`node:${name}`), name === 'net' ? net : modules[name]!);
+  syncBuiltinESMExports();
+  return host;
+}
+
+/** Some of Node's own properties can't be assigned, only redefined. */
+function replace(target: object, values: Record<string, unknown>): void {
+  for (const [name, value] of Object.entries(values)) {
+    // dsc doesn't use the few that can't be replaced.
+    if (Object.getOwnPropertyDescriptor(target, name)?.configurable === false) continue;
+    Object.defineProperty(target, name, { value, configurable: true, enumerable: true, writable: true });
+  }
+}
+
+/** Stops virtual time while dsc reads or writes real files. Call it once, before the first `enter`. */
+export function stopClockForFiles(): void {
+  for (const [name, operation] of Object.entries(fs.promises)) {
+    if (typeof operation !== 'function') continue;
+    const run = operation as (...args: unknown[]) => Promise<unknown>;
+    Object.assign(fs.promises, { [name]: (...args: unknown[]) => standStill(run(...args)) });
+  }
+}
+
+/** Sends dsc's own requests in the simulated world. */
+export function transportOf(
+  { network }: World,
+  host: SimulatedProcess,
+): (request: OutgoingRequest) => Promise<HttpResponse> {
+  return ({ method, url, body, headers, signal }) =>
+    new Promise((resolve, reject) => {
+      const options = { method, port: url.port, path: url.pathname + url.search, headers, signal };
+      const request = new ClientRequest(network, host, options, (response: IncomingMessage) => {
+        const chunks: Buffer[] = [];
+        response.on('data', (chunk) => chunks.push(chunk));
+        response.on('end', () => {
+          const headers = Object.entries(response.headers).map(([name, value]) => [name, String(value)]);
+          resolve({
+            status: response.statusCode!,
+            headers: Object.fromEntries(headers),
+            body: Buffer.concat(chunks),
+          });
+        });
+      });
+      request.on('error', reject);
+      request.end(body);
+    });
+}
+
+/** How many events to run before this thread checks for messages from other threads and finished file operations. */
+const TURNS_AT_ONCE = 100;
+
+/**
+ * The most real time that a run with many events can take, ms. Anything that takes longer is faster to run on live
+ * nodes.
+ */
+const LONGEST_MS = 20_000;
+
+/** Most correct solutions need less than half as many events, so they can take their time on a busy machine. */
+const MANY_EVENTS = 50_000;
+const TOO_MUCH = 'more messages and timers than a simulation can handle';
+
+/** No events are left, but something is still waiting. */
+export class Deadlock extends Error {}
+
+/**
+ * Lets virtual time pass until the promise settles. The next event doesn't begin until everything that the last one
+ * triggered is done.
+ * @param longestMs the most real time that a run with many events can take
+ * @throws LeftSimulation if it takes longer, or if a node does something that isn't simulated
+ */
+export function drive<T>(world: World, promise: Promise<T>, longestMs = LONGEST_MS): Promise<T> {
+  const { scheduler } = world;
+  const began = realNow();
+  return new Promise((resolve, reject) => {
+    let isSettled = false;
+    const settle = () => {
+      isSettled = true;
+    };
+    promise.then(resolve, reject);
+    promise.then(settle, settle);
+    const fail = (error: Error) => {
+      isSettled = true;
+      reject(error);
+    };
+    /** How many messages had been sent before the last event, if it was a node's. */
+    let sentBefore = Number.POSITIVE_INFINITY;
+    /** Whether the last event was the one that dsc is waiting for. */
+    const isAfterMessage = () => world.network.sent > sentBefore && --awaited!.left === 0;
+    const turn = () => {
+      if (isSettled || isWorking()) return;
+      if (world.unsimulated) return fail(new LeftSimulation(world.unsimulated));
+      if (awaited && isAfterMessage()) {
+        const { resolve } = awaited;
+        awaited = undefined;
+        return resolve();
+      }
+      const event = scheduler.next();
+      if (!event) return fail(new Deadlock('nothing will ever happen again'));
+      const node = event.owner === host ? undefined : event.owner?.name;
+      sentBefore = node ? world.network.sent : Number.POSITIVE_INFINITY;
+      if (node && scheduler.count > MANY_EVENTS && realNow() - began > longestMs)
+        return fail(new LeftSimulation({ node, what: TOO_MUCH }));
+      if (node && world.endless.has(scheduler.count)) {
+        world.endless.set(scheduler.count, node);
+        scheduler.now = Number.POSITIVE_INFINITY;
+        return;
+      }
+      try {
+        event.run();
+      } catch (error) {
+        if (!event.owner) throw error;
+        event.owner.crash(error);
+      }
+    };
+    // Before Node runs the next immediate, it finishes all promises and ticks that the last one triggered.
+    const turns = () => {
+      if (isSettled) return;
+      for (let count = 0; count < TURNS_AT_ONCE; count++) realImmediate(turn);
+      realImmediate(turns);
+    };
+    turns();
+  });
+}

@@ -1,0 +1,174 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
+import { createTemporaryFolder } from '../../machine/files/files.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { killOnly } from '../../machine/processes/processes.ts';
+import { PYTHON_SETTINGS } from '../../machine/python.ts';
+import { threadId } from '../../machine/system.ts';
+import { EPOCH } from '../world/epoch.ts';
+
+const NEWLINE = '\n'.charCodeAt(0);
+const buffer = Buffer.alloc(1024 * 1024);
+
+/** The hash seed keeps sets in the same order in every run. */
+export const ENVIRONMENT = { PATH: process.env.PATH, ...PYTHON_SETTINGS, PYTHONHASHSEED: '0' };
+
+const THREAD_ID = threadId();
+
+/** A learner's program whose functions can be called. */
+export interface Callable {
+  /** Starts over with freshly loaded modules. See `perform` in python/simulation/node.py. */
+  startCaller(): Caller;
+  /** Call this only when nothing uses the program anymore. */
+  close(): void;
+}
+
+export interface Caller {
+  /** Sends scenarios. @returns the response or a promise of it; undefined if the process has ended */
+  exchange(message: unknown): unknown;
+  end(hasExited: true): void;
+}
+
+/**
+ * A process that runs python/simulation, and the pipes to it. Its functions block, so that virtual time
+ * stands still while Python computes.
+ */
+export class PythonChild {
+  readonly pid: number;
+  readonly #inbox: number;
+  readonly #outbox: number;
+
+  constructor(pid: number, inbox: number, outbox: number) {
+    this.pid = pid;
+    this.#inbox = inbox;
+    this.#outbox = outbox;
+  }
+
+  /** Sends a message, and waits for the response. @returns undefined if the process has ended */
+  exchange(message: unknown): unknown {
+    const line = Buffer.from(`${JSON.stringify(message)}\n`);
+    for (let sent = 0; sent < line.length; ) sent += writeSync(this.#inbox, line, sent);
+    return this.#receive();
+  }
+
+  /** @param hasExited whether the process has already exited, or will as soon as its pipes are closed */
+  end(hasExited = false): void {
+    if (!hasExited) killOnly(this.pid);
+    closeSync(this.#inbox);
+    closeSync(this.#outbox);
+  }
+
+  /** Reads one line. Nothing follows it, because the process then waits for a message. */
+  #receive(): unknown {
+    const parts: Buffer[] = [];
+    for (;;) {
+      const size = readSync(this.#outbox, buffer, 0, buffer.length, null);
+      if (size === 0) return undefined;
+      const isLast = buffer[size - 1] === NEWLINE;
+      if (isLast && parts.length === 0) return JSON.parse(buffer.toString('utf8', 0, size));
+      parts.push(Buffer.from(buffer.subarray(0, size)));
+      if (isLast) return JSON.parse(Buffer.concat(parts).toString());
+    }
+  }
+}
+
+/** Starts Python programs and nodes quickly, as copies of processes that have already loaded the modules they need. */
+export class PythonInterpreter {
+  /** For pipes, and for the nodes' data. Python removes it after this process exits. */
+  readonly folder = createTemporaryFolder('python');
+  readonly #process: PythonChild;
+  #started = 0;
+
+  /** @param python path of an interpreter that has the course's packages */
+  constructor(python: string) {
+    const [inbox, outbox] = [join(this.folder, 'in'), join(this.folder, 'out')];
+    execFileSync('mkfifo', [inbox, outbox]);
+    // Opening a pipe waits until its other end is open, too, unless it's opened for both directions.
+    const both = [openSync(inbox, 'r+'), openSync(outbox, 'r+')];
+    const [stdin, stdout] = [openSync(inbox, 'r'), openSync(outbox, 'w')];
+    const child = spawn(python, ['-m', 'simulation', this.folder], {
+      cwd: packagePath('python'),
+      env: ENVIRONMENT,
+      stdio: [stdin, stdout, 'ignore'],
+      // Ctrl-C in the terminal would end it before it has removed its folder.
+      detached: true,
+    });
+    child.unref();
+    this.#process = new PythonChild(child.pid!, openSync(inbox, 'w'), openSync(outbox, 'r'));
+    for (const file of [...both, stdin, stdout]) closeSync(file);
+  }
+
+  /**
+   * Loads a learner's program, for all its nodes.
+   * @param code absolute path of the learner's folder
+   * @param system the system that runs: `store`
+   */
+  load(code: string, system: string): PythonProgram {
+    const folder = realpathSync(code);
+    const modules = existsSync(join(folder, system, 'main.py')) ? [`${system}.main`] : [];
+    return new PythonProgram(this, this.fork(this.#process, { folder, modules }));
+  }
+
+  /** Keeps a process and this thread on one CPU. See `pin` in python/simulation/affinity.py. */
+  pin(child: PythonChild, lane: number | null): void {
+    if (THREAD_ID !== undefined) this.#process.exchange({ pin: { ids: [child.pid, THREAD_ID], lane } });
+  }
+
+  /** Starts a copy of a process. */
+  fork(parent: PythonChild, request: object): PythonChild {
+    const path = join(this.folder, String(++this.#started));
+    const [inbox, outbox] = [`${path}.in`, `${path}.out`];
+    const pid = parent.exchange({ ...request, inbox, outbox });
+    if (typeof pid !== 'number') throw new Error('Python exited unexpectedly.');
+    const child = new PythonChild(pid, openSync(inbox, 'w'), openSync(outbox, 'r'));
+    for (const pipe of [inbox, outbox]) rmSync(pipe);
+    return child;
+  }
+}
+
+/** A learner's program, ready to run. */
+export class PythonProgram implements Callable {
+  readonly #interpreter: PythonInterpreter;
+  readonly #process: PythonChild;
+
+  constructor(interpreter: PythonInterpreter, process: PythonChild) {
+    this.#interpreter = interpreter;
+    this.#process = process;
+  }
+
+  /** Where nodes can keep their files. */
+  get folder(): string {
+    return this.#interpreter.folder;
+  }
+
+  /**
+   * Starts a process that runs the program. The process waits for its first message.
+   * @param start.args the command line of the learner's `main.py`
+   * @param start.seed determines all random numbers in the process
+   */
+  start(start: { args: string[]; env: Record<string, string>; seed: number }): PythonChild {
+    return this.#interpreter.fork(this.#process, { ...start, epoch: EPOCH / 1_000 });
+  }
+
+  startCaller(): PythonChild {
+    return this.#interpreter.fork(this.#process, { epoch: EPOCH / 1_000 });
+  }
+
+  /**
+   * Runs `work` with this thread and all processes that it starts on a single CPU, where they take turns fastest.
+   * @param lane threads that work at the same time need different lanes: 0, 1, 2, and so on
+   */
+  async inLane<T>(lane: number, work: () => Promise<T>): Promise<T> {
+    this.#interpreter.pin(this.#process, lane);
+    try {
+      return await work();
+    } finally {
+      this.#interpreter.pin(this.#process, null);
+    }
+  }
+
+  close(): void {
+    this.#process.end();
+  }
+}

@@ -1,0 +1,60 @@
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { realpathSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import { packagePath } from '../../machine/package-root.ts';
+import { EPOCH } from '../world/epoch.ts';
+import { type Callable, type Caller, ENVIRONMENT } from './interpreter.ts';
+
+/**
+ * A learner's functions on a system that can't fork. Starting Python takes about a second there, so callers
+ * share one process, which loads the learner's modules again for each of them.
+ */
+export class SpawnedProgram implements Callable {
+  readonly #command: [python: string, args: string[]];
+  #running:
+    | { child: ChildProcessByStdio<Writable, Readable, null>; lines: AsyncIterator<string> }
+    | undefined;
+
+  /**
+   * @param python path of an interpreter that has the course's packages
+   * @param code absolute path of the learner's folder
+   */
+  constructor(python: string, code: string) {
+    this.#command = [python, ['-m', 'simulation.calling', realpathSync(code), String(EPOCH / 1_000)]];
+  }
+
+  startCaller(): Caller {
+    return {
+      exchange: (message) => this.#exchange(message),
+      end: () => this.#running?.child.stdin.write('null\n'),
+    };
+  }
+
+  close(): void {
+    this.#running?.child.stdin.end();
+    this.#running = undefined;
+  }
+
+  async #exchange(message: unknown): Promise<unknown> {
+    this.#running ??= this.#start();
+    const { child, lines } = this.#running;
+    child.stdin.write(`${JSON.stringify(message)}\n`);
+    const { value, done } = await lines.next();
+    const response = done ? undefined : JSON.parse(value);
+    if (done || 'endless' in response || 'notCallable' in response) this.close();
+    return response;
+  }
+
+  #start() {
+    const child = spawn(...this.#command, {
+      cwd: packagePath('python'),
+      env: ENVIRONMENT,
+      stdio: ['pipe', 'pipe', 'ignore'],
+      windowsHide: true,
+    });
+    // If it has exited, its output ends, too.
+    for (const each of [child, child.stdin]) each.on('error', () => {});
+    return { child, lines: createInterface(child.stdout)[Symbol.asyncIterator]() };
+  }
+}

@@ -1,0 +1,60 @@
+import { seededRandom } from '../../stack/wire/random.ts';
+import { Disk } from './disk.ts';
+import { Network } from './network.ts';
+import { Scheduler } from './scheduler.ts';
+
+/** A place in the learner's code. */
+export interface Place {
+  /** Relative to the folder of the code: `messaging/retry.ts`. */
+  file: string;
+  line: number;
+}
+
+/** Something that a program did outside the simulation. */
+export interface Unsimulated {
+  node: string;
+  /** "a thread" */
+  what: string;
+  place?: Place;
+}
+
+/** How many times slower than usual a network or a disk can be. Each value is equally likely. */
+const SLOWNESS = [1, 1, 4, 12];
+
+/** A deterministic world: what happens in it depends only on the seed and on the programs. */
+export class World {
+  readonly seed: number;
+  readonly scheduler: Scheduler;
+  readonly network: Network;
+  readonly disk: Disk;
+  /** Once this is set, the run ends without a verdict, because it no longer shows what the programs would really do. */
+  unsimulated: Unsimulated | undefined;
+  /**
+   * Events during which a node got stuck in an earlier run, by event number. When this run reaches such an
+   * event, its value becomes the node's name, and the node does nothing more.
+   */
+  readonly endless = new Map<number, string | undefined>();
+
+  readonly #starts = new Map<string, number>();
+
+  /**
+   * @param counter see `Scheduler`
+   * @param isRough whether the network and the disks can be slow, and a crash can leave only part of the last
+   *   record
+   */
+  constructor(seed: number, counter = new Int32Array(1), isRough = false) {
+    const weather = seededRandom(seed, 'weather');
+    const slowness = () => (isRough ? SLOWNESS[Math.floor(weather() * SLOWNESS.length)] : 1);
+    this.seed = seed;
+    this.scheduler = new Scheduler(counter);
+    this.network = new Network(this.scheduler, seededRandom(seed, 'network'), slowness());
+    this.disk = new Disk(seededRandom(seed, 'disk'), { slowness: slowness(), tears: isRough });
+  }
+
+  /** Random numbers for the next process with this name. Other processes don't affect them. */
+  randomFor(name: string): () => number {
+    const starts = (this.#starts.get(name) ?? 0) + 1;
+    this.#starts.set(name, starts);
+    return seededRandom(this.seed, `${name} ${starts}`);
+  }
+}

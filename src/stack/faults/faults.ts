@@ -1,0 +1,159 @@
+import { randomUUID } from 'node:crypto';
+import { Queue } from '../../machine/queue.ts';
+import { UserError } from '../../machine/user-error.ts';
+import type { ByHand, Runtime } from '../runtime.ts';
+import type { WireClient } from '../wire/client.ts';
+import { definitionOf, type Fault } from './fault.ts';
+import type { InjectedFault, Ledger } from './ledger.ts';
+
+/** Identifies a fault in the ledger. */
+export type FaultReference = Pick<InjectedFault, 'id' | 'kind'>;
+
+/** The part of the wire that breaks links. */
+export type LinkFaults = Pick<WireClient, 'setRule' | 'undo' | 'heal'>;
+
+/** Injects faults and keeps a ledger of them, so that no node stays paused or cut off unnoticed. */
+export class Faults {
+  readonly #runtime: Runtime;
+  readonly #wire: LinkFaults | undefined;
+  readonly #services: readonly string[];
+  readonly #ledger: Ledger;
+  readonly #start: (node: string) => Promise<void>;
+  readonly #changes = new Queue();
+
+  /**
+   * @param wire undefined for a stack started by hand, whose links can't be broken
+   * @param start starts a node that was killed, and calls `forget`
+   */
+  constructor(
+    runtime: Runtime,
+    wire: LinkFaults | undefined,
+    services: readonly string[],
+    ledger: Ledger,
+    start: (node: string) => Promise<void>,
+  ) {
+    this.#runtime = runtime;
+    this.#wire = wire;
+    this.#services = services;
+    this.#ledger = ledger;
+    this.#start = start;
+  }
+
+  /** The active faults, oldest first. */
+  ledger(): Promise<InjectedFault[]> {
+    return this.#ledger.read();
+  }
+
+  /**
+   * Injects a fault. If that fails halfway, the fault is undone.
+   * @param id the fault's id in the ledger
+   */
+  async inject(fault: Fault, id: string = randomUUID()): Promise<InjectedFault> {
+    const injected = entry(fault, id, Date.now());
+    const definition = definitionOf(fault);
+    const wire = 'rules' in definition ? (this.#wire ?? noWire()) : undefined;
+    await this.#change((ledger) => [...ledger, injected]);
+    try {
+      if ('inject' in definition) await definition.inject(fault, this.#runtime);
+      else
+        for (const rule of definition.rules(fault, this.#services))
+          await wire?.setRule({ ...rule, fault: id });
+      return injected;
+    } catch (error) {
+      await this.undo(injected).catch(() => {});
+      throw error;
+    }
+  }
+
+  /** Lets a node continue, no matter how many times it was paused. */
+  async resume(node: string): Promise<void> {
+    await this.#runtime.resume(node);
+    await this.#strike((fault) => fault.kind === 'pause' && fault.node === node);
+  }
+
+  /**
+   * Undoes only this fault: if another fault also paused the node, the node stays paused. A killed node is
+   * started again. Does nothing if the fault has already been undone.
+   */
+  async undo({ id }: InjectedFault): Promise<void> {
+    const ledger = await this.ledger();
+    const fault = ledger.find((candidate) => candidate.id === id);
+    if (!fault) return;
+    const definition = definitionOf(fault);
+    if ('rules' in definition) {
+      await this.#wire?.undo(id);
+    } else {
+      const isSame = ({ kind }: Fault) => kind === fault.kind;
+      const others = ledger.filter(
+        (other) => other.id !== id && isSame(other) && nodeOf(other) === nodeOf(fault),
+      );
+      const stillInForce = others.at(-1);
+      if (stillInForce) await definition.inject(stillInForce, this.#runtime);
+      else await definition.undo(fault, this.#runtime, this.#start);
+    }
+    await this.#strike((other) => other.id === id);
+  }
+
+  /** Heals every link, and lets every paused or slowed node run at full speed again. Killed nodes stay dead. */
+  async heal(): Promise<InjectedFault[]> {
+    const undone = (await this.ledger()).filter(({ kind }) => kind !== 'kill');
+    for (const fault of undone) {
+      const definition = definitionOf(fault);
+      if ('undo' in definition) await definition.undo(fault, this.#runtime, this.#start);
+    }
+    await this.#wire?.heal();
+    // A fault that was injected in the meantime stays in the ledger.
+    await this.#strike(({ id }) => undone.some((fault) => fault.id === id));
+    return undone;
+  }
+
+  /** Call this when a node has just started: it's no longer dead, paused, or slow. */
+  async forget(node: string): Promise<void> {
+    await this.#strike((fault) => nodeOf(fault) === node);
+  }
+
+  /** Call this when `docker compose` has replaced nodes. That ended their earlier faults, and all faults on links. */
+  async forgetReplaced(nodes: Readonly<Record<string, ByHand>>): Promise<void> {
+    const isOnLinks = (fault: Fault) => nodeOf(fault) === undefined;
+    // The wire is still running, and would apply its rules to nodes that dsc starts later.
+    if ((await this.ledger()).some(isOnLinks)) await this.#wire?.heal().catch(() => {});
+    await this.#strike((fault) => isOnLinks(fault) || fault.at < (nodes[nodeOf(fault)!]?.since ?? 0));
+  }
+
+  #strike(which: (fault: InjectedFault) => boolean): Promise<void> {
+    return this.#change((ledger) => ledger.filter((fault) => !which(fault)));
+  }
+
+  /**
+   * Applies one change at a time, because faults can be injected concurrently, even by another dsc command.
+   */
+  #change(how: (ledger: InjectedFault[]) => InjectedFault[]): Promise<void> {
+    return this.#changes.run(async () => {
+      const before = await this.ledger();
+      if (how(before).length === before.length) return;
+      await this.#ledger.change(async () => how(await this.ledger()));
+    });
+  }
+}
+
+function entry(fault: Fault, id: string, at: number): InjectedFault {
+  return { id, at, what: definitionOf(fault).words(fault), ...fault };
+}
+
+/** The node whose process the fault changes; undefined for a fault on links. */
+function nodeOf(fault: Fault): string | undefined {
+  const definition = definitionOf(fault);
+  return 'rules' in definition ? undefined : definition.nodes(fault)[0];
+}
+
+/** @throws UserError always: link faults need the wire */
+export function noWire(): never {
+  throw new UserError(
+    "These nodes were started by hand, so their links are direct, and dsc can't break them.",
+    {
+      code: 'no-wire',
+      why: 'dsc breaks links with a proxy between the nodes, which only `dsc start` sets up.',
+      fix: 'docker compose down, then dsc start. (kill, pause, and restart work without that.)',
+    },
+  );
+}

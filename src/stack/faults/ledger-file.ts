@@ -1,0 +1,38 @@
+import { join } from 'node:path';
+import { atomicWrite } from '../../machine/files/atomic-write.ts';
+import { readJson } from '../../machine/files/json-file.ts';
+import { withLock } from '../../machine/files/lock.ts';
+import { isFaultKind } from './fault.ts';
+import type { InjectedFault, Ledger } from './ledger.ts';
+
+const LOCK = '.faults.lock';
+
+/** Changing the ledger takes a few ms. If another dsc command takes longer than this, something is wrong. */
+const WAIT_FOR_WRITER_MS = 10_000;
+
+/** A ledger in `<home>/faults.json`, which survives if dsc crashes. */
+export class LedgerFile implements Ledger {
+  readonly #home: string;
+
+  constructor(home: string) {
+    this.#home = home;
+  }
+
+  async read(): Promise<InjectedFault[]> {
+    return (await readJson<InjectedFault[]>(this.#file, isLedger)) ?? [];
+  }
+
+  change(change: () => Promise<InjectedFault[]>): Promise<void> {
+    const write = async () => atomicWrite(this.#file, `${JSON.stringify(await change(), null, 2)}\n`);
+    return withLock(this.#home, 'changing faults', write, { name: LOCK, waitMs: WAIT_FOR_WRITER_MS });
+  }
+
+  get #file(): string {
+    return join(this.#home, 'faults.json');
+  }
+}
+
+/** Ledgers from older versions can contain kinds of faults that no longer exist. */
+function isLedger(value: InjectedFault[]): boolean {
+  return value.every(({ id, at, what, kind }) => id && Number.isFinite(at) && what && isFaultKind(kind));
+}

@@ -1,0 +1,25 @@
+import { UserError } from '../../machine/user-error.ts';
+
+/** What Node and Python print when the machine runs out of something. */
+const REFUSALS = [
+  {
+    says: /\b(ENOSPC|EDQUOT)\b|No space left on device|Disk quota exceeded/,
+    why: 'The disk is full.',
+    fix: 'Free some space, and then run the command again.',
+  },
+  {
+    says: /\bENOMEM\b|Cannot allocate memory|uv_thread_create/,
+    why: "This machine has no memory left for the node, or doesn't allow any more threads.",
+    fix: 'Close some programs, and then run the command again.',
+  },
+];
+
+/**
+ * The error to show if a node failed because of its machine rather than its code.
+ * @param printed the node's last lines of output
+ * @returns undefined if these lines don't point to the machine
+ */
+export function refusedByMachine(node: string, printed: readonly string[]): UserError | undefined {
+  const refusal = REFUSALS.find(({ says }) => printed.some((line) => says.test(line)));
+  return refusal && new UserError(`${node} couldn't continue.`, { code: 'node-refused', ...refusal });
+}

@@ -1,0 +1,53 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Stack } from '../../stack/stack.ts';
+import type { WireMessage } from '../../stack/wire/protocol.ts';
+import type { NodeClient } from '../check.ts';
+import { RecordingClient } from '../trial/node-client.ts';
+import { chatClient } from './chat-client.ts';
+import type { ChatClient, ProbedCluster } from './prediction.ts';
+
+/** The time limit for a response, ms. No node waits this long for the others. */
+const RESPONSE_WITHIN_MS = 3_000;
+
+/** Clients for a running cluster. `end` disconnects them. */
+export class LiveProbe implements ProbedCluster {
+  readonly nodes: readonly string[];
+  readonly broken: readonly string[];
+  readonly lastsMs: number;
+  readonly id = Date.now().toString(36).slice(-5);
+  readonly #stack: Stack;
+  readonly #signal: AbortSignal;
+  readonly #since = Date.now();
+  readonly #clients: ChatClient[] = [];
+
+  constructor(stack: Stack, broken: readonly string[], lastsMs: number, signal: AbortSignal) {
+    this.nodes = stack.services;
+    this.broken = broken;
+    this.lastsMs = lastsMs;
+    this.#stack = stack;
+    this.#signal = signal;
+  }
+
+  node(name: string): NodeClient {
+    return new RecordingClient(name, () => this.#stack.url(name), [], RESPONSE_WITHIN_MS, this.#signal);
+  }
+
+  async chat(options: { node: string; userId: string; roomId: string }): Promise<ChatClient> {
+    const client = await chatClient(this.#stack, options);
+    this.#clients.push(client);
+    client.start();
+    return client;
+  }
+
+  async messages(): Promise<WireMessage[]> {
+    return (await this.#stack.wire.messages(0)).filter(({ sentAt }) => sentAt > this.#since);
+  }
+
+  elapse(ms: number): Promise<void> {
+    return sleep(ms, undefined, { signal: this.#signal });
+  }
+
+  end(): void {
+    for (const client of this.#clients) client.stop();
+  }
+}

@@ -1,0 +1,68 @@
+import type { WireMessage } from '../../stack/wire/protocol.ts';
+import type { NodeClient } from '../check.ts';
+
+/**
+ * What `dsc chaos --predict` asks before it injects a fault, and how it measures the answers. Each session
+ * has its own, in `predictions.ts`. Whatever it writes to the nodes stays there, so it writes little, under
+ * names that start with `dsc-`.
+ * @returns undefined if the nodes can't yet do what it would measure
+ */
+export type Predict = (cluster: ProbedCluster) => Promise<Prediction | undefined>;
+
+export interface Prediction {
+  questions: PredictionQuestion[];
+  /**
+   * Injects the fault, waits, undoes it, and measures the answers along the way.
+   * @returns the answers, in the order of the questions
+   */
+  measure(fault: PassingFault): Promise<MeasuredAnswer[]>;
+}
+
+export interface PredictionQuestion {
+  ask: string;
+  /** At least two. One of them will turn out to be right. */
+  options: string[];
+}
+
+export interface MeasuredAnswer {
+  /** The index of the right option. */
+  option: number;
+  /** The exact result: "1240 ms", "node3, in term 4". */
+  measured: string;
+}
+
+/** The fault that the learner has chosen. */
+export interface PassingFault {
+  /** Injects it. */
+  begin(): Promise<void>;
+  /** Resolves when the fault has lasted as long as it should. */
+  lasts(): Promise<void>;
+  /** Undoes it. A killed node is started again. */
+  end(): Promise<void>;
+}
+
+/** The learner's cluster, and clients for it. */
+export interface ProbedCluster {
+  readonly nodes: readonly string[];
+  /** The nodes that the fault names; none if it affects all links. */
+  readonly broken: readonly string[];
+  /** How long the fault lasts, ms. */
+  readonly lastsMs: number;
+  /** Unique on this machine. */
+  readonly id: string;
+  node(name: string): NodeClient;
+  /** Joins a room, and reconnects if the connection breaks. This is the client from the chat's own page. */
+  chat(options: { node: string; userId: string; roomId: string }): Promise<ChatClient>;
+  /** The requests between nodes since the questions were asked. */
+  messages(): Promise<WireMessage[]>;
+  /** Waits. Rejects if the learner presses Ctrl-C. */
+  elapse(ms: number): Promise<void>;
+}
+
+/** `solutions/chat/page/chat-client.js`, which documents its events. */
+export interface ChatClient extends EventTarget {
+  start(): void;
+  stop(): void;
+  send(content: string): void;
+  readonly isSettled: boolean;
+}

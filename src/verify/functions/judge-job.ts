@@ -1,0 +1,86 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Language } from '../../course/lessons/languages.ts';
+import { exerciseFile } from '../../course/lessons/languages.ts';
+import { LeftSimulation } from '../../simulator/left-simulation.ts';
+import { realNow } from '../../simulator/node/host.ts';
+import type { Callable } from '../../simulator/python/interpreter.ts';
+import { type Judged, NOT_CALLABLE, type Setup, type Task } from '../pool/jobs.ts';
+import { findUnwritten, newestOf } from '../report/explain.ts';
+import { helpWith } from '../report/help.ts';
+import type { Failure } from '../verdict.ts';
+import { storyOf } from './call-log.ts';
+import type { FunctionCheck } from './function-check.ts';
+import { type FunctionFault, judgeFunction } from './judge-function.ts';
+import { PythonLibrary } from './python-library.ts';
+import { type Library, NotCallable } from './scenario.ts';
+import { definitionLine, sameName, spellName } from './spell.ts';
+import { TypeScriptLibrary } from './typescript-library.ts';
+
+/**
+ * Judges one of the learner's functions, in each language that the nodes run.
+ * @param counter see TypeScriptLibrary
+ */
+export async function judgeFunctionTask(
+  check: FunctionCheck,
+  task: Task,
+  setup: Setup,
+  python: Callable | undefined,
+  counter: Int32Array<ArrayBufferLike>,
+): Promise<Judged> {
+  const began = realNow();
+  counter[0] = 0;
+  const hanging = new Map(task.endless?.map(({ event, place }) => [event, place]));
+  const { own, reference } = setup.functions!;
+  const judged = (how: Pick<Judged, 'verdict' | 'failure' | 'problem'>): Judged => {
+    return { facts: [], ...how, ms: realNow() - began, virtualMs: 0, events: [] };
+  };
+  try {
+    for (const language of new Set(setup.languages)) {
+      let library: Library | undefined;
+      if (language === 'python') library = python && new PythonLibrary(python);
+      else library = own && new TypeScriptLibrary(own, counter, hanging);
+      if (!library) throw new NotCallable("the code can't be loaded");
+      const judging = {
+        ...task,
+        inputs: task.inputs!,
+        library,
+        reference: new TypeScriptLibrary(reference),
+        language,
+      };
+      const fault = await judgeFunction(check, judging).finally(() => library.reset());
+      if (fault) return judged({ verdict: 'fail', failure: await explain(check, fault, language, setup) });
+    }
+    return judged({ verdict: 'pass' });
+  } catch (error) {
+    if (!(error instanceof NotCallable || error instanceof LeftSimulation)) throw error;
+    const why = `dsc can't call ${check.id} separately: ${error.message}.`;
+    const next = 'dsc verify judges it as part of your nodes.';
+    return judged({ verdict: 'inconclusive', problem: { code: NOT_CALLABLE, why, next } });
+  }
+}
+
+async function explain(
+  { id, file }: FunctionCheck,
+  { expected, seen, hints, scenario, outcome, unwritten }: FunctionFault,
+  language: Language,
+  { lesson, code }: Setup,
+): Promise<Failure> {
+  const path = join(code[language], exerciseFile(file, language));
+  const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n');
+  const found =
+    unwritten && (await findUnwritten([`not implemented: ${unwritten}`], lesson, code, [language]));
+  const { name } = scenario.calls.find((call) => sameName(call.name, id)) ?? { name: id };
+  return {
+    expected: found ? `${id} is written` : expected,
+    seen: found ? 'it throws "not implemented"' : seen,
+    // In a mixed cluster, only the function's own language counts.
+    ...(hints && { hints: helpWith({ hints }, undefined, [language]) }),
+    evidence: storyOf(scenario, outcome, { language }),
+    place: `${path}:${definitionLine(lines, spellName(name, language))}`,
+    began: Date.now(),
+    timeline: { participants: [], rows: [], earlier: 0 },
+    output: newestOf(outcome.printed?.trimEnd().split('\n') ?? []),
+    ...(found && { unwritten: found }),
+  };
+}

@@ -1,0 +1,120 @@
+import { type Debugger, type Profiler, Session } from 'node:inspector';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Worker } from 'node:worker_threads';
+import type { Program } from '../../simulator/node/program.ts';
+import { placeIn } from '../../simulator/node/stack-traces.ts';
+import type { Place } from '../../simulator/world/world.ts';
+
+/** An event that never ends, so its node does nothing else from then on. */
+export interface Endless {
+  /** The event's number. */
+  event: number;
+  /** Where the node's program hangs, if it's in the learner's code. */
+  place?: Place;
+}
+
+/** How long to look for the place, ms. Some threads in a loop don't even respond to the inspector. */
+const FOUND_WITHIN_MS = 10_000;
+
+const REMIND_EVERY_MS = 100;
+
+/** How long to wait for a thread to halt, ms. A thread that runs only microtasks never does. */
+const HALTS_WITHIN_MS = 3_000;
+
+const PROFILED_FOR_MS = 200;
+/** On a busy machine, the first profiles can be empty. */
+const MOST_PROFILES = 10;
+
+/**
+ * Node's inspector in the threads that judge checks. It responds even while a thread is stuck in a loop, but
+ * only if it was attached before the loop began.
+ */
+export class Inspector {
+  readonly #session = new Session();
+  /** The id of the inspector's session in each thread. */
+  readonly #threads = new Map<number, string>();
+  readonly #waiting = new Map<number | string, (content: unknown) => void>();
+  /** The names of the scripts, by id. */
+  readonly #scripts = new Map<string, string>();
+  #last = 0;
+
+  /** Create it before the threads. */
+  constructor() {
+    this.#session.connect();
+    this.#session.on('NodeWorker.attachedToWorker', ({ params: { sessionId, workerInfo } }) => {
+      // The title has the thread's number: `[worker 2] WorkerThread`. The workerId only says in which order
+      // the inspector found the threads.
+      this.#threads.set(Number(/\d+/.exec(workerInfo.title)), sessionId);
+    });
+    this.#session.on('NodeWorker.receivedMessageFromWorker', ({ params }) => {
+      const { id, method, result, params: content } = JSON.parse(params.message);
+      if (method === 'Debugger.scriptParsed') this.#scripts.set(content.scriptId, content.url);
+      this.#waiting.get(id ?? method)?.(result ?? content);
+    });
+    this.#session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
+  }
+
+  /**
+   * Finds the place where an unresponsive thread hangs.
+   * @param program the learner's code that it runs
+   * @returns undefined if it's not in that code, or can't be found
+   */
+  async findPlace({ threadId }: Worker, program: Program): Promise<Place | undefined> {
+    const thread = this.#threads.get(threadId);
+    if (thread === undefined) return undefined;
+    const find = async () =>
+      (await this.#haltedLine(thread, program)) ?? (await this.#busiestLine(thread, program));
+    // A thread in a loop can overlook a message until the next one arrives.
+    const reminder = setInterval(() => this.#call(thread, 'Runtime.getIsolateId'), REMIND_EVERY_MS);
+    const line = await Promise.race([find(), sleep(FOUND_WITHIN_MS, undefined, { ref: false })]);
+    clearInterval(reminder);
+    return line === undefined ? undefined : placeIn(program, line);
+  }
+
+  /** The line of the program at which the thread halts. */
+  async #haltedLine(thread: string, program: Program): Promise<number | undefined> {
+    const halted = this.#event<Debugger.PausedEventDataType>('Debugger.paused');
+    await this.#call(thread, 'Debugger.enable');
+    await this.#call(thread, 'Debugger.pause');
+    const calls = await Promise.race([halted, sleep(HALTS_WITHIN_MS)]);
+    const isOwn = (id: string) => this.#scripts.get(id)?.endsWith(program.file);
+    await this.#call(thread, 'Debugger.disable');
+    const own = calls?.callFrames.find(({ location }) => isOwn(location.scriptId));
+    return own && own.location.lineNumber + 1;
+  }
+
+  /**
+   * The line of the program that takes the most time. That's less exact: it might only call the line that's
+   * to blame.
+   */
+  async #busiestLine(thread: string, program: Program): Promise<number | undefined> {
+    await this.#call(thread, 'Profiler.enable');
+    for (let count = 0; count < MOST_PROFILES; count++) {
+      await this.#call(thread, 'Profiler.start');
+      await sleep(PROFILED_FOR_MS);
+      const { profile } = await this.#call<Profiler.StopReturnType>(thread, 'Profiler.stop');
+      const own = profile.nodes.filter(({ callFrame }) => callFrame.url.endsWith(program.file));
+      const [busiest] = own.sort((a, b) => (b.hitCount ?? 0) - (a.hitCount ?? 0));
+      if (!busiest) continue;
+      const start = busiest.callFrame.lineNumber + 1;
+      // Lines before the function are from other functions that were inlined into it.
+      const lines = (busiest.positionTicks ?? []).map(({ line }) => line).filter((line) => line >= start);
+      return lines.length > 0 ? Math.min(...lines) : start;
+    }
+    return undefined;
+  }
+
+  #call<Result>(thread: string, method: string, params: object = {}): Promise<Result> {
+    const id = ++this.#last;
+    // The response can arrive while the message is still being sent.
+    const response = this.#event<Result>(id);
+    const message = JSON.stringify({ id, method, params });
+    this.#session.post('NodeWorker.sendMessageToWorker', { sessionId: thread, message });
+    return response;
+  }
+
+  /** Waits for the result of the call with this id, or for the next event with this name. */
+  #event<Content>(name: number | string): Promise<Content> {
+    return new Promise((resolve) => this.#waiting.set(name, resolve as (content: unknown) => void));
+  }
+}

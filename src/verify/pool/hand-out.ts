@@ -1,0 +1,136 @@
+/** Decides which tasks the workers get, and in which order. */
+import { setImmediate } from 'node:timers/promises';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
+import type { Check } from '../check.ts';
+import type { FunctionCheck } from '../functions/function-check.ts';
+import { prepareFunctions } from '../functions/prepare-functions.ts';
+import { explainStart } from '../report/explain.ts';
+import type { RunOptions } from '../run.ts';
+import type { Judged, Task } from './jobs.ts';
+import { prepareCluster, prepareCode } from './prepare.ts';
+import type { Done } from './shrink.ts';
+import type { Workers } from './workers.ts';
+
+/** How many inputs a function is tried with in one run. */
+const INPUTS = 200;
+
+/** How many inputs a function from an earlier session gets. It was judged back then, and each run brings new ones. */
+const REVIEW_INPUTS = 100;
+
+export interface Work extends RunOptions {
+  composeFile: string;
+  /** Functions to judge before the checks. */
+  functions?: readonly FunctionCheck[];
+  /** How many inputs each function gets. By default, that depends on the function. */
+  inputs?: number;
+  workers: Workers;
+}
+
+/** Whether it's a function that isn't written in this session. */
+export function isReview(item: FunctionCheck | Check, { lesson }: Work): boolean {
+  return 'scenarios' in item && !lesson.exercises.some(({ id }) => id === item.exercise);
+}
+
+/** These signals drop tasks that haven't begun. */
+interface Drops {
+  /** Aborts when the run has its verdict. */
+  all: AbortSignal;
+  /** Also aborts if an exercise isn't written yet. Learners should hear that before earlier sessions are judged again. */
+  review: AbortSignal;
+}
+
+/**
+ * Gives all functions and checks to the workers. Functions come first, because they're the quickest to say what's
+ * wrong.
+ * @returns a result for each, in the same order
+ */
+export async function handOut(options: Work, drops: Drops): Promise<Promise<Done>[]> {
+  const { functions = [], checks, seed, workers } = options;
+  const [setup, programs] = await Promise.all([
+    prepareCode(options),
+    functions.length > 0 ? prepareFunctions(options) : undefined,
+  ]);
+  workers.setUp({ ...setup, functions: programs });
+  const calls = functions.map((check) =>
+    judgeInputs(check, options, isReview(check, options) ? drops.review : drops.all),
+  );
+  // Bundling the whole program would delay the first function, which is the one that a learner has just saved.
+  const notStarted = Promise.resolve(calls[0]).then(() => addCluster(options, drops.all));
+  const judgeCheck = async (check: Check): Promise<Done> => {
+    const judged = await notStarted;
+    return judged ? { judged, task: { id: check.id, seed } } : judgeSeeds(check, options, drops.all);
+  };
+  const runs = new Map(fromBothEnds(checks).map((check) => [check, judgeCheck(check)]));
+  const judging = [
+    // If a function can't be called because the code doesn't even start, that's the better explanation.
+    ...calls.map(async (call) => {
+      const { judged, task } = await call;
+      return { judged: (judged.problem && (await notStarted)) ?? judged, task };
+    }),
+    ...checks.map((check) => runs.get(check)!),
+  ];
+  // After a failure, the remaining results don't matter, even if they're errors.
+  for (const done of [notStarted, ...judging]) done.catch(() => {});
+  return judging;
+}
+
+/**
+ * Gets the workers ready for checks.
+ * @param signal once it aborts, the workers may belong to another run
+ * @returns the result of every check if the nodes can't start; otherwise undefined
+ */
+async function addCluster(options: Work, signal: AbortSignal): Promise<Judged | undefined> {
+  try {
+    // If the first function has failed, the run is about to end.
+    await setImmediate();
+    signal.throwIfAborted();
+    const cluster = await prepareCluster(options);
+    signal.throwIfAborted();
+    options.workers.addCluster(cluster);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof NodeDidNotStart)) throw error;
+    const failure = explainStart(error, Date.now());
+    return { verdict: 'fail', facts: [], failure, ms: 0, virtualMs: 0, events: [] };
+  }
+}
+
+/**
+ * The first check, the last, the second, and so on. Learners need the first ones soonest. The last ones take longest,
+ * and if they also began last, the other workers would have nothing left to do.
+ */
+function fromBothEnds(checks: readonly Check[]): Check[] {
+  return checks.map((_, place) => checks.at(place % 2 === 0 ? place / 2 : -(place + 1) / 2)!);
+}
+
+/** @returns the check's first run that failed, or else didn't pass, or its very first one if they all passed */
+async function judgeSeeds(
+  { id, seeds = 1 }: Check,
+  { seed, workers }: Work,
+  signal: AbortSignal,
+): Promise<Done> {
+  const tasks = Array.from({ length: seeds }, (_, more): Task => ({ id, seed: seed + more }));
+  const judged = await Promise.all(tasks.map((task) => workers.judge(task, signal)));
+  const failed = judged.findIndex(({ verdict }) => verdict === 'fail');
+  const undecided = judged.findIndex(({ verdict }) => verdict !== 'pass');
+  const index = Math.max(0, failed < 0 ? undecided : failed);
+  return { judged: judged[index]!, task: tasks[index]! };
+}
+
+/** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
+async function judgeInputs(check: FunctionCheck, options: Work, signal: AbortSignal): Promise<Done> {
+  const { seed, workers, functions } = options;
+  // In watch mode, the first function is the one that was just edited.
+  const isFirst = check === functions?.[0];
+  const { inputs = isReview(check, options) && !isFirst ? REVIEW_INPUTS : INPUTS } = options;
+  const task = { id: check.id, isFunction: true, seed, inputs };
+  const isShared = isFirst || check === functions?.at(-1);
+  if (!isShared) return { judged: await workers.judge(task, signal), task };
+  // The second half has the largest input, so it needs the head start.
+  const second = workers.judge({ ...task, half: 'second' }, signal);
+  const first = workers.judge({ ...task, half: 'first' }, signal);
+  // If the first half fails, the second one doesn't matter, even if it's an error.
+  second.catch(() => {});
+  const judged = await first;
+  return { judged: judged.verdict === 'pass' ? await second : judged, task };
+}

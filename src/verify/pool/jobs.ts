@@ -1,0 +1,92 @@
+import type { Language } from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import type { Program } from '../../simulator/node/program.ts';
+import type { Recording } from '../../simulator/runtime.ts';
+import type { Unsimulated } from '../../simulator/world/world.ts';
+import type { ComposeModel } from '../../stack/compose/model.ts';
+import type { VerifyEvent } from '../run.ts';
+import type { Outcome } from '../trial/attempt.ts';
+import type { Endless } from './endless.ts';
+
+/** What a worker needs to know to judge the code. Plain data. */
+export interface Setup {
+  lesson: Lesson;
+  /** The nodes' languages, in order. The last one applies to all remaining nodes. */
+  languages: readonly Language[];
+  /** Absolute path of each language's code. */
+  code: Readonly<Record<Language, string>>;
+  /** Path of the Python interpreter. Undefined if no node runs Python. */
+  python: string | undefined;
+  /** Undefined if only checks are judged. */
+  functions?: Functions | undefined;
+  /** Only checks need this, so it can be added later. */
+  cluster?: Cluster;
+}
+
+/** What it takes to run the code as nodes. */
+export interface Cluster {
+  model: ComposeModel;
+  /** The learner's program in TypeScript. Undefined if no node runs it. */
+  program: Program | undefined;
+}
+
+/** Programs whose functions can be called. */
+export interface Functions {
+  /** The learner's program in TypeScript. Undefined if there's none, or if it can't be loaded. */
+  own: Program | undefined;
+  /** The course's own solution. */
+  reference: Program;
+}
+
+export type Half = 'first' | 'second';
+
+/** A check or a function to judge once, in a world that depends only on the seed. */
+export interface Task {
+  id: string;
+  isFunction?: boolean;
+  /** How many inputs a function gets. Checks don't have this. */
+  inputs?: number;
+  /** Which half of the work this task does. Default: both. */
+  half?: Half;
+  seed: number;
+  /** Whether to return a recording, even if the check passes. */
+  record?: boolean;
+  /** The steps to keep in a random run. Default: all. */
+  only?: readonly string[];
+  /** Events during which a node hangs, according to an earlier run with this seed. */
+  endless?: readonly Endless[];
+}
+
+/** The problem's code if a program does something that can't be simulated. */
+export const LIVE_ONLY = 'live-only';
+
+/** The problem's code if a function can't be judged on its own, usually because the learner has moved it. */
+export const NOT_CALLABLE = 'not-callable';
+
+/** The result of a task. */
+export interface Judged extends Outcome {
+  /** How long it took, in real ms. */
+  ms: number;
+  /** How much virtual time passed, ms. */
+  virtualMs: number;
+  /** Faults and notes, in order. */
+  events: VerifyEvent[];
+  /** The steps of a random run, including those that were left out. */
+  steps?: string[];
+  recording?: Recording;
+  /** Set if a program left the simulation, so that this run says nothing about it. */
+  unsimulated?: Unsimulated;
+}
+
+export type ToWorker =
+  | { type: 'setup'; setup: Setup }
+  | { type: 'cluster'; cluster: Cluster }
+  /** No other thread of this process has the same lane until the task is done. */
+  | { type: 'judge'; task: Task; lane: number }
+  /** Checks whether the thread is still responding. */
+  | { type: 'ping' };
+
+export type FromWorker =
+  | { type: 'judged'; judged: Judged }
+  | { type: 'failed'; error: unknown }
+  | { type: 'pong' };

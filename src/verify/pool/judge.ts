@@ -1,0 +1,83 @@
+import { workerData } from 'node:worker_threads';
+import { LeftSimulation } from '../../simulator/left-simulation.ts';
+import { afterMessages, drive, enter, realNow, transportOf } from '../../simulator/node/host.ts';
+import { type MakeNode, SimulatedRuntime } from '../../simulator/runtime.ts';
+import { World } from '../../simulator/world/world.ts';
+import { useTransport } from '../../stack/http.ts';
+import { findLinks } from '../../stack/links.ts';
+import { Stack } from '../../stack/stack.ts';
+import { createControl } from '../../stack/wire/control.ts';
+import type { Check } from '../check.ts';
+import type { VerifyEvent } from '../run.ts';
+import { attemptCheck, type Outcome } from '../trial/attempt.ts';
+import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
+import { sized } from './cluster-size.ts';
+import type { Endless } from './endless.ts';
+import { type Cluster, type Judged, LIVE_ONLY, type Setup, type Task } from './jobs.ts';
+
+/** Runs a check once, in a world of its own. The same seed gives the same run, down to the last byte. */
+export async function judge(
+  given: Check,
+  { seed, record, endless = [], only }: Task,
+  setup: Setup & Cluster,
+  makeNode: MakeNode,
+): Promise<Judged> {
+  const { check, model } = sized(given, seed, setup.model);
+  const began = realNow();
+  const world = new World(seed, workerData, check.seeds !== undefined);
+  for (const { event } of endless) world.endless.set(event, undefined);
+  useTransport(transportOf(world, enter(world)));
+  const runtime = new SimulatedRuntime(world, makeNode, { createControl });
+  const events: VerifyEvent[] = [];
+  const steps: string[] = [];
+  const leavesOut = (step: string) => {
+    steps.push(step);
+    return only !== undefined && !only.includes(step);
+  };
+  const attempt = async () => {
+    const placement = await runtime.place(model, findLinks(model));
+    await runtime.startWire(model, placement);
+    const run = {
+      ...setup,
+      checks: [check],
+      stack: Stack.passing(model, placement, runtime),
+      patience: VIRTUAL_PATIENCE,
+      seed,
+      all: true,
+      onEvent: (event: VerifyEvent) => void events.push(event),
+      simulation: { leavesOut, afterMessages },
+      signal: new AbortController().signal,
+    };
+    return attemptCheck(check, run, true);
+  };
+  const outcome = await drive(world, attempt()).catch((error) => liveOnly(error, check));
+  // Nodes can outlive a run that had to be broken off.
+  await runtime.remove();
+  // The best explanation comes first.
+  outcome.failure?.evidence.unshift(...describeEndless(world, endless));
+  const recording = (record || outcome.verdict === 'fail') && { recording: runtime.recording() };
+  const ms = realNow() - began;
+  return { ...outcome, ms, virtualMs: world.scheduler.now, events, steps, ...recording };
+}
+
+/** @param known events that an earlier run has traced to a place in the code */
+function describeEndless({ endless }: World, known: readonly Endless[]): string[] {
+  return [...endless].flatMap(([event, node]) => {
+    const place = known.find((each) => each.event === event)?.place;
+    return node ? [`${node} is stuck in a loop${place ? `: ${place.file}:${place.line}` : ''}`] : [];
+  });
+}
+
+/** If a program leaves the simulation, only live nodes can show whether it's correct. */
+function liveOnly(error: unknown, { seeds }: Check): Outcome & Pick<Judged, 'unsimulated'> {
+  if (!(error instanceof LeftSimulation)) throw error;
+  const { node, what, place } = error.by;
+  const where = place ? ` (${place.file}:${place.line})` : '';
+  const why = `${node} uses ${what}${where}, which can only be judged live.`;
+  const next =
+    seeds === undefined
+      ? 'dsc verify --live judges it on live nodes.'
+      : 'This promise needs virtual time, but dsc verify judges the others on live nodes.';
+  const problem = { code: LIVE_ONLY, why, next };
+  return { verdict: 'inconclusive', facts: [], problem, unsimulated: error.by };
+}

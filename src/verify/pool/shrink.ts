@@ -1,0 +1,42 @@
+import type { Judged, Task } from './jobs.ts';
+
+/**
+ * How much virtual time all attempts together can take, ms: a few real seconds. It's always the same, so that
+ * the same seed tells the same story.
+ */
+const BUDGET_MS = 150_000;
+
+/** A run, and what it takes to repeat it. */
+export interface Done {
+  judged: Judged;
+  task: Task;
+}
+
+/**
+ * Looks for a shorter version of a random run that broke its promise. It leaves out faults, clients, and
+ * requests, as long as the promise still breaks: half of them at first, and one at a time in the end. The
+ * idea is from Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002).
+ */
+export async function reduce(failed: Done, judge: (task: Task) => Promise<Judged>): Promise<Done> {
+  let shortest = failed;
+  let steps = failed.judged.steps ?? [];
+  let spentMs = 0;
+  const tryOnly = async (only: readonly string[]): Promise<Done> => {
+    const task = { ...failed.task, only };
+    const judged = await judge(task);
+    spentMs += judged.virtualMs;
+    return { judged, task };
+  };
+  for (let size = Math.ceil(steps.length / 2); size >= 1; size = Math.floor(size / 2)) {
+    for (let at = 0; at < steps.length && spentMs < BUDGET_MS; ) {
+      // Two attempts at once, because there's more than one processor.
+      const attempts = [2 * size, size].map((count) => tryOnly(steps.toSpliced(at, count)));
+      const shorter = (await Promise.all(attempts)).find(({ judged }) => judged.verdict === 'fail');
+      if (shorter) {
+        shortest = shorter;
+        steps = [...shorter.task.only!];
+      } else at += size;
+    }
+  }
+  return shortest;
+}

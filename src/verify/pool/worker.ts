@@ -1,0 +1,120 @@
+/** A thread that judges checks in virtual time. Once it has started, its clocks show simulated time. */
+import { flushCompileCache } from 'node:module';
+import { parentPort, workerData } from 'node:worker_threads';
+import { languageOf } from '../../course/lessons/languages.ts';
+import { canFork } from '../../machine/system.ts';
+import { runningNode, stopClockForFiles } from '../../simulator/node/host.ts';
+import { compile, NodeProcess } from '../../simulator/node/node-process.ts';
+import { type Callable, PythonInterpreter, PythonProgram } from '../../simulator/python/interpreter.ts';
+import { PythonProcess } from '../../simulator/python/process.ts';
+import { SpawnedProgram } from '../../simulator/python/spawned-program.ts';
+import type { MakeNode } from '../../simulator/runtime.ts';
+import type { Check, Promised } from '../check.ts';
+import type { FunctionCheck } from '../functions/function-check.ts';
+import { judgeFunctionTask } from '../functions/judge-job.ts';
+import { loadFunctions } from '../functions/load-functions.ts';
+import { loadChecks } from '../load-checks.ts';
+import type { Cluster, FromWorker, Judged, Setup, Task, ToWorker } from './jobs.ts';
+import { judge } from './judge.ts';
+
+const port = parentPort!;
+
+interface Ready {
+  setup: Setup;
+  checks: Check[];
+  functions: FunctionCheck[];
+  /** The learner's program, if any node runs Python. */
+  python: Callable | undefined;
+}
+
+/** What the next task needs, if that isn't loaded yet. A thread that gets no task loads nothing. */
+let next: Setup | undefined;
+
+let ready: Promise<Ready> | undefined;
+
+let cluster: Cluster | undefined;
+
+/** Settles when the last task is done. */
+let lastTask = Promise.resolve();
+
+let interpreter: PythonInterpreter | undefined;
+
+// An error that a node doesn't catch ends that node. dsc's own errors can only come from calls that outlive
+// their check.
+process.on('unhandledRejection', (error) => runningNode()?.crash(error));
+// Without a listener, Node would print a warning in the learner's terminal if such an error is caught later after all.
+process.on('rejectionHandled', () => {});
+port.on('message', (message: ToWorker) => {
+  if (message.type === 'setup') [next, cluster] = [message.setup, message.setup.cluster];
+  else if (message.type === 'cluster') cluster = message.cluster;
+  else if (message.type === 'ping') send({ type: 'pong' });
+  else {
+    if (next) ready = prepare(next, lastTask, ready);
+    next = undefined;
+    lastTask = judgeTask(message.task, message.lane, cluster).then(
+      (judged) => send({ type: 'judged', judged }),
+      (error) => send({ type: 'failed', error }),
+    );
+  }
+});
+stopClockForFiles();
+
+function send(message: FromWorker): void {
+  port.postMessage(message);
+}
+
+/**
+ * Loads a session's checks and the code to judge.
+ * @param earlierTask its nodes may still be running the old code, so wait for it before closing that code
+ */
+async function prepare(
+  setup: Setup,
+  earlierTask: Promise<void>,
+  earlier: Promise<Ready> | undefined,
+): Promise<Ready> {
+  await earlierTask;
+  const before = await earlier?.catch(() => undefined);
+  before?.python?.close();
+  // If our solution is the same, keep the copy that V8 has already optimized.
+  const known = before?.setup.functions?.reference;
+  if (known && known.code === setup.functions?.reference.code) setup.functions.reference = known;
+  const { number } = setup.lesson;
+  // Python loads its packages while this thread loads the checks.
+  if (setup.python && canFork) interpreter ??= new PythonInterpreter(setup.python);
+  const checks = await loadChecks(number);
+  const functions = setup.functions ? await loadFunctions(number, setup.languages[0]!) : [];
+  // Node would do this when the thread ends, but not if it's terminated.
+  flushCompileCache();
+  return { setup, checks, functions, python: loadPython(setup) };
+}
+
+function loadPython({ python, code, lesson }: Setup): Callable | undefined {
+  if (!python) return undefined;
+  return interpreter ? interpreter.load(code.python, lesson.system) : new SpawnedProgram(python, code.python);
+}
+
+async function judgeTask(task: Task, lane: number, cluster: Cluster | undefined): Promise<Judged> {
+  const { setup, checks, functions, python } = await ready!;
+  const isIt = ({ id }: Promised) => id === task.id;
+  // A function's inputs go to Python in batches, so there are hardly any turns to speed up.
+  if (task.isFunction) return judgeFunctionTask(functions.find(isIt)!, task, setup, python, workerData);
+  const whole = { ...setup, ...cluster! };
+  const forks = python instanceof PythonProgram ? python : undefined;
+  const run = () => judge(checks.find(isIt)!, task, whole, nodesOf(whole, forks));
+  return forks ? forks.inLane(lane, run) : run();
+}
+
+function nodesOf(
+  { program, model, languages }: Setup & Cluster,
+  python: PythonProgram | undefined,
+): MakeNode {
+  const run = program && compile(program);
+  const names = model.services.map(({ name }) => name);
+  return (world, { name }, output) => {
+    const place = names.indexOf(name);
+    // A check can run more nodes than the Compose file has.
+    const language = languageOf(languages, place < 0 ? names.length : place);
+    if (language === 'python') return new PythonProcess(world, name, python, output);
+    return new NodeProcess(world, name, run!, output);
+  };
+}

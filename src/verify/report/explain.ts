@@ -1,0 +1,183 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Language } from '../../course/lessons/languages.ts';
+import { exerciseFile } from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import { askHealth } from '../../stack/health.ts';
+import { endingOf } from '../../stack/startup/explain-failure.ts';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
+import { describeCodeError } from '../../stack/startup/start-failure.ts';
+import { parseTrace } from '../../stack/trace-line.ts';
+import type { Run } from '../run.ts';
+import { frameRows } from '../trial/client-socket.ts';
+import { spellSettings } from '../trial/recorded-faults.ts';
+import type { LiveTrial } from '../trial/trial.ts';
+import type { Failure, PromiseBroken } from '../verdict.ts';
+import { NOT_IMPLEMENTED } from './not-implemented.ts';
+import { brief, buildTimeline, type TimelineRow, typeOf } from './timeline.ts';
+
+const MOST_OUTPUT_LINES = 12;
+/** Longer lines are cut off after this many characters. */
+const LONGEST_LINE = 400;
+/** Only a node that has printed more characters than this is checked for endless output. */
+const MUCH_OUTPUT = 100_000;
+/** A node counts as hung if GET /health takes longer than this, ms. */
+const HANGS_AFTER_MS = 2_000;
+/** Stack frames inside Node.js or Python, in the errors that they print. */
+const INTERNAL = /^(\w+ \| )?\s+(at .*\bnode:|File "<frozen )/;
+/** Trace events that don't show up as messages. */
+const SHOWN_TRACES = ['timeout', 'state', 'apply', 'deliver'];
+
+/**
+ * Collects everything a learner needs to see why a check failed: what was promised, what happened, and in
+ * what order.
+ */
+export async function explain(
+  error: PromiseBroken | NodeDidNotStart,
+  trial: LiveTrial,
+  { lesson, code, languages }: Pick<Run, 'lesson' | 'code' | 'languages'>,
+): Promise<Failure> {
+  const { record, stack } = trial;
+  if (error instanceof NodeDidNotStart && trial.begunAt === undefined)
+    return explainStart(error, record.began);
+  const how = error instanceof NodeDidNotStart ? startAgain(error) : error.how;
+  const outputs = await outputsOf(trial);
+  const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
+  const printed = lines.map(({ text }) => text);
+  const unwritten = await findUnwritten([how.seen, ...printed], lesson, code, languages);
+  return {
+    expected: how.expected,
+    seen: how.seen,
+    ...('hints' in how && { hints: how.hints }),
+    evidence: [...(await troubleIn(outputs, trial)), ...(how.evidence ?? []), ...settingsOf(trial.check)],
+    began: record.began,
+    timeline: buildTimeline({
+      began: record.began,
+      nodes: stack.services,
+      calls: record.calls,
+      messages: await trial.wire.messages(),
+      events: [
+        ...record.events,
+        ...frameRows(record.frames, record.began),
+        ...lines.flatMap((line) => traceRow(line, trial)),
+      ],
+      routine: lesson.routine ?? [],
+      about: `${how.expected} ${how.seen}`,
+      until: 'at' in how ? how.at : undefined,
+      isRandom: record.isRandom,
+    }),
+    output: newestOf(
+      lines.filter(({ text }) => !parseTrace(text)).map(({ node, text }) => `${node} | ${text}`),
+    ),
+    ...(unwritten && { unwritten }),
+  };
+}
+
+/** The last lines that the learner's code printed, without stack frames inside Node.js or Python. */
+export function newestOf(lines: readonly string[]): string[] {
+  const own = lines.filter((line) => !INTERNAL.test(line));
+  return own.slice(-MOST_OUTPUT_LINES).map((line) => line.slice(0, LONGEST_LINE));
+}
+
+/**
+ * Lists the check's settings. They explain, for example, why an election takes 150 ms although the Compose
+ * file says a second.
+ */
+function settingsOf({ settings = {} }: LiveTrial['check']): string[] {
+  const words = spellSettings(settings);
+  return words === '' ? [] : [`the check started the nodes with ${words}`];
+}
+
+/**
+ * Nodes that don't start have no timeline, because nothing has happened yet.
+ * @param began epoch ms
+ */
+export function explainStart(error: NodeDidNotStart, began: number): Failure {
+  const timeline = { participants: [], rows: [], earlier: 0 };
+  return { ...startAgain(error), began, timeline, output: [], notStarted: error.failures };
+}
+
+function startAgain(error: NodeDidNotStart): Pick<Failure, 'expected' | 'seen' | 'evidence'> {
+  const { failures, message, why = '', evidence } = error;
+  return {
+    expected: `${failures[0]!.node} starts, and responds to GET /health`,
+    seen: `${message} ${why}`.trim(),
+    evidence,
+  };
+}
+
+/**
+ * What's wrong with the nodes, regardless of the promise: they exited on their own, or they're printing
+ * nonstop or hanging.
+ */
+export async function findTrouble(trial: LiveTrial): Promise<string[]> {
+  return troubleIn(await outputsOf(trial), trial);
+}
+
+async function troubleIn(outputs: Outputs, { record, stack }: LiveTrial): Promise<string[]> {
+  const found = [...outputs].map(async ([node, lines]) => {
+    if (record.stopped.has(node)) return [];
+    const state = await stack.state(node);
+    if (state.status === 'exited') {
+      const error = await stack.codeError(node, lines);
+      const how = error ? `: ${describeCodeError(error)}` : ` on its own${endingOf(state)}`;
+      return [`${node} exited${how}`];
+    }
+    const printed = lines.reduce((sum, line) => sum + line.length, 0);
+    const flood = printed > MUCH_OUTPUT && (await stack.flood(node));
+    if (flood) return [`${node} is printing nonstop (${flood})`];
+    if (state.status !== 'running') return [];
+    const health = await askHealth(stack.url(node), HANGS_AFTER_MS);
+    if (health.ok || health.responded) return [];
+    return [`${node} is running, but isn't even responding to GET /health (${health.came})`];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+type Outputs = ReadonlyMap<string, string[]>;
+
+async function outputsOf(trial: LiveTrial): Promise<Outputs> {
+  const outputs = trial.services.map(async (node) => [node, await trial.output(node)] as const);
+  return new Map(await Promise.all(outputs));
+}
+
+/**
+ * Finds the unwritten exercise that caused a failure, if any. It throws its own id, which explains more than
+ * the errors that follow.
+ * @param languages those of the nodes; other folders can have the same exercise
+ */
+export async function findUnwritten(
+  texts: string[],
+  lesson: Lesson,
+  code: Run['code'],
+  languages: readonly Language[],
+): Promise<Failure['unwritten']> {
+  const [seen, ...printed] = texts.map((text) => NOT_IMPLEMENTED.exec(text)?.[1]);
+  const met = new Set(seen === undefined ? printed : [seen]);
+  // Exercises are listed in the order in which they're written.
+  const exercise = lesson.exercises.find(({ id }) => met.has(id));
+  if (!exercise) return undefined;
+  for (const language of new Set(languages)) {
+    const file = join(code[language], exerciseFile(exercise.file, language));
+    const lines = (await readFile(file, 'utf8').catch(() => '')).split('\n');
+    const line = lines.findIndex((text) => text.includes(`not implemented: ${exercise.id}`)) + 1;
+    if (line > 0) return { exercise: exercise.id, title: exercise.title, file: `${file}:${line}` };
+  }
+  return undefined;
+}
+
+/** Timeouts, state changes, and other events that only the node itself knows about. */
+function traceRow(
+  { node, text }: { node: string; text: string },
+  { record: { began }, begunAt = 0 }: LiveTrial,
+): TimelineRow[] {
+  const trace = parseTrace(text);
+  // The nodes' startup isn't part of the story.
+  if (!trace || !SHOWN_TRACES.includes(trace.event) || trace.ts < begunAt) return [];
+  const { ts, event, msg, more } = trace;
+  const about =
+    typeof msg === 'object' && 'type' in msg && 'id' in msg ? { type: msg.type, id: msg.id } : msg;
+  const label = `${event}${brief(about)}${brief(more)}`.trimEnd();
+  const topic = `${event} ${typeOf(msg) ?? ''}`.trimEnd();
+  return [{ at: ts - began, kind: 'note', from: node, label, topic }];
+}

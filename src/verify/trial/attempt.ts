@@ -1,0 +1,120 @@
+import { asUserError } from '../../machine/system-error.ts';
+import type { UserError } from '../../machine/user-error.ts';
+import { endingOf } from '../../stack/startup/explain-failure.ts';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
+import type { Check } from '../check.ts';
+import { explain, findTrouble } from '../report/explain.ts';
+import type { TimelineRow } from '../report/timeline.ts';
+import type { Run } from '../run.ts';
+import { type CheckResult, Inconclusive, PromiseBroken } from '../verdict.ts';
+import { expectOwnNodes, expectTimeEnough } from './other-causes.ts';
+import { explainPause, PauseMonitor } from './pause-monitor.ts';
+import { LiveTrial } from './trial.ts';
+
+/** If a check takes longer than this many ms on an idle machine, it has hung. */
+const DEADLINE_MS = 60_000;
+
+export type Outcome = Pick<CheckResult, 'verdict' | 'facts' | 'failure' | 'problem'>;
+
+/**
+ * Runs a check once, on live nodes, and undoes what it did to them.
+ * @param fresh whether to start the nodes with empty data and without earlier faults
+ */
+export async function attemptCheck(check: Check, run: Run, fresh: boolean): Promise<Outcome> {
+  const { stack, patience, seed, simulation, signal } = run;
+  const deadline = AbortSignal.timeout(Math.round(patience.factor * DEADLINE_MS));
+  const trial = new LiveTrial({
+    check,
+    stack,
+    patience,
+    seed,
+    simulation,
+    onEvent: (row) => report(row, trial, run),
+    signal: AbortSignal.any([signal, deadline]),
+  });
+  const pauses = new PauseMonitor();
+  try {
+    const outcome = await play(trial, fresh, signal).catch((error: unknown) => {
+      signal.throwIfAborted();
+      const pause = pauses.longest;
+      if (pause && mayComeFromPause(error)) return inconclusive(explainPause(pause), 'Run dsc verify again.');
+      return deadline.aborted ? tookTooLong(trial) : judge(error, trial, run);
+    });
+    await trial.end();
+    return outcome;
+  } catch (error) {
+    // Whatever goes wrong on the machine while judging, explaining, or undoing says nothing about the nodes.
+    await trial.end().catch(() => {});
+    signal.throwIfAborted();
+    const refusal = asUserError(error);
+    if (refusal) return environment(refusal);
+    throw error;
+  } finally {
+    pauses.stop();
+  }
+}
+
+async function play(trial: LiveTrial, fresh: boolean, signal: AbortSignal): Promise<Outcome> {
+  // What the learner broke by hand isn't the code's fault.
+  if (fresh) await trial.stack.faults.heal();
+  await trial.begin(fresh || trial.check.fresh === true, signal);
+  await trial.check.run(trial);
+  await expectNoNodeDied(trial);
+  return { verdict: 'pass', facts: trial.record.facts };
+}
+
+/** Decides what an error from a check means. @throws the error if it says nothing about the nodes */
+async function judge(error: unknown, trial: LiveTrial, run: Run): Promise<Outcome> {
+  if (error instanceof Inconclusive) return inconclusive(error.message, error.next);
+  if (!(error instanceof PromiseBroken || error instanceof NodeDidNotStart)) throw error;
+  await expectOwnNodes(trial);
+  expectTimeEnough(error, run.patience);
+  return { verdict: 'fail', facts: [], failure: await explain(error, trial, run) };
+}
+
+async function tookTooLong(trial: LiveTrial): Promise<Outcome> {
+  const trouble = (await findTrouble(trial)).map((text) => `${text}.`);
+  const why = ['The check took longer than any check needs.', ...trouble].join(' ');
+  return inconclusive(why, "Run it again. If that doesn't help, look at what the nodes print: dsc logs.");
+}
+
+/**
+ * Whether a check might have failed only because dsc was suspended for a while. In the meantime, leases and
+ * elections can time out, and dsc can miss the events that it's waiting for.
+ */
+function mayComeFromPause(error: unknown): boolean {
+  if (error instanceof PromiseBroken) return !error.how.conclusive;
+  if (error instanceof NodeDidNotStart) return error.isLate;
+  return asUserError(error) === undefined;
+}
+
+/** In every check, a node that exits on its own breaks the promise. */
+async function expectNoNodeDied(trial: LiveTrial): Promise<void> {
+  for (const service of trial.services) {
+    if (trial.record.stopped.has(service)) continue;
+    const state = await trial.stack.state(service);
+    if (state.status === 'running' || state.status === 'paused') continue;
+    trial.broken({
+      expected: `${service} keeps running, no matter what it's sent`,
+      seen: `it exited on its own during the check${endingOf(state)}`,
+      conclusive: true,
+    });
+  }
+}
+
+function inconclusive(why: string, next: string): Outcome {
+  return { verdict: 'inconclusive', facts: [], problem: { why, next } };
+}
+
+function environment(error: UserError): Outcome {
+  const why = error.why ? `${error.message} ${error.why}` : error.message;
+  const next = error.fix ?? 'dsc doctor shows the state of this machine.';
+  return { verdict: 'environment', facts: [], problem: { code: error.code, why, next } };
+}
+
+/** Reports a fault or note as it happens. */
+function report({ at, kind, from, label, fault }: TimelineRow, trial: LiveTrial, { onEvent }: Run): void {
+  if (kind !== 'fault' && kind !== 'note') return;
+  const about = { ...(from && { node: from }), ...(fault && { fault }) };
+  onEvent({ type: 'noted', at: trial.record.began + at, kind, text: label, ...about });
+}

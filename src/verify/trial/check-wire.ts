@@ -1,0 +1,79 @@
+import type { Stack } from '../../stack/stack.ts';
+import type { Trap, WireMessage } from '../../stack/wire/protocol.ts';
+import type { PuppetHandler, PuppetResponse, WireView } from '../check.ts';
+
+/** How long to wait for a puppet's next call before asking again, in ms. */
+const LOOK_MS = 200;
+
+/**
+ * The wire for one run of a check: without earlier messages, and with puppets that stop when the check does.
+ */
+export class CheckWire implements WireView {
+  isIncomplete = false;
+  readonly #stack: Stack;
+  readonly #puppets: Promise<void>[] = [];
+  #firstMessage = 0;
+  #isOver = false;
+
+  constructor(stack: Stack) {
+    this.#stack = stack;
+  }
+
+  /** Leaves out all messages sent before now. */
+  async begin(): Promise<void> {
+    const record = await this.#stack.wire.messages(0);
+    this.#firstMessage = record.at(-1)?.seq ?? 0;
+  }
+
+  /** Stops the puppets. */
+  async end(): Promise<void> {
+    this.#isOver = true;
+    await Promise.allSettled(this.#puppets);
+  }
+
+  async trap(trap: Trap): ReturnType<WireView['trap']> {
+    const { wire } = this.#stack;
+    const { id } = await wire.addTrap(trap);
+    return {
+      caught: async () => {
+        const { caught } = await wire.trap(id);
+        return (await this.messages()).filter((message) => caught.includes(message.seq));
+      },
+      release: () => wire.releaseTrap(id),
+      remove: () => wire.removeTrap(id),
+    };
+  }
+
+  async messages(filter: { from?: string; to?: string; path?: string } = {}): Promise<WireMessage[]> {
+    const messages = await this.#stack.wire.messages(this.#firstMessage);
+    this.isIncomplete ||= (messages[0]?.seq ?? 0) > this.#firstMessage + 1;
+    return messages.filter(
+      (message) =>
+        (filter.from === undefined || message.from === filter.from) &&
+        (filter.to === undefined || message.to === filter.to) &&
+        (filter.path === undefined || message.path.startsWith(filter.path)),
+    );
+  }
+
+  respondAs(to: string, handler: PuppetHandler): void {
+    const playing = this.#playPuppet(to, handler);
+    // The check sees this failure, too. This just prevents an unhandled rejection.
+    playing.catch(() => {});
+    this.#puppets.push(playing);
+  }
+
+  async #playPuppet(to: string, handler: PuppetHandler): Promise<void> {
+    while (!this.#isOver) {
+      const message = await this.#stack.wire.nextPuppetCall(to, LOOK_MS);
+      if (!message) continue;
+      const response = handler(message);
+      // The caller might be gone by the time a late response is ready.
+      if (response instanceof Promise) response.then((late) => this.#respond(message, late)).catch(() => {});
+      else await this.#respond(message, response);
+    }
+  }
+
+  async #respond({ seq }: WireMessage, response: PuppetResponse | undefined): Promise<void> {
+    if (response && !this.#isOver) await this.#stack.wire.respondAsPuppet(seq, response);
+  }
+}

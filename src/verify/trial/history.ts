@@ -1,0 +1,55 @@
+import { checkHistory } from '../linearizability/check.ts';
+import { drawExplanation } from '../linearizability/draw.ts';
+import { explain } from '../linearizability/explain.ts';
+import { HistoryRecorder, type OpenOperation } from '../linearizability/history.ts';
+import type { KeyValueInput, KeyValueOutput } from '../linearizability/key-value.ts';
+import { keyValueModel } from '../linearizability/key-value-model.ts';
+
+export {
+  DONE,
+  found,
+  type KeyValueInput,
+  type KeyValueOutput,
+  MISMATCH,
+  MISSING,
+} from '../linearizability/key-value.ts';
+
+const WIDTH = 96;
+
+/** Whether a store with a single copy of the data could have given these responses. */
+export type Judgment =
+  | { verdict: 'linearizable' }
+  /** `drawing` has the lines that show why, or is empty if there was no time to find out. */
+  | { verdict: 'not-linearizable'; key: string; sentence: string; drawing: string[] }
+  | { verdict: 'unknown' };
+
+/** What the clients of a key-value store did, and the responses they got. */
+export class KeyValueHistory {
+  readonly #recorder = new HistoryRecorder<KeyValueInput, KeyValueOutput>();
+
+  /**
+   * Call this right before sending a request, and one of the returned functions as soon as its outcome is
+   * known.
+   */
+  begin(client: string, input: KeyValueInput): OpenOperation<KeyValueOutput> {
+    return this.#recorder.begin(client, input);
+  }
+
+  /** The number of operations that might have happened. */
+  get size(): number {
+    return this.#recorder.operations().length;
+  }
+
+  /** @param budgetMs after this time, the verdict is `unknown` */
+  async judge(budgetMs: number): Promise<Judgment> {
+    const judged = await checkHistory(keyValueModel, this.#recorder.operations(), { budgetMs });
+    if (judged.verdict !== 'not-linearizable') return judged;
+    const why = await explain(keyValueModel, judged.operations, { budgetMs });
+    return {
+      verdict: judged.verdict,
+      key: judged.part,
+      sentence: why?.sentence ?? 'no order of the operations explains all responses',
+      drawing: why ? drawExplanation(why, WIDTH).split('\n') : [],
+    };
+  }
+}

@@ -1,0 +1,55 @@
+import { listenerOn } from '../../machine/listening.ts';
+import { UserError } from '../../machine/user-error.ts';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
+import { refusedByMachine } from '../../stack/startup/refused-by-machine.ts';
+import { type PromiseBroken, TooLate } from '../verdict.ts';
+import type { Patience } from './patience.ts';
+import type { LiveTrial } from './trial.ts';
+
+/* What looks like a broken promise can have another cause that says nothing about the learner's code. */
+
+/** The code of the error for a node that lost its port to another program. */
+export const PORT_TAKEN = 'port-taken';
+
+/**
+ * @throws UserError if a node was removed, if the machine is to blame, or if another program might have
+ * responded in its place
+ */
+export async function expectOwnNodes(trial: LiveTrial): Promise<void> {
+  for (const service of trial.services) {
+    if (!trial.record.stopped.has(service) && (await trial.stack.state(service)).status === 'absent') {
+      throw new UserError(`${service} was removed during a check.`, {
+        code: 'node-removed',
+        why: 'No check does that, so something else must have removed it.',
+        fix: 'Run dsc start, and then dsc verify again.',
+      });
+    }
+    const refusal = refusedByMachine(service, await trial.output(service));
+    if (refusal) throw refusal;
+  }
+  const lost = await trial.lostPort();
+  if (!lost) return;
+  const program = (await listenerOn(lost.port)) ?? 'another program';
+  throw new UserError(`Port ${lost.port} was taken by ${program} while ${lost.node} was down.`, {
+    code: PORT_TAKEN,
+    why: `It might have responded in place of ${lost.node}, so this says nothing about your code.`,
+    fix: `Run dsc verify again: ${lost.node} will get another port.`,
+  });
+}
+
+/**
+ * On a machine that's too busy, everything is late.
+ * @throws UserError if the check gave up waiting, and this machine is too slow for that to mean anything
+ */
+export function expectTimeEnough(error: PromiseBroken | NodeDidNotStart, patience: Patience): void {
+  const waited = error instanceof TooLate || (error instanceof NodeDidNotStart && error.isLate);
+  if (!waited) return;
+  const wasAtItsEnd = patience.isAtItsEnd;
+  patience.measure();
+  if (!wasAtItsEnd && !patience.isAtItsEnd) return;
+  throw new UserError('This machine is too busy for a verdict.', {
+    code: 'machine-too-busy',
+    why: 'Something took too long, but on this machine, anything would. That says nothing about your code.',
+    fix: 'Close some programs, and then run dsc verify again.',
+  });
+}

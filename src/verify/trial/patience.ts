@@ -1,0 +1,66 @@
+import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { measureSlowness } from '../../machine/load.ts';
+
+/**
+ * Slack to add to time limits on an idle machine, in ms: for scheduling, a loopback round trip, and a garbage
+ * collection.
+ */
+const IDLE_SLACK_MS = 250;
+/** Waiting times are extended by at most this factor. */
+const MOST_PATIENT = 12;
+
+/** How long to wait for things, relative to an idle machine. */
+export interface Patience {
+  /** 1 on an idle machine, more on a busy one. */
+  readonly factor: number;
+  /** Whether the machine is so slow that a missing response says nothing about the nodes. */
+  readonly isAtItsEnd: boolean;
+  /** How late things can be on this machine without it being the node's fault, in ms. */
+  readonly slackMs: number;
+  /** Measures again. */
+  measure(): void;
+}
+
+/** In virtual time, no machine is ever busy. */
+export const VIRTUAL_PATIENCE: Patience = {
+  factor: 1,
+  isAtItsEnd: false,
+  slackMs: IDLE_SLACK_MS,
+  measure: () => {},
+};
+
+/**
+ * How slow this machine is right now, so that waiting can be scaled, and no correct solution fails for lack
+ * of CPU time. The environment variable DSC_PATIENCE (a number >= 1) sets a lower bound.
+ */
+export class MeasuredPatience implements Patience {
+  readonly #delay = monitorEventLoopDelay({ resolution: 10 });
+  readonly #least = Math.max(1, Number(process.env.DSC_PATIENCE) || 1);
+  #slowness = 1;
+
+  constructor() {
+    this.#delay.enable();
+    this.measure();
+  }
+
+  get factor(): number {
+    return Math.min(MOST_PATIENT, Math.max(this.#least, this.#slowness));
+  }
+
+  get isAtItsEnd(): boolean {
+    return this.#slowness > MOST_PATIENT;
+  }
+
+  get slackMs(): number {
+    const late = this.#delay.count > 0 ? this.#delay.percentile(99) / 1e6 - 10 : 0;
+    return Math.round(IDLE_SLACK_MS * this.factor + 4 * Math.max(0, late));
+  }
+
+  measure(): void {
+    this.#slowness = measureSlowness(MOST_PATIENT);
+  }
+
+  stop(): void {
+    this.#delay.disable();
+  }
+}

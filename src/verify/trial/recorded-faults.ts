@@ -1,0 +1,42 @@
+import { randomUUID } from 'node:crypto';
+import { definitionOf, faultFunctions } from '../../stack/faults/fault.ts';
+import type { Stack } from '../../stack/stack.ts';
+import type { Faults } from '../check.ts';
+import type { CheckRecord } from './check-record.ts';
+
+/** `ELECTION_MIN_MS=150 ELECTION_MAX_MS=300` */
+export function spellSettings(settings: Readonly<Record<string, string>>): string {
+  return Object.entries(settings)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(' ');
+}
+
+/** The faults that a check can inject. Each one is added to the check's record. */
+export function recordedFaults(stack: Stack, record: CheckRecord): Faults {
+  const { faults } = stack;
+  return {
+    ...faultFunctions(async (fault) => {
+      const { words, nodes } = definitionOf(fault);
+      const [node, ...others] = nodes(fault);
+      const id = randomUUID();
+      record.fault(words(fault), others.length === 0 ? node : undefined, { id, kind: fault.kind });
+      if (fault.kind === 'kill') record.stopped.add(fault.node);
+      await faults.inject(fault, id);
+    }),
+    restart: async (node, options) => {
+      const how = [options?.wipe && 'empty data', spellSettings(options?.settings ?? {})].filter(Boolean);
+      record.restart(`${node} restarted${how.length > 0 ? ` with ${how.join(' and ')}` : ''}`, node);
+      record.stopped.add(node);
+      await stack.restart(node, options);
+      record.stopped.delete(node);
+    },
+    resume: async (node) => {
+      record.fault(`${node} resumed`, node);
+      await faults.resume(node);
+    },
+    heal: async () => {
+      record.fault('all links healed');
+      await faults.heal();
+    },
+  };
+}

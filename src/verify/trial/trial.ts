@@ -1,0 +1,292 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import type { Output } from '../../stack/output.ts';
+import type { Stack } from '../../stack/stack.ts';
+import { seededRandom } from '../../stack/wire/random.ts';
+import type {
+  Broken,
+  Check,
+  ConnectOptions,
+  Faults,
+  Line,
+  NodeClient,
+  NodeResponse,
+  Simulation,
+  Trial,
+  Waiting,
+} from '../check.ts';
+import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
+import type { TimelineRow } from '../report/timeline.ts';
+import { CheckEnded, Inconclusive, PromiseBroken, TooLate } from '../verdict.ts';
+import { CheckRecord } from './check-record.ts';
+import { CheckWire } from './check-wire.ts';
+import { openLine } from './client-socket.ts';
+import { describeDifference } from './difference.ts';
+import { RecordingClient } from './node-client.ts';
+import type { Patience } from './patience.ts';
+import { recordedFaults } from './recorded-faults.ts';
+
+const CALL_TIMEOUT_MS = 5_000;
+const EVENTUALLY_WITHIN_MS = 10_000;
+/** How many times the limit of `eventually` can start over. */
+const MOST_EXTENSIONS = 8;
+const TERMINATE_WITHIN_MS = 10_000;
+const MOST_EVIDENCE = 12;
+
+export interface TrialOptions {
+  check: Check;
+  stack: Stack;
+  patience: Patience;
+  /** The seed of the whole run. The trial's randomness depends only on this and the check's id. */
+  seed: number;
+  simulation?: Simulation | undefined;
+  /** Called with each fault and note as it happens. */
+  onEvent: (event: TimelineRow) => void;
+  /** Aborts anything that's still waiting. */
+  signal: AbortSignal;
+}
+
+/**
+ * A trial on live nodes. `end` undoes everything it did, but keeps the record, which can explain a failure.
+ */
+export class LiveTrial implements Trial {
+  readonly check: Check;
+  readonly stack: Stack;
+  readonly services: readonly string[];
+  readonly faults: Faults;
+  readonly wire: CheckWire;
+  readonly record: CheckRecord;
+  /** When the nodes had started and the check itself began, in epoch ms; undefined before that. */
+  begunAt: number | undefined;
+  readonly #patience: Patience;
+  readonly #seed: number;
+  readonly #streams = new Map<string, () => number>();
+  readonly #simulation: Simulation | undefined;
+  readonly #ended = new AbortController();
+  readonly #signal: AbortSignal;
+  readonly #outputs = new Map<string, Output>();
+  #movesBefore = Number.POSITIVE_INFINITY;
+  #count = 0;
+
+  constructor({ check, stack, patience, seed, simulation, onEvent, signal }: TrialOptions) {
+    this.check = check;
+    this.stack = stack;
+    this.services = check.services;
+    this.record = new CheckRecord(onEvent);
+    this.faults = recordedFaults(stack, this.record);
+    this.wire = new CheckWire(stack);
+    this.#patience = patience;
+    this.#seed = seed;
+    this.#simulation = simulation;
+    this.#signal = AbortSignal.any([signal, this.#ended.signal]);
+  }
+
+  /**
+   * Starts the nodes. Their output is kept from the start, but the wire's messages only once they're running.
+   * @param fresh whether to start with empty data, even if they're already running with the same settings
+   */
+  async begin(fresh: boolean, signal: AbortSignal): Promise<void> {
+    const marks = this.services.map(async (service) => {
+      this.#outputs.set(service, await this.stack.outputFromNow(service));
+    });
+    await Promise.all(marks);
+    await this.stack.run(this.services, this.check.settings, { fresh, signal });
+    this.begunAt = Date.now();
+    this.#movesBefore = this.stack.placement.moved.length;
+    await this.wire.begin();
+    await this.stack.wire.seed(Math.floor(this.random() * 2 ** 31));
+  }
+
+  /**
+   * The node, if any, whose port another program took while it was down. That program might have responded in
+   * its place.
+   */
+  async lostPort(): Promise<{ node: string; port: number } | undefined> {
+    const [moved] = this.stack.placement.moved.slice(this.#movesBefore);
+    if (moved) return { node: moved.service, port: moved.wanted };
+    for (const node of this.services) {
+      if (await this.stack.hasLostPort(node))
+        return { node, port: Number(new URL(this.stack.url(node)).port) };
+    }
+    return undefined;
+  }
+
+  /** Stops the puppets and undoes the faults. The next run of the stack starts killed nodes again. */
+  async end(): Promise<void> {
+    this.#ended.abort(new CheckEnded());
+    await this.wire.end();
+    await this.stack.faults.heal();
+  }
+
+  node(name: string): NodeClient {
+    const timeoutMs = this.patience(CALL_TIMEOUT_MS);
+    this.stack.url(name); // Throws if there is no such node.
+    return new RecordingClient(name, () => this.stack.url(name), this.record.calls, timeoutMs, this.#signal);
+  }
+
+  connect(node: string, path: string, { name, label }: ConnectOptions): Promise<Line> {
+    const url = this.stack.url(node) + path;
+    const timeoutMs = this.patience(CALL_TIMEOUT_MS);
+    const { frames: record } = this.record;
+    return openLine({ name, node, url, label, record, timeoutMs, signal: this.#signal });
+  }
+
+  async tryConnect(node: string, path: string, options: ConnectOptions): Promise<Line | undefined> {
+    try {
+      return await this.connect(node, path, options);
+    } catch (error) {
+      if (error instanceof PromiseBroken) return undefined;
+      throw error;
+    }
+  }
+
+  broken(how: Broken): never {
+    throw new PromiseBroken(this.#withEvidence(how));
+  }
+
+  expect(condition: boolean, how: Broken | (() => Broken)): asserts condition {
+    if (!condition) this.broken(typeof how === 'function' ? how() : how);
+  }
+
+  expectStatus(response: NodeResponse, statuses: number | number[], what: string): void {
+    const wanted = [statuses].flat();
+    this.expect(wanted.includes(response.status), () => ({
+      expected: `${what} gets a ${wanted.join(' or ')}`,
+      seen: `${response.status} ${JSON.stringify(response.body)}`,
+    }));
+  }
+
+  expectEqual(actual: unknown, expected: unknown, what: string): void {
+    this.expect(isDeepStrictEqual(actual, expected), () => describeDifference(actual, expected, what));
+  }
+
+  async eventually<T>(
+    what: string,
+    probe: () => Promise<T | undefined | null | false> | T | undefined | null | false,
+    options: Waiting = {},
+  ): Promise<T> {
+    const withinMs = this.patience(options.withinMs ?? EVENTUALLY_WITHIN_MS);
+    const began = performance.now();
+    let deadline = began + withinMs;
+    let extensions = MOST_EXTENSIONS;
+    let isSoon = true;
+    let pauseMs = 10;
+    for (;;) {
+      this.#signal.throwIfAborted();
+      if (isSoon && performance.now() > began + withinMs / 4) {
+        isSoon = false;
+        // Don't keep waiting for code that isn't written yet.
+        if (await this.#meetsStub()) deadline = extensions = 0;
+      }
+      const late = performance.now() > deadline;
+      const value = await probe();
+      if (value !== undefined && value !== null && value !== false) return value;
+      if (late && extensions > 0 && options.isTrying?.()) {
+        extensions -= 1;
+        deadline += withinMs;
+      } else if (late) {
+        const seen =
+          options.seen?.() ??
+          `it still hadn't happened after ${((performance.now() - began) / 1000).toFixed(1)} s`;
+        throw new TooLate(this.#withEvidence({ expected: what, seen }));
+      }
+      await this.#wait(pauseMs);
+      pauseMs = Math.min(100, pauseMs * 1.5);
+    }
+  }
+
+  async holds(
+    what: string,
+    probe: () => Promise<Broken | undefined>,
+    options: { forMs: number },
+  ): Promise<void> {
+    const deadline = performance.now() + options.forMs;
+    for (;;) {
+      const isLast = performance.now() >= deadline;
+      const breach = await probe();
+      if (breach) this.broken({ ...breach, expected: breach.expected || what });
+      if (isLast) return;
+      await this.#wait(25);
+    }
+  }
+
+  elapse(ms: number): Promise<void> {
+    return this.#wait(ms);
+  }
+
+  inconclusive(why: string, next: string): never {
+    throw new Inconclusive(why, next);
+  }
+
+  fact(text: string): void {
+    this.record.facts.push(text);
+  }
+
+  note(text: string): void {
+    this.record.note(text);
+  }
+
+  patience(ms: number): number {
+    return Math.round(ms * this.#patience.factor);
+  }
+
+  get slackMs(): number {
+    return this.#patience.slackMs;
+  }
+
+  unique(prefix: string): string {
+    return `${prefix}-${this.record.began.toString(36).slice(-5)}${++this.#count}`;
+  }
+
+  random(stream = ''): number {
+    let random = this.#streams.get(stream);
+    if (!random) {
+      random = seededRandom(this.#seed, `${this.check.id} ${stream}`.trim());
+      this.#streams.set(stream, random);
+    }
+    return random();
+  }
+
+  leavesOut(step: string): boolean {
+    this.record.isRandom = true;
+    return this.#simulation?.leavesOut(step) ?? false;
+  }
+
+  afterMessages(count: number): Promise<void> {
+    if (!this.#simulation) throw new Error(`${this.check.id} can only run in virtual time`);
+    return this.#simulation.afterMessages(count);
+  }
+
+  readData(node: string): Promise<Map<string, Buffer>> {
+    return this.stack.readData(node);
+  }
+
+  async writeData(node: string, path: string, content: Buffer): Promise<void> {
+    this.record.fault(`dsc changed ${path} on ${node}`, node);
+    await this.stack.writeData(node, path, content);
+  }
+
+  async terminate(node: string): Promise<{ exitCode: number | null; ms: number }> {
+    this.record.fault(`SIGTERM to ${node}`, node);
+    this.record.stopped.add(node);
+    return this.stack.terminate(node, this.patience(TERMINATE_WITHIN_MS));
+  }
+
+  async output(node: string): Promise<string[]> {
+    return (await this.#outputs.get(node)?.()) ?? [];
+  }
+
+  /** Whether a node has reached an exercise that isn't written yet. */
+  async #meetsStub(): Promise<boolean> {
+    const outputs = await Promise.all(this.services.map((node) => this.output(node)));
+    return outputs.flat().some((line) => NOT_IMPLEMENTED.test(line));
+  }
+
+  #withEvidence(how: Broken): Broken {
+    return { ...how, evidence: [...this.record.notes, ...(how.evidence ?? [])].slice(-MOST_EVIDENCE) };
+  }
+
+  async #wait(ms: number): Promise<void> {
+    await sleep(ms, undefined, { signal: this.#signal }).catch(() => this.#signal.throwIfAborted());
+  }
+}

@@ -1,0 +1,88 @@
+import type { MessageEvent } from '../../observe/model/events.ts';
+
+/** A message on its way, or one that has just got lost: a request, or its response. */
+export interface Leg {
+  seq: number;
+  kind: 'request' | 'response' | 'lost';
+  from: string;
+  to: string;
+  /** A word or two; empty for a heartbeat. */
+  text: string;
+  /** How far it has come, 0..1. */
+  progress: number;
+}
+
+/** How far a lost message gets before it disappears, 0..1. */
+const LOST_AT = 0.55;
+
+/** How long a lost message takes to get there, and for how long its cross is shown, ms. */
+const LOST_AFTER_MS = 12;
+const CROSS_MS = 45;
+
+/** The messages that a picture of this moment has to show. Heartbeats come first, so that they don't cover words. @param now epoch ms */
+export function legsAt(messages: readonly MessageEvent[], now: number): Leg[] {
+  const legs = messages.flatMap((message) => legAt(message, now) ?? []);
+  return legs.sort((one, other) => Number(one.text !== '') - Number(other.text !== ''));
+}
+
+/** The shortest time that a message between live nodes is shown, ms. In reality, it takes about 1 ms. */
+const SEEN_FOR_MS = 1_200;
+
+/** How many of them can be told apart. */
+const MOST_SLOW = 12;
+
+/**
+ * The messages between live nodes, each in slow motion. Routine messages are left out, because there's always
+ * one on its way. @param now epoch ms
+ */
+export function slowLegsAt(messages: readonly MessageEvent[], now: number): Leg[] {
+  const legs = messages.flatMap((message) => {
+    const { sentAt, deliveredAt, respondedAt, returnedAt, routine } = message;
+    if (routine || now < sentAt) return [];
+    const end = returnedAt ?? respondedAt ?? deliveredAt ?? sentAt + LOST_AFTER_MS + CROSS_MS;
+    const slowness = Math.max(1, SEEN_FOR_MS / (end - sentAt));
+    const moment = sentAt + (now - sentAt) / slowness;
+    return legAt(asOf(message, moment), moment) ?? [];
+  });
+  return legs.slice(-MOST_SLOW);
+}
+
+/** A message as it was at a moment, epoch ms. */
+function asOf(message: MessageEvent, moment: number): MessageEvent {
+  const { deliveredAt, respondedAt } = message;
+  if (respondedAt !== null && moment >= respondedAt) return message;
+  const isUnderway = deliveredAt !== null && moment < deliveredAt;
+  return {
+    ...message,
+    respondedAt: null,
+    ...(isUnderway && { deliveredAt: null, dueAt: deliveredAt, outcome: 'waiting' }),
+  };
+}
+
+function legAt(message: MessageEvent, now: number): Leg | undefined {
+  const { seq, from, to, sentAt, deliveredAt, respondedAt, returnedAt, dueAt, outcome, gist } = message;
+  if (outcome === 'response-lost') {
+    const lost = lostLeg(respondedAt ?? sentAt, now);
+    return lost && { seq, from: to, to: from, text: gist?.response ?? '', ...lost };
+  }
+  if (respondedAt !== null) {
+    const end = returnedAt ?? dueAt ?? respondedAt;
+    if (now >= end || outcome === 'abandoned') return undefined;
+    const progress = (now - respondedAt) / (end - respondedAt);
+    return { seq, kind: 'response', from: to, to: from, text: gist?.response ?? '', progress };
+  }
+  const text = gist?.request ?? '';
+  if (deliveredAt !== null) return undefined;
+  if (outcome === 'request-lost') {
+    const lost = lostLeg(sentAt, now);
+    return lost && { seq, from, to, text, ...lost };
+  }
+  if (dueAt === undefined || now >= dueAt) return undefined;
+  return { seq, kind: 'request', from, to, text, progress: (now - sentAt) / (dueAt - sentAt) };
+}
+
+function lostLeg(start: number, now: number): Pick<Leg, 'kind' | 'progress'> | undefined {
+  const part = (now - start) / LOST_AFTER_MS;
+  if (part < 1) return { kind: 'request', progress: part * LOST_AT };
+  return now - start < LOST_AFTER_MS + CROSS_MS ? { kind: 'lost', progress: LOST_AT } : undefined;
+}

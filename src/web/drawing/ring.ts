@@ -1,0 +1,162 @@
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import type { TimerView } from '../../observe/model/events.ts';
+import { isBroken, signOf } from '../../observe/model/node-sign.ts';
+import type { NodeView } from '../../observe/model/node-view.ts';
+import { escapeHtml } from './escape-html.ts';
+import { type Leg, legsAt } from './legs.ts';
+import { nodeWords } from './node-words.ts';
+
+/** Distances in the picture, CSS px. */
+const LARGEST_RADIUS = 156;
+export const NODE_RADIUS = 40;
+const TIMER_RADIUS = 47;
+const CUT_RADIUS = 53;
+export const CLIENT_RADIUS = 27;
+export const MARGIN = CUT_RADIUS + 3;
+
+/** How far messages keep from the middle of their line, so that those in opposite directions don't meet. */
+const ASIDE = 11;
+
+/** The width of a letter in a message, on average. */
+const LETTER = 6.6;
+
+/** Where the name of a node is in its circle, by the number of lines below it. */
+const NAME_Y = [5, -3, -9, -17];
+
+export type Point = readonly [x: number, y: number];
+
+export interface RingOptions {
+  /** Epoch ms. */
+  now: number;
+  /** The name of the place for clients, which is in the middle. Undefined if there are none. */
+  client?: string | undefined;
+  /** How much room there is, px. */
+  width?: number;
+  /** By default, the messages that are on their way. */
+  legs?: readonly Leg[];
+}
+
+/** The nodes in a circle, their election timers, and the messages between them, as an SVG. */
+export function ringSvg(
+  model: ClusterModel,
+  { now, client, width = 460, legs = legsAt(model.messages, now) }: RingOptions,
+): string {
+  const radius = Math.min(LARGEST_RADIUS, width / 2 - MARGIN);
+  const places = placesOf(model.nodes, client, radius);
+  const size = [2 * (radius + MARGIN), Math.max(...[...places.values()].map(([, y]) => y)) + MARGIN].map(
+    round,
+  );
+  const timers = new Map(model.timers.map((timer) => [timer.node, timer]));
+  const parts = [
+    ...wires(model, places),
+    ...model.nodes.map((node) => nodeSvg(model, node, places.get(node.name)!, timers.get(node.name), now)),
+    ...(client ? [group(CIRCLE(CLIENT_RADIUS) + text(client, 4), places.get(client)!, 'client')] : []),
+    ...legs.map((leg) => legSvg(leg, places, [client])),
+  ];
+  return `<svg class="cluster-ring" viewBox="0 0 ${size.join(' ')}" width="${size[0]}" role="img" aria-label="${escapeHtml(describe(model))}">${parts.join('')}</svg>`;
+}
+
+/** What the picture shows, for readers who can't see it. */
+export function describe(model: ClusterModel): string {
+  return `${model.nodes.map((node) => [node.name, ...nodeWords(model, node)].join(' ')).join(', ')}.`;
+}
+
+function placesOf(
+  nodes: readonly NodeView[],
+  client: string | undefined,
+  radius: number,
+): Map<string, Point> {
+  const [x, y] = [radius + MARGIN, radius + MARGIN];
+  const places = new Map<string, Point>(client ? [[client, [x, y]]] : []);
+  for (const [at, { name }] of nodes.entries()) {
+    const angle = (2 * Math.PI * at) / nodes.length - Math.PI / 2;
+    places.set(name, [x + radius * Math.cos(angle), y + radius * Math.sin(angle)]);
+  }
+  return places;
+}
+
+/** A line between any two nodes that send each other messages. If a message can't pass, it's dotted. */
+export function wires(
+  { cluster, nodes, faults }: ClusterModel,
+  places: ReadonlyMap<string, Point>,
+): string[] {
+  const isLinked = (one: NodeView, other: NodeView) =>
+    cluster?.links?.some((link) => link.includes(one.name) && link.includes(other.name)) ?? true;
+  return nodes.flatMap((one, at) =>
+    nodes.slice(at + 1).flatMap((other) => {
+      if (!isLinked(one, other)) return [];
+      const [[x1, y1], [x2, y2]] = [places.get(one.name)!, places.get(other.name)!];
+      return `<path class="wire${isBroken(one, other, faults) ? ' broken' : ''}" d="M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}"/>`;
+    }),
+  );
+}
+
+export function nodeSvg(
+  model: ClusterModel,
+  node: NodeView,
+  place: Point,
+  timer: TimerView | undefined,
+  now: number,
+): string {
+  const { role, cut } = signOf(node, model.faults);
+  const said = nodeWords(model, node);
+  const lines = [
+    text(node.name, NAME_Y[said.length]!, 'name'),
+    ...said.map((line, at) => text(line, NAME_Y[said.length]! + 16 + 14 * at)),
+  ];
+  const parts = [
+    CIRCLE(NODE_RADIUS),
+    role === 'dead' ? '<path class="cross" d="M-28-28 28 28M-28 28 28-28"/>' : '',
+    cut ? CIRCLE(CUT_RADIUS, 'cut') : '',
+    timer ? timerSvg((timer.at - now) / timer.mostMs) : '',
+    ...lines,
+  ];
+  return group(parts.join(''), place, `node ${role}`);
+}
+
+/** An arc that gets shorter until the timer fires. @param left 0..1 */
+function timerSvg(left: number): string {
+  const angle = 2 * Math.PI * Math.min(0.9999, Math.max(0, left));
+  const [x, y] = [TIMER_RADIUS * Math.sin(angle), -TIMER_RADIUS * Math.cos(angle)];
+  const arc = `M0-${TIMER_RADIUS}A${TIMER_RADIUS} ${TIMER_RADIUS} 0 ${angle > Math.PI ? 1 : 0} 1 ${round(x)} ${round(y)}`;
+  return `${CIRCLE(TIMER_RADIUS, 'track')}<path class="timer" d="${arc}"/>`;
+}
+
+export function legSvg(
+  { from, to, kind, text: words, progress }: Leg,
+  places: ReadonlyMap<string, Point>,
+  clients: readonly (string | undefined)[],
+): string {
+  const [start, end] = [places.get(from), places.get(to)];
+  if (!start || !end) return '';
+  const [dx, dy] = [end[0] - start[0], end[1] - start[1]];
+  const length = Math.hypot(dx, dy);
+  const [ux, uy] = [dx / length, dy / length];
+  const edge = (name: string) => (clients.includes(name) ? CLIENT_RADIUS : NODE_RADIUS);
+  const room = length - edge(from) - edge(to);
+  const width = words.length * LETTER + 14;
+  // Words keep clear of the names at both ends, but not so much that they'd hardly move.
+  const clear = words ? Math.min((Math.abs(ux) * width + Math.abs(uy) * 20) / 2, room / 3) : 0;
+  const way = edge(from) + clear + progress * (room - 2 * clear);
+  const place: Point = [start[0] + ux * way - uy * ASIDE, start[1] + uy * way + ux * ASIDE];
+  if (kind === 'lost') return group('<path d="M-6-6 6 6M-6 6 6-6"/>', place, 'message lost');
+  const shape = words
+    ? `<rect x="${round(-width / 2)}" y="-10" width="${round(width)}" height="20" rx="10"/>${text(words, 4)}`
+    : CIRCLE(4.5);
+  return group(shape, place, `message ${kind}`);
+}
+
+export const CIRCLE = (radius: number, name?: string) =>
+  `<circle${name ? ` class="${name}"` : ''} r="${radius}"/>`;
+
+export function text(words: string, y: number, name?: string): string {
+  return `<text${name ? ` class="${name}"` : ''} y="${y}">${escapeHtml(words)}</text>`;
+}
+
+export function group(content: string, [x, y]: Point, name: string): string {
+  return `<g class="${name}" transform="translate(${round(x)} ${round(y)})">${content}</g>`;
+}
+
+export function round(length: number): number {
+  return Math.round(length * 10) / 10;
+}

@@ -1,0 +1,11 @@
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import { chatSvg } from './chat.ts';
+import { type RingOptions, ringSvg } from './ring.ts';
+
+/** The nodes with their clients, and the messages between them, as an SVG. @param people see `Scenario.people` */
+export function stageSvg(
+  model: ClusterModel,
+  options: RingOptions & { people: Readonly<Record<string, string>> },
+): string {
+  return Object.keys(options.people).length > 0 ? chatSvg(model, options) : ringSvg(model, options);
+}

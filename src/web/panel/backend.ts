@@ -1,0 +1,64 @@
+import type { LiveEvent, ReplayStep } from '../../observe/model/events.ts';
+import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
+import type { CheckResult } from '../../verify/verdict.ts';
+
+/** An action in the panel: `verify`, or anything that `dsc chaos` can do. */
+export interface PanelAction {
+  do: string;
+  args: string[];
+}
+
+/** A fault to predict, as in `dsc chaos --predict`. */
+export interface PredictedAction extends PanelAction {
+  /** How long it lasts: `7s`. */
+  for?: string;
+}
+
+/** A check from a recorded run: its result, the steps of its timeline, and what the nodes did. */
+export interface RecordedCheck {
+  check: CheckResult;
+  steps: ReplayStep[];
+  events: LiveEvent[];
+}
+
+/** The TypeScript code in a learner's folder. */
+export interface LearnersCode {
+  /** See `Lesson.system`. */
+  system: string;
+  session: number;
+  /** Changes when a file is saved. */
+  version: string;
+}
+
+/** The cluster shown next to the book. The command that serves the book implements it. */
+export interface PanelBackend {
+  /** Reports the cluster's state, and then everything that happens in it, until the signal aborts. */
+  watch(tell: (event: LiveEvent) => void, signal: AbortSignal): void;
+  /**
+   * Does what the command of the same name does in a terminal.
+   * @returns a sentence that says what was done
+   * @throws UserError if it can't be done
+   */
+  act(action: PanelAction): Promise<string>;
+  /**
+   * Returns questions about what a fault will do.
+   * @param action with `measure`, the fault is also injected and undone, to find the answers
+   * @throws UserError if it can't be done
+   */
+  predict(
+    action: PredictedAction & { measure: boolean },
+  ): Promise<{ questions: readonly PredictionQuestion[]; answers?: MeasuredAnswer[] }>;
+  /**
+   * A check from a recorded run.
+   * @param check its id; by default, the first check that didn't pass
+   * @returns undefined if there's no such run or check
+   */
+  recorded(run: string, check?: string): Promise<RecordedCheck | undefined>;
+  /** Undefined if the learner doesn't write TypeScript. */
+  code(): Promise<LearnersCode | undefined>;
+  /**
+   * The learner's code for the page's own clusters, as an expression in JavaScript: a `CompiledProgram`.
+   * @throws UserError if the code can't run
+   */
+  program(): Promise<{ program: string }>;
+}

@@ -1,0 +1,112 @@
+import type { CheckState, RunState } from '../../observe/model/cluster-model.ts';
+import { withNpx } from '../../observe/model/with-npx.ts';
+import type { CheckResult } from '../../verify/verdict.ts';
+import { element, keyed, write } from '../widgets/dom.ts';
+import { timelineView } from './timeline.ts';
+
+const MARKS = { pass: '✔', fail: '✖', inconclusive: '?', environment: '!', running: '…', waiting: '·' };
+const WORDS = {
+  pass: 'kept',
+  fail: 'broken',
+  inconclusive: 'no verdict',
+  environment: 'stopped by this machine',
+  running: 'running',
+  waiting: 'not checked yet',
+  interrupted: 'interrupted',
+};
+
+/**
+ * Lists the checks of the last `dsc verify` as their results arrive. Failed checks come with evidence and a
+ * timeline.
+ */
+export class Checks {
+  readonly body: HTMLElement;
+  readonly #list = element('ul');
+  readonly #summary = element('p', { class: 'live-faint' });
+
+  constructor() {
+    this.body = element('div', {}, this.#summary, this.#list);
+  }
+
+  show(run: RunState | undefined): void {
+    const { id = '', verdict, checks = [] } = run ?? {};
+    const kept = checks.filter((check) => check.verdict === 'pass').length;
+    const state = verdict === 'pass' ? 'all kept' : verdict && WORDS[verdict];
+    write(
+      this.#summary,
+      run ? `${kept} of ${checks.length} kept · ${state}` : "You haven't run npx dsc verify yet.",
+    );
+    keyed(
+      this.#list,
+      checks,
+      (check) => `${id} ${check.id}`,
+      make,
+      (item, check) => update(item, check, id),
+    );
+  }
+}
+
+function make({ promise }: CheckState): HTMLElement {
+  return element(
+    'li',
+    { class: 'live-check' },
+    element('span', { class: 'live-mark', 'aria-hidden': 'true' }),
+    ' ',
+    element('span', {}, promise),
+    ' ',
+    element('span', { class: 'live-faint' }),
+  );
+}
+
+function update(item: HTMLElement, { verdict, result }: CheckState, run: string): void {
+  if (item.dataset.verdict === verdict) return;
+  item.dataset.verdict = verdict;
+  write(item.querySelector('.live-mark')!, MARKS[verdict]);
+  const took = result ? `, ${(result.ms / 1000).toFixed(1)} s` : '';
+  write(item.querySelector('.live-faint')!, `${WORDS[verdict]}${took}`);
+  if (result && verdict !== 'pass') item.append(why(result, run));
+}
+
+/**
+ * What was expected and seen, the timeline, the hint, and the chapter. If nodes didn't start, only their
+ * error is shown.
+ */
+function why({ id, failure, problem, hints, chapter }: CheckResult, run: string): HTMLElement {
+  if (failure?.notStarted) {
+    const code = element('pre', { class: 'live-scroll' }, failure.evidence.join('\n'));
+    return element('div', { class: 'live-why' }, element('p', {}, failure.seen), code);
+  }
+  const facts: [string, string[]][] = failure
+    ? [
+        ['Expected', [failure.expected]],
+        ['Seen', [failure.seen]],
+        ['Evidence', failure.evidence],
+        ['Hint', [withNpx(hints[0] ?? '')]],
+      ]
+    : [
+        ['Why', [problem?.why ?? '']],
+        ['Next', [withNpx(problem?.next ?? '')]],
+      ];
+  const rows = facts
+    .filter(([, texts]) => texts.length > 0)
+    .flatMap(([term, texts]) => [element('dt', {}, term), ...texts.map((text) => element('dd', {}, text))]);
+  const links = element(
+    'p',
+    { class: 'live-row' },
+    element('a', { href: pageOf(chapter) }, 'Read the chapter'),
+  );
+  const box = element('div', { class: 'live-why' }, element('dl', {}, ...rows), links);
+  if (failure && failure.timeline.rows.length > 0) {
+    const replay = `?${new URLSearchParams({ run, check: id })}`;
+    links.append(element('a', { href: replay }, 'Step through it'));
+    const frame = { class: 'live-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' };
+    const { list } = timelineView(failure.timeline);
+    box.append(element('details', {}, element('summary', {}, 'Timeline'), element('div', frame, list)));
+  }
+  return box;
+}
+
+/** The address of a page such as `consensus/13-raft.md#terms`. */
+function pageOf(chapter: string): string {
+  return `${path_to_root}${chapter.replace(/\.md(?=#|$)/, '.html')}`;
+}

@@ -1,0 +1,90 @@
+import type { LiveEvent } from '../../observe/model/events.ts';
+import { withNpx } from '../../observe/model/with-npx.ts';
+import type { LearnersCode, PanelAction, PanelBackend, RecordedCheck } from './backend.ts';
+
+/** A batch of events from the server. */
+export interface Batch {
+  events: LiveEvent[];
+  /** How many were dropped because this browser was slow. */
+  dropped: number;
+  /** Epoch ms, by the server's clock. */
+  sentAt: number;
+}
+
+/** What the reader is told if the server doesn't accept this page's secret. */
+export const MOVED = 'The book has a new address. Run npx dsc book to open it.';
+
+/** An error from the server, for a person to read. */
+export class Refused extends Error {
+  /** The lines of code that keep a node from starting. */
+  readonly code: string;
+
+  constructor(message: string, code = '') {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** Talks to this page's server. Addresses are relative to the page, so they include its secret. */
+export class Connection {
+  /**
+   * Follows the events. The browser reconnects by itself.
+   * @param state called with `open`, `lost` (the browser will try again), or `refused` (it won't)
+   * @returns a function that stops it
+   */
+  watch(tell: (batch: Batch) => void, state: (state: 'open' | 'lost' | 'refused') => void): () => void {
+    const source = new EventSource(`${path_to_root}live/events`);
+    source.onopen = () => state('open');
+    source.onmessage = ({ data }) => tell(JSON.parse(data));
+    source.onerror = () => state(source.readyState === EventSource.CLOSED ? 'refused' : 'lost');
+    return () => source.close();
+  }
+
+  /**
+   * @returns a sentence that says what was done
+   * @throws Refused
+   */
+  async act(action: PanelAction): Promise<string> {
+    const { did } = await this.#post('act', action);
+    return withNpx(did);
+  }
+
+  /** See `PanelBackend`. @throws Refused */
+  predict(...[action]: Parameters<PanelBackend['predict']>): ReturnType<PanelBackend['predict']> {
+    return this.#post('predict', action);
+  }
+
+  /**
+   * @param check its id; by default, the first one that failed
+   * @throws Refused
+   */
+  recorded(run: string, check: string | null): Promise<RecordedCheck> {
+    const query = check ? `?check=${encodeURIComponent(check)}` : '';
+    return this.#ask(`runs/${encodeURIComponent(run)}${query}`);
+  }
+
+  /** See `PanelBackend`. */
+  code(): Promise<LearnersCode | null> {
+    return this.#ask('code');
+  }
+
+  /** See `PanelBackend`. @throws Refused */
+  program(): ReturnType<PanelBackend['program']> {
+    return this.#ask('program');
+  }
+
+  #post(path: string, body: object): Promise<any> {
+    const headers = { 'content-type': 'application/json' };
+    return this.#ask(path, { method: 'POST', headers, body: JSON.stringify(body) });
+  }
+
+  async #ask(path: string, options: RequestInit = {}): Promise<any> {
+    const response = await fetch(`${path_to_root}live/${path}`, options).catch(() => {
+      throw new Refused("This book's server isn't responding. Run npx dsc book to restart it.");
+    });
+    if (response.status === 403) throw new Refused(MOVED);
+    const body = await response.json();
+    if (response.ok) return body;
+    throw new Refused(withNpx([body.error, body.why, body.fix].filter(Boolean).join(' ')), body.code);
+  }
+}

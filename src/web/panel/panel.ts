@@ -1,0 +1,341 @@
+import { ClusterModel } from '../../observe/model/cluster-model.ts';
+import { slowLegsAt } from '../drawing/legs.ts';
+import { ringSvg } from '../drawing/ring.ts';
+import { Announcer } from '../widgets/announcer.ts';
+import { type Act, ClusterFaults } from '../widgets/cluster-faults.ts';
+import { button, element, write } from '../widgets/dom.ts';
+import { MessageList } from '../widgets/message-list.ts';
+import { NodeCards } from '../widgets/node-cards.ts';
+import { ringDrawing } from '../widgets/ring.ts';
+import { SpaceTime, WINDOW_MS } from '../widgets/space-time.ts';
+import { SystemSection } from '../widgets/system-section.ts';
+import { Checks } from './checks.ts';
+import { type Batch, Connection, MOVED, Refused } from './connection.ts';
+import { LastVerdict } from './last-verdict.ts';
+import { LogTail } from './log-tail.ts';
+import { offerOwnNodes } from './own-nodes.ts';
+import { enablePredictions } from './prediction-boxes.ts';
+import { Replay } from './replay.ts';
+
+const OPEN_KEY = 'dsc-live-open';
+/** How often to draw the diagram, ms. That's smooth enough, and leaves CPU time for the cluster. */
+const FRAME_MS = 200;
+/** The same for readers who prefer reduced motion, ms. */
+const CALM_FRAME_MS = 1_000;
+/** How often the words are updated, ms. */
+const WORDS_MS = 300;
+/** The width of the nodes' ring, px. It leaves room for the rest of the panel. */
+const RING_PX = 290;
+/** How far the diagram lags behind the present, ms, because newer events might not have arrived yet. */
+const BEHIND_MS = 500;
+/** When a page opens, events from this period before it still count as news, ms. */
+const NEWS_MS = 5_000;
+
+const CONNECTION = {
+  open: '',
+  lost: "This book's server isn't responding. Trying again ...",
+  refused: MOVED,
+};
+
+const wide = window.matchMedia('(min-width: 1400px)');
+const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
+
+/** The panel next to the text, and the button in the book's menu that opens and closes it. */
+class Panel {
+  readonly #connection: Connection;
+  readonly #title = element('h2', { id: 'live-title', tabindex: -1 }, 'Live cluster');
+  readonly #about = element('p', { class: 'live-about' });
+  readonly #news = element('p', { class: 'live-news', role: 'status' });
+  readonly #problem = element('p', { class: 'live-problem', role: 'alert' });
+  /** The lines of code that keep a node from starting. */
+  readonly #code = element('pre', { class: 'live-problem live-scroll', tabindex: 0 });
+  readonly #announcer = new Announcer(this.#news);
+  readonly #act: Act = (what, args = []) => void this.#send(what, args);
+  readonly #faults = new ClusterFaults(this.#act);
+  readonly #cards = new NodeCards(this.#act);
+  readonly #ring = element('div', { class: 'cluster-stage' });
+  readonly #canvas = element('canvas', {
+    role: 'img',
+    'aria-label': 'Messages between the nodes, as an animated diagram',
+  });
+  readonly #pause = button('Pause the diagram', () => this.#togglePause(), { 'aria-pressed': 'false' });
+  readonly #messages = new MessageList();
+  readonly #system = new SystemSection(ringDrawing);
+  readonly #verdict = new LastVerdict();
+  readonly #checks = new Checks();
+  readonly #log = new LogTail();
+  readonly #controls = section('Break it, check it', this.#faults.body);
+  readonly #checkList = section('Checks', this.#checks.body);
+  readonly #parts = element(
+    'div',
+    {},
+    this.#controls,
+    section('Nodes', this.#ring, this.#cards.list),
+    section(
+      'Messages',
+      this.#canvas,
+      legend(),
+      element('div', { class: 'live-row' }, this.#pause),
+      this.#messages.body,
+    ),
+    this.#system.body,
+    this.#checkList,
+    section('Log', this.#log.body),
+  );
+  readonly #root: HTMLElement;
+  readonly #toggle = toggleButton(() => (this.#root.hidden ? this.#open() : this.#close()));
+  readonly #spaceTime: SpaceTime;
+  #model = new ClusterModel((text, at) => {
+    // When a page opens, earlier events aren't news anymore.
+    if (at >= this.#newsSince) this.#announcer.say(text);
+  });
+  /** Epoch ms; infinite until the first events arrive. */
+  #newsSince = Number.POSITIVE_INFINITY;
+  /**
+   * How far the server's clock is behind ours, ms. The server might be on another machine, behind a tunnel.
+   */
+  #skewMs = 0;
+  #lagMs = 0;
+  #live = false;
+  /** Whether the panel has been opened or closed since this page was loaded. */
+  #decided = false;
+  #changed = false;
+  #frozenAt: number | undefined;
+  #disconnect: (() => void) | undefined;
+
+  constructor(menu: Element, connection: Connection) {
+    this.#connection = connection;
+    const close = button('×', () => this.#close(), {
+      class: 'live-close',
+      'aria-label': 'Close the live panel',
+    });
+    const title = element('div', { class: 'live-title' }, this.#title, close);
+    this.#root = element(
+      'aside',
+      { id: 'live-panel', class: 'live-panel live-parts', 'aria-labelledby': 'live-title', hidden: true },
+      element('header', {}, title, this.#about, this.#verdict.body, this.#news, this.#problem, this.#code),
+      this.#parts,
+    );
+    // mdBook uses single keys to turn pages and to search.
+    this.#root.addEventListener('keydown', (event) => {
+      event.stopPropagation();
+      if (event.key === 'Escape' && !wide.matches) this.#close();
+    });
+    menu.prepend(this.#toggle);
+    document.body.append(this.#root);
+    this.#spaceTime = new SpaceTime(this.#canvas);
+  }
+
+  /** Shows the cluster as it is now. */
+  live(): void {
+    this.#live = true;
+    document.addEventListener('visibilitychange', () => this.#connect());
+    this.#connect();
+    let [drawn, written] = [0, 0];
+    setInterval(() => {
+      const now = Date.now();
+      if (this.#root.hidden || document.hidden) return;
+      if (this.#changed && now - written >= WORDS_MS) {
+        written = now;
+        this.#changed = false;
+        this.#words();
+      }
+      if (this.#frozenAt !== undefined || now - drawn < (calm.matches ? CALM_FRAME_MS : FRAME_MS)) return;
+      drawn = now;
+      this.#draw(this.#now() - BEHIND_MS);
+    }, FRAME_MS);
+  }
+
+  /** Shows a failed check from a recorded run, step by step. */
+  async replay(run: string, check: string | null): Promise<void> {
+    this.#controls.hidden = true;
+    this.#pause.hidden = true;
+    // The replay draws the nodes itself.
+    this.#ring.hidden = true;
+    // The replay already shows how the run ended.
+    this.#checkList.hidden = true;
+    write(this.#title, 'Replay of dsc verify');
+    this.#root.classList.add('live-replay');
+    this.#show(true);
+    try {
+      const replay = new Replay(await this.#connection.recorded(run, check), (model, at) => {
+        this.#model = model;
+        this.#words();
+        this.#spaceTime.draw(model, at + WINDOW_MS / 10, at);
+      });
+      this.#parts.before(replay.body);
+      replay.start();
+    } catch (error) {
+      write(this.#problem, (error as Error).message);
+    }
+  }
+
+  /** Connects only while the panel is visible, so that it doesn't slow down the cluster for nothing. */
+  #connect(): void {
+    const open = this.#decided ? !this.#root.hidden : wide.matches && remembered() !== false;
+    const looking = !document.hidden && open;
+    if (!this.#live || looking === Boolean(this.#disconnect)) return;
+    this.#disconnect?.();
+    this.#disconnect = undefined;
+    if (!looking) return;
+    this.#newsSince = Number.POSITIVE_INFINITY;
+    this.#disconnect = this.#connection.watch(
+      (batch) => this.#take(batch),
+      (state) => write(this.#problem, CONNECTION[state]),
+    );
+  }
+
+  #take({ events, dropped, sentAt }: Batch): void {
+    if (this.#newsSince === Number.POSITIVE_INFINITY) {
+      this.#newsSince = sentAt - NEWS_MS;
+      this.#skewMs = Date.now() - sentAt;
+    }
+    this.#model.leftOut += dropped;
+    for (const event of events) this.#model.take(event);
+    this.#lagMs = this.#now() - sentAt;
+    this.#changed = true;
+    // Opens if the reader left it open, or on the first visit, if there's a cluster and enough room.
+    if (!this.#decided && this.#model.cluster) this.#show(true);
+  }
+
+  /** @param now epoch ms */
+  #draw(now: number): void {
+    this.#spaceTime.draw(this.#model, now);
+    if (this.#model.nodes.length === 0) return;
+    const legs = calm.matches ? [] : slowLegsAt(this.#model.messages, now);
+    this.#ring.innerHTML = ringSvg(this.#model, { now, legs, width: RING_PX });
+  }
+
+  #now(): number {
+    return Date.now() - this.#skewMs;
+  }
+
+  #open(): void {
+    this.#show(true);
+    remember(true);
+    this.#words();
+    this.#title.focus();
+  }
+
+  #close(): void {
+    this.#show(false);
+    remember(false);
+    this.#toggle.focus();
+  }
+
+  #show(open: boolean): void {
+    this.#decided = true;
+    this.#root.hidden = !open;
+    this.#connect();
+    this.#toggle.setAttribute('aria-expanded', String(open));
+    document.documentElement.classList.toggle('live-open', open);
+  }
+
+  async #send(what: string, args: string[]): Promise<void> {
+    write(this.#problem, '');
+    write(this.#code, '');
+    try {
+      this.#announcer.say(await this.#connection.act({ do: what, args }));
+    } catch (error) {
+      write(this.#problem, (error as Error).message);
+      write(this.#code, error instanceof Refused ? error.code : '');
+    }
+  }
+
+  #togglePause(): void {
+    this.#frozenAt = this.#frozenAt === undefined ? this.#now() - BEHIND_MS : undefined;
+    this.#pause.setAttribute('aria-pressed', String(this.#frozenAt !== undefined));
+  }
+
+  #words(): void {
+    const { cluster, nodes, view, lines } = this.#model;
+    // The last run could be about another session.
+    const run = cluster && this.#model.run?.session !== cluster.session ? undefined : this.#model.run;
+    this.#parts.hidden = !cluster;
+    const running = nodes.filter(({ status }) => status === 'running').length;
+    const about = cluster
+      ? `Session ${cluster.session}: ${cluster.title} · ${running} of ${nodes.length} nodes running · ${cluster.runtime}`
+      : cluster === null
+        ? 'No nodes are running. In a terminal: npx dsc start session-1'
+        : 'Looking for your nodes ...';
+    write(
+      this.#about,
+      this.#lagMs > 1_000 ? `${about} · ${(this.#lagMs / 1_000).toFixed(1)} s behind` : about,
+    );
+    if (this.#live) this.#verdict.show(run);
+    if (!cluster) return;
+    this.#faults.show(this.#model);
+    this.#cards.show(this.#model);
+    this.#messages.show(this.#model);
+    this.#system.show(view);
+    this.#checks.show(run);
+    this.#log.choices(nodes.map(({ name }) => name));
+    this.#log.show(lines);
+  }
+}
+
+function section(title: string, ...parts: HTMLElement[]): HTMLElement {
+  return element('section', {}, element('h3', {}, title), ...parts);
+}
+
+function legend(): HTMLElement {
+  const signs = ['leader', 'candidate', 'follower', 'dead', 'cut'];
+  const words = ['solid line: request', 'faint: routine', 'dashed: response', 'cross: lost'];
+  return element(
+    'p',
+    { class: 'live-faint live-legend' },
+    ...signs.map((sign) => element('span', { class: `role ${sign}` }, sign === 'cut' ? 'cut off' : sign)),
+    ...words.map((text) => element('span', {}, text)),
+  );
+}
+
+function toggleButton(onclick: () => void): HTMLElement {
+  const toggle = element(
+    'button',
+    {
+      id: 'live-toggle',
+      class: 'icon-button',
+      type: 'button',
+      title: 'Live cluster',
+      'aria-expanded': 'false',
+      'aria-controls': 'live-panel',
+      onclick,
+    },
+    element('span', { class: 'live-hidden' }, 'Live cluster'),
+  );
+  toggle.insertAdjacentHTML(
+    'afterbegin',
+    '<svg viewBox="0 0 18 18" aria-hidden="true"><path d="M9 4 3.5 14M9 4l5.5 10M4 14h10" fill="none" stroke-width="1.5"/><circle cx="9" cy="4" r="2.6"/><circle cx="3.6" cy="14" r="2.6"/><circle cx="14.4" cy="14" r="2.6"/></svg>',
+  );
+  return toggle;
+}
+
+function remember(open: boolean): void {
+  try {
+    localStorage.setItem(OPEN_KEY, open ? 'yes' : 'no');
+  } catch {
+    // Cookies are disabled, so the choice isn't saved.
+  }
+}
+
+/** @returns undefined if the reader hasn't chosen yet */
+function remembered(): boolean | undefined {
+  try {
+    const kept = localStorage.getItem(OPEN_KEY);
+    return kept === null ? undefined : kept === 'yes';
+  } catch {
+    return undefined;
+  }
+}
+
+const menu = document.querySelector('#mdbook-menu-bar .right-buttons');
+if (menu) {
+  const connection = new Connection();
+  const panel = new Panel(menu, connection);
+  const asked = new URLSearchParams(location.search);
+  const run = asked.get('run');
+  if (run === null) panel.live();
+  else void panel.replay(run, asked.get('check'));
+  enablePredictions(connection);
+  void offerOwnNodes(connection);
+}

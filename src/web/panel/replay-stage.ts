@@ -1,0 +1,63 @@
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import type { ReplayStep } from '../../observe/model/events.ts';
+import type { Leg } from '../drawing/legs.ts';
+import { stageSvg } from '../drawing/stage.ts';
+import { element } from '../widgets/dom.ts';
+
+/** The checker's own line in a timeline. */
+const CLIENT = 'client';
+
+/** How long a step's message travels, ms, and how far it gets, 0..1. After that, it stays where it can be read. */
+const TRAVEL_MS = 700;
+const FARTHEST = 0.7;
+const FARTHEST_IF_LOST = 0.5;
+
+const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
+
+/** The nodes as they were at a step of a recorded check, and the step's message between them. */
+export class ReplayStage {
+  readonly body = element('div', { class: 'cluster-stage' });
+  readonly #hasClient: boolean;
+  /** The node that each named client is connected to. */
+  readonly #people: Readonly<Record<string, string>>;
+  #frame = 0;
+
+  /** @param services the names of the nodes */
+  constructor(steps: readonly ReplayStep[], services: readonly string[]) {
+    const ends = steps.flatMap(({ from, to }) =>
+      from && to ? [[from, to] as const, [to, from] as const] : [],
+    );
+    this.#hasClient = ends.some(([one]) => one === CLIENT);
+    const atNodes = ends.filter(
+      ([one, other]) => one !== CLIENT && !services.includes(one) && services.includes(other),
+    );
+    // The first node that each of them talked to.
+    this.#people = Object.fromEntries(atNodes.toReversed());
+  }
+
+  show(model: ClusterModel, step: ReplayStep): void {
+    cancelAnimationFrame(this.#frame);
+    const began = performance.now();
+    const draw = () => {
+      const passed = calm.matches ? 1 : Math.min(1, (performance.now() - began) / TRAVEL_MS);
+      this.body.innerHTML = stageSvg(model, {
+        now: step.moment,
+        client: this.#hasClient ? CLIENT : undefined,
+        people: this.#people,
+        width: this.body.clientWidth,
+        legs: legsOf(step, passed),
+      });
+      if (passed < 1) this.#frame = requestAnimationFrame(draw);
+    };
+    draw();
+  }
+}
+
+/** @param passed how much of the message's travel time has passed, 0..1 */
+function legsOf({ kind, from, to, gist }: ReplayStep, passed: number): Leg[] {
+  if (from === undefined || to === undefined) return [];
+  const isLost = kind === 'lost';
+  const progress = passed * (isLost ? FARTHEST_IF_LOST : FARTHEST);
+  const onItsWay = kind === 'response' ? 'response' : 'request';
+  return [{ seq: 0, kind: isLost && passed === 1 ? 'lost' : onItsWay, from, to, text: gist, progress }];
+}

@@ -1,0 +1,108 @@
+import { type ClusterModel, modelAt } from '../../observe/model/cluster-model.ts';
+import { decisiveStep, placeOfRun } from '../../observe/model/replay.ts';
+import { button, element, write } from '../widgets/dom.ts';
+import type { RecordedCheck } from './backend.ts';
+import { ReplayStage } from './replay-stage.ts';
+import { timelineView } from './timeline.ts';
+
+/** How long each step is shown when the replay runs by itself, ms. */
+const STEP_MS = 1_300;
+
+/** Steps through a recorded check, and shows the cluster as it was at each row of the timeline. */
+export class Replay {
+  readonly body: HTMLElement;
+  readonly #recorded: RecordedCheck;
+  readonly #show: (model: ClusterModel, moment: number) => void;
+  readonly #mark: (index: number) => void;
+  readonly #words = element('p', { role: 'status' });
+  readonly #play = button('Play', () => this.#togglePlay());
+  readonly #stage: ReplayStage;
+  #step = 0;
+  #timer: ReturnType<typeof setInterval> | undefined;
+
+  /**
+   * @param show called with the cluster as it was at a step, and the time of that step, epoch ms
+   * @throws Error with a message for the reader if there's nothing to step through
+   */
+  constructor(recorded: RecordedCheck, show: (model: ClusterModel, moment: number) => void) {
+    this.#recorded = recorded;
+    this.#show = show;
+    const { promise, verdict, failure } = recorded.check;
+    if (!failure) throw new Error(`${promise}: ${verdict}. dsc records the nodes only for checks that fail.`);
+    const { cluster } = recorded.events.find((event) => event.type === 'cluster')!;
+    this.#stage = new ReplayStage(recorded.steps, cluster?.services ?? []);
+    const { list, mark } = timelineView(failure.timeline, (index) => this.#go(index));
+    this.#mark = mark;
+    const steps = element(
+      'div',
+      { class: 'live-row', role: 'group', 'aria-label': 'Steps' },
+      button('First', () => this.#go(0)),
+      button('Back', () => this.#go(this.#step - 1)),
+      button('Forward', () => this.#go(this.#step + 1)),
+      button('Where it broke', () => this.start()),
+      this.#play,
+    );
+    this.body = element(
+      'section',
+      { onkeydown: (event) => this.#key(event) },
+      element('p', { class: 'live-faint' }, `Recorded in ${placeOfRun(recorded.events)}`),
+      element(
+        'div',
+        { class: 'live-verdict', 'data-verdict': 'fail' },
+        element('p', {}, element('b', {}, `✖ ${promise}`)),
+        element('p', {}, `Expected: ${failure.expected}`),
+        element('p', {}, `Seen: ${failure.seen}`),
+      ),
+      this.#stage.body,
+      steps,
+      this.#words,
+      element('div', { class: 'live-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' }, list),
+      element('p', {}, element('a', { href: location.pathname }, 'Back to the live cluster')),
+    );
+  }
+
+  /** Shows the step at which the promise broke. */
+  start(): void {
+    this.#go(decisiveStep(this.#recorded.steps));
+  }
+
+  #go(to: number): void {
+    const { steps, events } = this.#recorded;
+    this.#step = Math.max(0, Math.min(to, steps.length - 1));
+    const step = steps[this.#step];
+    if (!step) return;
+    this.#mark(this.#step);
+    write(this.#words, `Step ${this.#step + 1} of ${steps.length}: ${step.label}`);
+    const model = modelAt(events, step.moment);
+    this.#stage.show(model, step);
+    this.#show(model, step.moment);
+  }
+
+  #togglePlay(): void {
+    const last = this.#recorded.steps.length - 1;
+    if (this.#timer) {
+      clearInterval(this.#timer);
+      this.#timer = undefined;
+    } else {
+      if (this.#step === last) this.#go(0);
+      this.#timer = setInterval(() => {
+        if (this.#step < last) this.#go(this.#step + 1);
+        else this.#togglePlay();
+      }, STEP_MS);
+    }
+    write(this.#play, this.#timer ? 'Stop' : 'Play');
+  }
+
+  #key(event: KeyboardEvent): void {
+    const places: Record<string, number> = {
+      ArrowLeft: this.#step - 1,
+      ArrowRight: this.#step + 1,
+      Home: 0,
+      End: Number.POSITIVE_INFINITY,
+    };
+    const to = places[event.key];
+    if (to === undefined) return;
+    event.preventDefault();
+    this.#go(to);
+  }
+}

@@ -1,0 +1,134 @@
+import { messageParts } from '../../observe/model/replay.ts';
+import type { Timeline, TimelineRow, WholeMessage } from '../../verify/report/timeline.ts';
+import { element, shape } from '../widgets/dom.ts';
+
+/** The maximum width of all lanes together, which leaves room for the text. */
+const LANES_PX = 210;
+const WIDEST_LANE_PX = 62;
+const ROW_PX = 20;
+
+/**
+ * The timeline that `dsc verify` prints when a check fails: a column for each participant, with time going
+ * down, and a row for each message, fault, or note. Clicking a message's label shows the whole message. With
+ * `choose`, a row's time is a button.
+ * @returns the element, and `mark(index)`, which highlights the current row of a replay
+ */
+export function timelineView(
+  { participants, rows, earlier }: Timeline,
+  choose?: (index: number) => void,
+): { list: HTMLElement; mark: (index: number) => void } {
+  const list = element('ol', { class: 'live-timeline', 'aria-label': 'Timeline of the check' });
+  list.append(
+    element(
+      'li',
+      { 'aria-hidden': 'true' },
+      element('span', { class: 'live-faint' }, 'ms'),
+      names(participants),
+      '',
+    ),
+  );
+  if (earlier > 0)
+    list.append(element('li', {}, '', element('span', { class: 'live-faint' }, `... ${earlier} earlier`)));
+  const items = rows.map((row, index) => {
+    const time = String(Math.round(row.at));
+    const item = element(
+      'li',
+      { 'data-kind': row.kind },
+      choose
+        ? element(
+            'button',
+            { type: 'button', onclick: () => choose(index), 'aria-label': `Go to ${time} ms` },
+            time,
+          )
+        : element('span', { class: 'live-number' }, time),
+      lanes(row, participants),
+      element(
+        'span',
+        { class: 'live-label' },
+        element('span', { class: 'live-hidden' }, between(row)),
+        row.whole ? opener(row.label, row.whole) : row.label,
+      ),
+    );
+    list.append(item);
+    return item;
+  });
+  const mark = (index: number) => {
+    for (const [at, item] of items.entries()) {
+      if (at === index) item.setAttribute('aria-current', 'step');
+      else item.removeAttribute('aria-current');
+    }
+    items[index]?.scrollIntoView({ block: 'nearest' });
+  };
+  return { list, mark };
+}
+
+/** A label that shows and hides the whole message below its row. */
+function opener(label: string, whole: WholeMessage): HTMLElement {
+  const parts = messageParts(whole).flatMap(({ title, text }) => [element('b', {}, title), `\n${text}\n`]);
+  const message = element('pre', {}, ...parts);
+  const toggle = () => {
+    const isOpen = message.isConnected;
+    if (isOpen) message.remove();
+    else open.closest('li')!.append(message);
+    open.setAttribute('aria-expanded', String(!isOpen));
+  };
+  const open = element('button', { type: 'button', 'aria-expanded': 'false', onclick: toggle }, label);
+  return open;
+}
+
+/** Describes the drawing for screen readers. */
+function between({ kind, from, to }: TimelineRow): string {
+  const what = kind === 'message' || kind === 'note' ? '' : `${kind}, `;
+  return `${what}${from && to ? `${from} to ${to}: ` : from ? `${from}: ` : ''}`;
+}
+
+function names(participants: readonly string[]): SVGElement {
+  const { svg, middle, lane } = drawing(participants);
+  for (const [index, name] of participants.entries()) {
+    const text = shape('text', { x: middle(index), y: 14 });
+    text.textContent = name;
+    if (name.length * 6 > lane) {
+      text.setAttribute('textLength', String(lane - 3));
+      text.setAttribute('lengthAdjust', 'spacingAndGlyphs');
+    }
+    svg.append(text);
+  }
+  return svg;
+}
+
+function lanes(row: TimelineRow, participants: readonly string[]): SVGElement {
+  const { svg, middle } = drawing(participants);
+  for (const index of participants.keys()) {
+    const x = middle(index);
+    svg.append(shape('line', { class: 'live-lane', x1: x, x2: x, y1: 0, y2: '100%' }));
+  }
+  const [from, to] = [participants.indexOf(row.from ?? ''), participants.indexOf(row.to ?? '')];
+  // Centers the arrow vertically, however tall the row is.
+  const half = shape('svg', { y: '50%', overflow: 'visible' });
+  svg.append(half);
+  if (from >= 0 && to >= 0) {
+    const towards = to > from ? 1 : -1;
+    const whole = middle(to) - middle(from);
+    const end = row.kind === 'lost' ? middle(from) + whole * 0.66 : middle(to) - towards * 2;
+    half.append(shape('line', { class: 'live-shaft', x1: middle(from), x2: end, y1: 0, y2: 0 }));
+    const head =
+      row.kind === 'lost'
+        ? `M${end - 4} -4 l8 8 M${end - 4} 4 l8 -8`
+        : `M${end - towards * 6} -4 L${end} 0 L${end - towards * 6} 4`;
+    half.append(shape('path', { d: head }));
+  } else if (from >= 0) {
+    const x = middle(from);
+    half.append(
+      shape('path', {
+        d: row.kind === 'note' ? `M${x - 3} 0 h6` : `M${x - 5} -5 l10 10 M${x - 5} 5 l10 -10`,
+      }),
+    );
+  }
+  return svg;
+}
+
+function drawing({ length }: readonly string[]) {
+  const lane = Math.min(WIDEST_LANE_PX, LANES_PX / length);
+  const svg = shape('svg', { width: length * lane, height: ROW_PX, 'aria-hidden': 'true' });
+  return { svg, lane, middle: (index: number) => (index + 0.5) * lane };
+}

@@ -1,0 +1,62 @@
+import { type ClusterModel, fateWords } from '../../observe/model/cluster-model.ts';
+import type { MessageEvent } from '../../observe/model/events.ts';
+import type { RunState } from '../../observe/playback/playback.ts';
+import { CLIENT } from '../../simulator/browser/cluster.ts';
+import { button, element, keyed, write } from '../widgets/dom.ts';
+import type { Player } from './player.ts';
+import type { Story } from './story.ts';
+
+/** How many of the latest requests are listed. */
+const MOST_SHOWN = 4;
+
+/** What the reader's client can request, and what became of its requests. */
+export class ClientBox {
+  readonly body: HTMLElement;
+  readonly #player: Player;
+  readonly #run: RunState;
+  readonly #node: HTMLSelectElement;
+  readonly #list = element('ol', { class: 'cluster-calls' });
+
+  constructor({ requests, server, plan }: Story, player: Player, run: RunState) {
+    this.#player = player;
+    this.#run = run;
+    const nodes = server ? [server] : plan.about.services;
+    const options = nodes.map((name) => element('option', {}, name));
+    this.#node = element('select', { 'aria-label': 'Node' }, ...options);
+    const buttons = Object.entries(requests).map(([name, request]) =>
+      button(name, () => this.#send(request)),
+    );
+    const where = server ? [`at ${server}`] : ['at', this.#node];
+    const row = element('div', { class: 'live-row' }, 'Client:', ...buttons, ...where);
+    this.body = element('div', { class: 'cluster-client' }, row, this.#list);
+  }
+
+  show({ messages }: ClusterModel): void {
+    const make = () => element('li', {}, element('code'), ' ', element('span'));
+    keyed(
+      this.#list,
+      messages.filter(({ from }) => from === CLIENT).slice(-MOST_SHOWN),
+      ({ seq }) => seq,
+      make,
+      (item, message) => {
+        write(item.querySelector('code')!, message.gist?.request ?? message.label);
+        write(item.querySelector('span')!, `at ${message.to}: ${fateOf(message)}`);
+      },
+    );
+  }
+
+  /** Each `#` in the request becomes its number. */
+  #send(request: readonly string[]): void {
+    const { actions, now } = this.#run;
+    const sent = actions.filter(({ do: what, at }) => what === 'call' && at <= now).length;
+    const args = request.map((part) => part.replaceAll('#', String(sent + 1)));
+    void this.#player.act({ do: 'call', args: [this.#node.value, ...args] });
+    // Until time passes, there's nothing to see.
+    this.#player.play();
+  }
+}
+
+function fateOf(message: MessageEvent): string {
+  if (message.outcome === 'waiting') return 'waiting ...';
+  return message.outcome === 'responded' ? (message.gist?.response ?? '') : fateWords(message);
+}

@@ -1,0 +1,138 @@
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import type { MakeRun, Run, RunState } from '../../observe/playback/playback.ts';
+import { CLIENT } from '../../simulator/browser/cluster.ts';
+import { EPOCH } from '../../simulator/world/epoch.ts';
+import { latestLeader } from '../drawing/latest-leader.ts';
+import { stageSvg } from '../drawing/stage.ts';
+import { ClusterFaults } from '../widgets/cluster-faults.ts';
+import { element } from '../widgets/dom.ts';
+import { SpaceTime } from '../widgets/space-time.ts';
+import { ClientBox } from './client-box.ts';
+import { Controls } from './controls.ts';
+import { linkButton } from './link-button.ts';
+import { News } from './news.ts';
+import { NodeList } from './node-list.ts';
+import { PeopleList } from './people-list.ts';
+import { Player } from './player.ts';
+import type { Story } from './story.ts';
+
+/** How much of the past the diagram shows, virtual ms. Where nodes wait for longer, it has to be more. */
+const WINDOW_MS = 1_200;
+const LONG_WINDOWS_MS: Readonly<Record<string, number>> = { messaging: 2_400, workqueue: 6_000 };
+
+/** A cluster that runs in the page, with everything that a reader can see and do. */
+export class ClusterFigure {
+  readonly body: HTMLElement;
+  readonly player: Player;
+  readonly #run: Run;
+  readonly #client: string | undefined;
+  readonly #windowMs: number;
+  readonly #people: Story['people'];
+  readonly #ring = element('div', { class: 'cluster-stage' });
+  readonly #canvas = element('canvas', {
+    role: 'img',
+    'aria-label': 'The latest messages between the nodes, as a diagram',
+  });
+  readonly #controls: Controls;
+  readonly #parts: readonly { show(model: ClusterModel): void }[];
+  #diagram: SpaceTime | undefined;
+
+  /** @param linkTo see `showIn` */
+  constructor(story: Story, makeRun: MakeRun, linkTo?: (run: RunState) => string) {
+    const { plan, actions, autoplay, requests, people, question } = story;
+    const news = new News();
+    this.#windowMs = LONG_WINDOWS_MS[plan.about.system] ?? WINDOW_MS;
+    this.#run = makeRun(plan, actions, (text) => news.tell(text));
+    this.player = new Player(this.#run, {
+      moved: () => this.#draw(),
+      looked: () => this.#showWords(),
+      jumped: () => news.tellState(this.#run.model, this.#run.now),
+      refused: (why) => news.refuse(why),
+    });
+    const makeLink = async () => {
+      // What the reader sees has to be what the link leads to, which is a whole number of ms.
+      await this.player.goTo(Math.ceil(this.#run.now));
+      return linkTo!(this.#run);
+    };
+    this.#controls = new Controls(this.player, this.#run, linkTo && linkButton(makeLink, news));
+    const act = (what: string, args?: string[]) => this.#act(what, args);
+    const nodes = new NodeList(act);
+    const faults = new ClusterFaults(act, { verify: false });
+    const hasClient = Object.keys(requests).length > 0;
+    this.#client = hasClient ? CLIENT : undefined;
+    const client = hasClient ? [new ClientBox(story, this.player, this.#run)] : [];
+    this.#people = people;
+    const list = Object.keys(people).length > 0 ? [new PeopleList(act, people)] : [];
+    this.#parts = [nodes, ...list, faults, news, ...client];
+    const acts = element('div', { class: 'cluster-acts' }, faults.body, ...client.map(({ body }) => body));
+    // If the run goes on by itself, the first thing to do is to break it.
+    const [above, below] = autoplay ? [acts, this.#controls.body] : [this.#controls.body, acts];
+    this.body = element(
+      'div',
+      // mdBook uses single keys to turn pages and to search.
+      { class: 'cluster-live live-parts', onkeydown: (event) => event.stopPropagation() },
+      questionOf(question),
+      above,
+      element(
+        'div',
+        { class: 'cluster-scene' },
+        element('div', {}, this.#ring, news.body),
+        element('div', { class: 'cluster-nodes' }, nodes.body, ...list.map(({ body }) => body)),
+      ),
+      below,
+      this.#canvas,
+    );
+  }
+
+  /** What the figure shows. */
+  get model(): ClusterModel {
+    return this.#run.model;
+  }
+
+  /** Call it once the figure is in the page. @param moment where to begin, virtual ms */
+  async begin(moment: number): Promise<void> {
+    const clients = this.#client ? [this.#client] : Object.keys(this.#people);
+    this.#diagram = new SpaceTime(this.#canvas, this.#windowMs, clients);
+    // The diagram only notes the colors of another theme. A run that has stopped wouldn't draw it again.
+    const theme = new MutationObserver(() => this.#showWords());
+    theme.observe(document.documentElement, { attributeFilter: ['class'] });
+    // Until then, there's nothing that a reader could run or break.
+    this.body.inert = true;
+    await this.player.goTo(moment);
+    this.body.inert = false;
+  }
+
+  #act(what: string, args: string[] = []): void {
+    const leader = latestLeader(this.#run.model.nodes)?.name;
+    if (what !== 'kill-leader') void this.player.act({ do: what, args });
+    else if (leader) void this.player.act({ do: 'kill', args: [leader] });
+    // Until time passes, there's nothing to see.
+    if (what === 'say') this.player.play();
+  }
+
+  /** Draws what moves. */
+  #draw(): void {
+    const { model, now } = this.#run;
+    const width = this.#ring.clientWidth;
+    this.#ring.innerHTML = stageSvg(model, {
+      now: EPOCH + now,
+      client: this.#client,
+      people: this.#people,
+      width,
+    });
+    this.#controls.show();
+  }
+
+  #showWords(): void {
+    const { model, now } = this.#run;
+    for (const part of this.#parts) part.show(model);
+    this.#diagram?.draw(model, EPOCH + now);
+  }
+}
+
+/** @param html from the scenario */
+function questionOf(html: string): HTMLElement {
+  const question = element('p', { class: 'cluster-question' });
+  question.innerHTML = `<b>Predict first.</b> ${html}`;
+  return question;
+}

@@ -1,0 +1,55 @@
+import type { RunState } from '../../observe/playback/playback.ts';
+import { button, element, write } from '../widgets/dom.ts';
+import type { Player, Speed } from './player.ts';
+import { TimeLine } from './time-slider.ts';
+
+const SPEEDS: readonly (readonly [name: string, speed: Speed])[] = [
+  ['automatic', 'auto'],
+  ['slow motion', 0.03],
+  ['real time', 1],
+  ['10 times faster', 10],
+  ['as fast as possible', 1_000],
+];
+
+/** Run, pause, step, go back, and choose a speed or a moment. */
+export class Controls {
+  readonly body: HTMLElement;
+  readonly #player: Player;
+  readonly #run: RunState;
+  readonly #play: HTMLButtonElement;
+  readonly #clock = element('span', { class: 'cluster-clock' });
+  readonly #timeLine: TimeLine;
+
+  /** @param link a button that copies a link to the moment */
+  constructor(player: Player, run: RunState, link?: HTMLElement) {
+    this.#player = player;
+    this.#run = run;
+    this.#play = button('Run', () => (player.isPlaying ? void player.pause() : player.play()), {
+      class: 'live-main',
+    });
+    this.#timeLine = new TimeLine((moment) => void player.goTo(moment));
+    const options = SPEEDS.map(([name]) => element('option', {}, name));
+    const speed: HTMLSelectElement = element(
+      'select',
+      { onchange: () => (player.speed = SPEEDS[speed.selectedIndex]![1]) },
+      ...options,
+    );
+    this.body = element(
+      'div',
+      { class: 'cluster-controls', role: 'group', 'aria-label': 'Time' },
+      this.#play,
+      button('Back', () => void player.stepBack()),
+      button('Step', () => player.step()),
+      element('label', {}, 'Speed ', speed),
+      link,
+      this.#clock,
+      this.#timeLine.body,
+    );
+  }
+
+  show(): void {
+    write(this.#play, this.#player.isPlaying ? 'Pause' : 'Run');
+    write(this.#clock, `${(this.#run.now / 1_000).toFixed(3)} s`);
+    this.#timeLine.show(this.#run);
+  }
+}

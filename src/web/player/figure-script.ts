@@ -1,0 +1,72 @@
+import { readLocatedYaml } from '../../course/lessons/located-yaml.ts';
+import type { Problem } from '../../course/lessons/problem.ts';
+import type { Action } from '../../observe/playback/playthrough.ts';
+import { callArguments, parseAction } from './action-words.ts';
+
+/** A story that a cluster tells, from `book/clusters/<name>.yaml`. */
+export interface Scenario {
+  /** The nodes run our solution for this session. */
+  session: number;
+  /** How many equal nodes there are, or which services of the Compose file: `[broker, worker1]`. */
+  nodes: number | readonly string[];
+  /** Who is in the chat's room, and at which node: `alice: chat1`. */
+  people: Readonly<Record<string, string>>;
+  seed: number;
+  /** Environment variables that differ from the Compose file, for all nodes or for one: `node1: { ... }`. */
+  settings: Readonly<Record<string, unknown>>;
+  /** The moment at which readers begin, virtual ms. */
+  begin: number;
+  /** Whether the run begins without the reader. */
+  autoplay: boolean;
+  /** What happens if the reader only watches: `2000 isolate node1`, with virtual ms. */
+  actions: Action[];
+  /** The moment that the still picture shows, virtual ms. */
+  picture: number;
+  /** Method, path, and body of what the reader's client can send, by the name of the button. `#` counts. */
+  requests: Readonly<Record<string, readonly string[]>>;
+  /** The node that gets these requests. By default, readers choose one. */
+  server?: string;
+  /** What readers should answer before they watch. Inline Markdown. */
+  question: string;
+  /** The story in words. Inline Markdown. */
+  caption: string;
+}
+
+const DEFAULTS = {
+  nodes: 3,
+  seed: 1,
+  begin: 0,
+  autoplay: false,
+  settings: {},
+  people: {},
+  requests: {},
+  actions: [],
+};
+
+const NUMBERS = ['session', 'seed', 'begin', 'picture'] as const;
+const TEXTS = ['question', 'caption'] as const;
+
+/** @param file its path in this package, for error messages */
+export function parseScenario(file: string, text: string): { scenario: Scenario; problems: Problem[] } {
+  const yaml = readLocatedYaml(file, text);
+  const given = { ...DEFAULTS, ...Object(yaml.value) } as Record<string, unknown>;
+  const problems = [...yaml.problems];
+  const expect = (isRight: boolean, field: string, what: string) => {
+    if (!isRight) problems.push({ file, line: yaml.lineOf([field]), message: `"${field}" must be ${what}` });
+  };
+  for (const field of NUMBERS) expect(Number.isInteger(given[field]), field, 'a whole number');
+  expect(Array.isArray(given.nodes) || Number.isInteger(given.nodes), 'nodes', 'a whole number, or a list');
+  for (const field of TEXTS) expect(typeof given[field] === 'string', field, 'text');
+  const lines = given.actions as string[];
+  expect(
+    lines.every((line) => /^\d+ [a-z-]+/.test(line)),
+    'actions',
+    'lines like "2000 isolate node1"',
+  );
+  const requests = Object.entries(given.requests as Record<string, string>).map(([name, text]) => [
+    name,
+    callArguments(text),
+  ]);
+  const parsed = { actions: lines.map(parseAction), requests: Object.fromEntries(requests) };
+  return { scenario: { ...given, ...parsed } as unknown as Scenario, problems };
+}

@@ -1,0 +1,89 @@
+import { ClusterRun } from '../../observe/playback/cluster-run.ts';
+import type { MakeRun, RunState } from '../../observe/playback/playback.ts';
+import type { CompiledProgram } from '../../simulator/world/program-process.ts';
+import { element } from '../widgets/dom.ts';
+import { ClusterFigure } from './cluster-figure.ts';
+import { fragmentOf, lastMessage, parseFragment, retold } from './shared-moment.ts';
+import type { Story } from './story.ts';
+
+/** The cluster that each figure shows. */
+const shown = new WeakMap<HTMLElement, ClusterFigure>();
+
+/**
+ * Brings a figure to life. `book/look/clusters.js` calls this when the figure comes near the view.
+ * @param figure an element that the `{{#cluster}}` directive has made
+ * @param program the nodes' program
+ * @param shared the end of the page's address, if it leads to a moment of this cluster
+ * @returns false if that moment doesn't exist anymore, so the figure begins as usual
+ */
+export async function bringToLife(
+  figure: HTMLElement,
+  program: CompiledProgram,
+  shared?: string,
+): Promise<boolean> {
+  const story = storyIn(figure);
+  const show = (told: Story) => showSolution(figure, program, story, told);
+  fold(figure.querySelector('figcaption')!);
+  const moment = shared === undefined ? undefined : parseFragment(shared);
+  // The moment can name nodes that the cluster doesn't have anymore.
+  const found = moment && (await show(retold(story, moment)).catch(() => undefined));
+  const isSame = found !== undefined && lastMessage(found.model) === moment?.after;
+  if (!isSame) await show(story);
+  new IntersectionObserver(([entry]) => {
+    shown.get(figure)!.player.isVisible = entry!.isIntersecting;
+  }).observe(figure);
+  if (story.autoplay && !isSame) shown.get(figure)!.player.play();
+  return shared === undefined || isSame;
+}
+
+/**
+ * Runs our solution in the page itself.
+ * @param told the story as the reader changed it. Links leave out the original's own actions.
+ */
+export function showSolution(
+  figure: HTMLElement,
+  program: CompiledProgram,
+  story = storyIn(figure),
+  told = story,
+): Promise<ClusterFigure> {
+  const linkTo = ({ now, actions, model }: RunState) =>
+    fragmentOf(figure.id, {
+      seed: story.plan.seed,
+      at: now,
+      actions: actions.filter((action) => !story.actions.includes(action)),
+      after: lastMessage(model),
+    });
+  return showIn(figure, (...run) => new ClusterRun(program, ...run), told, linkTo);
+}
+
+/**
+ * Puts a cluster into the figure, in place of the one that might be there.
+ * @param makeRun begins its run
+ * @param linkTo the end of the address that leads to a moment of this run. Absent if others can't see the same run.
+ */
+export async function showIn(
+  figure: HTMLElement,
+  makeRun: MakeRun,
+  story = storyIn(figure),
+  linkTo?: (run: RunState) => string,
+): Promise<ClusterFigure> {
+  const cluster = new ClusterFigure(story, makeRun, linkTo);
+  const before = shown.get(figure);
+  void before?.player.pause();
+  before?.body.remove();
+  shown.set(figure, cluster);
+  figure.prepend(cluster.body);
+  figure.classList.add('alive');
+  await cluster.begin(story.begin);
+  return cluster;
+}
+
+function storyIn(figure: HTMLElement): Story {
+  return JSON.parse(figure.querySelector('script')!.textContent);
+}
+
+/** Hides the story in words until the reader wants to know. */
+function fold(caption: HTMLElement): void {
+  const details = element('details', {}, element('summary', {}, 'What happens'), ...caption.childNodes);
+  caption.append(details);
+}

@@ -1,0 +1,84 @@
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import type { ChatDetails } from '../../observe/systems/chat/chat.ts';
+import { chatDetailsOf } from '../../observe/systems/systems.ts';
+import { type PersonSign, personSign } from '../drawing/person-sign.ts';
+import { ROOM_LEGEND, roomHtml } from '../drawing/room.ts';
+import type { Act } from '../widgets/cluster-faults.ts';
+import { button, element, keyed, showButtons, write } from '../widgets/dom.ts';
+
+type Person = ChatDetails['people'][number];
+
+/** The room for a person's sign, left of what they see, px. */
+const SIGN_PX = 26;
+
+/** What's done to a person's program, by the button's text. */
+const ACTS = { 'Say hello': 'say', Pause: 'pause', Resume: 'resume', Isolate: 'isolate' } as const;
+
+/** The people in a chat, each with what they see, and what can be done as them or to their programs. */
+export class PeopleList {
+  readonly body: HTMLElement;
+  readonly #act: Act;
+  readonly #servers: Readonly<Record<string, string>>;
+  readonly #list = element('ul', { class: 'cluster-people' });
+
+  /** @param servers the node that each of them is connected to */
+  constructor(act: Act, servers: Readonly<Record<string, string>>) {
+    this.#act = act;
+    this.#servers = servers;
+    this.body = element('div', {}, this.#list);
+    this.body.insertAdjacentHTML('beforeend', ROOM_LEGEND);
+  }
+
+  show({ view, faults }: ClusterModel): void {
+    const details = chatDetailsOf(view);
+    if (!details) return;
+    const screens = roomHtml(details, this.body.clientWidth - SIGN_PX);
+    const make = ({ name }: Person) => this.#card(name);
+    keyed(
+      this.#list,
+      details.people,
+      ({ name }) => name,
+      make,
+      (card, person) => {
+        this.#showState(card, person, personSign(person.name, faults));
+        const screen = card.querySelector('.cluster-screen')!;
+        const html = screens.get(person.name) ?? '';
+        if (screen.innerHTML !== html) screen.innerHTML = html;
+      },
+    );
+  }
+
+  #showState(card: HTMLElement, person: Person, { isPaused, isCut }: PersonSign): void {
+    card.querySelector('strong')!.className = `role follower${isCut ? ' cut' : ''}`;
+    write(card.querySelector('.live-state')!, isPaused ? 'paused' : this.#stateOf(person));
+    const possible = { say: !isPaused, pause: !isPaused, resume: isPaused, isolate: !isCut };
+    showButtons(card, ({ dataset }) => possible[dataset.do as keyof typeof possible]);
+  }
+
+  #card(name: string): HTMLElement {
+    const buttons = Object.entries(ACTS).map(([label, what]) =>
+      button(label, () => this.#act(what, what === 'say' ? [name, 'hello'] : [name]), {
+        'data-do': what,
+        'aria-label': what === 'say' ? `${label} as ${name}` : `${label} ${name}`,
+      }),
+    );
+    return element(
+      'li',
+      { class: 'live-node' },
+      element(
+        'div',
+        { class: 'live-what' },
+        element('strong', {}, name),
+        ' ',
+        element('span', { class: 'live-state' }),
+      ),
+      element('div', { class: 'live-row' }, ...buttons),
+      element('div', { class: 'cluster-screen' }),
+    );
+  }
+
+  #stateOf({ name, state, present }: Person): string {
+    if (state !== 'joined') return state === 'waiting' ? 'disconnected' : 'connecting';
+    return `at ${this.#servers[name]}, sees ${present.join(' and ') || 'nobody else'}`;
+  }
+}

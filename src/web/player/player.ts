@@ -1,0 +1,181 @@
+import { Queue } from '../../machine/queue.ts';
+import type { UserError } from '../../machine/user-error.ts';
+import type { Run } from '../../observe/playback/playback.ts';
+import type { Command } from '../../simulator/browser/cluster.ts';
+import { afterThisTask } from '../../simulator/browser/tasks.ts';
+
+/** How much virtual time passes in one unit of real time. `auto` is slow while there's something to see. */
+export type Speed = number | 'auto';
+
+/** The speeds of `auto`. A message takes almost a second, and an election timeout one or two. */
+const SLOW = 0.03;
+const QUICK = 0.4;
+
+/** How much of the time the simulation can use. The rest is for drawing. */
+const MOST_TIME = 0.5;
+
+/** After a longer break, such as in a hidden tab, the clock continues from where it was, ms. */
+const LONGEST_FRAME_MS = 300;
+
+/** How often to ask the nodes what they know while the run plays, ms. */
+const LOOK_EVERY_MS = 120;
+
+/** A step ends after this much virtual time, even if nothing has happened, ms. */
+const LONGEST_STEP_MS = 2_000;
+
+/** How long each step is shown to readers who prefer reduced motion, ms. */
+const CALM_STEP_MS = 1_200;
+
+const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
+
+interface Listener {
+  /** Called in each frame, and after everything that the reader does. */
+  moved(): void;
+  /** Called when the nodes have been asked what they know. */
+  looked(): void;
+  /** Called after the reader has gone to another moment. */
+  jumped(): void;
+  /** Called with the reason if something can't be done; empty if it was done. */
+  refused(why: string): void;
+}
+
+/** Plays a run at the reader's speed, and does what the reader wants, one thing after the other. */
+export class Player {
+  speed: Speed = 'auto';
+  isPlaying = false;
+  readonly #run: Run;
+  readonly #listener: Listener;
+  readonly #tasks = new Queue();
+  #isVisible = true;
+  #isWaiting = false;
+  /** Where the current step began, virtual ms. Undefined if the run is to go on. */
+  #stepFrom: number | undefined;
+  #lastFrame = 0;
+  #lookedAt = 0;
+
+  constructor(run: Run, listener: Listener) {
+    this.#run = run;
+    this.#listener = listener;
+  }
+
+  /** While the figure is out of sight, nothing runs. */
+  set isVisible(isVisible: boolean) {
+    this.#isVisible = isVisible;
+    this.#wait();
+  }
+
+  play(): void {
+    this.#stepFrom = undefined;
+    this.#begin();
+  }
+
+  /** Stops after the frame that's being simulated, and then shows what the nodes know. */
+  async pause(): Promise<void> {
+    if (!this.isPlaying) return;
+    this.isPlaying = false;
+    await this.#do(() => this.#run.look());
+  }
+
+  /** Plays until something happens. */
+  step(): void {
+    this.#stepFrom = this.#run.now;
+    this.#begin();
+  }
+
+  stepBack(): Promise<void> {
+    return this.#jump(() => this.#run.stepBack());
+  }
+
+  /** @param moment virtual ms */
+  goTo(moment: number): Promise<void> {
+    return this.#jump(() => this.#run.goTo(moment));
+  }
+
+  /** Does something now, without stopping the run. */
+  async act(command: Command): Promise<void> {
+    try {
+      await this.#do(() => this.#run.act(command));
+      this.#listener.refused('');
+    } catch (error) {
+      // Its class is another one if it comes from a worker.
+      const { name, why, message } = error as UserError;
+      if (name !== 'UserError') throw error;
+      this.#listener.refused(why ?? message);
+    }
+  }
+
+  async #jump(go: () => Promise<void>): Promise<void> {
+    this.isPlaying = false;
+    await this.#do(go);
+    this.#listener.jumped();
+  }
+
+  async #do(task: () => Promise<void>): Promise<void> {
+    await this.#tasks.run(task);
+    this.#listener.moved();
+    this.#listener.looked();
+  }
+
+  #begin(): void {
+    this.isPlaying = true;
+    this.#lastFrame = performance.now();
+    this.#listener.moved();
+    this.#wait();
+  }
+
+  /** Waits for the next frame, unless it's already waiting. */
+  #wait(): void {
+    if (!this.isPlaying || !this.#isVisible || this.#isWaiting) return;
+    this.#isWaiting = true;
+    const play = async () => {
+      this.#isWaiting = false;
+      if (!this.isPlaying) return;
+      if (calm.matches) await this.#do(() => this.#leap());
+      else await this.#playFrame();
+      this.#wait();
+    };
+    if (calm.matches && this.#stepFrom === undefined) setTimeout(play, CALM_STEP_MS);
+    else requestAnimationFrame(play);
+  }
+
+  async #playFrame(): Promise<void> {
+    this.#listener.moved();
+    // The browser paints the frame first, which would look as if the simulation were slow.
+    await new Promise<void>(afterThisTask);
+    await this.#tasks.run(() => this.#advance());
+    if (this.isPlaying && performance.now() - this.#lookedAt < LOOK_EVERY_MS) return;
+    this.#lookedAt = performance.now();
+    await this.#do(() => this.#run.look());
+  }
+
+  async #advance(): Promise<void> {
+    // The reader might have stopped the run since this frame began.
+    if (!this.isPlaying) return;
+    const run = this.#run;
+    const began = performance.now();
+    const passed = Math.min(LONGEST_FRAME_MS, began - this.#lastFrame);
+    this.#lastFrame = began;
+    const isQuick = this.speed === 'auto' && !run.isBusy;
+    const rate = this.speed === 'auto' ? (isQuick ? QUICK : SLOW) : this.speed;
+    const to = Math.min(this.#stepEnd, run.now + passed * rate);
+    await run.advance(to, { isBusy: isQuick, withinMs: passed * MOST_TIME });
+    if (run.now >= this.#stepEnd) this.isPlaying = false;
+  }
+
+  /** A whole step at once. */
+  async #leap(): Promise<void> {
+    const run = this.#run;
+    const { now } = run;
+    await run.advance(now + LONGEST_STEP_MS, { stopAfter: now });
+    await run.advance(run.lastStop);
+    await run.look();
+    if (this.#stepFrom !== undefined) this.isPlaying = false;
+  }
+
+  /** When the current step ends, as far as is known, virtual ms. */
+  get #stepEnd(): number {
+    if (this.#stepFrom === undefined) return Number.POSITIVE_INFINITY;
+    const { lastStop } = this.#run;
+    return lastStop > this.#stepFrom ? lastStop : this.#stepFrom + LONGEST_STEP_MS;
+  }
+}

@@ -1,0 +1,64 @@
+import { loadLesson } from '../../course/lessons/sessions.ts';
+import { composeFile } from '../../course/workspace/compose-folder.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import type { RunPlan } from '../../observe/playback/observer.ts';
+import type { ComposeModel } from '../../stack/compose/model.ts';
+import { readCompose } from '../../stack/compose/read-compose.ts';
+import { findLinks } from '../../stack/links.ts';
+import { withNodes } from '../../verify/pool/cluster-size.ts';
+import { inlineHtml } from '../drawing/inline.ts';
+import type { Scenario } from './figure-script.ts';
+import { peopleIn } from './people.ts';
+
+/** Everything that a page needs to tell a scenario's story. Plain JSON. */
+export interface Story
+  extends Pick<Scenario, 'actions' | 'autoplay' | 'begin' | 'requests' | 'server' | 'people'> {
+  plan: RunPlan;
+  /** HTML. */
+  question: string;
+}
+
+export async function storyOf(scenario: Scenario): Promise<Story> {
+  const { actions, autoplay, begin, requests, server, people, question } = scenario;
+  const plan = await planOf(scenario);
+  return {
+    plan,
+    actions,
+    autoplay,
+    begin,
+    requests,
+    people,
+    ...(server && { server }),
+    question: inlineHtml(question),
+  };
+}
+
+/** The course's own cluster, with the scenario's settings. */
+async function planOf({ session, nodes, people, seed, settings }: Scenario): Promise<RunPlan> {
+  const lesson = await loadLesson(session);
+  const file = composeFile(packagePath(), lesson);
+  const model = chosen(await readCompose(file, { environment: {} }), nodes);
+  const services = model.services.map(({ name, command, environment }) => {
+    const own = Object(settings[name]) as Record<string, unknown>;
+    const given = Object.entries({ ...settings, ...own }).filter(([, value]) => typeof value !== 'object');
+    const changed = Object.fromEntries(given.map(([variable, value]) => [variable, String(value)]));
+    return { name, command, environment: { ...environment, ...changed } };
+  });
+  const about = {
+    session,
+    title: lesson.title,
+    system: lesson.system,
+    runtime: 'simulated' as const,
+    project: 'page',
+    services: services.map(({ name }) => name),
+    languages: services.map(() => 'typescript'),
+    links: findLinks(model).map(({ from, to }) => [from, to] as const),
+    wired: true,
+  };
+  return { seed, services, people: peopleIn(people, services), about, routine: lesson.routine ?? [] };
+}
+
+function chosen(model: ComposeModel, nodes: Scenario['nodes']): ComposeModel {
+  if (typeof nodes === 'number') return withNodes(model, nodes);
+  return { ...model, services: model.services.filter(({ name }) => nodes.includes(name)) };
+}

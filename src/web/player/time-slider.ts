@@ -1,0 +1,48 @@
+import type { RunState } from '../../observe/playback/playback.ts';
+import type { Action } from '../../observe/playback/playthrough.ts';
+import { clientWords } from '../../observe/systems/summary.ts';
+import { element, keyed } from '../widgets/dom.ts';
+
+/** The shortest time that the line shows, virtual ms. */
+const SHORTEST_MS = 3_000;
+
+/** A line from the beginning to the latest moment, with a mark for each action. Readers can go to any moment. */
+export class TimeLine {
+  readonly body: HTMLElement;
+  readonly #slider: HTMLInputElement;
+  readonly #marks = element('ul', { 'aria-label': 'What happens' });
+
+  /** @param goTo called with a moment, virtual ms */
+  constructor(goTo: (moment: number) => void) {
+    const oninput = () => goTo(Number(this.#slider.value));
+    this.#slider = element('input', { type: 'range', min: 0, 'aria-label': 'Time', oninput });
+    this.body = element('div', { class: 'cluster-time' }, this.#slider, this.#marks);
+  }
+
+  show({ actions, now, furthest }: RunState): void {
+    const end = Math.max(SHORTEST_MS, furthest, ...actions.map(({ at }) => at));
+    this.#slider.max = String(Math.ceil(end));
+    this.#slider.value = String(Math.round(now));
+    this.#slider.setAttribute('aria-valuetext', `${(now / 1_000).toFixed(2)} seconds`);
+    keyed(
+      this.#marks,
+      actions,
+      (action) => `${actions.indexOf(action)} ${wordsOf(action)}`,
+      (action) => element('li', { title: wordsOf(action), 'data-do': action.do }, wordsOf(action)),
+      (mark, { at }) => {
+        mark.style.setProperty('--at', String(at / end));
+        mark.dataset.ahead = String(at > now);
+      },
+    );
+  }
+}
+
+/** `2.00 s: isolate node1`, or `2.10 s: POST roof=slate at node1`. */
+function wordsOf({ at, do: what, args }: Action): string {
+  const [node, method = '', path = '', body] = args;
+  const words: Record<string, string> = {
+    call: `${clientWords(method, path, body)} at ${node}`,
+    say: `${node} says "${args.slice(1).join(' ')}"`,
+  };
+  return `${(at / 1_000).toFixed(2)} s: ${words[what] ?? `${what} ${args.join(' ')}`}`;
+}

@@ -1,0 +1,78 @@
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import { latestLeader } from '../drawing/latest-leader.ts';
+import { button, element, keyed } from './dom.ts';
+
+/** Runs `verify`, or injects a fault, with the same arguments as `dsc chaos`. */
+export type Act = (what: string, args?: string[]) => void;
+
+/**
+ * Buttons for the whole cluster (verify, kill the leader, heal), and forms for partitions, loss, and delays.
+ */
+export class ClusterFaults {
+  readonly body: HTMLElement;
+  readonly #verify: HTMLButtonElement;
+  readonly #killLeader: HTMLButtonElement;
+  readonly #sides = element('span', { class: 'live-row' });
+
+  /** @param options.verify whether there's a button for `dsc verify` */
+  constructor(act: Act, { verify: canVerify = true } = {}) {
+    const verify = () => this.#verify.getAttribute('aria-disabled') !== 'true' && act('verify');
+    this.#verify = button('Verify', verify, { class: 'live-main' });
+    this.#verify.hidden = !canVerify;
+    this.#killLeader = button('Kill the leader', () => act('kill-leader'), { class: 'live-kill-leader' });
+    const cut = () => {
+      const boxes = [...this.#sides.querySelectorAll('input')];
+      const side = (checked: boolean) =>
+        boxes.filter((box) => box.checked === checked).map(({ value }) => value);
+      act('partition', [side(true).join(','), side(false).join(',')].filter(Boolean));
+    };
+    const loss = element('input', { type: 'number', min: 0, value: 30, 'aria-label': 'Loss, percent' });
+    const delay = element('input', {
+      type: 'number',
+      min: 0,
+      value: 500,
+      'aria-label': 'Delay, milliseconds',
+    });
+    this.body = element(
+      'div',
+      {},
+      row(
+        this.#verify,
+        this.#killLeader,
+        button('Heal', () => act('heal')),
+      ),
+      element(
+        'details',
+        {},
+        element('summary', {}, 'More faults'),
+        group('Partition: these nodes on one side', this.#sides, button('Partition', cut)),
+        group(
+          'All messages',
+          element('label', {}, loss, ' %'),
+          button('Lose', () => act('loss', [`${loss.value}%`])),
+          element('label', {}, delay, ' ms'),
+          button('Delay', () => act('delay', [`${delay.value}ms`])),
+        ),
+      ),
+    );
+  }
+
+  show({ nodes, run }: ClusterModel): void {
+    this.#killLeader.hidden = !nodes.some(({ role, term }) => role !== undefined && term !== undefined);
+    this.#killLeader.setAttribute('aria-disabled', String(!latestLeader(nodes)));
+    const verifying = run?.verdict === 'running';
+    this.#verify.setAttribute('aria-disabled', String(verifying));
+    this.#verify.textContent = verifying ? 'Verifying ...' : 'Verify';
+    const make = ({ name }: { name: string }) =>
+      element('label', {}, element('input', { type: 'checkbox', value: name }), ` ${name}`);
+    keyed(this.#sides, nodes, ({ name }) => name, make);
+  }
+}
+
+function group(legend: string, ...parts: HTMLElement[]): HTMLElement {
+  return element('fieldset', {}, element('legend', {}, legend), row(...parts));
+}
+
+function row(...parts: HTMLElement[]): HTMLElement {
+  return element('div', { class: 'live-row' }, ...parts);
+}

@@ -1,0 +1,83 @@
+import {
+  type ClusterModel,
+  type NodeFault,
+  possibleFaults,
+  showsInState,
+  stateWords,
+} from '../../observe/model/cluster-model.ts';
+import { isBroken, signOf } from '../../observe/model/node-sign.ts';
+import type { NodeView } from '../../observe/model/node-view.ts';
+import type { Act } from './cluster-faults.ts';
+import { button, element, keyed, showButtons, write } from './dom.ts';
+
+const FAULTS: Record<NodeFault, string> = {
+  restart: 'Restart',
+  resume: 'Resume',
+  kill: 'Kill',
+  pause: 'Pause',
+  isolate: 'Isolate',
+};
+
+/** The nodes on a wire, each with its symbol, its state in words, and the buttons for its faults. */
+export class NodeCards {
+  readonly list = element('ul', { class: 'live-nodes' });
+  readonly #act: Act;
+
+  constructor(act: Act) {
+    this.#act = act;
+  }
+
+  show(model: ClusterModel): void {
+    const make = ({ name }: NodeView) => this.#card(name);
+    keyed(
+      this.list,
+      model.nodes,
+      ({ name }) => name,
+      make,
+      (card, node) => update(card, node, model),
+    );
+  }
+
+  #card(name: string): HTMLElement {
+    const buttons = Object.entries(FAULTS).map(([fault, label]) =>
+      button(label, () => this.#act(fault, [name]), {
+        'data-fault': fault,
+        'aria-label': `${label} ${name}`,
+      }),
+    );
+    return element(
+      'li',
+      { class: 'live-node' },
+      element(
+        'div',
+        { class: 'live-what' },
+        element('strong', {}, name),
+        ' ',
+        element('span', { class: 'live-state' }),
+        element('div', { class: 'live-faint live-details' }),
+        element('div', { class: 'live-fault' }),
+      ),
+      element('div', { class: 'live-row' }, ...buttons),
+    );
+  }
+}
+
+function update(card: HTMLElement, node: NodeView, model: ClusterModel): void {
+  const { role, cut } = signOf(node, model.faults);
+  card.querySelector('strong')!.className = `role ${role}${cut ? ' cut' : ''}`;
+  const next = model.nodes[model.nodes.indexOf(node) + 1];
+  card.classList.toggle('broken', next !== undefined && isBroken(node, next, model.faults));
+  const own = model.faults.filter((fault) => fault.nodes.includes(node.name) && !showsInState(fault));
+  const texts = [stateWords(node), details(node), own.map(({ what }) => what).join('; ')];
+  for (const [index, part] of ['.live-state', '.live-details', '.live-fault'].entries()) {
+    write(card.querySelector(part)!, texts[index]!);
+  }
+  const possible: string[] = possibleFaults(model, node);
+  showButtons(card, ({ dataset }) => possible.includes(dataset.fault!));
+}
+
+/** `leader · term 5`: what the node says about itself. */
+function details({ status, role, term, more }: NodeView): string {
+  if (status !== 'running') return '';
+  return [role, term !== undefined && `term ${term}`, ...(more ?? [])].filter(Boolean).join(' · ');
+}

@@ -1,0 +1,359 @@
+import { type ClusterModel, isLost, type Mark, stateWords } from '../../observe/model/cluster-model.ts';
+import type { MessageEvent } from '../../observe/model/events.ts';
+import { signOf } from '../../observe/model/node-sign.ts';
+import type { NodeView } from '../../observe/model/node-view.ts';
+import { drawCross, drawSign, SIGN_RADIUS } from './sign-drawing.ts';
+
+/** How much of the past the diagram shows by default, ms. */
+export const WINDOW_MS = 6_000;
+
+const LANE_PX = 40;
+const TOP_PX = 18;
+const BOTTOM_PX = 18;
+const NAMES_PX = 88;
+/**
+ * The maximum number of arrows. With more, the diagram is unreadable, and drawing takes CPU time from the
+ * cluster.
+ */
+const MOST_ARROWS = 1_200;
+
+type Status = NodeView['status'];
+
+/** The states that a node's line can show, and the likely state before each. */
+const BEFORE: Partial<Record<Mark['kind'], Status>> = {
+  exited: 'running',
+  paused: 'running',
+  absent: 'running',
+  running: 'exited',
+};
+
+/** Turns epoch ms, or the name of a node, into a position on the canvas, px. */
+type Scale<Value> = (value: Value) => number;
+type Point = [number, number];
+
+/**
+ * Draws nodes as lines, messages as arrows, and faults and deaths as marks, with time running to the right.
+ * Nothing depends on color alone: requests are solid, responses are dashed, and lost messages end in a cross.
+ */
+export class SpaceTime {
+  readonly #canvas: HTMLCanvasElement;
+  readonly #context: CanvasRenderingContext2D;
+  readonly #windowMs: number;
+  readonly #clients: readonly string[];
+  #colors = {
+    text: '',
+    faint: '',
+    line: '',
+    wrong: '',
+    leader: '',
+    outline: '',
+    follower: '',
+    dead: '',
+    cut: '',
+  };
+  #font = '';
+
+  /**
+   * @param windowMs how much of the past it shows, ms
+   * @param clients those that have a line even while they say nothing
+   */
+  constructor(canvas: HTMLCanvasElement, windowMs = WINDOW_MS, clients: readonly string[] = []) {
+    this.#windowMs = windowMs;
+    this.#clients = clients;
+    this.#canvas = canvas;
+    this.#context = canvas.getContext('2d')!;
+    this.#readStyle();
+    const theme = new MutationObserver(() => this.#readStyle());
+    theme.observe(document.documentElement, { attributeFilter: ['class'] });
+  }
+
+  #readStyle(): void {
+    const style = getComputedStyle(this.#canvas);
+    const read = (name: string) => style.getPropertyValue(name).trim();
+    this.#colors = {
+      text: read('--fg'),
+      faint: read('--muted'),
+      line: read('--dsc-line'),
+      wrong: read('--dsc-wrong'),
+      leader: read('--leader'),
+      outline: read('--leader-outline'),
+      follower: read('--follower'),
+      dead: read('--dead'),
+      cut: read('--cut'),
+    };
+    this.#font = `12px ${style.fontFamily}`;
+  }
+
+  /**
+   * @param model the nodes, messages, and marks to draw
+   * @param now the time at the right edge, epoch ms
+   * @param moment the time to mark in a replay, epoch ms
+   */
+  draw(model: ClusterModel, now: number, moment?: number): void {
+    const lanes = this.#lanes(model, now);
+    const width = this.#canvas.clientWidth;
+    const height = TOP_PX + lanes.length * LANE_PX + BOTTOM_PX;
+    if (width === 0) return;
+    this.#fit(width, height);
+    const context = this.#context;
+    context.clearRect(0, 0, width, height);
+    context.font = this.#font;
+    const scale = (width - NAMES_PX - 12) / this.#windowMs;
+    const x = (at: number) => NAMES_PX + (at - (now - this.#windowMs)) * scale;
+    const y = (name: string) => TOP_PX + (lanes.indexOf(name) + 0.5) * LANE_PX;
+    this.#axis(moment ?? now, x, height);
+    for (const name of lanes) this.#lane(model, name, y(name), x, now);
+    context.save();
+    context.beginPath();
+    context.rect(NAMES_PX, 0, x(now) - NAMES_PX, height);
+    context.clip();
+    const seen = model.messages.filter(({ sentAt, respondedAt, from, to }) => {
+      const visible = (respondedAt ?? sentAt) > now - this.#windowMs && sentAt <= now;
+      return visible && lanes.includes(from) && lanes.includes(to);
+    });
+    const every = Math.ceil(seen.length / (MOST_ARROWS / 2));
+    const routine = seen.filter(isPlainRoutine);
+    this.#routine(
+      routine.filter(({ seq }) => seq % every === 0),
+      x,
+      y,
+    );
+    for (const message of seen) {
+      if (isPlainRoutine(message)) continue;
+      const plain = message.outcome === 'responded' && message.faults.length === 0;
+      if (!plain || message.seq % every === 0) this.#message(message, x, y, now);
+    }
+    context.restore();
+    for (const mark of model.marks) {
+      if (mark.at > now - this.#windowMs && mark.at <= now) {
+        this.#mark(
+          mark,
+          x(mark.at),
+          mark.node && lanes.includes(mark.node) ? y(mark.node) : undefined,
+          height,
+        );
+      }
+    }
+    if (moment !== undefined) this.#moment(x(moment), height);
+  }
+
+  #lanes(model: ClusterModel, now: number): string[] {
+    const names = model.nodes.map(({ name }) => name);
+    const others = new Set(this.#clients);
+    for (const { sentAt, from, to } of model.messages) {
+      if (sentAt < now - this.#windowMs) continue;
+      for (const name of [from, to]) if (name && !names.includes(name)) others.add(name);
+    }
+    return [...[...others].sort().slice(0, 4), ...names];
+  }
+
+  /** Scales the canvas for high-resolution screens. */
+  #fit(width: number, height: number): void {
+    const ratio = Math.min(window.devicePixelRatio || 1, 2);
+    const canvas = this.#canvas;
+    if (canvas.width === Math.round(width * ratio) && canvas.height === Math.round(height * ratio)) return;
+    canvas.width = Math.round(width * ratio);
+    canvas.height = Math.round(height * ratio);
+    canvas.style.height = `${height}px`;
+    this.#context.setTransform(ratio, 0, 0, ratio, 0, 0);
+  }
+
+  /** Draws the time axis, in seconds before `zero` (epoch ms). */
+  #axis(zero: number, x: Scale<number>, height: number): void {
+    const context = this.#context;
+    context.fillStyle = this.#colors.faint;
+    context.strokeStyle = this.#colors.line;
+    context.lineWidth = 1;
+    context.textAlign = 'center';
+    for (let ago = 0; ago <= this.#windowMs; ago += this.#windowMs / 6) {
+      const at = x(zero - ago);
+      if (at < NAMES_PX) break;
+      context.globalAlpha = 0.5;
+      stroke(context, [at, TOP_PX - 4], [at, height - BOTTOM_PX]);
+      context.globalAlpha = 1;
+      const seconds = Math.round(ago / 100) / 10;
+      if (ago < this.#windowMs) context.fillText(ago === 0 ? '0 s' : `-${seconds} s`, at - 6, height - 4);
+    }
+  }
+
+  #lane(model: ClusterModel, name: string, y: number, x: Scale<number>, now: number): void {
+    const context = this.#context;
+    const node = model.nodes.find((candidate) => candidate.name === name);
+    const leads = node?.role === 'leader';
+    const runs = !node || node.status === 'running';
+    const left = 2 * SIGN_RADIUS + 6;
+    context.fillStyle = this.#colors.text;
+    context.textAlign = 'left';
+    context.font = leads && runs ? `bold ${this.#font}` : this.#font;
+    context.fillText(name, left, y - 1, NAMES_PX - left - 4);
+    context.font = this.#font.replace('12px', '10.5px');
+    context.fillStyle = this.#colors.faint;
+    const words = node ? (runs ? (node.role ?? '') : stateWords(node)) : '';
+    context.fillText(words, left, y + 12, NAMES_PX - left - 4);
+    context.font = this.#font;
+    if (node) drawSign(context, signOf(node, model.faults), [SIGN_RADIUS + 1, y - 5], this.#colors);
+    const elected = model.marks.findLast((mark) => mark.node === name && mark.kind === 'leader')?.at ?? 0;
+    for (const { from, to, status } of this.#stretches(model, name, now)) {
+      const alive = status === 'running';
+      context.setLineDash(alive ? [] : [2, 5]);
+      context.strokeStyle = alive ? this.#colors.line : this.#colors.dead;
+      context.lineWidth = 1.5;
+      stroke(context, [Math.max(NAMES_PX, x(from)), y], [x(to), y]);
+      if (!alive || !leads || elected > to) continue;
+      for (const [color, width] of [
+        [this.#colors.outline, 5],
+        [this.#colors.leader, 3],
+      ] as const) {
+        context.strokeStyle = color;
+        context.lineWidth = width;
+        stroke(context, [Math.max(NAMES_PX, x(Math.max(from, elected))), y], [x(to), y]);
+      }
+    }
+    context.setLineDash([]);
+  }
+
+  /** When each of the node's states began and ended, according to its marks. */
+  #stretches({ marks, nodes }: ClusterModel, name: string, now: number) {
+    const changes = marks.filter(({ node, kind, at }) => node === name && kind in BEFORE && at <= now);
+    const node = nodes.find((candidate) => candidate.name === name);
+    let last = {
+      from: now - this.#windowMs,
+      to: now,
+      status: changes[0] ? BEFORE[changes[0].kind] : (node?.status ?? 'running'),
+    };
+    const stretches = [last];
+    for (const { at, kind } of changes) {
+      const status = kind as Status;
+      if (at < last.from) last.status = status;
+      else {
+        last.to = at;
+        last = { from: at, to: now, status };
+        stretches.push(last);
+      }
+    }
+    return stretches;
+  }
+
+  /** Draws all routine messages at once, because there are so many: faint, and without responses. */
+  #routine(messages: readonly MessageEvent[], x: Scale<number>, y: Scale<string>): void {
+    const context = this.#context;
+    context.beginPath();
+    for (const { from, to, sentAt, deliveredAt } of messages) {
+      if (deliveredAt === null) continue;
+      const [x1, y1, x2, y2] = [x(sentAt), y(from), x(deliveredAt), y(to)] as const;
+      const back = y2 > y1 ? -5 : 5;
+      context.moveTo(x1, y1);
+      context.lineTo(x2, y2);
+      context.moveTo(x2 - 2.5, y2 + back);
+      context.lineTo(x2, y2);
+      context.lineTo(x2 + 2.5, y2 + back);
+    }
+    context.globalAlpha = 0.5;
+    context.lineWidth = 1;
+    context.strokeStyle = this.#colors.follower;
+    context.stroke();
+    context.globalAlpha = 1;
+  }
+
+  #message(message: MessageEvent, x: Scale<number>, y: Scale<string>, now: number): void {
+    const context = this.#context;
+    const { from, to, sentAt, deliveredAt, respondedAt, returnedAt, dueAt, outcome } = message;
+    const harmed = isHarmed(message);
+    context.lineWidth = 1.5;
+    const lost = isLost(message) && deliveredAt === null;
+    context.strokeStyle = harmed ? this.#colors.wrong : this.#colors.follower;
+    if (lost) this.#lost([x(sentAt), y(from)], [x(sentAt + 60), y(to)]);
+    else if (deliveredAt !== null) this.#arrow([x(sentAt), y(from)], [x(deliveredAt), y(to)], true);
+    else {
+      // It's somewhere on its way. If nothing says when it arrives, it's drawn as if it arrived now.
+      const way = dueAt === undefined ? 1 : Math.min(1, (now - sentAt) / (dueAt - sentAt));
+      this.#arrow([x(sentAt), y(from)], [x(now), y(from) + way * (y(to) - y(from))], false);
+    }
+    if (outcome === 'response-lost') {
+      const at = respondedAt ?? deliveredAt ?? sentAt;
+      this.#lost([x(at), y(to)], [x(at + 60), y(from)]);
+    } else if (returnedAt !== null && returnedAt <= now) {
+      context.setLineDash([3, 3]);
+      context.strokeStyle = harmed ? this.#colors.wrong : this.#colors.faint;
+      this.#arrow([x(respondedAt ?? returnedAt), y(to)], [x(returnedAt), y(from)], true);
+      context.setLineDash([]);
+    }
+  }
+
+  #arrow([x1, y1]: Point, [x2, y2]: Point, arrived: boolean): void {
+    const context = this.#context;
+    stroke(context, [x1, y1], [x2, y2]);
+    if (!arrived) return;
+    const turn = Math.atan2(y2 - y1, x2 - x1);
+    context.save();
+    context.translate(x2, y2);
+    context.rotate(turn);
+    context.fillStyle = context.strokeStyle;
+    context.beginPath();
+    context.moveTo(0, 0);
+    context.lineTo(-6, -2.5);
+    context.lineTo(-6, 2.5);
+    context.fill();
+    context.restore();
+  }
+
+  #lost([x1, y1]: Point, [x2, y2]: Point): void {
+    const context = this.#context;
+    // Ends the arrow just before its destination. An arrow that ended halfway could seem to end at a node in
+    // between.
+    const way = 1 - (0.4 * LANE_PX) / Math.abs(y2 - y1);
+    const [x, y] = [x1 + (x2 - x1) * way, y1 + (y2 - y1) * way];
+    stroke(context, [x1, y1], [x, y]);
+    drawCross(context, [x, y], 3);
+  }
+
+  /** @param y the position of the node's line; undefined for a mark that concerns the whole cluster */
+  #mark({ kind }: Mark, x: number, y: number | undefined, height: number): void {
+    const context = this.#context;
+    const bad = !['leader', 'running', 'healed', 'note'].includes(kind);
+    context.fillStyle = bad ? this.#colors.wrong : this.#colors.follower;
+    context.strokeStyle = context.fillStyle;
+    context.textAlign = 'center';
+    context.lineWidth = 1.5;
+    if (y === undefined) {
+      context.setLineDash([4, 3]);
+      stroke(context, [x, TOP_PX - 4], [x, height - BOTTOM_PX]);
+      context.setLineDash([]);
+      context.fillText(bad ? '⚡' : '✓', x, TOP_PX - 5);
+      return;
+    }
+    if (bad) {
+      context.lineWidth = 2.5;
+      drawCross(context, [x, y], 5);
+    } else if (kind === 'leader') {
+      drawSign(context, { role: 'leader', cut: false }, [x, y], this.#colors);
+    } else {
+      context.beginPath();
+      context.arc(x, y, 5, 0, 2 * Math.PI);
+      context.fill();
+      if (kind === 'running') context.fillText('▲', x, y - 8);
+    }
+  }
+
+  #moment(x: number, height: number): void {
+    const context = this.#context;
+    context.strokeStyle = this.#colors.text;
+    context.lineWidth = 2;
+    stroke(context, [x, 4], [x, height - BOTTOM_PX]);
+  }
+}
+
+function isHarmed(message: MessageEvent): boolean {
+  return message.faults.length > 0 || isLost(message);
+}
+
+function isPlainRoutine(message: MessageEvent): boolean {
+  return message.routine && !isHarmed(message);
+}
+
+function stroke(context: CanvasRenderingContext2D, [x1, y1]: Point, [x2, y2]: Point): void {
+  context.beginPath();
+  context.moveTo(x1, y1);
+  context.lineTo(x2, y2);
+  context.stroke();
+}

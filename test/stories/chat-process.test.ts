@@ -1,7 +1,0 @@
-import { learnerStory, mixedCluster } from '../support/learner-story.ts';
-
-learnerStory(6, 'py', 'process');
-mixedCluster(6, 'py', 'process');
-learnerStory(7, 'ts', 'process');
-mixedCluster(7, 'ts,py', 'process');
-mixedCluster(7, 'py,ts', 'process');

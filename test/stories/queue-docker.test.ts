@@ -1,5 +1,0 @@
-import { learnerStory, mixedCluster } from '../support/learner-story.ts';
-
-learnerStory(2, 'ts', 'docker');
-mixedCluster(1, 'ts,ts,py', 'docker');
-mixedCluster(2, 'py,ts', 'docker');

@@ -1,7 +1,0 @@
-import { learnerStory, mixedCluster } from '../support/learner-story.ts';
-
-learnerStory(3, 'py', 'docker');
-learnerStory(4, 'ts', 'docker');
-mixedCluster(4, 'ts,py', 'docker');
-learnerStory(5, 'py', 'docker');
-mixedCluster(5, 'py,ts', 'docker');
