@@ -54,7 +54,7 @@ export default defineConfig({
       {
         // Every session, language and runtime, and Raft on live nodes: longer than `npm test` may take.
         test: {
-          name: 'stories',
+          name: 'e2e',
           setupFiles,
           include: ['test/e2e/**/*.test.ts'],
           testTimeout: 240_000,

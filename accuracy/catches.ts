@@ -1,6 +1,6 @@
 import { deriveTree } from '../src/course/derive/derive-tree.ts';
 import { exerciseFile, LANGUAGES } from '../src/course/lessons/languages.ts';
-import type { Promised } from '../src/verify/check.ts';
+import type { Property } from '../src/verify/check.ts';
 import type { FunctionCheck } from '../src/verify/functions/function-check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../src/verify/load-checks.ts';
@@ -43,7 +43,7 @@ export async function leadsOf(session: number, catches: Catches): Promise<Map<st
 
 function leadOf(
   mutant: Of<Mutant>,
-  failure: FunctionCheck | Promised,
+  failure: FunctionCheck | Property,
   functions: readonly FunctionCheck[],
   files: ReadonlyMap<string, string>,
 ): Lead | undefined {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { RuntimeName } from '../src/stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../src/stack/session-stack.ts';
-import type { Check, Promised } from '../src/verify/check.ts';
+import type { Check, Property } from '../src/verify/check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../src/verify/load-checks.ts';
 import { type SimulatedOptions, verifySimulated } from '../src/verify/pool/verify-simulated.ts';
@@ -45,7 +45,7 @@ let clusters = 0;
  */
 export function verifySolution(options: VerifySolutionOptions): Promise<VerifyResult> {
   const { session, languages, runtime, only, inputs } = options;
-  const isWanted = ({ id }: Promised) => only === undefined || [only].flat().includes(id);
+  const isWanted = ({ id }: Property) => only === undefined || [only].flat().includes(id);
   return withCode(options, async (code, home) => {
     const run = {
       ...code,

@@ -197,7 +197,7 @@ async function open(browser: Browser, address: string): Promise<Page> {
     };
   });
   await page.goto(address);
-  await page.locator('#live-panel .live-node').first().waitFor();
+  await page.locator('#live-panel .ui-node').first().waitFor();
   return page;
 }
 

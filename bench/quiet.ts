@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { median } from './median.ts';
 
 /** A run is disturbed if other machines took more than this share of the CPU time. */
-const MOST_STOLEN = 0.03;
+const MAX_STOLEN_SHARE = 0.03;
 
 /** How many disturbed runs are repeated. */
 const SPARE_RUNS = 2;
@@ -21,7 +21,7 @@ export interface Measured {
  */
 export async function quietMedian(runs: number, measure: () => Promise<number>): Promise<Measured> {
   const all: { ms: number; stolen: number }[] = [];
-  const quiet = () => all.filter(({ stolen }) => stolen <= MOST_STOLEN).length;
+  const quiet = () => all.filter(({ stolen }) => stolen <= MAX_STOLEN_SHARE).length;
   while (quiet() < runs && all.length < runs + SPARE_RUNS) {
     const before = cpuTicks();
     const ms = await measure();

@@ -186,7 +186,7 @@ async function live(): Promise<void> {
 async function book(): Promise<void> {
   const { bookSource, findMdbook } = await import('../src/book/mdbook/mdbook.ts');
   const { listPages } = await import('../src/book/pages/list-pages.ts');
-  const { BUILD_CACHE, preprocess } = await import('../src/book/mdbook/prepare-book.ts');
+  const { BUILD_CACHE, prepareBook } = await import('../src/book/mdbook/prepare-book.ts');
   const mdbook = await findMdbook(console.error);
   const folder = await mkdtemp(join(tmpdir(), 'dsc-bench-book-'));
   const build = (source: string) => timed(mdbook, ['build', source, '--dest-dir', join(folder, 'out')]);
@@ -210,7 +210,7 @@ async function book(): Promise<void> {
     const edited = items.find(({ Chapter }) => Chapter.path.includes('03-queue-system'))!.Chapter;
     const source = edited.content;
     const context = { root: bookSource(), config: {}, renderer: 'html', mdbook_version: '' };
-    await preprocess(context, { items });
+    await prepareBook(context, { items });
     for (const { Chapter } of items) await writeFile(join(plain, 'src', Chapter.path), Chapter.content);
     const pairs: [number, number][] = [];
     build(ours);

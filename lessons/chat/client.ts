@@ -1,4 +1,4 @@
-import type { Frame, Line, Trial } from '../../src/verify/check.ts';
+import type { ClientSocket, Frame, Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import { label, runs } from './label.ts';
@@ -37,13 +37,13 @@ export interface ConnectOptions {
 /** A user's connection. It sends heartbeats, and checks that messages arrive in the promised order. */
 export class ChatClient {
   readonly user: string;
-  readonly line: Line;
+  readonly line: ClientSocket;
   readonly #trial: Trial;
   readonly #views: Views;
   readonly #mayBeMissed: boolean;
   #beat: NodeJS.Timeout | undefined;
 
-  private constructor(trial: Trial, user: string, line: Line, mayBeMissed: boolean) {
+  private constructor(trial: Trial, user: string, line: ClientSocket, mayBeMissed: boolean) {
     this.#trial = trial;
     this.#mayBeMissed = mayBeMissed;
     this.user = user;
@@ -86,7 +86,7 @@ export class ChatClient {
     return line && ChatClient.#begin(trial, user, options, line);
   }
 
-  static #begin(trial: Trial, user: string, options: ConnectOptions, line: Line): ChatClient {
+  static #begin(trial: Trial, user: string, options: ConnectOptions, line: ClientSocket): ChatClient {
     const { silent = false, mayBeMissed = false } = options;
     const client = new ChatClient(trial, user, line, mayBeMissed);
     if (!silent) client.#startBeating();
@@ -349,7 +349,12 @@ export class ChatClient {
 }
 
 /** Waits until the server closes a connection, with this code. `expected` is the promise. */
-export async function expectClosed(trial: Trial, line: Line, code: number, expected: string): Promise<void> {
+export async function expectClosed(
+  trial: Trial,
+  line: ClientSocket,
+  code: number,
+  expected: string,
+): Promise<void> {
   const ended = await trial.eventually(expected, () => line.ended, { withinMs: WITHIN_MS });
   trial.expect(ended.code === code, { expected, seen: `it was closed with ${ended.code}` });
 }

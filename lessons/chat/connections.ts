@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import {
   type Answer,
   type Call,
+  type CallResults,
   create,
   fake,
-  type Outcome,
   resultsOf,
   type Scenario,
 } from '../../src/verify/functions/scenario.ts';
@@ -99,7 +99,7 @@ export const looks = ({ windows, rooms }: Cast): Call[] => [
 ];
 
 /** Sorts lists of rooms and members, because the contract doesn't specify their order, and rounds times to seconds. */
-export function comparableResults(outcome: Outcome): any[] {
+export function comparableResults(outcome: CallResults): any[] {
   return resultsOf(outcome).map((result: any) => {
     if (typeof result.returned === 'number') return { returned: Math.round(result.returned / 1_000) };
     return Array.isArray(result.returned) ? { returned: result.returned.toSorted() } : result;
@@ -107,7 +107,7 @@ export function comparableResults(outcome: Outcome): any[] {
 }
 
 /** The calls of these fakes, sorted, and without any extra arguments that callbacks get. */
-export function callsOf({ fakes }: Outcome, ...names: string[]): string[] {
+export function callsOf({ fakes }: CallResults, ...names: string[]): string[] {
   const calls = fakes.filter(({ name }) => names.some((each) => name.startsWith(each)));
   return calls
     .map(({ name, args }) => `${name}: ${args.slice(0, name === 'announce' ? 2 : 1).join(', ')}`)

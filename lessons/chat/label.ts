@@ -11,7 +11,7 @@ export function label(frame: any): string {
       return `joined ${roomId} at #${frame.sequenceNumber}, history: ${span(frame.messages)}`;
     case 'message':
       return message
-        ? `message ${said(message)}`
+        ? `message ${messageLabel(message)}`
         : `message ${quoted(frame.content)} (${clientMessageId}) to ${roomId}`;
     case 'ack':
       return `ack ${clientMessageId} as #${message?.sequenceNumber}`;
@@ -40,7 +40,7 @@ function span(messages: unknown): string {
   return Array.isArray(messages) ? runs(messages.map((each) => each?.sequenceNumber)) : 'none';
 }
 
-function said({ sequenceNumber, content, userId, roomId }: any): string {
+function messageLabel({ sequenceNumber, content, userId, roomId }: any): string {
   return `#${sequenceNumber} ${quoted(content)} from ${userId} in ${roomId}`;
 }
 

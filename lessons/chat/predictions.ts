@@ -53,12 +53,12 @@ export function chatPredictions(serverOfBob: number): Predict {
         },
       ],
       async measure(fault) {
-        const said: string[] = [];
+        const contents: string[] = [];
         let isOver = false;
         const talk = async () => {
           while (!isOver) {
-            const text = `${said.length + 1} (${cluster.id})`;
-            said.push(text);
+            const text = `${contents.length + 1} (${cluster.id})`;
+            contents.push(text);
             alice.send(text);
             await cluster.elapse(SAY_EVERY_MS);
           }
@@ -74,13 +74,13 @@ export function chatPredictions(serverOfBob: number): Predict {
         await talking;
         await settle(() => alice.isSettled);
         await cluster.elapse(LAST_MESSAGES_MS);
-        const got = said.filter((text) => heard.has(text)).length;
+        const got = contents.filter((text) => heard.has(text)).length;
         return [
           outage,
           { option: online ? 0 : 1, measured: online ? 'yes' : 'no' },
           {
-            option: got === 0 ? 0 : got < said.length ? 1 : 2,
-            measured: `${got} of ${said.length} messages`,
+            option: got === 0 ? 0 : got < contents.length ? 1 : 2,
+            measured: `${got} of ${contents.length} messages`,
           },
         ];
       },

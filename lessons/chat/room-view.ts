@@ -36,7 +36,7 @@ export class Views {
   readonly #rooms = new Map<string, RoomView>();
   readonly #frames: readonly Frame[];
   /** By room: the `after` of each join that has no response yet, in order. */
-  readonly #asked = new Map<string, (number | undefined)[]>();
+  readonly #requested = new Map<string, (number | undefined)[]>();
   #read = 0;
 
   constructor(frames: readonly Frame[]) {
@@ -44,7 +44,7 @@ export class Views {
   }
 
   asked(roomId: string, after: number | undefined): void {
-    this.#asked.set(roomId, [...(this.#asked.get(roomId) ?? []), after]);
+    this.#requested.set(roomId, [...(this.#requested.get(roomId) ?? []), after]);
   }
 
   of(roomId: string): RoomView {
@@ -53,7 +53,8 @@ export class Views {
   }
 
   #take(body: any): void {
-    if (body?.type === 'joined') this.#room(body.roomId).joined(body, this.#asked.get(body.roomId)?.shift());
+    if (body?.type === 'joined')
+      this.#room(body.roomId).joined(body, this.#requested.get(body.roomId)?.shift());
     if (body?.type === 'message') this.#room(body.message?.roomId).messages.push(body.message);
     if (body?.type === 'presence') this.#room(body.roomId).presence.push(body);
   }

@@ -2,7 +2,7 @@ import type { Trial } from '../../src/verify/check.ts';
 import { ChatClient } from './client.ts';
 import type { Server } from './servers.ts';
 
-const MOST_ROOMS = 40;
+const MAX_ROOMS = 40;
 
 /**
  * Finds a room whose messages this server numbers. The wire shows which server that is: if it's chat2, chat1
@@ -12,7 +12,7 @@ const MOST_ROOMS = 40;
  */
 export async function roomOf(trial: Trial, server: Server): Promise<{ room: string; last: number }> {
   const scout = await ChatClient.connect(trial, 'chat1', 'scout');
-  for (let n = 0; n < MOST_ROOMS; n++) {
+  for (let n = 0; n < MAX_ROOMS; n++) {
     const room = trial.unique('den');
     await scout.join(room);
     const { sequenceNumber: last } = await scout.say(room, 'which server numbers this?');
@@ -23,7 +23,7 @@ export async function roomOf(trial: Trial, server: Server): Promise<{ room: stri
     return { room, last };
   }
   return trial.inconclusive(
-    `None of ${MOST_ROOMS} rooms is numbered by ${server}.`,
+    `None of ${MAX_ROOMS} rooms is numbered by ${server}.`,
     'Consistent hashing assigns each room to one server. The other server forwards messages for it with POST /_publish.',
   );
 }

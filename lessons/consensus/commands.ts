@@ -34,8 +34,8 @@ export async function command(
         return { ...readAcknowledged(trial, response, key, value, what), node, ms: response.ms };
       }
       seen = `${node} responded with ${response ? `${response.status} ${brief(response.body)}` : 'nothing'}`;
-      const told = response?.status === 421 ? response.body?.leader : undefined;
-      node = among.includes(told) ? told : among[(among.indexOf(node) + 1) % among.length]!;
+      const leaderHint = response?.status === 421 ? response.body?.leader : undefined;
+      node = among.includes(leaderHint) ? leaderHint : among[(among.indexOf(node) + 1) % among.length]!;
       return undefined;
     },
     { seen: () => seen },
@@ -98,8 +98,8 @@ export function startCommandClients(
       believed = node;
       return true;
     }
-    const told = response?.status === 421 ? response.body?.leader : undefined;
-    believed = nodes.includes(told) ? told : undefined;
+    const leaderHint = response?.status === 421 ? response.body?.leader : undefined;
+    believed = nodes.includes(leaderHint) ? leaderHint : undefined;
     return false;
   }
   return { acknowledged, ...startClients(trial, clients, 'commands are acknowledged', send, pauseMs) };

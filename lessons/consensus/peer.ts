@@ -6,7 +6,7 @@ import type { AppendResult, LogEntry, Status } from './messages.ts';
 
 /** How many terms to skip, so that node1 can't get there by itself while the message is on its way. */
 const AHEAD = 5;
-const MOST_TRIES = 10;
+const MAX_TRIES = 10;
 
 /** A peer that speaks Raft. */
 export class RaftPeer extends Peer<LogEntry, AppendResult & { term: number }> {
@@ -39,7 +39,7 @@ export class RaftPeer extends Peer<LogEntry, AppendResult & { term: number }> {
     for (let tries = 1; ; tries++) {
       const term = (await this.status()).currentTerm + AHEAD;
       const response = await send(term);
-      if (response.term <= term || tries === MOST_TRIES) return { ...response, term };
+      if (response.term <= term || tries === MAX_TRIES) return { ...response, term };
     }
   }
 

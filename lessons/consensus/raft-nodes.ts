@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import type { Hints } from '../../src/verify/check.ts';
-import { data, given, type Outcome, type Scenario } from '../../src/verify/functions/scenario.ts';
+import { type CallResults, data, given, type Scenario } from '../../src/verify/functions/scenario.ts';
 import { int, mostly } from '../shared/inputs.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
@@ -94,8 +94,8 @@ function build(role: Role, chosen: Chosen) {
   // A leader may have committed what a majority has, or, back when it was a follower, anything before its
   // term.
   const onMajority = [last, ...matches].sort((a, b) => b - a)[majority - 1]!;
-  const mostCommitted = role === 'leader' ? Math.max(firstIndexOfTerm - 1, onMajority) : last;
-  const commitIndex = Math.min(chosen.committed, mostCommitted);
+  const maxCommitted = role === 'leader' ? Math.max(firstIndexOfTerm - 1, onMajority) : last;
+  const commitIndex = Math.min(chosen.committed, maxCommitted);
   const leader = role === 'leader' ? id : role === 'follower' && isKnown ? peers[vote % peers.length]! : null;
   // Correct solutions differ on whether a node can still vote once it knows the leader. So here, such a node
   // has already voted.
@@ -170,7 +170,7 @@ export const raftCalls = (
 export const effectsOfCall = (index: number): string => `the effects of call ${index + 1}`;
 
 /** To which nodes a node sends something in each of several calls, and whether it restarts its election timer. */
-export const viewOfCalls = ({ calls }: Outcome): unknown =>
+export const viewOfCalls = ({ calls }: CallResults): unknown =>
   Object.fromEntries(
     calls.map(({ args }, index) => {
       const { send, resetElectionTimer } = args.at(-1);
@@ -212,7 +212,7 @@ export function alsoInNewTerm(scenarios: fc.Arbitrary<Scenario>): fc.Arbitrary<S
  * What to compare after a call: its result, the node, and the effects. Fields that mean nothing in the node's
  * new role are left out.
  */
-export function raftView({ calls: [ended] }: Outcome, { calls: [call] }: Scenario): any {
+export function raftView({ calls: [ended] }: CallResults, { calls: [call] }: Scenario): any {
   const [node, effects] = [ended!.args[0], ended!.args.at(-1)];
   const {
     votes,

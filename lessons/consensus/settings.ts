@@ -25,4 +25,4 @@ export const campaigning = {
 } as const;
 
 /** For bad days: few heartbeats and small messages, so that faults have more time to do damage. */
-export const stormy = { ...electing, HEARTBEAT_MS: '100', MAX_ENTRIES_PER_APPEND: '3' } as const;
+export const underNemesis = { ...electing, HEARTBEAT_MS: '100', MAX_ENTRIES_PER_APPEND: '3' } as const;

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import type { Hints } from '../../src/verify/check.ts';
-import type { Fault, FunctionCheck } from '../../src/verify/functions/function-check.ts';
+import type { FunctionCheck, Violation } from '../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
+  type CallResults,
   create,
   fake,
-  type Outcome,
   resultsOf,
   type Scenario,
   type Special,
@@ -67,7 +67,7 @@ const PAUSES = 16;
 
 /** If there are at least this many possible pauses, ms, more than a few equal ones are hardly an accident. */
 const MANY_PAUSES = 100;
-const MOST_ALIKE = 6;
+const MAX_ALIKE = 6;
 
 /** Pauses can be rounded to whole milliseconds. */
 const ROUNDING_MS = 1;
@@ -84,7 +84,7 @@ const inStep: Hints = [
   'Every pause from half of the ceiling to all of it should be equally likely. Draw a new random number for each one.',
 ];
 
-function judgePauses({ calls }: Outcome, scenario: Scenario): Fault | undefined {
+function judgePauses({ calls }: CallResults, scenario: Scenario): Violation | undefined {
   const [failures, timing] = scenario.calls[0]!.args as [number, Timing];
   const ceiling = ceilingOf(failures, timing);
   const pauses = calls.map(({ returned }) => returned as number);
@@ -97,7 +97,7 @@ function judgePauses({ calls }: Outcome, scenario: Scenario): Fault | undefined 
   const [least, most] = [Math.min(...pauses), Math.max(...pauses)].map(Math.round) as [number, number];
   const often = pauses
     .map(Math.round)
-    .find((pause, _, all) => all.filter((each) => each === pause).length > MOST_ALIKE);
+    .find((pause, _, all) => all.filter((each) => each === pause).length > MAX_ALIKE);
   if (often !== undefined && ceiling >= 2 * MANY_PAUSES)
     return { expected, seen: `yours often returns exactly ${often}`, hints: inStep };
   if (most - least >= ceiling / 10 - ROUNDING_MS) return undefined;
@@ -127,7 +127,7 @@ const wrongClock: Hints = [
 ];
 
 /** Checks the attempts in order, and returns the first violation of the exercise's rules. */
-function judgeAttempts({ calls, fakes }: Outcome, scenario: Scenario): Fault | undefined {
+function judgeAttempts({ calls, fakes }: CallResults, scenario: Scenario): Violation | undefined {
   const [ended, meanwhile] = calls.slice(-2);
   const [send, work] = scenario.calls.slice(-2);
   const [sent, attempt, timing, deadlineMs] = send!.args as [unknown, any, Timing, number];
@@ -295,7 +295,7 @@ function judgeAttempts({ calls, fakes }: Outcome, scenario: Scenario): Fault | u
 }
 
 /** All messages of a node share its timing. */
-function judgeArguments({ calls }: Outcome, scenario: Scenario): Fault | undefined {
+function judgeArguments({ calls }: CallResults, scenario: Scenario): Violation | undefined {
   const index = scenario.calls.findLastIndex(({ of }) => of === RETRY);
   const given = scenario.calls[index]!.args.find((arg: any) => arg?.backoffBaseMs) as Timing;
   const now: Timing | undefined = calls[index]!.args.find((arg) => arg?.backoffBaseMs !== undefined);
@@ -313,7 +313,7 @@ function judgeArguments({ calls }: Outcome, scenario: Scenario): Fault | undefin
 }
 
 /** The pauses are random, so some of these messages have time for another attempt. */
-function judgeHurry({ fakes }: Outcome, scenario: Scenario): Fault | undefined {
+function judgeHurry({ fakes }: CallResults, scenario: Scenario): Violation | undefined {
   if (scenario !== amongMany || fakes.filter(({ name }) => name === HURRIED).length !== IN_A_HURRY)
     return undefined;
   return {
@@ -423,7 +423,7 @@ const sameId: Scenario = {
   }),
 };
 
-function judgeSameId(fakes: Outcome['fakes']): Fault | undefined {
+function judgeSameId(fakes: CallResults['fakes']): Violation | undefined {
   if (fakes.length <= 1) return undefined;
   return {
     expected: 'only the first message with the id "m1" should be handled',
@@ -447,7 +447,7 @@ const refusedMeanwhile: Scenario = {
 };
 
 /** A message is handled until that succeeds, and then never again. */
-function judgeHandling({ calls, fakes }: Outcome, scenario: Scenario): Fault | undefined {
+function judgeHandling({ calls, fakes }: CallResults, scenario: Scenario): Violation | undefined {
   if (scenario === sameId) return judgeSameId(fakes);
   if (scenario === refusedMeanwhile) return undefined;
   const { answers } = (scenario.given!.inbox as any).args[0] as { answers: Answer[] };
@@ -525,7 +525,7 @@ export const functions: FunctionCheck[] = [
     scenarios: fc.tuple(failures, timing).map((args) => ({
       calls: Array.from({ length: PAUSES }, () => ({ of: RETRY, name: 'backoffMs', args })),
     })),
-    fault: (outcome, scenario) => judgePauses(outcome, scenario) ?? judgeArguments(outcome, scenario),
+    violation: (outcome, scenario) => judgePauses(outcome, scenario) ?? judgeArguments(outcome, scenario),
   },
   {
     id: 'sendWithRetry',
@@ -585,7 +585,7 @@ export const functions: FunctionCheck[] = [
         };
       }),
     largest: amongMany,
-    fault: (outcome, scenario) =>
+    violation: (outcome, scenario) =>
       judgeAttempts(outcome, scenario) ?? judgeHurry(outcome, scenario) ?? judgeArguments(outcome, scenario),
   },
   {
@@ -632,7 +632,7 @@ export const functions: FunctionCheck[] = [
         }),
     ),
     largest: manyMessages,
-    fault: judgeHandling,
+    violation: judgeHandling,
     view: (outcome, scenario) => ({
       timesHandled: scenario !== refusedMeanwhile && count(outcome.fakes.map(({ args }) => args[0].id)),
       calls: resultsOf(outcome).slice(0, scenario === sameId ? 1 : undefined),

@@ -1,15 +1,15 @@
 import { isDeepStrictEqual as same } from 'node:util';
 import * as fc from 'fast-check';
 import type { Hints } from '../../src/verify/check.ts';
-import type { Fault, FunctionCheck } from '../../src/verify/functions/function-check.ts';
+import type { FunctionCheck, Violation } from '../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
+  type CallResults,
   create,
   fake,
   given,
   method,
-  type Outcome,
   resultsOf,
   type Scenario,
   systemError,
@@ -44,7 +44,7 @@ const LONG_LEASE = 1_000;
 const PAUSES = { base: 1.5, max: 5.5 };
 
 /** How many requests can arrive at the same moment. A broker can handle them one at a time. */
-const MOST_AT_ONCE = 3;
+const MAX_AT_ONCE = 3;
 
 /** Longer than what fits in a log line or a database column. */
 const LONG = Array.from({ length: 500 }, (_, n) => n).join(' ');
@@ -155,7 +155,7 @@ function requests(methods: Method[], lease = LONG_LEASE): fc.Arbitrary<Scenario>
           (name === 'fail' && at === report?.at && id !== report.id);
         // If the broker waits for the disk before it looks for a task, it finds one that has arrived meanwhile.
         const isFound = name === 'enqueue' && at === leasedAt;
-        const isCrowded = times.filter((time) => time === at).length === MOST_AT_ONCE;
+        const isCrowded = times.filter((time) => time === at).length === MAX_AT_ONCE;
         if (meetsReport || endsWithAnother || isFound || isCrowded || (isReport && at === givenAt))
           at += stepMs;
         times.push(at);
@@ -330,7 +330,7 @@ const notOnDisk: Hints = [
 ];
 
 /** A response can't leave before everything it says is on disk. */
-function judgeSync({ calls, fakes }: Outcome, scenario: Scenario): Fault | undefined {
+function judgeSync({ calls, fakes }: CallResults, scenario: Scenario): Violation | undefined {
   const { syncMs, fullAt } = diskOf(scenario);
   const appended = fakes.filter(({ name }) => name === 'append');
   for (const [index, { returned, at }] of calls.entries()) {
@@ -356,7 +356,7 @@ function judgeSync({ calls, fakes }: Outcome, scenario: Scenario): Fault | undef
 }
 
 /** Each worker has a lease of its own, and can't be told that it has more time than it really has. */
-function judgeLeases({ calls }: Outcome, scenario: Scenario): Fault | undefined {
+function judgeLeases({ calls }: CallResults, scenario: Scenario): Violation | undefined {
   const first = calls[1]?.returned?.leaseId;
   if (scenario === overtaken && first && first !== 'a:1')
     return {
@@ -386,7 +386,7 @@ function judgeLeases({ calls }: Outcome, scenario: Scenario): Fault | undefined 
   return undefined;
 }
 
-function judgeResult({ calls }: Outcome, scenario: Scenario): Fault | undefined {
+function judgeResult({ calls }: CallResults, scenario: Scenario): Violation | undefined {
   const isReplaced = scenario === reportsTwice && calls.at(-1)!.returned.at(-1).result === 'second';
   if (!isReplaced) return undefined;
   return {
@@ -418,7 +418,7 @@ function determined(all: any, syncMs: number): unknown {
   };
 }
 
-function view(outcome: Outcome, scenario: Scenario): { calls: any[]; [record: string]: unknown } {
+function view(outcome: CallResults, scenario: Scenario): { calls: any[]; [record: string]: unknown } {
   const { calls } = scenario;
   const { syncMs, fullAt } = diskOf(scenario);
   // The contract doesn't say whether a lease begins before or after the disk write.
@@ -461,8 +461,8 @@ const everyLeaseCounts: Hints = [
 
 /** @param path where the first difference is */
 function hintsFor(
-  seen: Outcome,
-  expected: Outcome,
+  seen: CallResults,
+  expected: CallResults,
   scenario: Scenario,
   [part, call]: readonly string[],
 ): Hints | undefined {
@@ -558,7 +558,7 @@ const records = fc.array(
 
 const about = {
   file: 'workqueue/broker',
-  fault: (outcome: Outcome, scenario: Scenario) =>
+  fault: (outcome: CallResults, scenario: Scenario) =>
     judgeSync(outcome, scenario) ?? judgeLeases(outcome, scenario) ?? judgeResult(outcome, scenario),
   view,
   hintsFor,

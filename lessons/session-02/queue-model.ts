@@ -6,7 +6,7 @@ import type { Task } from './queue.ts';
 
 /** How much earlier or later something can happen by the broker's clock than by dsc's, ms. */
 const MARGIN_MS = 20;
-const MOST_AT_ONCE = 3;
+const MAX_AT_ONCE = 3;
 /** JSON of every type, especially values that are easily mistaken for a missing one. */
 const VALUES = [0, '', false, null, [], 'soup', { dish: 'pasta', plates: [1, 2] }] as const;
 
@@ -63,7 +63,7 @@ export class QueueModel {
     const known = this.#tasks.length > 0;
     const steps = [
       () => this.#post(),
-      () => this.#lease(1 + below(this.#dice, MOST_AT_ONCE)),
+      () => this.#lease(1 + below(this.#dice, MAX_AT_ONCE)),
       () => this.#lease(1),
       ...(known ? [() => this.#settle(), () => this.#settle(), () => this.#settle()] : []),
       ...(known ? [() => this.#postAgain(), () => this.#revive()] : []),
@@ -104,7 +104,7 @@ export class QueueModel {
 
   /** @param count how many workers ask at the same time */
   async #lease(count: number): Promise<void> {
-    const asked = performance.now();
+    const requestedAt = performance.now();
     const workers = Array.from({ length: count }, (_, n) => `w${n + 1}`);
     const responses = await Promise.all(
       workers.map((worker) => this.#broker.call('POST', '/lease', { worker })),
@@ -129,7 +129,7 @@ export class QueueModel {
       task.status = 'processing';
       task.isVoid = false;
       task.leases.push(response.body.leaseId);
-      task.ends = this.#after(Number(this.#settings.LEASE_MS), { from: asked, by: now });
+      task.ends = this.#after(Number(this.#settings.LEASE_MS), { from: requestedAt, by: now });
       this.#unsaved.clear();
     }
   }

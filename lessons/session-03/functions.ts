@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import type { Hints } from '../../src/verify/check.ts';
-import type { Fault, FunctionCheck } from '../../src/verify/functions/function-check.ts';
+import type { FunctionCheck, Violation } from '../../src/verify/functions/function-check.ts';
 import {
   type Answer,
+  type CallResults,
   create,
   fake,
   given,
-  type Outcome,
   resultsOf,
   type Scenario,
 } from '../../src/verify/functions/scenario.ts';
@@ -24,7 +24,7 @@ function hash32(text: string): number {
 }
 
 /** The highest value of the setting VNODES. */
-const MOST_VNODES = 10_000;
+const MAX_VNODES = 10_000;
 
 const node = int(1, 11).map((number) => `node${number}`);
 const nodes = fc.uniqueArray(node, { minLength: 1, maxLength: 6 });
@@ -194,7 +194,7 @@ const coordinator = fc
   });
 
 /** No two writes of a node have the same version. */
-function judgeTwoWrites({ calls }: Outcome): Fault | undefined {
+function judgeTwoWrites({ calls }: CallResults): Violation | undefined {
   const versions = calls.flatMap(({ returned }) => returned?.version ?? []);
   if (new Set(versions).size === versions.length) return undefined;
   return {
@@ -208,7 +208,7 @@ function judgeTwoWrites({ calls }: Outcome): Fault | undefined {
 }
 
 /** Whether a write in mode ap ended before all owners that respond had confirmed it. */
-function isHasty({ calls, fakes }: Outcome, { given }: Scenario): boolean {
+function isHasty({ calls, fakes }: CallResults, { given }: Scenario): boolean {
   const write = calls.at(-2);
   const [{ peers, send }, { mode }] = (given!.coordinator as any).args;
   if (mode !== 'ap' || !write!.returned) return false;
@@ -233,7 +233,7 @@ const WHICH_STATUS: Hints = [
  * A 503 promises that nothing happened. After a 504, the write may or may not have happened, but there must be no
  * write that no client asked for.
  */
-function judgeWrite(outcome: Outcome, scenario: Scenario): Fault | undefined {
+function judgeWrite(outcome: CallResults, scenario: Scenario): Violation | undefined {
   const [write, read] = outcome.calls.slice(-2);
   const told = outcome.fakes.some(({ name, args }) => name === 'send' && args[1]?.type === 'write');
   if (write!.at === undefined) return undefined;
@@ -347,8 +347,8 @@ export const functions: FunctionCheck[] = [
     scenarios: fc
       .tuple(nodes, int(1, 12))
       .map((args) => ({ calls: [{ of: RING, name: 'buildRing', args }] })),
-    largest: { calls: [{ of: RING, name: 'buildRing', args: [['node1', 'node2'], MOST_VNODES] }] },
-    fault: ({ calls: [ended] }) => {
+    largest: { calls: [{ of: RING, name: 'buildRing', args: [['node1', 'node2'], MAX_VNODES] }] },
+    violation: ({ calls: [ended] }) => {
       const hashes: number[] = ended!.returned.map(({ hash }: any) => hash);
       const next = hashes.findIndex((hash, index) => hash < hashes[index - 1]!);
       if (next < 0) return undefined;
@@ -362,7 +362,7 @@ export const functions: FunctionCheck[] = [
       };
     },
     hintsFor: (seen, expected) => {
-      const nodesIn = ({ calls }: Outcome) => [calls[0]!.returned].flat().map((point) => point?.node);
+      const nodesIn = ({ calls }: CallResults) => [calls[0]!.returned].flat().map((point) => point?.node);
       if (isDeepStrictEqual(nodesIn(seen).sort(), nodesIn(expected).sort())) return undefined;
       return [
         'Which nodes should be on this ring, and how many points should each of them have?',
@@ -386,7 +386,7 @@ export const functions: FunctionCheck[] = [
     scenarios: fc
       .tuple(ring, key, int(1, 4))
       .map((args) => ({ calls: [{ of: RING, name: 'ownersOf', args }] })),
-    fault: ({ calls: [ended] }, { calls }) => {
+    violation: ({ calls: [ended] }, { calls }) => {
       const before = (calls[0]!.args[0] as unknown[]).length;
       const after = ended!.args[0].length;
       if (after === before) return undefined;
@@ -481,7 +481,7 @@ export const functions: FunctionCheck[] = [
         given,
         calls: [...before, { of: 'coordinator', name: 'read', args: ['x'] }],
       })),
-    fault: ({ calls }, scenario) => {
+    violation: ({ calls }, scenario) => {
       if (scenario.calls[0] !== storeUnsynced) return undefined;
       const { returned, at } = calls[1]!;
       // It's fine to wait for the disk and then return it.
@@ -533,7 +533,7 @@ export const functions: FunctionCheck[] = [
               ]
             : [write(change, 0), write({ value: 'other', deleted: false }, later)],
       })),
-    fault: (outcome, scenario) =>
+    violation: (outcome, scenario) =>
       isAlone(scenario) ? judgeWrite(outcome, scenario) : judgeTwoWrites(outcome),
     hintsFor: (seen, expected, { calls }) => {
       const [yours, ours] = [seen, expected].map(({ calls }) => calls.at(-2)!.threw);

@@ -15,9 +15,12 @@ export const predictions: Predict = async (cluster) => {
     const read = reads.flatMap(({ response }, index) => {
       return response?.status === 200 ? { node: nodes[index]!.name, value: response.body.value } : [];
     });
-    const said = read.map(({ node, value }) => `${node} says ${JSON.stringify(value)}`);
+    const responses = read.map(({ node, value }) => `${node} says ${JSON.stringify(value)}`);
     const different = new Set(read.map(({ value }) => value)).size;
-    return { option: different, measured: said.length === 0 ? 'none' : `${different}: ${said.join(', ')}` };
+    return {
+      option: different,
+      measured: responses.length === 0 ? 'none' : `${different}: ${responses.join(', ')}`,
+    };
   };
   return {
     questions: [

@@ -5,11 +5,11 @@ import type { FunctionCheck } from '../../src/verify/functions/function-check.ts
 import {
   type Answer,
   type Call,
+  type CallResults,
   create,
   data,
   fake,
   given,
-  type Outcome,
   resultsOf,
   type Scenario,
   systemError,
@@ -250,7 +250,7 @@ export const functions: FunctionCheck[] = [
       true,
       { storeMs: 1, safeMs: 900 },
     ),
-    fault: ({ calls, fakes }, scenario) => {
+    violation: ({ calls, fakes }, scenario) => {
       const [, , , isSafe] = scenario.calls[0]!.args as any[];
       const leadership = scenario.given!.leadership as any;
       const ends = { store: leadership.store.answers[0].after, isSafe: isSafe.answers[0].after };
@@ -290,7 +290,7 @@ export const functions: FunctionCheck[] = [
       return missing ? { expected: `write should call ${missing}`, seen: "yours doesn't" } : undefined;
     },
     hintsFor: (seen, expected, _scenario, [part]) => {
-      const fails = ({ calls }: Outcome) => calls.some(({ threw }) => threw);
+      const fails = ({ calls }: CallResults) => calls.some(({ threw }) => threw);
       if (part === 'calls' && fails(expected))
         return [
           "The entry is in the leader's log, but not enough nodes confirmed it. Is the write done, or not done?",
@@ -338,7 +338,7 @@ export const functions: FunctionCheck[] = [
       },
       { after: DISK_MS },
     ),
-    fault: ({ calls, fakes }, scenario) => {
+    violation: ({ calls, fakes }, scenario) => {
       const { after, throws } = diskWriteOf(scenario);
       const sent = (scenario.calls[0]!.args[2] as any).entries;
       const kept = calls.at(-1)!.returned?.length;
@@ -505,7 +505,7 @@ export const functions: FunctionCheck[] = [
               : [observe, ...['term', 'votedFor', 'role', 'leader'].map(read)],
         };
       }),
-    fault: ({ fakes }, { calls }) => {
+    violation: ({ fakes }, { calls }) => {
       if (calls[0]!.name !== 'start') return undefined;
       const [, { at: observedAt }, { at: endsAt }] = calls as [Call, Call, Call];
       if (fakes.some(({ name, at }) => name === 'call' && at > observedAt! && at < endsAt!)) return undefined;

@@ -56,10 +56,10 @@ export const experiments: Experiment[] = [
     outcome: 'With the token, the follower knew that its copy was too old for you, and asked the leader.',
     async observe(evidence) {
       const reads = (await evidence.messages()).filter(({ method }) => method === 'GET');
-      const asked = reads.findLast(
+      const request = reads.findLast(
         ({ path, status }) => path.includes('consistency=session') && status === 200,
       );
-      if (!asked) {
+      if (!request) {
         const follower =
           evidence.nodes.find(({ health }) => health?.role === 'follower') ?? evidence.nodes[0]!;
         return {
@@ -68,7 +68,7 @@ export const experiments: Experiment[] = [
           command: `dsc call ${follower.name} GET "/track?consistency=session" X-Session-Token:<token>`,
         };
       }
-      const { from, to, path, response, sentAt, returnedAt } = asked;
+      const { from, to, path, response, sentAt, returnedAt } = request;
       const { value, version } = parseJson(response) ?? {};
       const took = returnedAt === null ? '' : `, which took ${seconds(returnedAt - sentAt)}`;
       return {

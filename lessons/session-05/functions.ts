@@ -3,10 +3,10 @@ import type { FunctionCheck } from '../../src/verify/functions/function-check.ts
 import {
   type Answer,
   type Call,
+  type CallResults,
   create,
   fake,
   given,
-  type Outcome,
   resultsOf,
   type Scenario,
 } from '../../src/verify/functions/scenario.ts';
@@ -32,7 +32,7 @@ const reading = (log: unknown[], leadership: Answer[] = []) => ({
 const commit = (index: number): Call => ({ of: 'keyValues', name: 'commit', args: [index] });
 
 /** Compares only the results of reads. */
-const view = (outcome: Outcome, { calls }: Scenario) => ({
+const view = (outcome: CallResults, { calls }: Scenario) => ({
   calls: resultsOf(outcome).map((result, index) => (calls[index]!.of === 'reads' ? result : {})),
 });
 
@@ -93,7 +93,7 @@ export const functions: FunctionCheck[] = [
         };
         return { calls: [{ of: ACKNOWLEDGE, name: 'isAcknowledged', args: [leadership, index, ack] }] };
       }),
-    fault: ({ calls: [ended], fakes }, { calls }) => {
+    violation: ({ calls: [ended], fakes }, { calls }) => {
       const [leadership, index, ack] = calls[0]!.args as any[];
       const other = fakes.find(({ args }) => args[0] !== index);
       if (other)
@@ -138,7 +138,7 @@ export const functions: FunctionCheck[] = [
           ...[1, later].map((at): Call => ({ of: 'reads', name: 'eventual', args: ['x'], at })),
         ],
       })),
-    fault: ({ fakes }) => {
+    violation: ({ fakes }) => {
       const asked = fakes.find(({ name }) => ['lastLogIndex', 'isReady', 'confirm'].includes(name));
       if (!asked) return undefined;
       return { expected: "eventual shouldn't ask any other node", seen: `yours calls ${asked.name}` };
@@ -179,7 +179,7 @@ export const functions: FunctionCheck[] = [
           ].sort((a, b) => a.at! - b.at!),
         };
       }),
-    fault: ({ calls }, scenario) => {
+    violation: ({ calls }, scenario) => {
       const waited = scenario.calls.map((call, index) =>
         call.of === 'reads' ? Number(calls[index]!.at) - call.at! : 0,
       );
@@ -273,7 +273,7 @@ export const functions: FunctionCheck[] = [
           calls: [commit(Math.min(committed, entries.length)), { ...read, at: 1 }, { ...read, at: secondAt }],
         };
       }),
-    fault: ({ calls, fakes }, scenario) => {
+    violation: ({ calls, fakes }, scenario) => {
       const confirmed = fakes.filter(({ name }) => name === 'confirm');
       const confirmMs: number = (scenario.given!.term1 as any).confirm.answers[0].after;
       const isUnsure = calls.some(({ returned, at }, index) => {

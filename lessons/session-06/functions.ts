@@ -5,10 +5,10 @@ import type { FunctionCheck } from '../../src/verify/functions/function-check.ts
 import {
   type Answer,
   type Call,
+  type CallResults,
   create,
   fake,
   given,
-  type Outcome,
   type Scenario,
 } from '../../src/verify/functions/scenario.ts';
 import {
@@ -142,7 +142,7 @@ const inTheRoom = (clients: Record<string, unknown>) =>
   );
 
 /** What each member got. Slow members are left out, because it's fine if they get it first. */
-function sentIn({ fakes }: Outcome, { given, calls }: Scenario): string[] {
+function sentIn({ fakes }: CallResults, { given, calls }: Scenario): string[] {
   const published = calls.filter(({ name }) => name === 'publish');
   return published.flatMap(({ args: [, news] }, n) => {
     const { text, message } = news as ReturnType<typeof newsOf>;
@@ -160,8 +160,8 @@ function sentIn({ fakes }: Outcome, { given, calls }: Scenario): string[] {
 
 /** Help with the first thing that's wrong after somebody has joined or left. If it's what `join` or `leave` returns, there's none. */
 function hintsForLook(
-  _seen: Outcome,
-  _expected: Outcome,
+  _seen: CallResults,
+  _expected: CallResults,
   { calls }: Scenario,
   [, index]: readonly string[],
 ): Hints | undefined {

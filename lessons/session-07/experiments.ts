@@ -52,19 +52,19 @@ export const experiments: Experiment[] = [
       const lost = messages.filter(
         ({ path, outcome }) => /^\/_(deliver|subscribe)/.test(path) && outcome === 'request-lost',
       );
-      const asked = messages.findLast(
+      const request = messages.findLast(
         ({ path, response, sentAt }) =>
           path === '/_subscribe' &&
           sentAt > (lost[0]?.sentAt ?? Number.POSITIVE_INFINITY) &&
           parseJson(response)?.messages?.length > 0,
       );
-      if (asked) {
-        const { roomId, after } = parseJson(asked.body);
-        const got = parseJson(asked.response).messages.length;
+      if (request) {
+        const { roomId, after } = parseJson(request.body);
+        const got = parseJson(request.response).messages.length;
         return {
           seen: [
             `The cut stopped ${count(lost.length, 'request')} between the servers.`,
-            `Then ${asked.from} asked ${asked.to} for everything in "${roomId}" after number ${after}, and got ${count(got, 'message')}.`,
+            `Then ${request.from} asked ${request.to} for everything in "${roomId}" after number ${after}, and got ${count(got, 'message')}.`,
           ],
         };
       }

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import type { Hints } from '../../src/verify/check.ts';
-import type { Fault, FunctionCheck } from '../../src/verify/functions/function-check.ts';
+import type { FunctionCheck, Violation } from '../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
+  type CallResults,
   create,
   data,
   fake,
   given,
-  type Outcome,
   resultsOf,
   type Scenario,
   systemError,
@@ -123,7 +123,7 @@ const manyMessages = ((): Scenario => {
 const writeOf = ({ given }: Scenario): Answer => (given!.journal as any).sync.answers[0];
 
 /** Ids are random, so this compares only which results are the same message. */
-function viewOfSequence(outcome: Outcome, scenario: Scenario): { calls?: any[]; appended?: number } {
+function viewOfSequence(outcome: CallResults, scenario: Scenario): { calls?: any[]; appended?: number } {
   // judgeDisk says enough about a full disk.
   if (writeOf(scenario).throws) return {};
   const ids = new Set(outcome.calls.map(({ returned }) => returned?.id));
@@ -141,7 +141,7 @@ const notOnDisk: Hints = [
 ];
 
 /** A message is on disk once it has been appended and a later sync has ended. */
-function judgeDisk({ calls, fakes }: Outcome, scenario: Scenario): Fault | undefined {
+function judgeDisk({ calls, fakes }: CallResults, scenario: Scenario): Violation | undefined {
   const { after, throws } = writeOf(scenario);
   if (throws) {
     const told = calls.find(({ threw }) => threw?.error === 'FrameError' && threw.code !== 'internal');
@@ -287,7 +287,7 @@ function joiningAfterMany(): Scenario {
 }
 
 /** The client's next frame waits until `catchUp` has ended, so it must not end too early. */
-function judgeEnd({ calls }: Outcome, scenario: Scenario): Fault | undefined {
+function judgeEnd({ calls }: CallResults, scenario: Scenario): Violation | undefined {
   const isEarly = scenario.calls.some(({ name, args, at }, index) => {
     if (name !== 'catchUp') return false;
     const [read, send] = args.slice(3).map((each: any): Answer => each.answers[0]);
@@ -306,7 +306,7 @@ function judgeEnd({ calls }: Outcome, scenario: Scenario): Fault | undefined {
 }
 
 /** What connections say about themselves in the end. */
-function stateOf(name: string, outcome: Outcome, { calls }: Scenario): Record<string, unknown> {
+function stateOf(name: string, outcome: CallResults, { calls }: Scenario): Record<string, unknown> {
   const said = calls.flatMap((call, index) => {
     const { returned } = outcome.calls[index]!;
     return call.name === name
@@ -377,7 +377,7 @@ export const functions: FunctionCheck[] = [
         return sequencing(cast, answer, drafts, known);
       }),
     largest: manyMessages,
-    fault: judgeDisk,
+    violation: judgeDisk,
     view: viewOfSequence,
     hintsFor: (_seen, _expected, _scenario, path) => {
       if (path.at(-1) !== 'sequenceNumber') return undefined;
@@ -413,7 +413,7 @@ export const functions: FunctionCheck[] = [
         ]),
       ),
     largest: joiningAfterMany(),
-    fault: judgeEnd,
+    violation: judgeEnd,
     view: (outcome, scenario) => ({
       calls: resultsOf(outcome).map((result: any, index) => {
         if (!['catchUp', 'sendLive'].includes(scenario.calls[index]!.name)) return {};

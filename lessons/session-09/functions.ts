@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { Hints } from '../../src/verify/check.ts';
-import type { Fault, FunctionCheck } from '../../src/verify/functions/function-check.ts';
-import { data, given, type Outcome, type Scenario } from '../../src/verify/functions/scenario.ts';
+import type { FunctionCheck, Violation } from '../../src/verify/functions/function-check.ts';
+import { type CallResults, data, given, type Scenario } from '../../src/verify/functions/scenario.ts';
 import {
   afterCommitting,
   alsoInNewTerm,
@@ -124,7 +124,7 @@ const removesTooMuch: Hints = [
 ];
 
 /** Entries that the node has confirmed must never be gone from its disk, not even for a moment. */
-function replacedByItself({ calls: [ended] }: Outcome, { given }: Scenario): Fault | undefined {
+function replacedByItself({ calls: [ended] }: CallResults, { given }: Scenario): Violation | undefined {
   if (!given) return undefined;
   const again = ended!.args[0].log.find((entry: string | Entry) => {
     return typeof entry !== 'string' && `entry ${entry.index} of term ${entry.term}` in given;
@@ -163,7 +163,7 @@ function agreedOn(
   return view;
 }
 
-function viewOfAppend(outcome: Outcome, scenario: Scenario): unknown {
+function viewOfAppend(outcome: CallResults, scenario: Scenario): unknown {
   if (scenario.given) return undefined;
   const view = raftView(outcome, scenario);
   const [before, { term, data }] = scenario.calls[0]!.args as [RaftNode, Message];
@@ -248,7 +248,7 @@ const responses = fc
   });
 
 /** A heartbeat does no harm, unless every response triggers another one. That never ends. */
-function findEcho({ calls: [ended] }: Outcome, { calls: [call] }: Scenario): Fault | undefined {
+function findEcho({ calls: [ended] }: CallResults, { calls: [call] }: Scenario): Violation | undefined {
   const [node, { data: sent }, { from, term, data }] = call!.args as [RaftNode, any, any];
   const [after, effects] = [ended!.args[0], ended!.args.at(-1)];
   const isCurrent = node.state === 'leader' && term === node.currentTerm && data.success;
@@ -276,7 +276,7 @@ function onlyFor(peer: string, view: any): any {
   return view;
 }
 
-function viewOfResponse(outcome: Outcome, scenario: Scenario): unknown {
+function viewOfResponse(outcome: CallResults, scenario: Scenario): unknown {
   const [node, { data: sent }, { from, term, data }] = scenario.calls[0]!.args as [RaftNode, any, any];
   const view = onlyFor(from, raftView(outcome, scenario));
   // A message that leaves before the new entries are committed is fine. The next one says that they are.
@@ -362,7 +362,7 @@ export const functions: FunctionCheck[] = [
     chapter: 'consensus/14-log-replication.md#repairing-a-log',
     scenarios: mostly(alsoInNewTerm(appendEntries), fc.oneof(sentAgain, replacing)),
     largest: allEntries,
-    fault: replacedByItself,
+    violation: replacedByItself,
     view: viewOfAppend,
   },
   {
@@ -452,7 +452,7 @@ export const functions: FunctionCheck[] = [
     },
     chapter: 'consensus/14-log-replication.md#old-messages',
     scenarios: responses,
-    fault: findEcho,
+    violation: findEcho,
     view: viewOfResponse,
   },
   {

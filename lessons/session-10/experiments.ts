@@ -35,10 +35,10 @@ export const experiments: Experiment[] = [
             version === copies[0]?.version && JSON.stringify(value) !== JSON.stringify(copies[0].value),
         );
         if (!other) continue;
-        const said = [copies[0]!, other].map(
+        const descriptions = [copies[0]!, other].map(
           ({ node, value }) => `On ${node}, "${key}" is ${JSON.stringify(value)}.`,
         );
-        return { seen: [...said, `Both come from entry ${other.version} of the log.`] };
+        return { seen: [...descriptions, `Both come from entry ${other.version} of the log.`] };
       }
       return {
         missing: `all nodes have the same values for ${count(keys.length, 'key')}.`,

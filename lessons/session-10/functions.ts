@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import type { Hints } from '../../src/verify/check.ts';
-import type { Fault, FunctionCheck } from '../../src/verify/functions/function-check.ts';
+import type { FunctionCheck, Violation } from '../../src/verify/functions/function-check.ts';
 import {
   type Call,
+  type CallResults,
   create,
   float,
-  type Outcome,
   resultsOf,
   type Scenario,
 } from '../../src/verify/functions/scenario.ts';
@@ -111,7 +111,7 @@ const executions = (all: readonly { key: string }[]): Scenario => ({
 });
 
 /** The calls of `execute` that deleted a key. If there was no such key, nothing was deleted. */
-function deletions({ calls }: Outcome, scenario: Scenario): number[] {
+function deletions({ calls }: CallResults, scenario: Scenario): number[] {
   const keys = new Set<unknown>();
   return scenario.calls.flatMap(({ args: [command] }, index) => {
     const { result, held } = calls[index]!.returned ?? {};
@@ -127,7 +127,7 @@ function deletions({ calls }: Outcome, scenario: Scenario): number[] {
  *
  * @param deleted the calls that return the version of a key that they deleted
  */
-function viewOfMachine(outcome: Outcome, deleted: readonly number[] = []): { calls: unknown[] } {
+function viewOfMachine(outcome: CallResults, deleted: readonly number[] = []): { calls: unknown[] } {
   const calls = resultsOf(outcome).map((result: any, index) => {
     const { returned } = result;
     const held = returned?.held ?? returned;
@@ -161,7 +161,10 @@ const reading = fc
 /** A read that waits while its leader steps down. Either `becomeFollower` or `confirmReads` refuses it. */
 const waitingRead = { id: 5, readIndex: 0, round: 0 };
 
-function judgeSteppingDown({ calls: [ended] }: Outcome, { calls: [call] }: Scenario): Fault | undefined {
+function judgeSteppingDown(
+  { calls: [ended] }: CallResults,
+  { calls: [call] }: Scenario,
+): Violation | undefined {
   const [node, effects] = [ended!.args[0], ended!.args.at(-1)];
   const known = [...node.reads, ...effects.reads];
   if (known.length >= (call!.args[0] as RaftNode).reads.length) return undefined;
@@ -179,7 +182,7 @@ function withWaitingReads(check: FunctionCheck): FunctionCheck {
   return {
     ...check,
     scenarios: check.scenarios.map(whileReading),
-    fault: judgeSteppingDown,
+    violation: judgeSteppingDown,
     view: (outcome, scenario) => {
       const view: any = check.view!(outcome, scenario);
       delete view.node.reads;
@@ -254,7 +257,7 @@ interface Answered {
 const byId = (a: Answered, b: Answered) => a.id - b.id;
 
 /** A read can wait for more than it has to, but not for less. */
-function judgeRead({ calls: [ended] }: Outcome, { calls: [call] }: Scenario): Fault | undefined {
+function judgeRead({ calls: [ended] }: CallResults, { calls: [call] }: Scenario): Violation | undefined {
   const [before, id] = call!.args as [RaftNode, number];
   const [node, effects] = [ended!.args[0], ended!.args.at(-1)];
   const isRefused = effects.reads.some((read: any) => read.id === id && !read.confirmed);
@@ -416,7 +419,7 @@ export const functions: FunctionCheck[] = [
         return applications(areRepeated ? [...commands, ...lastOfEach(commands)] : commands, first);
       }),
     largest: applications(retryAfterCrowd, 0),
-    fault: ({ calls }) => {
+    violation: ({ calls }) => {
       const [first, last] = [calls[0]!, calls.at(-3)!].map(({ returned }) => [
         returned?.result,
         returned?.held,
@@ -447,7 +450,7 @@ export const functions: FunctionCheck[] = [
       .tuple(reading, int(7, 9))
       .map(([node, id]) => raftCall('reads', 'linearizableRead', node, id)),
     largest: raftCall('reads', 'linearizableRead', busyReader, 7),
-    fault: judgeRead,
+    violation: judgeRead,
   },
   {
     id: 'confirmReads',

@@ -54,11 +54,11 @@ export function startClients(
   return {
     async more(count) {
       const goal = succeeded + count;
-      const told = new Promise<void>((resolve) => waiting.set(goal, resolve));
+      const reached = new Promise<void>((resolve) => waiting.set(goal, resolve));
       const inTime = trial.eventually(`${count} more ${what}`, () => succeeded >= goal, {
         seen: () => `${succeeded - goal + count} of ${count}`,
       });
-      await Promise.race([told, inTime, running.then(() => inTime)]);
+      await Promise.race([reached, inTime, running.then(() => inTime)]);
     },
     async stop() {
       stopped = true;

@@ -102,12 +102,12 @@ export async function expectFigure3(
  */
 function expectRemembered(
   trial: Trial,
-  told: { at: number; id: string; term: number; vote: string | undefined },
+  report: { at: number; id: string; term: number; vote: string | undefined },
   statements: readonly Statement[],
 ): void {
-  const { id, term, vote } = told;
+  const { id, term, vote } = report;
   for (const { at, currentTerm, votedFor } of statements.filter((each) => each.id === id)) {
-    if (at <= told.at) continue;
+    if (at <= report.at) continue;
     const isKept = currentTerm > term || (currentTerm === term && (!vote || votedFor === vote));
     trial.expect(isKept, {
       expected: `${id} remembers what it told another node: that it was in term ${term}${vote ? `, and voted for ${vote}` : ''}`,

@@ -22,10 +22,10 @@ export interface KeyAccess {
 
 /** The node that says it leads in the highest term. */
 export async function leaderOf(cluster: ProbedCluster): Promise<Leadership | undefined> {
-  const asked = cluster.nodes.map(
+  const requests = cluster.nodes.map(
     async (name) => (await cluster.node(name).try('GET', '/health')).response?.body,
   );
-  const leaders = (await Promise.all(asked)).filter((health) => health?.role === 'leader');
+  const leaders = (await Promise.all(requests)).filter((health) => health?.role === 'leader');
   const [latest] = leaders.sort((a, b) => b.term - a.term);
   return latest && { node: latest.id, term: latest.term };
 }

@@ -3,13 +3,13 @@ import { below, type Dice, oneOf, shuffled } from './dice.ts';
 
 /** What can happen to individual requests between two nodes. */
 const MISHAPS = ['lose-request', 'lose-response', 'hold-request', 'hold-response'] as const;
-const MOST_MISHAPS = 4;
+const MAX_MISHAPS = 4;
 const LOSS = 0.3;
-const MOST_DELAY_MS = 150;
+const MAX_DELAY_MS = 150;
 /** How long to wait when asking a node whether it leads, ms. It may be paused. */
 const IMPATIENCE_MS = 20;
 
-export interface StormOptions {
+export interface NemesisOptions {
   /** Called as soon as a node is back. */
   onRestart?: (node: string) => Promise<unknown>;
   /**
@@ -23,7 +23,7 @@ export interface StormOptions {
  * Injects one random fault after another, on nodes and on the links between them. The trial's seed decides
  * which.
  */
-export class Storm {
+export class Nemesis {
   readonly #trial: Trial;
   readonly #nodes: readonly string[];
   readonly #dead = new Set<string>();
@@ -37,7 +37,7 @@ export class Storm {
   constructor(
     trial: Trial,
     nodes: readonly string[],
-    { onRestart = async () => {}, ownPath = '/' }: StormOptions = {},
+    { onRestart = async () => {}, ownPath = '/' }: NemesisOptions = {},
   ) {
     const { faults, wire } = trial;
     this.#trial = trial;
@@ -53,7 +53,7 @@ export class Storm {
       () => faults.partition(this.#halves()),
       () => faults.cut(...this.#link()),
       () => faults.loss(LOSS, this.#node()),
-      () => faults.delay(this.#dice.random() * MOST_DELAY_MS, this.#node()),
+      () => faults.delay(this.#dice.random() * MAX_DELAY_MS, this.#node()),
       () => faults.heal(),
       () => faults.heal(),
       () => {
@@ -62,12 +62,12 @@ export class Storm {
           from,
           to,
           action: oneOf(this.#dice, MISHAPS),
-          times: 1 + below(this.#dice, MOST_MISHAPS),
+          times: 1 + below(this.#dice, MAX_MISHAPS),
         });
       },
       () => {
         const [from, to] = this.#link();
-        const times = 1 + below(this.#dice, MOST_MISHAPS);
+        const times = 1 + below(this.#dice, MAX_MISHAPS);
         return wire.trap({ from, to, path: ownPath, action: 'duplicate', times });
       },
     ];
@@ -95,9 +95,11 @@ export class Storm {
   /** The node that leads in the latest term, if there is one. */
   async #leader(): Promise<string | undefined> {
     const options = { timeoutMs: IMPATIENCE_MS };
-    const asked = this.#nodes.map((node) => this.#trial.node(node).try('GET', '/health', undefined, options));
-    const said = (await Promise.all(asked)).map(({ response }) => response?.body);
-    const leaders = said.filter((health) => health?.role === 'leader');
+    const requests = this.#nodes.map((node) =>
+      this.#trial.node(node).try('GET', '/health', undefined, options),
+    );
+    const responses = (await Promise.all(requests)).map(({ response }) => response?.body);
+    const leaders = responses.filter((health) => health?.role === 'leader');
     return leaders.sort((a, b) => b.term - a.term)[0]?.id;
   }
 

@@ -4,7 +4,7 @@ import { seconds } from './reigns.ts';
 /** The time from one attempt to the next, ms. */
 const TRY_EVERY_MS = 100;
 /** How many attempts can be in progress at the same time. */
-const MOST_WAITING = 20;
+const MAX_WAITING = 20;
 
 /** Shorter gaps are normal, ms. */
 const GAP_MS = 400;
@@ -52,7 +52,7 @@ export class Attempts {
 
   async #repeat(cluster: ProbedCluster, attempt: (number: number) => Promise<boolean>): Promise<void> {
     for (let number = 0; !this.#isOver; number++) {
-      if (this.#waiting < MOST_WAITING) void this.#try(attempt(number));
+      if (this.#waiting < MAX_WAITING) void this.#try(attempt(number));
       await cluster.elapse(TRY_EVERY_MS);
     }
   }

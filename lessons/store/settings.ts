@@ -21,4 +21,4 @@ export const longBelief = {
 } as const;
 
 /** For bad days: few heartbeats, so that faults have more time to do damage. */
-export const stormy = { ...electing, HEARTBEAT_MS: '130' } as const;
+export const underNemesis = { ...electing, HEARTBEAT_MS: '130' } as const;

@@ -19,7 +19,7 @@ from simulation.entropy import Entropy
 PACKAGES = ("aiohttp.web", "websockets.asyncio.server", "websockets.asyncio.client")
 # Modules that need more CPU time than this to load (in s) aren't loaded in advance. Each node loads
 # them itself, under a watchdog.
-MOST_CPU_S = 2
+MAX_CPU_S = 2
 
 
 def load_in_advance(folder: str, modules: Sequence[str], clock: Clock, entropy: Entropy) -> None:
@@ -63,7 +63,7 @@ def _what_differs(clock: Clock, entropy: Entropy) -> object:
 def _load_module(name: str) -> None:
     """Loads a module, unless that fails or takes too long."""
     signal.signal(signal.SIGPROF, _give_up)
-    signal.setitimer(signal.ITIMER_PROF, MOST_CPU_S)
+    signal.setitimer(signal.ITIMER_PROF, MAX_CPU_S)
     try:
         importlib.import_module(name)
     except BaseException:

@@ -27,12 +27,12 @@ from simulation.identity import number_objects
 from simulation.loading import PACKAGES, forget_modules, load_in_advance
 from simulation.unsimulated import Guard
 from simulation.values import NotCallable
-from simulation.watchdog import MOST_CPU_S, Watchdog
+from simulation.watchdog import MAX_CPU_S, Watchdog
 
 _end_process = os._exit
 
 # How much CPU time one list of scenarios can take, in s. The watchdog gets the first chance, because it names the line.
-SCENARIOS_CPU_S = MOST_CPU_S + 2
+SCENARIOS_CPU_S = MAX_CPU_S + 2
 
 
 class Node:
@@ -198,7 +198,7 @@ class Node:
     def _report_endless(self, frame: FrameType | None) -> NoReturn:
         frames = [each for each in traceback.extract_stack(frame) if self._is_learners(each.filename)]
         lines = ["Traceback (most recent call last):\n", *traceback.format_list(frames)]
-        print(*lines, f"EndlessLoop: this ran for {MOST_CPU_S} s without waiting for anything", sep="")
+        print(*lines, f"EndlessLoop: this ran for {MAX_CPU_S} s without waiting for anything", sep="")
         self._exit(1)
 
     def _learners_place(self, frame: FrameType | None) -> tuple[str, int] | tuple[None, None]:

@@ -21,14 +21,14 @@ _sleep = time.sleep
 # Time between two checks of the node, in s.
 EVERY_S = 0.5
 # How much CPU time a turn can take, in s.
-MOST_CPU_S = 3
+MAX_CPU_S = 3
 # While a library computes, Python can't run this watchdog. In that case, the system ends the
 # process after this much CPU time, in s.
 LAST_CPU_S = 6
 # Windows can't do that, so the process ends after this much real time, in s.
 LAST_REAL_S = 30
 # How long a turn can take without computing before it counts as blocked, in s.
-MOST_IDLE_S = 20
+MAX_IDLE_S = 20
 IDLE_CPU_S = 0.1
 
 OnStuck = Callable[[FrameType | None], object]
@@ -78,9 +78,9 @@ class Watchdog:
             resource.setrlimit(resource.RLIMIT_CPU, (int(cpu_s) + LAST_CPU_S, hard))
         if self._channel.is_listening or self._channel.turns != self._turn:
             self._turn, self._cpu_s, self._real_s = self._channel.turns, cpu_s, real_s
-        elif cpu_s - self._cpu_s > MOST_CPU_S:
+        elif cpu_s - self._cpu_s > MAX_CPU_S:
             self._on_endless(frame)
-        elif real_s - self._real_s > MOST_IDLE_S and cpu_s - self._cpu_s < IDLE_CPU_S:
+        elif real_s - self._real_s > MAX_IDLE_S and cpu_s - self._cpu_s < IDLE_CPU_S:
             self._on_blocked(frame)
         if self._limit and cpu_s > self._limit[0]:
             self._limit[1](frame)

@@ -149,10 +149,10 @@ export async function findPython(leastMinor = LEAST_MINOR): Promise<{ path: stri
   for (const candidate of wanted ? [wanted] : CANDIDATES) {
     // Every `dsc verify` gets here, and loading execa would take longer than asking.
     const options = { env: { ...process.env, PYTHONIOENCODING: 'utf-8' }, windowsHide: true };
-    const asked = await promisify(execFile)(candidate, ['-c', PRINT_PATH_AND_VERSION], options).catch(
+    const result = await promisify(execFile)(candidate, ['-c', PRINT_PATH_AND_VERSION], options).catch(
       () => undefined,
     );
-    const [path, version] = asked?.stdout.split(/\r?\n/) ?? [];
+    const [path, version] = result?.stdout.split(/\r?\n/) ?? [];
     const [major = 0, minor = 0] = version?.split('.').map(Number) ?? [];
     if (path && version && (major > 3 || (major === 3 && minor >= leastMinor))) return { path, version };
   }

@@ -7,7 +7,7 @@ export type Health =
   | { ok: false; responded: boolean; came: string };
 
 /** How much of a wrong response to show, in characters. */
-const MOST_SHOWN = 160;
+const MAX_SHOWN = 160;
 
 const SILENCE = {
   refused: 'connection refused',
@@ -27,7 +27,7 @@ export async function askHealth(url: string, timeoutMs: number, clusterId?: stri
     const text = body.toString('utf8');
     const says = status === 200 ? parseObject(text) : undefined;
     if (says) return { ok: true, says };
-    const shown = text.replace(/\s+/g, ' ').trim().slice(0, MOST_SHOWN);
+    const shown = text.replace(/\s+/g, ' ').trim().slice(0, MAX_SHOWN);
     return { ok: false, responded: true, came: `${status} ${shown || '(no body)'}` };
   } catch (error) {
     if (!(error instanceof NoResponse)) throw error;

@@ -415,7 +415,7 @@ export class Stack {
       runtime: this.#runtime,
       service,
       url: this.url(name),
-      told: this.#runtime.toldToListen(service, this.placement),
+      configured: this.#runtime.toldToListen(service, this.placement),
       output: this.#outputs.get(name) ?? (await this.outputFromNow(name)),
     };
   }

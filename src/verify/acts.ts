@@ -1,4 +1,4 @@
-import type { Promised } from './check.ts';
+import type { Property } from './check.ts';
 import { overall, type VerifyResult } from './verdict.ts';
 
 /**
@@ -21,7 +21,7 @@ export function combineActs(simulated: VerifyResult, live: VerifyResult): Verify
 }
 
 /** Adds the promises that a result doesn't mention to those that weren't judged. */
-export function accountFor(promises: readonly Promised[], result: VerifyResult, why: string): VerifyResult {
+export function accountFor(promises: readonly Property[], result: VerifyResult, why: string): VerifyResult {
   const mentioned = new Set([...result.results, ...result.notRun, ...result.notJudged].map(({ id }) => id));
   const others = promises
     .filter(({ id }) => !mentioned.has(id))

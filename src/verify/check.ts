@@ -71,7 +71,7 @@ export interface ConnectOptions {
  * A client's WebSocket to a live node. It never goes through the wire. All its frames are kept for the
  * timeline.
  */
-export interface Line {
+export interface ClientSocket {
   /** The client's name in the timeline. */
   readonly name: string;
   readonly node: string;
@@ -184,9 +184,9 @@ export interface Waiting {
 export interface Trial {
   node(name: string): NodeClient;
   /** Opens a WebSocket. If it doesn't open, the promise is broken. It's closed when the check ends. */
-  connect(node: string, path: string, options: ConnectOptions): Promise<Line>;
+  connect(node: string, path: string, options: ConnectOptions): Promise<ClientSocket>;
   /** Like connect, but returns undefined if it doesn't open. */
-  tryConnect(node: string, path: string, options: ConnectOptions): Promise<Line | undefined>;
+  tryConnect(node: string, path: string, options: ConnectOptions): Promise<ClientSocket | undefined>;
   readonly services: readonly string[];
   readonly faults: Faults;
   readonly wire: WireView;
@@ -263,7 +263,7 @@ export interface Trial {
 export type Simulation = Pick<Trial, 'leavesOut' | 'afterMessages'>;
 
 /** A promise that a learner's code makes, and help for when it's broken. */
-export interface Promised {
+export interface Property {
   /** Unique in its session. */
   id: string;
   /** A single line in the learner's words. */
@@ -274,7 +274,7 @@ export interface Promised {
 }
 
 /** A promise of the contract, and how to find out whether the live nodes keep it. Its id is in kebab case. */
-export interface Check extends Promised {
+export interface Check extends Property {
   /**
    * How many seeds `dsc verify` tries, if the seed decides what happens to the nodes. In virtual time, that
    * takes just a moment. On live nodes, it would take minutes, so the check doesn't run there.

@@ -17,7 +17,7 @@ import {
   type VerifyResult,
 } from './verdict.ts';
 
-const MOST_ATTEMPTS = 2;
+const MAX_ATTEMPTS = 2;
 
 /**
  * Runs the checks, in order, against the live nodes. Whatever a check did to the stack is undone before the
@@ -83,7 +83,7 @@ async function runCheck(check: Check, run: Run, first: boolean): Promise<CheckRe
     run.patience.measure();
     const outcome = await attemptCheck(check, run, first || attempt > 1);
     const isOpen = outcome.verdict === 'inconclusive' || outcome.problem?.code === PORT_TAKEN;
-    if (isOpen && attempt < MOST_ATTEMPTS) continue;
+    if (isOpen && attempt < MAX_ATTEMPTS) continue;
     return {
       id: check.id,
       promise: check.promise,

@@ -18,7 +18,7 @@ import { everythingIn, readStory, runTo } from '../support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../support/rendered-book.ts';
 
 /** The most that a page's clusters can add to it, bytes with gzip. */
-const MOST_BYTES = 60_000;
+const MAX_BYTES = 60_000;
 
 let book: RenderedBook;
 
@@ -168,7 +168,7 @@ test('nothing is loaded until a cluster is near the view, and nothing runs while
   const loaded = () => asked.filter((url) => url.includes('assets/clusters'));
   expect(loaded()).toEqual([]);
   await figure(page).scrollIntoViewIfNeeded();
-  await figure(page).locator('.live-node').first().waitFor();
+  await figure(page).locator('.ui-node').first().waitFor();
   expect(loaded()).toHaveLength(3);
   await press(page, 'Run');
   await page.evaluate(() => window.scrollTo(0, 0));
@@ -182,5 +182,5 @@ test('nothing is loaded until a cluster is near the view, and nothing runs while
 test('clusters add at most 60 kB to a page', async () => {
   const bytes = await clusterBytes(book);
   expect(bytes.size).toBeGreaterThanOrEqual(7);
-  expect([...bytes].filter(([, added]) => added > MOST_BYTES)).toEqual([]);
+  expect([...bytes].filter(([, added]) => added > MAX_BYTES)).toEqual([]);
 });

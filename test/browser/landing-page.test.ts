@@ -52,7 +52,7 @@ async function open(options: BrowserContextOptions = {}): Promise<{ page: Page; 
 
 /** Waits until a node leads in this term. */
 const led = (page: Page, term: number) =>
-  page.locator('.live-node', { hasText: `leader · term ${term}` }).waitFor();
+  page.locator('.ui-node', { hasText: `leader · term ${term}` }).waitFor();
 
 test('below any path and with only the keyboard, a visitor can kill the leader and go on to the book', async () => {
   const { page, complaints } = await open();

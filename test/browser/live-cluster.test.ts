@@ -51,15 +51,15 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-const card = (name: string) => page.locator('.live-node', { has: page.getByText(name, { exact: true }) });
-const state = (name: string) => card(name).locator('.live-state').textContent();
+const card = (name: string) => page.locator('.ui-node', { has: page.getByText(name, { exact: true }) });
+const state = (name: string) => card(name).locator('.ui-state').textContent();
 
 describe('a real cluster beside the chapter', () => {
   test('a killed node is shown and announced as dead, and can be started again', async () => {
     await expect.poll(() => state('node2'), WITHIN).toBe('running');
     await page.getByRole('button', { name: 'Kill node2' }).click();
     await expect.poll(() => state('node2'), WITHIN).toBe('dead');
-    await expect.poll(() => page.locator('.live-news').textContent(), WITHIN).toContain('node2 is dead');
+    await expect.poll(() => page.locator('.ui-news').textContent(), WITHIN).toContain('node2 is dead');
     const { nodes } = json(await dsc(['status', '--json'], workspace));
     expect(nodes.find(({ name }: any) => name === 'node2').state.status).toBe('exited');
     await page.getByRole('button', { name: 'Restart node2' }).click();
@@ -114,17 +114,17 @@ describe('a real cluster beside the chapter', () => {
 
   test('the panel starts dsc verify, shows each check as it ends, and replays the failed one step by step', async () => {
     await page.getByRole('button', { name: 'Verify' }).click();
-    const failed = page.locator('.live-check[data-verdict=fail]');
+    const failed = page.locator('.ui-check[data-verdict=fail]');
     await failed.waitFor(WITHIN);
-    expect(await page.locator('.live-check[data-verdict=pass]').count()).toBeGreaterThan(0);
+    expect(await page.locator('.ui-check[data-verdict=pass]').count()).toBeGreaterThan(0);
     await page.getByRole('button', { name: 'Verify' }).waitFor(WITHIN);
     await failed.getByText('Timeline').click();
-    const shown = await failed.locator('.live-timeline [data-kind] .live-label').allTextContents();
+    const shown = await failed.locator('.ui-timeline [data-kind] .ui-label').allTextContents();
     await failed.getByRole('link', { name: 'Step through it' }).click();
     await page.getByText(/^Step \d+ of \d+/).waitFor();
 
     const { check, steps } = json(await dsc(['replay', '--json'], workspace));
-    const labels = await page.locator('.live-timeline [data-kind] .live-label').allTextContents();
+    const labels = await page.locator('.ui-timeline [data-kind] .ui-label').allTextContents();
     const told = (text: string) => text.replace(/^(lost, |fault, |response, )?(\S+( to \S+)?: )?/, '');
     expect(labels).toEqual(shown);
     expect(labels.map(told)).toEqual(steps.map(({ label }: any) => told(label)));
@@ -134,9 +134,9 @@ describe('a real cluster beside the chapter', () => {
 
     expect(await seriousViolations(page)).toEqual([]);
     // The same figure as in the chapters shows the step's message on its way.
-    const names = await page.locator('.live-replay .cluster-ring .name').allTextContents();
+    const names = await page.locator('.ui-replay .cluster-ring .name').allTextContents();
     expect(names).toEqual(expect.arrayContaining(['node1', 'node2']));
-    await page.locator('.live-replay .cluster-ring .message').waitFor();
+    await page.locator('.ui-replay .cluster-ring .message').waitFor();
     const step = () => page.getByText(/^Step \d+ of/).textContent();
     const broke = steps.findIndex(({ decisive }: any) => decisive) + 1;
     expect(await step()).toContain(`Step ${broke} of ${steps.length}`);
@@ -144,14 +144,14 @@ describe('a real cluster beside the chapter', () => {
     expect(await step()).toContain(`Step ${broke - 1} of`);
     await page.keyboard.press('Home');
     expect(await step()).toContain('Step 1 of');
-    await page.locator('.live-timeline .live-label button').first().press('Enter');
-    expect(await page.locator('.live-timeline pre').textContent()).toContain(steps[0].whole.what);
+    await page.locator('.ui-timeline .ui-label button').first().press('Enter');
+    expect(await page.locator('.ui-timeline pre').textContent()).toContain(steps[0].whole.what);
     expect(await page.locator('[aria-current=step]').count()).toBe(1);
     expect(page.url()).toContain(CHAPTER.replace(/.*\//, ''));
     await page.getByRole('link', { name: 'Back to the live cluster' }).click();
     await expect.poll(() => state('node1'), WITHIN).toBe('running');
     await page.reload();
-    const verdict = page.locator('.live-panel > header .live-verdict');
+    const verdict = page.locator('.live-panel > header .ui-verdict');
     await expect.poll(() => verdict.textContent(), WITHIN).toContain(`Seen: ${check.failure.seen}`);
     expect(await verdict.getByRole('link').getAttribute('href')).toContain(`check=${check.id}`);
     expect(complaints).toEqual([]);

@@ -153,7 +153,7 @@ describe('the panel', () => {
     const page = await read({ viewport: MEDIUM });
     await toggle(page).focus();
     await page.keyboard.press('Enter');
-    expect(await page.evaluate(() => document.activeElement?.id)).toBe('live-title');
+    expect(await page.evaluate(() => document.activeElement?.id)).toBe('ui-title');
     await page.getByRole('button', { name: 'Kill node2' }).waitFor();
     const reached: string[] = [];
     while (reached.at(-1) !== 'Pause the diagram' && reached.length < 60) {
@@ -181,7 +181,7 @@ describe('the panel', () => {
     expect(page.url()).toContain(PLAIN_PAGE);
     expect(await page.locator('#mdbook-searchbar').isVisible()).toBe(false);
     await page.keyboard.press('Escape');
-    expect(await page.evaluate(() => document.activeElement?.id)).toBe('live-toggle');
+    expect(await page.evaluate(() => document.activeElement?.id)).toBe('ui-toggle');
   });
 
   test('announces what matters: which node died, which one leads, and which check failed', async () => {
@@ -324,14 +324,14 @@ test("a page from another origin can't read or change anything, or show the book
         );
       const body = '{"do":"kill","args":["node1"]}';
       const headers = { 'content-type': 'application/json' };
-      const act = '/live/act';
+      const act = '/panel/act';
       const frame = document.createElement('iframe');
       frame.src = `${url}/introduction.html`;
       document.body.append(frame);
       await new Promise((resolve) => frame.addEventListener('load', resolve));
       return {
         page: await ask('/introduction.html'),
-        events: await ask('/live/events'),
+        events: await ask('/panel/events'),
         act: await ask(act, { method: 'POST', headers, body }),
         plain: await ask(act, { method: 'POST', body, mode: 'no-cors' }).then(() => 'sent'),
         framed: frame.contentDocument !== null,
@@ -363,8 +363,8 @@ describe('without a cluster', () => {
     const asked: string[] = [];
     page.on('request', (request) => asked.push(request.url()));
     await page.goto(`file://${join(book.folder, CHAPTER)}`);
-    expect(await page.locator('#live-toggle').count()).toBe(0);
-    expect(asked.filter((url) => url.includes('live/'))).toEqual([]);
+    expect(await page.locator('#ui-toggle').count()).toBe(0);
+    expect(asked.filter((url) => url.includes('panel/'))).toEqual([]);
     await context.close();
   });
 });

@@ -1,4 +1,4 @@
-import { learnerStory } from '../support/walkthrough.ts';
+import { walkthrough } from '../support/walkthrough.ts';
 
 // The other sessions, languages, and mixes are in test/e2e.
-learnerStory(1, 'py', 'docker');
+walkthrough(1, 'py', 'docker');

@@ -6,14 +6,14 @@ import { expect, test } from 'vitest';
 import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import type { Judged } from '../../src/verify/pool/jobs.ts';
+import type { JobResult } from '../../src/verify/pool/jobs.ts';
 import { Workers } from '../../src/verify/pool/workers.ts';
 import { dsc, json } from '../support/dsc.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { simulatedSolution } from '../support/virtual-time.ts';
 
 /** Judges a node that does something unusual when a message arrives. */
-async function judge(does: string, imports = ''): Promise<Judged> {
+async function judge(does: string, imports = ''): Promise<JobResult> {
   const change = {
     file: 'messaging/node.ts',
     by: (source: string) => `${imports} ${source.replace("case 'echo':", `case 'echo': ${does}`)}`,

@@ -55,7 +55,7 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
     const address = new URL(/http:\S+/.exec(failed.stdout)![0]);
     expect(`${address.origin}${address.pathname}`).toMatch(`${root}/fundamentals/`);
     const [run, check] = ['run', 'check'].map((name) => address.searchParams.get(name));
-    const recorded = JSON.parse(await text(`${root}/live/runs/${run}?check=${check}`));
+    const recorded = JSON.parse(await text(`${root}/panel/runs/${run}?check=${check}`));
     expect(recorded.steps.length).toBeGreaterThan(2);
     expect(json(await dsc(['replay', '--json'], workspace)).steps).toEqual(recorded.steps);
   } finally {

@@ -1,4 +1,4 @@
-import { learnerStory, mixedCluster } from '../support/walkthrough.ts';
+import { mixedCluster, walkthrough } from '../support/walkthrough.ts';
 
-learnerStory(6, 'ts', 'docker');
+walkthrough(6, 'ts', 'docker');
 mixedCluster(7, 'ts,py', 'docker');

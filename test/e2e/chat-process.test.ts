@@ -1,7 +1,7 @@
-import { learnerStory, mixedCluster } from '../support/walkthrough.ts';
+import { mixedCluster, walkthrough } from '../support/walkthrough.ts';
 
-learnerStory(6, 'py', 'process');
+walkthrough(6, 'py', 'process');
 mixedCluster(6, 'py', 'process');
-learnerStory(7, 'ts', 'process');
+walkthrough(7, 'ts', 'process');
 mixedCluster(7, 'ts,py', 'process');
 mixedCluster(7, 'py,ts', 'process');

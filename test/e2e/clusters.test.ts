@@ -71,7 +71,7 @@ test('without JavaScript and on paper, there is a picture with the story in word
     await page.goto(`file://${join(book.folder, OLD_LEADER)}`);
     if (javaScriptEnabled) {
       await figure(page).scrollIntoViewIfNeeded();
-      await figure(page).locator('.live-node').first().waitFor();
+      await figure(page).locator('.ui-node').first().waitFor();
       expect(await figure(page).locator('.cluster-still').isVisible()).toBe(false);
       await page.emulateMedia({ media: 'print' });
     }

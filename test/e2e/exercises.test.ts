@@ -14,7 +14,7 @@ import { dsc, json, type Run, TEST_ENVIRONMENT } from '../support/dsc.ts';
 const WITHIN_MS = 30_000;
 
 /** Does what learners do in an exercise. Commands are without `dsc`. */
-type Story = (run: RunDsc, workspace: string) => Promise<unknown>;
+type Walkthrough = (run: RunDsc, workspace: string) => Promise<unknown>;
 
 type RunDsc = (command: string, settings?: Record<string, string>) => Promise<Run>;
 
@@ -28,7 +28,7 @@ async function repeat(times: number, work: () => Promise<unknown>): Promise<void
 const sleep = (ms: number) => pause(ms, undefined);
 
 /** What learners do in each exercise, in the order of the session. */
-const STORIES: Readonly<Record<string, Story>> = {
+const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   '1.1': async (run) => {
     await run('chaos pause node2');
     await run(SHORT_ADD);
@@ -335,7 +335,7 @@ describe.each(await availableSessions())('session %d', async (session) => {
     for (const { name, state } of json(await run('status --json')).nodes) {
       if (state.status !== 'running') await run(`chaos restart ${name}`);
     }
-    await STORIES[exercise]!(run, workspace);
+    await WALKTHROUGHS[exercise]!(run, workspace);
     let last: Run | undefined;
     const holds = async () => {
       last = await run(`exercise ${exercise} --json`);

@@ -129,7 +129,7 @@ describe.each(RUNTIMES)('on $runtime', ({ runtime, views }) => {
         const heading = page.getByRole('heading', { name: title });
         const view = page.locator('#live-panel section', { has: heading });
         await expect.poll(() => view.textContent(), within).toMatch(shows);
-        const last = page.locator('.live-node').last();
+        const last = page.locator('.ui-node').last();
         await last.getByRole('button', { name: /^Kill/ }).click();
         await expect.poll(() => last.textContent(), within).toContain('dead');
         await last.getByRole('button', { name: /^Restart/ }).click();

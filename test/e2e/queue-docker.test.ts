@@ -1,5 +1,5 @@
-import { learnerStory, mixedCluster } from '../support/walkthrough.ts';
+import { mixedCluster, walkthrough } from '../support/walkthrough.ts';
 
-learnerStory(2, 'ts', 'docker');
+walkthrough(2, 'ts', 'docker');
 mixedCluster(1, 'ts,ts,py', 'docker');
 mixedCluster(2, 'py,ts', 'docker');

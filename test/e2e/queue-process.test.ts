@@ -1,9 +1,9 @@
-import { learnerStory, mixedCluster } from '../support/walkthrough.ts';
+import { mixedCluster, walkthrough } from '../support/walkthrough.ts';
 
-learnerStory(1, 'py', 'process');
+walkthrough(1, 'py', 'process');
 mixedCluster(1, 'ts,ts,py', 'process');
 mixedCluster(1, 'py,py,ts', 'process');
-learnerStory(2, 'ts', 'process');
-learnerStory(2, 'py', 'process');
+walkthrough(2, 'ts', 'process');
+walkthrough(2, 'py', 'process');
 mixedCluster(2, 'ts,py', 'process');
 mixedCluster(2, 'py,ts', 'process');

@@ -1,8 +1,8 @@
-import { learnerStory, mixedCluster } from '../support/walkthrough.ts';
+import { mixedCluster, walkthrough } from '../support/walkthrough.ts';
 
-learnerStory(8, 'py', 'docker');
+walkthrough(8, 'py', 'docker');
 mixedCluster(8, 'ts,py', 'docker');
-learnerStory(9, 'ts', 'docker');
+walkthrough(9, 'ts', 'docker');
 mixedCluster(9, 'py,ts', 'docker');
-learnerStory(10, 'py', 'docker');
+walkthrough(10, 'py', 'docker');
 mixedCluster(10, 'ts,py', 'docker');

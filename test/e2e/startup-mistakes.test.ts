@@ -119,7 +119,7 @@ describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s im
   let source = '';
 
   beforeAll(async () => {
-    workspace = join(await realpath(await mkdtemp(join(tmpdir(), 'dsc-story-'))), 'course');
+    workspace = join(await realpath(await mkdtemp(join(tmpdir(), 'dsc-walkthrough-'))), 'course');
     expect((await dsc([...start, '--dir', workspace], '/tmp')).exitCode).toBe(0);
     source = await readFile(join(workspace, name), 'utf8');
   });

@@ -93,9 +93,9 @@ test("with Apple's Python, a clone builds the whole book, and its clusters elect
   const page = await browser.newPage();
   await page.goto(`file://${join(clone, 'dist', 'book', ELECTION)}`);
   await figure(page).scrollIntoViewIfNeeded();
-  await figure(page).locator('.live-node').first().waitFor();
+  await figure(page).locator('.ui-node').first().waitFor();
   await press(page, 'Run');
-  await figure(page).locator('.live-details', { hasText: 'leader' }).waitFor({ timeout: 120_000 });
+  await figure(page).locator('.ui-details', { hasText: 'leader' }).waitFor({ timeout: 120_000 });
 });
 
 test('Python keeps all promises without fdatasync, and its packages install with PIP_USER', async () => {

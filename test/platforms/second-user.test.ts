@@ -117,10 +117,10 @@ describe('a running course, in a folder that everyone can read', () => {
     const { origin } = new URL(book);
     const kill = ['-H', 'content-type: application/json', '-d', '{"do":"kill","args":["node1"]}'];
     for (const root of [origin, `${origin}/${'A'.repeat(secretOf(book).length)}`]) {
-      for (const path of ['', 'introduction.html', 'live/code', 'live/program', 'live/events']) {
+      for (const path of ['', 'introduction.html', 'panel/code', 'panel/program', 'panel/events']) {
         expect(await strangerAsks(`${root}/${path}`), path).toBe('403');
       }
-      expect(await strangerAsks(`${root}/live/act`, ...kill)).toBe('403');
+      expect(await strangerAsks(`${root}/panel/act`, ...kill)).toBe('403');
     }
     expect(await strangerAsks(`${nodes.node1}/health`)).toBe('200');
     expect(await strangerAsks(book)).toBe('200');

@@ -15,10 +15,10 @@ import { play, playCommands, type Start, type Visible, visible } from '../suppor
 /** An input of a core or a state machine. */
 type Line = { start: Start } | { input: Input } | { machine: true } | { apply: LogEntry };
 
-const STORIES = packagePath('test', 'fixtures', 'dialogues');
+const DIALOGUES = packagePath('test', 'fixtures', 'dialogues');
 const SEEDS = 20;
 
-const stories = (await readdir(STORIES)).toSorted();
+const dialogues = (await readdir(DIALOGUES)).toSorted();
 
 class TypeScriptTwin {
   #node = createState('nobody', [], { currentTerm: 0, votedFor: null, log: [] });
@@ -85,16 +85,16 @@ describe.each(['typescript', 'python'] as const)('the core in %s', (language) =>
   });
   afterAll(() => twin.end());
 
-  // With -u, vitest updates the stories with what the node does now.
-  test.each(stories)('follows %s', async (name) => {
-    const file = join(STORIES, name);
-    const story = await readFile(file, 'utf8');
+  // With -u, vitest updates the dialogues with what the node does now.
+  test.each(dialogues)('follows %s', async (name) => {
+    const file = join(DIALOGUES, name);
+    const dialogue = await readFile(file, 'utf8');
     const tell = async (line: Line): Promise<any> => (await twin.tell([line]))[0];
     await tell({ machine: true });
     const played =
       name === 'state-machine.txt'
-        ? await playCommands(story, (entry) => tell({ apply: entry }))
-        : await play(story, { start: (start) => tell({ start }), step: (input) => tell({ input }) });
+        ? await playCommands(dialogue, (entry) => tell({ apply: entry }))
+        : await play(dialogue, { start: (start) => tell({ start }), step: (input) => tell({ input }) });
     await expect(played).toMatchFileSnapshot(file);
   });
 });

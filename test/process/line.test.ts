@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
-import type { Line } from '../../src/verify/check.ts';
+import type { ClientSocket } from '../../src/verify/check.ts';
 import { buildTimeline } from '../../src/verify/report/timeline.ts';
-import { frameRows, openLine, type RecordedFrame } from '../../src/verify/trial/client-socket.ts';
+import { frameRows, openClientSocket, type RecordedFrame } from '../../src/verify/trial/client-socket.ts';
 import { PromiseBroken } from '../../src/verify/verdict.ts';
 
 /** What the server received. */
@@ -43,11 +43,19 @@ afterEach(() => {
   server.close();
 });
 
-function open(name = 'alice'): Promise<Line> {
+function open(name = 'alice'): Promise<ClientSocket> {
   const { port } = server.address() as { port: number };
   const url = `http://127.0.0.1:${port}/ws`;
   const label = (body: any) => `${body.type}`;
-  return openLine({ name, node: 'chat1', url, label, record, timeoutMs: 2_000, signal: ended.signal });
+  return openClientSocket({
+    name,
+    node: 'chat1',
+    url,
+    label,
+    record,
+    timeoutMs: 2_000,
+    signal: ended.signal,
+  });
 }
 
 test('frames are sent unchanged, and received ones are recorded with their time', async () => {
@@ -111,7 +119,7 @@ test("a connection that can't be opened breaks the promise", async () => {
   server.close();
   const label = String;
   const options = { name: 'alice', node: 'chat1', url, label, record, timeoutMs: 500, signal: ended.signal };
-  await expect(openLine(options)).rejects.toBeInstanceOf(PromiseBroken);
+  await expect(openClientSocket(options)).rejects.toBeInstanceOf(PromiseBroken);
 });
 
 test('a timeline shows clients by name, next to each other, before the nodes', async () => {

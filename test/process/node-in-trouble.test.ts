@@ -20,12 +20,12 @@ test('a node that responds incorrectly or listens elsewhere is reported within s
   const began = performance.now();
   const [ill, lost] = await Promise.all([failureOf('node1', 'ill'), failureOf('node2', 'lost')]);
   expect(performance.now() - began).toBeLessThan(15_000); // Without a response, dsc waits 20 s.
-  expect(ill.asked).toEqual({
+  expect(ill.healthCheck).toEqual({
     request: `GET ${stack.url('node1')}/health`,
     came: '500 {"error":"boom"}',
   });
   const { port } = new URL(stack.url('node2'));
-  expect(lost.asked!.came).toBe('connection refused');
+  expect(lost.healthCheck!.came).toBe('connection refused');
   expect(lost.detail).toContain(`was told to use HOST=127.0.0.1 and PORT=${port}`);
   if (process.platform === 'linux') expect(lost.detail).toMatch(/is listening on 127\.0\.0\.1:\d+\.$/);
 });

@@ -10,7 +10,7 @@ import { writeTree } from '../../src/machine/files/write-tree.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
-import { type Judged, LIVE_ONLY, type Task } from '../../src/verify/pool/jobs.ts';
+import { type Job, type JobResult, LIVE_ONLY } from '../../src/verify/pool/jobs.ts';
 import { type SimulatedOptions, verifySimulated } from '../../src/verify/pool/verify-simulated.ts';
 import { Workers } from '../../src/verify/pool/workers.ts';
 import { dsc, json } from '../support/dsc.ts';
@@ -69,8 +69,15 @@ test('a failure counts only if our own solution passes in the same world', async
 
 test('a check that can only be judged live keeps no other check from failing', async () => {
   const problem = { code: LIVE_ONLY, why: 'too many messages', next: 'dsc verify --live' };
-  const undecided: Judged = { verdict: 'inconclusive', problem, facts: [], ms: 0, virtualMs: 0, events: [] };
-  const judgeTask = (task: Task) =>
+  const undecided: JobResult = {
+    verdict: 'inconclusive',
+    problem,
+    facts: [],
+    ms: 0,
+    virtualMs: 0,
+    events: [],
+  };
+  const judgeTask = (task: Job) =>
     task.id === 'echo-comes-back' ? Promise.resolve(undecided) : workers.judge(task);
   const { verdict, results } = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
     workers: {

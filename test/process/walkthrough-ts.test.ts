@@ -1,4 +1,4 @@
-import { learnerStory } from '../support/walkthrough.ts';
+import { walkthrough } from '../support/walkthrough.ts';
 
 // The other sessions, languages, runtimes, and mixes are in test/e2e.
-learnerStory(1, 'ts', 'process');
+walkthrough(1, 'ts', 'process');

@@ -7,7 +7,7 @@ import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { until } from '../../src/machine/until.ts';
 import { modelAt } from '../../src/observe/model/cluster-model.ts';
-import type { LiveEvent } from '../../src/observe/model/events.ts';
+import type { ClusterEvent } from '../../src/observe/model/events.ts';
 import type { NodeView } from '../../src/observe/model/node-view.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../support/dsc.ts';
 import { sendWithNewIds } from '../support/new-ids.ts';
@@ -47,10 +47,10 @@ function watching(...words: string[]) {
     text += more;
   });
   const lines = () => text.split('\n').slice(0, -1);
-  return { child, lines, events: () => lines().map((line) => JSON.parse(line) as LiveEvent) };
+  return { child, lines, events: () => lines().map((line) => JSON.parse(line) as ClusterEvent) };
 }
 
-function nodeIn(events: readonly LiveEvent[], name: string): NodeView | undefined {
+function nodeIn(events: readonly ClusterEvent[], name: string): NodeView | undefined {
   const last = events.findLast((event) => event.type === 'nodes');
   return last?.nodes.find((node) => node.name === name);
 }
@@ -118,7 +118,7 @@ test('dsc watch shows the progress of dsc verify, and the replay shows the same 
   const recorded = (await readFile(join(workspace, '.dsc', 'runs', `${run}.jsonl`), 'utf8'))
     .trim()
     .split('\n');
-  const events = recorded.map((line) => JSON.parse(line) as LiveEvent);
+  const events = recorded.map((line) => JSON.parse(line) as ClusterEvent);
   // The recording includes the state of the cluster at the last step.
   const lost = events.filter((event) => event.type === 'message' && event.outcome === 'request-lost');
   expect(lost.some(({ at }) => at <= steps.at(-1).moment && at >= steps[0].moment)).toBe(true);

@@ -22,7 +22,7 @@ export async function openCluster(
   const page = await context.newPage();
   await page.goto(`file://${join(book.folder, path)}`);
   await figure(page).scrollIntoViewIfNeeded();
-  await figure(page).locator('.live-node').first().waitFor();
+  await figure(page).locator('.ui-node').first().waitFor();
   return page;
 }
 
@@ -35,6 +35,6 @@ export async function pause(page: Page): Promise<void> {
   await figure(page).getByRole('button', { name: 'Run', exact: true }).waitFor();
 }
 /** What the nodes are, in order. */
-export const states = (page: Page) => figure(page).locator('.live-details').allTextContents();
+export const states = (page: Page) => figure(page).locator('.ui-details').allTextContents();
 export const seconds = async (page: Page) =>
   Number.parseFloat((await figure(page).locator('.cluster-clock').textContent())!);

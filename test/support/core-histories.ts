@@ -12,7 +12,7 @@ export interface Told {
 
 const NAMES = ['node1', 'node2', 'node3'];
 const STEPS = 600;
-const MOST_ENTRIES = 3;
+const MAX_ENTRIES = 3;
 
 /** Copies the effects and the state, so that later steps don't change them. */
 export const asJson = (value: unknown) => JSON.parse(JSON.stringify(value));
@@ -35,8 +35,8 @@ export function coreHistories(seed: number): Told[][] {
     persistent: { currentTerm: number; votedFor: string | null; log: LogEntry[] },
   ) => {
     const peers = NAMES.filter((name) => name !== id);
-    const given: Start = asJson({ id, peers, persistent, maxEntriesPerAppend: MOST_ENTRIES });
-    const core = createState(id, peers, asJson(persistent), MOST_ENTRIES);
+    const given: Start = asJson({ id, peers, persistent, maxEntriesPerAppend: MAX_ENTRIES });
+    const core = createState(id, peers, asJson(persistent), MAX_ENTRIES);
     const life: Told[] = [{ line: { start: given }, response: asJson(visible(core)) }];
     nodes.set(id, { core, life });
     lives.push(life);

@@ -27,7 +27,7 @@ export interface Actor {
 }
 
 /**
- * Plays a story: passes its inputs to a node, and writes below each one what the node does.
+ * Plays a dialogue: passes its inputs to a node, and writes below each one what the node does.
  *
  *     n1 starts: peers n2 n3, currentTerm 2, log 1/1 2/2       entry 2 is from term 2
  *     election timeout
@@ -38,14 +38,14 @@ export interface Actor {
  *     n2 to n1: RequestVoteResponse term 3, granted            responds to n1's latest request to n2
  *     n2 to n1: RequestVoteResponse term 3, granted (to 1)      responds to the first one
  *
- * @param story its indented lines are ignored, and the first paragraph says what it's about
- * @returns the same story with what the node did, in the order in which a shell carries it out
+ * @param dialogue its indented lines are ignored, and the first paragraph says what it's about
+ * @returns the same dialogue with what the node did, in the order in which a shell carries it out
  */
-export async function play(story: string, node: Actor): Promise<string> {
+export async function play(dialogue: string, node: Actor): Promise<string> {
   const played: string[] = [];
   const requests: RaftMessage[] = [];
   let state: Visible | undefined;
-  const [about = '', ...scenes] = story.trim().split('\n\n');
+  const [about = '', ...scenes] = dialogue.trim().split('\n\n');
   for (const line of scenes.join('\n').split('\n')) {
     if (line === '' || line.startsWith(' ')) continue;
     if (state === undefined) {
@@ -210,7 +210,7 @@ function stateTexts(node: Visible): string[] {
 }
 
 /**
- * Plays a state machine's story: applies its commands one after another, and writes the outcome below each
+ * Plays a state machine's dialogue: applies its commands one after another, and writes the outcome below each
  * one.
  *
  *     put a 1
@@ -220,10 +220,10 @@ function stateTexts(node: Visible): string[] {
  *     nothing                           an entry without a command
  */
 export async function playCommands(
-  story: string,
+  dialogue: string,
   apply: (entry: LogEntry) => Promise<Outcome | null>,
 ): Promise<string> {
-  const [about = '', ...scenes] = story.trim().split('\n\n');
+  const [about = '', ...scenes] = dialogue.trim().split('\n\n');
   const lines = scenes.join('\n').split('\n');
   const commands = lines.filter((line) => line !== '' && !line.startsWith(' '));
   const played = [about];

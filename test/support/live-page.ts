@@ -32,7 +32,7 @@ export async function visit(
   });
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.route('**', async (route) => {
-    if (route.request().url().includes('/live/events')) return route.continue();
+    if (route.request().url().includes('/panel/events')) return route.continue();
     // A server closes connections that were idle for five seconds, perhaps just as one is used again. Browsers try again, too.
     return route.fulfill({ response: await route.fetch({ maxRetries: 3 }) });
   });
@@ -48,7 +48,7 @@ export async function visit(
 export async function seriousViolations(
   page: Page,
   onlyColors = false,
-  where = '#live-panel, #live-toggle',
+  where = '#live-panel, #ui-toggle',
 ): Promise<string[]> {
   await page.evaluate(await readFile(require.resolve('axe-core/axe.min.js'), 'utf8'));
   return page.evaluate(

@@ -1,12 +1,12 @@
 import { UserError } from '../../src/machine/user-error.ts';
-import type { LiveEvent } from '../../src/observe/model/events.ts';
+import type { ClusterEvent } from '../../src/observe/model/events.ts';
 import type { PanelAction, PanelBackend, RecordedCheck } from '../../src/web/panel/backend.ts';
 
 /** A fake cluster that sends the events that a test gives it. */
 export class MadeUpCluster implements PanelBackend {
   readonly acts: PanelAction[] = [];
-  readonly #watchers = new Set<(event: LiveEvent) => void>();
-  #present: LiveEvent[] = [];
+  readonly #watchers = new Set<(event: ClusterEvent) => void>();
+  #present: ClusterEvent[] = [];
   /** The recorded check to return. */
   recording: RecordedCheck | undefined;
 
@@ -14,7 +14,7 @@ export class MadeUpCluster implements PanelBackend {
     return this.#watchers.size;
   }
 
-  watch(tell: (event: LiveEvent) => void, signal: AbortSignal): void {
+  watch(tell: (event: ClusterEvent) => void, signal: AbortSignal): void {
     this.#watchers.add(tell);
     signal.addEventListener('abort', () => this.#watchers.delete(tell));
     for (const event of this.#present) tell(event);
@@ -44,12 +44,12 @@ export class MadeUpCluster implements PanelBackend {
   }
 
   /** Sets the events that new watchers get first. */
-  begin(events: LiveEvent[]): void {
+  begin(events: ClusterEvent[]): void {
     this.#present = events;
     for (const event of events) this.tell(event);
   }
 
-  tell(event: LiveEvent): void {
+  tell(event: ClusterEvent): void {
     for (const tell of this.#watchers) tell(event);
   }
 }

@@ -1,4 +1,4 @@
-import type { FaultView, LiveEvent } from '../../src/observe/model/events.ts';
+import type { ClusterEvent, FaultView } from '../../src/observe/model/events.ts';
 import type { SystemView } from '../../src/observe/systems/systems.ts';
 import { definitionOf, type Fault } from '../../src/stack/faults/fault.ts';
 
@@ -6,7 +6,8 @@ export type SystemKind = SystemView['kind'];
 
 type Fields = Record<string, unknown>;
 
-const event = (type: string, at: number, fields: Fields) => ({ type, at, ...fields }) as unknown as LiveEvent;
+const event = (type: string, at: number, fields: Fields) =>
+  ({ type, at, ...fields }) as unknown as ClusterEvent;
 
 const NODES: Record<SystemKind, string[]> = {
   messages: ['node1', 'node2', 'node3'],
@@ -125,7 +126,7 @@ const VIEWS: { [Kind in SystemKind]: ViewOf<Kind> } = {
 };
 
 /** The events of a busy cluster with a dead node, a lost message, and a failed check. */
-export function madeUpEvents(kind: SystemKind, now: number): LiveEvent[] {
+export function madeUpEvents(kind: SystemKind, now: number): ClusterEvent[] {
   const names = NODES[kind];
   const [session, title] = SESSIONS[kind];
   const elects = kind === 'raft' || kind === 'replicas';
@@ -168,7 +169,7 @@ export function madeUpFault(fault: Fault, at: number): FaultView {
   return { id: what, at, kind: fault.kind, nodes: nodes(fault), what };
 }
 
-export function madeUpMessage(names: readonly string[], seq: number, sentAt: number): LiveEvent {
+export function madeUpMessage(names: readonly string[], seq: number, sentAt: number): ClusterEvent {
   const lost = seq % 17 === 16;
   const slow = seq % 13 === 0 ? 350 : 4;
   return event('message', sentAt, {
@@ -195,7 +196,7 @@ const CHECKS = [
   ['majority-or-nobody', 'Without a majority, no node leads'],
 ] as const;
 
-function madeUpVerify(now: number): LiveEvent[] {
+function madeUpVerify(now: number): ClusterEvent[] {
   const checks = CHECKS.map(([id, promise]) => ({ id, promise }));
   const result = (at: number) => ({
     ...checks[at],

@@ -2,13 +2,13 @@ import { readFile } from 'node:fs/promises';
 import { runOf } from '../../src/book/clusters/run.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
-import { parseScenario } from '../../src/web/player/figure-script.ts';
+import { parseFigureScript } from '../../src/web/player/figure-script.ts';
 import { type Story, storyOf } from '../../src/web/player/story.ts';
 
 /** The story of `book/clusters/<name>.yaml`, and the moment of its still picture, virtual ms. */
 export async function readStory(name: string): Promise<Story & { picture: number }> {
   const file = `book/clusters/${name}.yaml`;
-  const { scenario } = parseScenario(file, await readFile(packagePath(file), 'utf8'));
+  const { scenario } = parseFigureScript(file, await readFile(packagePath(file), 'utf8'));
   return { ...(await storyOf(scenario)), picture: scenario.picture };
 }
 

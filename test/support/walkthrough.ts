@@ -33,14 +33,14 @@ async function liveChecks(session: StorySession): Promise<string> {
 }
 
 /** Tests what a learner does in a session, on real nodes: start, fail, break, heal, solve, pass, stop. */
-export function learnerStory(session: StorySession, lang: 'ts' | 'py', runtime: RuntimeName): void {
+export function walkthrough(session: StorySession, lang: 'ts' | 'py', runtime: RuntimeName): void {
   describe(`session ${session} in ${lang} on ${runtime}`, () => {
     const language = lang === 'ts' ? 'typescript' : 'python';
     const { system, node, check } = PARTS[session];
     let workspace = '';
 
     beforeAll(async () => {
-      workspace = join(await realpath(await mkdtemp(join(tmpdir(), 'dsc-story-'))), 'course');
+      workspace = join(await realpath(await mkdtemp(join(tmpdir(), 'dsc-walkthrough-'))), 'course');
       const words = [
         'start',
         `session-${session}`,

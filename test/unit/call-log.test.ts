@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { storyOf } from '../../src/verify/functions/call-log.ts';
-import { create, fake, type Outcome, type Scenario } from '../../src/verify/functions/scenario.ts';
+import { callLogOf } from '../../src/verify/functions/call-log.ts';
+import { type CallResults, create, fake, type Scenario } from '../../src/verify/functions/scenario.ts';
 
 const send = { of: 'messaging/retry', name: 'sendWithRetry', args: ['m1', fake('attempt')], at: 0 };
 const refused = { throws: create('shared/rpc-client#NoAnswer', 'silence'), after: 'timeout' } as const;
 
-const outcomeOf = (...fakes: Outcome['fakes']): Outcome => ({ calls: [], fakes });
+const outcomeOf = (...fakes: CallResults['fakes']): CallResults => ({ calls: [], fakes });
 
-test('a story tells what the code called, and what came of it', () => {
+test('a call log tells what the code called, and what came of it', () => {
   const scenario: Scenario = {
     given: { others: { work: fake('work') } },
     calls: [
@@ -21,18 +21,18 @@ test('a story tells what the code called, and what came of it', () => {
     { name: 'work', args: [], begun: 2, at: 5 },
     { ...attempt, at: 30.2, begun: 2, answer: 1 },
   );
-  expect(storyOf(scenario, outcome, { language: 'python' })).toEqual([
+  expect(callLogOf(scenario, outcome, { language: 'python' })).toEqual([
     'send_with_retry("m1", attempt)',
     'it calls attempt("m1", 20), which raises NoAnswer("silence") after 20 ms',
     'after 30 ms: it calls attempt("m1", 20), which returns None',
   ]);
 });
 
-test('a single call needs no story, and a long one is cut in the middle', () => {
-  expect(storyOf({ calls: [send] }, outcomeOf(), { language: 'typescript' })).toEqual([]);
+test('a single call needs no call log, and a long one is cut in the middle', () => {
+  expect(callLogOf({ calls: [send] }, outcomeOf(), { language: 'typescript' })).toEqual([]);
   const calls = Array.from({ length: 50_000 }, (_, at) => ({ ...send, at }));
   const fakes = calls.map(({ at }, index) => ({ name: 'attempt', args: [], at, begun: index + 1 }));
-  const story = storyOf({ calls }, outcomeOf(...fakes), { language: 'typescript' });
-  expect(story).toHaveLength(13);
-  expect(story[2]).toBe('... 99988 more ...');
+  const log = callLogOf({ calls }, outcomeOf(...fakes), { language: 'typescript' });
+  expect(log).toHaveLength(13);
+  expect(log[2]).toBe('... 99988 more ...');
 });

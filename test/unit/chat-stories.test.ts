@@ -22,8 +22,8 @@ const present = (run: ClusterRun) =>
 const said = ({ model }: ClusterRun, from: string, to: string) =>
   model.messages
     .filter((message) => message.from === from && message.to === to)
-    .flatMap(({ gist, outcome }) => {
-      const words = [gist!.request, gist!.response].filter(Boolean).join(': ');
+    .flatMap(({ summary, outcome }) => {
+      const words = [summary!.request, summary!.response].filter(Boolean).join(': ');
       return words ? `${words}${outcome.endsWith('lost') ? ' (lost)' : ''}` : [];
     });
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import {
   ClusterModel,
-  MOST_HAPPENINGS,
-  MOST_LINES,
-  MOST_MARKS,
-  MOST_MESSAGES,
+  MAX_HAPPENINGS,
+  MAX_LINES,
+  MAX_MARKS,
+  MAX_MESSAGES,
 } from '../../src/observe/model/cluster-model.ts';
-import type { FaultView, LiveEvent } from '../../src/observe/model/events.ts';
+import type { ClusterEvent, FaultView } from '../../src/observe/model/events.ts';
 import { signOf } from '../../src/observe/model/node-sign.ts';
 import type { NodeView } from '../../src/observe/model/node-view.ts';
 import { madeUpEvents, madeUpFault, madeUpMessage } from '../support/made-up-events.ts';
@@ -20,7 +20,7 @@ function node(name: string, more: object = {}) {
 function told(...events: object[]): { model: any; said: string[] } {
   const said: string[] = [];
   const model = new ClusterModel((text: string) => said.push(text));
-  for (const event of events) model.take(event as LiveEvent);
+  for (const event of events) model.take(event as ClusterEvent);
   return { model, said };
 }
 
@@ -85,10 +85,10 @@ test('nothing grows without limit', () => {
     model.take({ type: 'log', at, node: 'node1', text: `${at}` });
     model.take({ type: 'note', at, kind: 'note', text: `${at}` });
   }
-  expect(model.messages.length).toBeLessThanOrEqual(MOST_MESSAGES);
-  expect(model.lines.length).toBeLessThanOrEqual(MOST_LINES);
-  expect(model.marks.length).toBeLessThanOrEqual(MOST_MARKS);
-  expect(model.happenings.length).toBeLessThanOrEqual(MOST_HAPPENINGS);
+  expect(model.messages.length).toBeLessThanOrEqual(MAX_MESSAGES);
+  expect(model.lines.length).toBeLessThanOrEqual(MAX_LINES);
+  expect(model.marks.length).toBeLessThanOrEqual(MAX_MARKS);
+  expect(model.happenings.length).toBeLessThanOrEqual(MAX_HAPPENINGS);
   expect(model.messages.at(-1).seq).toBe(20_000);
 });
 

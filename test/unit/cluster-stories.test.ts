@@ -20,8 +20,8 @@ const roles = ({ model }: ClusterRun) =>
 
 /** What the clients heard, in the order of their requests. */
 const heard = ({ model }: ClusterRun) =>
-  model.messages.flatMap(({ from, to, gist }) =>
-    from === 'client' ? `${to}: ${gist?.request}: ${gist?.response}` : [],
+  model.messages.flatMap(({ from, to, summary }) =>
+    from === 'client' ? `${to}: ${summary?.request}: ${summary?.response}` : [],
   );
 
 /** Each node's log, as the terms and commands of its entries. */
@@ -156,7 +156,7 @@ test('lost-reply: the second copy of a message has the same id, and changes noth
   await run.goTo(2_500);
   const attempts = run.model.messages.filter(({ to }) => to === 'node2');
   expect(attempts.map(({ outcome }) => outcome)).toEqual(['response-lost', 'responded']);
-  expect(new Set(attempts.map(({ gist }) => gist?.request)).size).toBe(1);
+  expect(new Set(attempts.map(({ summary }) => summary?.request)).size).toBe(1);
   expect(heard(run)).toEqual(['node1: add 1 to node2: 200 · counter 1']);
 });
 
@@ -171,7 +171,7 @@ test('paused-worker: two workers have the same task, and the late one is refused
   expect(run.model.timers.map(({ node }) => node)).toEqual(['worker2']);
   await run.goTo(7_000);
   const reports = run.model.messages.filter(({ path }) => path === '/task/dish/complete');
-  expect(reports.map(({ from, gist }) => `${from}: ${gist?.response}`)).toEqual([
+  expect(reports.map(({ from, summary }) => `${from}: ${summary?.response}`)).toEqual([
     'worker1: 409 lease_lost',
     'worker2: 200',
   ]);

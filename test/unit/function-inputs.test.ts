@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { prepareFunctions } from '../../src/verify/functions/prepare-functions.ts';
-import type { Ended, Outcome } from '../../src/verify/functions/scenario.ts';
+import type { CallResults, Ended } from '../../src/verify/functions/scenario.ts';
 import { TypeScriptLibrary } from '../../src/verify/functions/typescript-library.ts';
 
 /** How many inputs to count. */
@@ -22,7 +22,7 @@ function kindOf({ returned, threw, at }: Ended): string {
   return `${voteGranted ?? success ?? added ?? (held && result) ?? 'an object'}`;
 }
 
-function kindsOf({ calls }: Outcome): Set<string> {
+function kindsOf({ calls }: CallResults): Set<string> {
   return new Set(calls.map(kindOf));
 }
 

@@ -23,7 +23,7 @@ interface NodeResponse {
   text: string;
 }
 
-const PANEL = '/live/src/web/panel/panel.ts';
+const PANEL = '/panel/src/web/panel/panel.ts';
 const ACT = { 'content-type': 'application/json' };
 const KILL = JSON.stringify({ do: 'kill', args: ['node2'] });
 
@@ -55,10 +55,10 @@ async function served(): Promise<Served> {
 test('a page of the book can act on the cluster, and gets the outcome or the reason for a refusal', async () => {
   const { ask, origin, cluster } = await served();
   const headers = { ...ACT, origin, 'sec-fetch-site': 'same-origin' };
-  const killed = await ask('POST', '/live/act', headers, KILL);
+  const killed = await ask('POST', '/panel/act', headers, KILL);
   expect(killed).toMatchObject({ status: 200, text: '{"did":"node2 was killed."}' });
   expect(cluster.acts).toEqual([{ do: 'kill', args: ['node2'] }]);
-  const refused = await ask('POST', '/live/act', headers, '{"do":"explode"}');
+  const refused = await ask('POST', '/panel/act', headers, '{"do":"explode"}');
   expect(refused.status).toBe(409);
   expect(JSON.parse(refused.text)).toEqual({ error: 'No such fault.', why: 'So it is.' });
 });
@@ -66,7 +66,7 @@ test('a page of the book can act on the cluster, and gets the outcome or the rea
 test('a page can ask what a fault will do, and what it did', async () => {
   const { ask, cluster } = await served();
   const predict = async (body: object) =>
-    JSON.parse((await ask('POST', '/live/predict', ACT, JSON.stringify(body))).text);
+    JSON.parse((await ask('POST', '/panel/predict', ACT, JSON.stringify(body))).text);
   const { questions } = await predict({ do: 'kill', args: ['node2'] });
   expect(questions).toHaveLength(1);
   expect(cluster.acts).toEqual([]);
@@ -82,14 +82,14 @@ test('without the secret, nothing is returned or done', async () => {
     '/a.html',
     '/a.css',
     PANEL,
-    '/live/events',
-    '/live/runs/one',
-    '/live/code',
-    '/live/program',
+    '/panel/events',
+    '/panel/runs/one',
+    '/panel/code',
+    '/panel/program',
   ];
   for (const root of [origin, `${origin}/guess`, `${url}x`, url.slice(0, -1)]) {
     for (const path of paths) expect((await fetch(root + path)).status, root + path).toBe(403);
-    for (const path of ['/live/act', '/live/predict'])
+    for (const path of ['/panel/act', '/panel/predict'])
       expect((await fetch(root + path, { method: 'POST', headers: ACT, body: KILL })).status).toBe(403);
   }
   expect(cluster.acts).toEqual([]);
@@ -116,19 +116,19 @@ test('other origins are refused even with the secret, and so are host names of o
     { host: '127.0.0.1.evil.example' },
   ];
   for (const headers of foreign) {
-    const act = await ask('POST', '/live/act', { ...ACT, ...headers }, KILL);
+    const act = await ask('POST', '/panel/act', { ...ACT, ...headers }, KILL);
     expect({ headers, status: act.status }).toEqual({ headers, status: 403 });
-    expect((await ask('GET', '/live/events', headers)).status).toBe(403);
+    expect((await ask('GET', '/panel/events', headers)).status).toBe(403);
     expect((await ask('GET', PANEL, headers)).status).toBe(403);
     expect(act.headers['access-control-allow-origin']).toBeUndefined();
   }
   // This is what a form on another page could send if it had the secret.
-  const form = await ask('POST', '/live/act', { origin, 'content-type': 'text/plain' }, KILL);
+  const form = await ask('POST', '/panel/act', { origin, 'content-type': 'text/plain' }, KILL);
   expect(form.status).toBe(415);
   expect(cluster.acts).toEqual([]);
 });
 
-test("other pages can't show the book in a frame, or load anything below /live/", async () => {
+test("other pages can't show the book in a frame, or load anything below /panel/", async () => {
   const { ask } = await served();
   const page = await ask('GET', '/a.html');
   expect(page.headers['content-security-policy']).toContain("frame-ancestors 'self'");
@@ -145,7 +145,7 @@ test('the panel is complete: everything its modules import is JavaScript for bro
   for (const path of modules) {
     const { status, headers, text } = await ask('GET', path);
     const type = headers['content-type'];
-    const isPublished = files.some((start) => path.startsWith(`/live/${start}`));
+    const isPublished = files.some((start) => path.startsWith(`/panel/${start}`));
     expect({ path, status, type, isPublished }).toEqual({
       path,
       status: 200,
@@ -157,15 +157,15 @@ test('the panel is complete: everything its modules import is JavaScript for bro
       if (!modules.includes(pathname)) modules.push(pathname);
     }
   }
-  expect(modules).toContain('/live/src/observe/model/cluster-model.ts');
-  for (const path of ['/live/src/cli/main.ts', '/live/src/observe/model/../live/observe.ts']) {
+  expect(modules).toContain('/panel/src/observe/model/cluster-model.ts');
+  for (const path of ['/panel/src/cli/main.ts', '/panel/src/observe/model/../live/observe.ts']) {
     expect((await ask('GET', path)).status).toBe(404);
   }
 });
 
 test('invalid requests are refused', async () => {
   const { ask, cluster } = await served();
-  const act = (body: string) => ask('POST', '/live/act', ACT, body);
+  const act = (body: string) => ask('POST', '/panel/act', ACT, body);
   for (const body of [
     '',
     '{',
@@ -177,18 +177,18 @@ test('invalid requests are refused', async () => {
   ])
     expect({ body, status: (await act(body)).status }).toEqual({ body, status: 400 });
   expect((await act(`{"do":"${'x'.repeat(5_000)}"}`)).status).toBe(413);
-  expect((await ask('GET', '/live/act')).status).toBe(405);
-  expect((await ask('GET', '/live/runs/two')).status).toBe(404);
-  expect((await ask('GET', '/live/runs/..%2f..%2fdsc.json')).status).toBe(404);
-  expect((await ask('GET', '/live/..%2f..%2fpackage.json')).status).toBe(404);
+  expect((await ask('GET', '/panel/act')).status).toBe(405);
+  expect((await ask('GET', '/panel/runs/two')).status).toBe(404);
+  expect((await ask('GET', '/panel/runs/..%2f..%2fdsc.json')).status).toBe(404);
+  expect((await ask('GET', '/panel/..%2f..%2fpackage.json')).status).toBe(404);
   cluster.recording = { check: {} as CheckResult, steps: [], events: [] };
-  const recorded = await ask('GET', '/live/runs/one?check=a');
+  const recorded = await ask('GET', '/panel/runs/one?check=a');
   expect(JSON.parse(recorded.text)).toEqual(cluster.recording);
 });
 
 test('a browser that reads too slowly gets the newest events, and how many it missed', async () => {
   const { open, cluster } = await served();
-  const stream = await open('/live/events');
+  const stream = await open('/panel/events');
   stream.pause();
   const EVENTS = 60_000;
   for (let at = 1; at <= EVENTS; at++) {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Judged, Task } from '../../src/verify/pool/jobs.ts';
-import { reduce } from '../../src/verify/pool/shrink.ts';
+import type { Job, JobResult } from '../../src/verify/pool/jobs.ts';
+import { shrink } from '../../src/verify/pool/shrink.ts';
 
 const steps = Array.from({ length: 40 }, (_, index) => `step ${index + 1}`);
 
 /** A run that fails as soon as these steps have happened, in order. */
-function runOf(needed: readonly string[], { only = steps }: Pick<Task, 'only'>): Judged {
+function runOf(needed: readonly string[], { only = steps }: Pick<Job, 'only'>): JobResult {
   const isBroken = needed.every((step) => only.includes(step));
   const happened = isBroken ? steps.slice(0, steps.indexOf(needed.at(-1)!) + 1) : steps;
   return {
@@ -23,20 +23,20 @@ test.each([
   { needed: ['step 7', 'step 30'] },
   { needed: ['step 3', 'step 4', 'step 21', 'step 22'] },
 ])('only $needed are left', async ({ needed }) => {
-  const task = { id: 'bad-day', seed: 1 };
-  const failed = { judged: runOf(needed, {}), task };
-  const shortest = await reduce(failed, async (shorter) => runOf(needed, shorter));
-  expect(shortest.task).toEqual({ ...task, only: needed });
+  const job = { id: 'bad-day', seed: 1 };
+  const failed = { judged: runOf(needed, {}), job };
+  const shortest = await shrink(failed, async (shorter) => runOf(needed, shorter));
+  expect(shortest.job).toEqual({ ...job, only: needed });
 });
 
 test('it gives up after a while, and keeps what it has found', async () => {
-  const failed = { judged: runOf(['step 9'], {}), task: { id: 'bad-day', seed: 1 } };
+  const failed = { judged: runOf(['step 9'], {}), job: { id: 'bad-day', seed: 1 } };
   let runs = 0;
-  const shortest = await reduce(failed, async (task) => {
+  const shortest = await shrink(failed, async (job) => {
     runs += 1;
-    return { ...runOf(['step 9'], task), virtualMs: 50_000 };
+    return { ...runOf(['step 9'], job), virtualMs: 50_000 };
   });
   expect(runs).toBeLessThan(6);
   expect(shortest.judged.verdict).toBe('fail');
-  expect(shortest.task).not.toEqual(failed.task);
+  expect(shortest.job).not.toEqual(failed.job);
 });

@@ -21,7 +21,7 @@ const message: MessageEvent = {
   outcome: 'responded',
   faults: [],
   routine: false,
-  gist: { request: 'vote?', response: 'yes' },
+  summary: { request: 'vote?', response: 'yes' },
 };
 
 const lost = {

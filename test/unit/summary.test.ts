@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { gistOf } from '../../src/observe/systems/summary.ts';
+import { summarize } from '../../src/observe/systems/summary.ts';
 
 const ask = (method: string, path: string, body: object | '' = '', response: object | string = {}) =>
-  gistOf(
+  summarize(
     { method, path, body: JSON.stringify(body), status: 200, response: JSON.stringify(response) },
     false,
   );

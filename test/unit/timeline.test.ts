@@ -19,7 +19,7 @@ function call(at: number, method: string, path: string): ClientCall {
   return { at: 1_000 + at, node: 'node1', method, path, endedAt: 1_001 + at, outcome: '200' };
 }
 
-test('the request that the verdict names is in the story, however long ago it was', () => {
+test('the request that the verdict names is in the timeline, however long ago it was', () => {
   const first = call(1, 'POST', '/task/task-7f31/complete');
   const others = Array.from({ length: 100 }, (_, index) => call(10 + index, 'POST', `/task/other${index}`));
   const about = 'task-7f31 is completed; seen pending';
@@ -82,7 +82,7 @@ test('a label stays short, however deeply a body is nested', () => {
   expect(brief(`${'{"a":'.repeat(500)}1${'}'.repeat(500)}`)).toBe(' a={...}');
 });
 
-test('the story ends when the promise broke, and has the faults of the accused node, but few heartbeats', () => {
+test('the timeline ends when the promise broke, and has the faults of the accused node, but few heartbeats', () => {
   const beats = Array.from({ length: 60 }, (_, n) => ({
     ...{ from: 'node2', to: 'node1', method: 'POST', path: '/raft', outcome: 'responded', faults: [] },
     ...{ sentAt: 1_020 + n, deliveredAt: 1_020 + n, respondedAt: null, returnedAt: null, status: null },
@@ -147,7 +147,7 @@ const lostEarly = buildTimeline({
   isRandom: true,
 });
 
-test("a random run's story has its faults and the entry in question, but not what happened afterward", () => {
+test("a random run's timeline has its faults and the entry in question, but not what happened afterward", () => {
   expect(lostEarly.rows.map(({ label }) => label)).toEqual([
     ...['node1 isolated', 'timeout', 'PUT /w-1a', '200', 'apply index=9', 'all links healed'],
     ...['GET /log', '200'],
@@ -155,7 +155,7 @@ test("a random run's story has its faults and the entry in question, but not wha
 });
 
 test.each(['{"index":9,"term":1}', '{"term": 1, "index": 9}'])(
-  'the message that carries the entry in question is in the story, if it has the form %s',
+  'the message that carries the entry in question is in the timeline, if it has the form %s',
   (entry) => {
     const replicate = (at: number, carried: string) => ({
       ...{ from: 'node2', to: 'node1', method: 'POST', path: '/raft', outcome: 'responded', faults: [] },
@@ -169,7 +169,7 @@ test.each(['{"index":9,"term":1}', '{"term": 1, "index": 9}'])(
   },
 );
 
-test("the writes of a key are in the story, however often it's read afterward", () => {
+test("the writes of a key are in the timeline, however often it's read afterward", () => {
   const events = Array.from({ length: 60 }, (_, n) => {
     return { at: 100 + n, kind: 'message' as const, from: 'node1', to: 'node2', label: 'read key=x1.0' };
   });

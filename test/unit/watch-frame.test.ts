@@ -6,7 +6,7 @@ import { validKeys } from '../../src/cli/watch/node-keys.ts';
 import { PlainLines } from '../../src/cli/watch/plain.ts';
 import { systemLines } from '../../src/cli/watch/system-lines.ts';
 import { ClusterModel } from '../../src/observe/model/cluster-model.ts';
-import type { LiveEvent, MessageEvent } from '../../src/observe/model/events.ts';
+import type { ClusterEvent, MessageEvent } from '../../src/observe/model/events.ts';
 import type { NodeView } from '../../src/observe/model/node-view.ts';
 import type { SystemView } from '../../src/observe/systems/systems.ts';
 import { madeUpFault } from '../support/made-up-events.ts';
@@ -162,7 +162,7 @@ test('the views show what matters: which copy is behind, how much each node owns
 /** A Raft cluster in trouble: a dead node, one that's cut off, and a failed check. */
 function busyModel(): ClusterModel {
   const model = new ClusterModel();
-  const events: LiveEvent[] = [
+  const events: ClusterEvent[] = [
     {
       type: 'cluster',
       at: 1,
@@ -293,8 +293,8 @@ test('only keys that make sense are offered', () => {
 
 test('as lines of text, only changes are printed', () => {
   const lines = new PlainLines();
-  const tell = (event: LiveEvent) => lines.take(event).map((line) => line.replace(/^\S+ /, ''));
-  const nodes = (status: NodeView['status']): LiveEvent => ({
+  const tell = (event: ClusterEvent) => lines.take(event).map((line) => line.replace(/^\S+ /, ''));
+  const nodes = (status: NodeView['status']): ClusterEvent => ({
     type: 'nodes',
     at: 1,
     nodes: [

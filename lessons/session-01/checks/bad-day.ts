@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
 import { oneOf } from '../../shared/dice.ts';
-import { Storm } from '../../shared/nemesis.ts';
+import { Nemesis } from '../../shared/nemesis.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -39,11 +39,11 @@ export const check: Check = {
     /** When each node last came back. A killed node has forgotten everything that happened before. */
     const backSince = new Map<string, number>();
     const clients = startSenders(trial, sent);
-    const storm = new Storm(trial, NODES, {
+    const nemesis = new Nemesis(trial, NODES, {
       onRestart: async (node) => backSince.set(node, performance.now()),
     });
-    await storm.rage(FAULTS, FAULT_EVERY_MS);
-    await storm.end();
+    await nemesis.rage(FAULTS, FAULT_EVERY_MS);
+    await nemesis.end();
     await clients.more(CLIENTS);
     await clients.stop();
     for (const node of NODES) {

@@ -31,8 +31,8 @@ export const check: Check = {
           seen: "it doesn't",
         });
         const { receivedAt, type, from: sender, data: content } = entry!;
-        const told = { type, from: sender, data: content };
-        trial.expectEqual(told, { type: 'echo', from, data }, `the entry in ${to}'s inbox`);
+        const received = { type, from: sender, data: content };
+        trial.expectEqual(received, { type: 'echo', from, data }, `the entry in ${to}'s inbox`);
         trial.expect(typeof receivedAt === 'number', {
           expected: '"receivedAt" is a number of milliseconds',
           seen: JSON.stringify(receivedAt),

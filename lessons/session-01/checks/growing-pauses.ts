@@ -8,7 +8,7 @@ const MAX_MS = Number(brisk.BACKOFF_MAX_MS);
 /** Long enough for a pause far beyond the maximum, in case the code doesn't have a maximum, ms. */
 const DEADLINE_MS = 1_400;
 /** The longest deadline, ms. Even on a busy machine, it's enough for the few pauses that the check needs. */
-const MOST_DEADLINE_MS = 4_000;
+const MAX_DEADLINE_MS = 4_000;
 /** Without a maximum, the ceiling at this level would be four times the maximum. */
 const FAR_LEVEL = Math.log2((4 * MAX_MS) / BASE_MS);
 /** The pauses of two senders aren't the same this many times in a row by chance. */
@@ -28,7 +28,7 @@ export const check: Check = {
   settings: brisk,
   async run(trial: Trial) {
     const messages = new Messages(trial);
-    const deadlineMs = Math.min(trial.patience(DEADLINE_MS), MOST_DEADLINE_MS);
+    const deadlineMs = Math.min(trial.patience(DEADLINE_MS), MAX_DEADLINE_MS);
     // A connection that's reset fails the attempt at once, so the time between two attempts is the pause alone.
     await trial.wire.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });
     await trial.wire.trap({ from: 'node3', to: 'node2', path: '/message', action: 'reset', times: 0 });

@@ -17,8 +17,8 @@ export const check: Check = {
     const mark = trial.unique('paused');
     await trial.faults.pause('node2');
     const sending = messages.deliver('node1', 'node2', 'add', { n: 1, mark });
-    const asked = async () => (await messages.attemptsOnTheWire('node1', 'node2', mark)).length >= 2;
-    const again = trial.eventually('node1 sends to the paused node2 a second time', asked, {
+    const hasRetried = async () => (await messages.attemptsOnTheWire('node1', 'node2', mark)).length >= 2;
+    const again = trial.eventually('node1 sends to the paused node2 a second time', hasRetried, {
       withinMs: 3_000,
     });
     // If the send fails before the second attempt, report that: it says more than the missing attempt.

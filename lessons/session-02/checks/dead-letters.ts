@@ -65,9 +65,9 @@ async function deliverUntilFailed(trial: Trial, queue: Queue, id: string, says: 
         seen: `it was given out again, in delivery ${rows.length}`,
         evidence: rows,
       });
-      const said = says ? await queue.fail(grant, 'as always') : undefined;
+      const response = says ? await queue.fail(grant, 'as always') : undefined;
       // No request follows the last report, so nothing else makes the broker write it to disk.
-      if (said?.status === 200 && rows.length > MAX_RETRIES) return;
+      if (response?.status === 200 && rows.length > MAX_RETRIES) return;
     }
     const { status } = await queue.task(id);
     if (status === 'failed') break;

@@ -62,6 +62,6 @@ export const check: Check = {
 
 /** Whether the worker has asked for another task, perhaps because it noticed that its lease ran out. */
 async function asksAgain(trial: Trial, { worker, givenAt }: Delivery): Promise<boolean> {
-  const asked = await trial.wire.messages({ from: worker, to: 'broker', path: '/lease' });
-  return asked.some(({ sentAt }) => sentAt > givenAt);
+  const requests = await trial.wire.messages({ from: worker, to: 'broker', path: '/lease' });
+  return requests.some(({ sentAt }) => sentAt > givenAt);
 }

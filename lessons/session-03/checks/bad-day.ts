@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { brief } from '../../shared/brief.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
-import { Storm } from '../../shared/nemesis.ts';
+import { Nemesis } from '../../shared/nemesis.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
 import { available, refusing } from '../settings.ts';
@@ -45,9 +45,9 @@ export const check: Check = {
     }
     const keys = new Map<string, Possible>();
     const writers = startWriters(trial, nodes, keys);
-    const storm = new Storm(trial, nodes, { ownPath: '/_replica' });
-    await storm.rage(FAULTS, IMPATIENCE_MS);
-    await storm.end();
+    const nemesis = new Nemesis(trial, nodes, { ownPath: '/_replica' });
+    await nemesis.rage(FAULTS, IMPATIENCE_MS);
+    await nemesis.end();
     await writers.more(CLIENTS);
     await writers.stop();
     for (const [key, possible] of keys) await expectOneValue(trial, nodes, key, possible);

@@ -1,10 +1,10 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 import { expectFigure3 } from '../../shared/figure-3.ts';
-import { Storm } from '../../shared/nemesis.ts';
+import { Nemesis } from '../../shared/nemesis.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
-import { ELECTION_MAX_MS, stormy } from '../../store/settings.ts';
+import { ELECTION_MAX_MS, underNemesis } from '../../store/settings.ts';
 import { startWriters } from '../../store/writers.ts';
 
 const FAULTS = 10;
@@ -22,13 +22,13 @@ export const check: Check = {
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
-  settings: stormy,
+  settings: underNemesis,
   async run(trial: Trial) {
     const cluster = new StoreCluster(trial, trial.services);
     const writers = startWriters(trial, cluster.nodes, CLIENTS, { pauseMs: 80, timeoutMs: 600 });
-    const storm = new Storm(trial, cluster.nodes, { ownPath: '/_rpc' });
-    await storm.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
-    await storm.end();
+    const nemesis = new Nemesis(trial, cluster.nodes, { ownPath: '/_rpc' });
+    await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+    await nemesis.end();
     await writers.more(CLIENTS);
     await writers.stop();
     expectInLog(trial, writers.acknowledged, await cluster.logsAgree(), 'all logs');

@@ -56,9 +56,9 @@ export const check: Check = {
       expected: `all nodes return the same value of ${key} after the network heals`,
       seen: brief(values),
     });
-    const told = responses.map(([{ status }]) => status).join(', ');
+    const statuses = responses.map(([{ status }]) => status).join(', ');
     trial.fact(
-      `while it was isolated, ${old.node} returned ${told}, and ${next.node} led in term ${next.term}; after the network healed, all agreed`,
+      `while it was isolated, ${old.node} returned ${statuses}, and ${next.node} led in term ${next.term}; after the network healed, all agreed`,
     );
   },
 };

@@ -26,8 +26,13 @@ export const check: Check = {
     await trial.faults.kill(SUBJECT);
     await trial.faults.restart(SUBJECT);
     await peer.expectVote(false, term, 'node3', 'when it voted for node2 and was then killed');
-    const told = await peer.expectVote(false, term - 1, 'node2', `when it is already in term ${term}`);
-    trial.expectEqual(told, term, "the term in node1's response to a candidate from an earlier one");
+    const responseTerm = await peer.expectVote(
+      false,
+      term - 1,
+      'node2',
+      `when it is already in term ${term}`,
+    );
+    trial.expectEqual(responseTerm, term, "the term in node1's response to a candidate from an earlier one");
     await peer.expectVote(true, term + 1, 'node3', 'because a new term comes with a new vote');
     trial.fact(`in term ${term} node1 voted only for node2, even after it was killed`);
   },

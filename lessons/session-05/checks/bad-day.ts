@@ -2,12 +2,12 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
 import { expectFigure3 } from '../../shared/figure-3.ts';
 import { startRecordedClients } from '../../shared/histories.ts';
-import { Storm } from '../../shared/nemesis.ts';
+import { Nemesis } from '../../shared/nemesis.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { Guarantees } from '../../store/guarantees.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { ELECTION_MAX_MS, stormy } from '../../store/settings.ts';
+import { ELECTION_MAX_MS, underNemesis } from '../../store/settings.ts';
 import { strongWorkload } from '../../store/workload.ts';
 
 const FAULTS = 10;
@@ -29,7 +29,7 @@ export const check: Check = {
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
-  settings: stormy,
+  settings: underNemesis,
   async run(trial: Trial) {
     const cluster = new StoreCluster(trial, trial.services);
     const { nodes } = cluster;
@@ -39,9 +39,9 @@ export const check: Check = {
       keys: KEYS,
       pauseMs: PAUSE_MS,
     });
-    const storm = new Storm(trial, nodes, { ownPath: '/_rpc' });
-    await storm.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
-    await storm.end();
+    const nemesis = new Nemesis(trial, nodes, { ownPath: '/_rpc' });
+    await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+    await nemesis.end();
     await Promise.all([traveler.more(2), others.more(CLIENTS)]);
     await Promise.all([traveler.stop(), others.stop()]);
     const operations = await others.expectLinearizable();

@@ -27,14 +27,14 @@ export const check: Check = {
     await client.write(leader, key, 'new');
     const began = performance.now();
     await cluster.forgetsLeader(away);
-    const asked = performance.now();
+    const requestedAt = performance.now();
     const why = 'it is isolated and missed the new value';
     await client.expectValue(away, key, 'old', why, { level: 'eventual' });
-    const respondedMs = Math.round(performance.now() - asked);
+    const respondedMs = Math.round(performance.now() - requestedAt);
     const staleMs = Math.round(performance.now() - began);
-    for (const asked of [{ level: 'strong' }, { level: 'quorum' }, {}] as const) {
-      const response = await client.get(away, key, asked);
-      const how = 'level' in asked ? `?consistency=${asked.level}` : ', which means strong,';
+    for (const request of [{ level: 'strong' }, { level: 'quorum' }, {}] as const) {
+      const response = await client.get(away, key, request);
+      const how = 'level' in request ? `?consistency=${request.level}` : ', which means strong,';
       trial.expectStatus(response, [503, 504], `GET /${key}${how} at ${away}, which is isolated,`);
     }
     const there = `written there while ${away} is isolated`;

@@ -33,14 +33,14 @@ export const check: Check = {
     );
     await client.write(leader, key, 'new');
     const why = `acknowledged by ${leader}, without a heartbeat since`;
-    const asked = await Promise.all(
+    const responses = await Promise.all(
       followers.map((node) => client.expectValueOrNothing(node, key, 'new', why, quorum)),
     );
     await Promise.all(traps.map((trap) => trap.remove()));
     await cluster.leader();
     for (const node of NODES) await client.expectValue(node, key, 'new', 'heartbeats arrive again', quorum);
     trial.fact(
-      `without a heartbeat, ${followers.join(' and ')} returned ${asked.map(({ status }) => status).join(' and ')}`,
+      `without a heartbeat, ${followers.join(' and ')} returned ${responses.map(({ status }) => status).join(' and ')}`,
     );
   },
 };

@@ -27,10 +27,10 @@ export const check: Check = {
     for (const room of ROOMS) {
       const { sequenceNumber } = await first.join(room);
       await second.join(room);
-      const said = await first.say(room, content);
-      trial.expectEqual(said.sequenceNumber, sequenceNumber + 1, `the next number in the room ${room}`);
-      const [heard] = (await second.upTo(room, said.sequenceNumber)).slice(-1);
-      trial.expectEqual(heard, said, `the message that ${second.user} gets in the room ${room}`);
+      const posted = await first.say(room, content);
+      trial.expectEqual(posted.sequenceNumber, sequenceNumber + 1, `the next number in the room ${room}`);
+      const [heard] = (await second.upTo(room, posted.sequenceNumber)).slice(-1);
+      trial.expectEqual(heard, posted, `the message that ${second.user} gets in the room ${room}`);
       const users = [first.user, second.user];
       expectOnline(trial, await presenceOf(trial, 'chat1', room), users, `the presence in the room ${room}`);
     }

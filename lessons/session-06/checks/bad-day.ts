@@ -6,8 +6,8 @@ import { below, type Dice, oneOf } from '../../shared/dice.ts';
 const STEPS = 250;
 const COMPARE_EVERY = 20;
 const USERS = ['ann', 'ben', 'cem'] as const;
-const MOST_WINDOWS = 6;
-const MOST_POSTS = 3;
+const MAX_WINDOWS = 6;
+const MAX_POSTS = 3;
 
 /** One of a user's connections, and the rooms that it's in. */
 interface Window {
@@ -35,13 +35,13 @@ export const check: Check = {
       await house.step(`step ${step}`);
       if (step % COMPARE_EVERY === 0) await house.expectAllRight();
     }
-    trial.fact(`${house.said} messages reached everyone in the room, during ${STEPS} random steps`);
+    trial.fact(`${house.posted} messages reached everyone in the room, during ${STEPS} random steps`);
   },
 };
 
 /** Two rooms, and everyone who comes and goes. */
 class House {
-  said = 0;
+  posted = 0;
   readonly #trial: Trial;
   /** The random numbers of the current step. */
   #dice: Dice;
@@ -101,7 +101,7 @@ class House {
   async #enter(): Promise<void> {
     const room = this.#room();
     const fits = this.#windows.filter(({ rooms, left }) => !rooms.has(room) && !left.has(room));
-    const isNew = this.#windows.length < MOST_WINDOWS && below(this.#dice, 2) === 0;
+    const isNew = this.#windows.length < MAX_WINDOWS && below(this.#dice, 2) === 0;
     const window = isNew ? await this.#open() : fits.length > 0 && oneOf(this.#dice, fits);
     if (!window) return;
     await window.client.join(room);
@@ -139,11 +139,11 @@ class House {
     const inside = this.#inside(room);
     if (inside.length === 0) return;
     const { client } = oneOf(this.#dice, inside);
-    const posts = below(this.#dice, MOST_POSTS);
+    const posts = below(this.#dice, MAX_POSTS);
     for (let n = 0; n < posts; n++) client.post(room, 'one of many');
     await client.say(room, 'the last one');
     this.#rooms.set(room, this.#rooms.get(room)! + posts + 1);
-    this.said += posts + 1;
+    this.posted += posts + 1;
   }
 
   #inside(room: string): Window[] {

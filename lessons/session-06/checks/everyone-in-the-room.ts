@@ -42,8 +42,12 @@ export const check: Check = {
     for (const client of clients) {
       const messages = await client.upTo(room, last);
       for (const [index, { content, userId, roomId }] of messages.entries()) {
-        const said = { content: `number ${index + 1}`, userId: NAMES[(index + 1) % 3], roomId: room };
-        trial.expectEqual({ content, userId, roomId }, said, `message ${index + 1} as ${client.who} gets it`);
+        const posted = { content: `number ${index + 1}`, userId: NAMES[(index + 1) % 3], roomId: room };
+        trial.expectEqual(
+          { content, userId, roomId },
+          posted,
+          `message ${index + 1} as ${client.who} gets it`,
+        );
       }
     }
     trial.fact(`${last} messages of three users reached all three, in the same order`);

@@ -7,7 +7,7 @@ const LISTENERS = ['carol', 'dave', 'erin', 'frank', 'grace', 'heidi'];
 const MESSAGE_BYTES = 40_000;
 const LIMIT_BYTES = 1024 * 1024;
 /** More than the limit plus everything that can be on its way between two programs on one machine. */
-const MOST_BYTES = 24_000_000;
+const MAX_BYTES = 24_000_000;
 
 export const check: Check = {
   id: 'slow-reader',
@@ -32,7 +32,7 @@ export const check: Check = {
     let sent = 0;
     let slowest = 0;
     while (!alice.view(room).statusesOf('slow').includes('offline')) {
-      trial.expect(sent * MESSAGE_BYTES < MOST_BYTES, {
+      trial.expect(sent * MESSAGE_BYTES < MAX_BYTES, {
         expected: `the server gives up on a client that doesn't read when more than MAX_BUFFER_BYTES (${LIMIT_BYTES}) are waiting for it`,
         seen: `${Math.round((sent * MESSAGE_BYTES) / 1e6)} MB were sent to the room, and the client is still in it, so the server keeps them in memory`,
       });

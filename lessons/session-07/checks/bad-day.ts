@@ -4,7 +4,7 @@ import { expectOnline, presenceOf } from '../../chat/presence.ts';
 import { SERVERS } from '../../chat/servers.ts';
 import { brisk } from '../../chat/settings.ts';
 import { expectOneTruth, Talker } from '../../chat/talker.ts';
-import { Storm } from '../../shared/nemesis.ts';
+import { Nemesis } from '../../shared/nemesis.ts';
 
 const FAULTS = 10;
 const FAULT_EVERY_MS = 600;
@@ -31,9 +31,9 @@ export const check: Check = {
       new Talker(trial, 'wanderer', room, SERVERS),
     ];
     const talking = Promise.all(talkers.map((talker) => talker.talk(PAUSE_MS)));
-    const storm = new Storm(trial, SERVERS);
-    await Promise.race([storm.rage(FAULTS, FAULT_EVERY_MS), talking]);
-    await storm.end();
+    const nemesis = new Nemesis(trial, SERVERS);
+    await Promise.race([nemesis.rage(FAULTS, FAULT_EVERY_MS), talking]);
+    await nemesis.end();
     for (const talker of talkers) talker.stop();
     await talking;
     const acknowledged = talkers.reduce((sum, talker) => sum + talker.acknowledged.length, 0);

@@ -30,7 +30,7 @@ export const check: Check = {
     const { room } = await roomOf(trial, 'chat1');
     const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
     const content = 'z'.repeat(BYTES);
-    for (let said = 0; said < MESSAGES; said += AT_ONCE) {
+    for (let posted = 0; posted < MESSAGES; posted += AT_ONCE) {
       await Promise.all(Array.from({ length: AT_ONCE }, () => alice.say(room, content)));
     }
     for (const server of SERVERS) {

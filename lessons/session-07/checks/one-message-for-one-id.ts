@@ -42,8 +42,10 @@ export const check: Check = {
       const bob = await ChatClient.connect(trial, 'chat2', 'bob');
       for (const client of [here, there, bob]) await client.join(room);
       const id = trial.unique('once');
-      const asked = Array.from({ length: AT_ONCE }, (_, n) => (n % 2 ? there : here).say(room, 'once', id));
-      const responses = await Promise.all(asked);
+      const requests = Array.from({ length: AT_ONCE }, (_, n) =>
+        (n % 2 ? there : here).say(room, 'once', id),
+      );
+      const responses = await Promise.all(requests);
       const later = await there.say(room, 'once', id);
       for (const response of responses) trial.expectEqual(response, later, `the message with the id ${id}`);
       trial.expectEqual(later.sequenceNumber, last + 1, `its number in ${room}`);

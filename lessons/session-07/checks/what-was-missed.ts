@@ -59,9 +59,9 @@ async function expectFrom(
 ): Promise<void> {
   const late = await ChatClient.connect(trial, server, 'late');
   const joined = await late.join(room, after);
-  const asked =
+  const request =
     after === undefined ? 'a client that joins without "after"' : `a client that joins with after ${after}`;
-  expectSpan(trial, joined, first, `the history of ${room} that ${asked} gets at ${server}`);
+  expectSpan(trial, joined, first, `the history of ${room} that ${request} gets at ${server}`);
   late.line.close();
 }
 

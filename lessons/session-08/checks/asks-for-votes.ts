@@ -52,11 +52,11 @@ export const check: Check = {
     await voters.candidacy(lastTerm);
     await killing;
     await trial.faults.restart(SUBJECT, { settings: quiet });
-    const asked = Math.max(...voters.votes.map(({ message }) => message.term));
+    const candidateTerm = Math.max(...voters.votes.map(({ message }) => message.term));
     const peer = await RaftPeer.meet(trial);
-    const second = await peer.askForVote(asked, { index: 99, term: asked });
-    trial.expect(!second.granted && second.term >= asked, {
-      expected: `${SUBJECT}, which asked for votes in term ${asked} and was then killed, votes for no other node in that term`,
+    const second = await peer.askForVote(candidateTerm, { index: 99, term: candidateTerm });
+    trial.expect(!second.granted && second.term >= candidateTerm, {
+      expected: `${SUBJECT}, which asked for votes in term ${candidateTerm} and was then killed, votes for no other node in that term`,
       seen: `voteGranted ${second.granted}, in term ${second.term}`,
       hints: [
         'The node voted for itself and was killed. How does it know that after the restart?',
@@ -64,7 +64,7 @@ export const check: Check = {
       ],
     });
     trial.fact(
-      `it ran in term ${term}, and after it was killed, it remembered its vote for itself in term ${asked}`,
+      `it ran in term ${term}, and after it was killed, it remembered its vote for itself in term ${candidateTerm}`,
     );
   },
 };

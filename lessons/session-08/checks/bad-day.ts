@@ -1,8 +1,8 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, stormy } from '../../consensus/settings.ts';
-import { Storm } from '../../shared/nemesis.ts';
+import { ELECTION_MAX_MS, underNemesis } from '../../consensus/settings.ts';
+import { Nemesis } from '../../shared/nemesis.ts';
 
 const FAULTS = 10;
 
@@ -19,12 +19,12 @@ export const check: Check = {
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
-  settings: stormy,
+  settings: underNemesis,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);
-    const storm = new Storm(trial, cluster.nodes, { onRestart: (node) => cluster.status(node) });
-    await storm.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
-    await storm.end();
+    const nemesis = new Nemesis(trial, cluster.nodes, { onRestart: (node) => cluster.status(node) });
+    await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+    await nemesis.end();
     const { term } = await cluster.leader();
     await cluster.expectFigure3();
     trial.fact(`${cluster.nodes.length} nodes went through ${FAULTS} faults and ${term} terms`);

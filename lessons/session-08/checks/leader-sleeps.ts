@@ -24,9 +24,9 @@ export const check: Check = {
     const awake = await cluster.health(old.node);
     const led = await cluster.leader({ after: old.term });
     await cluster.expectOneLeaderATerm();
-    const said = awake ? `${awake.role} in term ${awake.term}` : 'nothing';
+    const response = awake ? `${awake.role} in term ${awake.term}` : 'nothing';
     trial.fact(
-      `${old.node} woke up and said "${said}" while ${next.node} led in term ${next.term}; then all followed ${led.node}`,
+      `${old.node} woke up and said "${response}" while ${next.node} led in term ${next.term}; then all followed ${led.node}`,
     );
   },
 };

@@ -6,7 +6,7 @@ import { SUBJECT } from '../../shared/peer.ts';
 const MIN_MS = 80;
 const MAX_MS = 600;
 const ROUNDS = 8;
-const MOST_ROUNDS = 16;
+const MAX_ROUNDS = 16;
 /** Of eight random waits between 80 and 600 ms, the shortest and the longest are this far apart in all but one of 2,000 cases. */
 const SPREAD_MS = 0.25 * (MAX_MS - MIN_MS);
 
@@ -43,8 +43,8 @@ export const check: Check = {
       seen: 'it says that it leads',
     });
     if (spread() < SPREAD_MS) {
-      await trial.eventually('more rounds', () => waits().length >= MOST_ROUNDS, {
-        withinMs: 12 * MOST_ROUNDS * MAX_MS,
+      await trial.eventually('more rounds', () => waits().length >= MAX_ROUNDS, {
+        withinMs: 12 * MAX_ROUNDS * MAX_MS,
       });
     }
     const all = waits().map((ms) => Math.round(ms));

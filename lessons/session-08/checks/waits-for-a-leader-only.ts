@@ -116,7 +116,7 @@ function earlyElection(voters: Voters, at: number, term: number): number | undef
  */
 async function refusalsDontHoldItUp(trial: Trial, voters: Voters, peer: RaftPeer): Promise<number> {
   const { end } = peer;
-  const asked = voters.votes.length;
+  const voteRequests = voters.votes.length;
   const { currentTerm: before } = await peer.status();
   let refused = 0;
   await trial.eventually(
@@ -126,7 +126,7 @@ async function refusalsDontHoldItUp(trial: Trial, voters: Voters, peer: RaftPeer
       if (!vote.granted) refused += 1;
       const stale = await peer.append(end, [], { term: before - 1 });
       if (!stale.success) refused += 1;
-      return voters.votes.length > asked;
+      return voters.votes.length > voteRequests;
     },
     { withinMs: 12 * MAX_MS, seen: () => `it refused ${refused} times and never started one` },
   );

@@ -2,9 +2,9 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, stormy } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, underNemesis } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
-import { Storm } from '../../shared/nemesis.ts';
+import { Nemesis } from '../../shared/nemesis.ts';
 
 const FAULTS = 10;
 const CLIENTS = 2;
@@ -21,16 +21,16 @@ export const check: Check = {
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
-  settings: stormy,
+  settings: underNemesis,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);
     const clients = startCommandClients(trial, cluster.nodes, CLIENTS, { pauseMs: 50, timeoutMs: 500 });
-    const storm = new Storm(trial, cluster.nodes, {
+    const nemesis = new Nemesis(trial, cluster.nodes, {
       onRestart: (node) => cluster.status(node),
       ownPath: '/raft',
     });
-    await storm.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
-    await storm.end();
+    await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+    await nemesis.end();
     await clients.more(CLIENTS);
     await clients.stop();
     const log = await cluster.logsAgree();

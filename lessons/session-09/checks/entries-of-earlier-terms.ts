@@ -58,11 +58,11 @@ export const check: Check = {
       "the old entry isn't committed",
       async () => {
         const { commitIndex } = await voters.status();
-        const told = Math.max(0, ...voters.appends.map(({ message }) => message.data.leaderCommit));
-        if (commitIndex === 0 && told === 0) return undefined;
+        const highestCommit = Math.max(0, ...voters.appends.map(({ message }) => message.data.leaderCommit));
+        if (commitIndex === 0 && highestCommit === 0) return undefined;
         return {
           expected: `${SUBJECT}, which leads in term ${currentTerm} or later, doesn't commit entry ${old.index} from term ${old.term}, even though it's also on ${[...holders].join(' and ')}: no other node has an entry from the leader's own term`,
-          seen: `its commitIndex is ${commitIndex}, and it has sent leaderCommit ${told}`,
+          seen: `its commitIndex is ${commitIndex}, and it has sent leaderCommit ${highestCommit}`,
         };
       },
       { forMs: HOLDS_MS },

@@ -47,8 +47,8 @@ export const check: Check = {
       async () => {
         const { commitIndex } = await voters.status();
         const sent = voters.appends.filter(({ message }) => message.term > elsewhere);
-        const told = sent.map(({ message }) => message.data.leaderCommit);
-        if (Math.max(commitIndex, ...told) <= base.index) return undefined;
+        const commits = sent.map(({ message }) => message.data.leaderCommit);
+        if (Math.max(commitIndex, ...commits) <= base.index) return undefined;
         return {
           expected: `${SUBJECT}, which has had no response in term ${currentTerm}, commits nothing after entry ${base.index}`,
           seen: `its commitIndex is ${commitIndex}: a late response from term ${first.currentTerm} said that entry ${held.index} is on ${needed.join(' and ')}`,

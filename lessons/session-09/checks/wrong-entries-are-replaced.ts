@@ -41,14 +41,14 @@ export const check: Check = {
         seen: `200 ${JSON.stringify(response?.body)}`,
       });
     }
-    const said = responses.map((response) => response?.status ?? 'nothing').join(', ');
+    const statuses = responses.map((response) => response?.status ?? 'nothing').join(', ');
     await trial.faults.heal();
     expectInLog(trial, written, await cluster.logsAgree(), 'all logs after the network healed');
     await cluster.applied(written[1]!.index);
     await cluster.expectCommittedIsFinal();
     await cluster.expectOneLeaderATerm();
     trial.fact(
-      `${old.node} returned ${said} while it was isolated, and what ${next.node} committed is in all logs`,
+      `${old.node} returned ${statuses} while it was isolated, and what ${next.node} committed is in all logs`,
     );
   },
 };

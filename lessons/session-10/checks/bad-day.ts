@@ -2,10 +2,10 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startLedgerClients } from '../../consensus/ledger.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, stormy } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, underNemesis } from '../../consensus/settings.ts';
 import { everyKindOfRequest } from '../../consensus/workload.ts';
 import { startRecordedClients } from '../../shared/histories.ts';
-import { Storm } from '../../shared/nemesis.ts';
+import { Nemesis } from '../../shared/nemesis.ts';
 
 const FAULTS = 8;
 const CLIENTS = 2;
@@ -25,7 +25,7 @@ export const check: Check = {
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
-  settings: stormy,
+  settings: underNemesis,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);
     const { nodes } = cluster;
@@ -35,12 +35,12 @@ export const check: Check = {
       keys: KEYS,
       pauseMs: PAUSE_MS,
     });
-    const storm = new Storm(trial, nodes, {
+    const nemesis = new Nemesis(trial, nodes, {
       onRestart: (node) => cluster.status(node),
       ownPath: '/raft',
     });
-    await storm.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
-    await storm.end();
+    await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+    await nemesis.end();
     await Promise.all([ledger.more(CLIENTS), others.more(CLIENTS)]);
     await Promise.all([ledger.stop(), others.stop()]);
     const operations = (await ledger.expectOnce()) + (await others.expectLinearizable());

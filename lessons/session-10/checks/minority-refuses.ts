@@ -22,21 +22,21 @@ export const check: Check = {
     const key = trial.unique('cut');
     await store.write(old.node, key, 'before');
     await trial.faults.isolate(old.node);
-    const asked = [
+    const requests = [
       { what: 'PUT', value: 'alone', response: store.put(old.node, key, 'alone') },
       { what: 'GET', response: store.get(old.node, key) },
     ];
     const next = await cluster.successorOf(old);
     const late = 'alone and late';
-    asked.push({ what: 'a later PUT', value: late, response: store.put(old.node, key, late) });
-    asked.push({ what: 'a later GET', response: store.get(old.node, key) });
+    requests.push({ what: 'a later PUT', value: late, response: store.put(old.node, key, late) });
+    requests.push({ what: 'a later GET', response: store.get(old.node, key) });
     await store.write(next.node, key, 'meanwhile');
-    const said: string[] = [];
+    const refusals: string[] = [];
     const never: string[] = [];
     const maybe: string[] = [];
-    for (const { what, value, response } of asked) {
+    for (const { what, value, response } of requests) {
       const { status } = await response;
-      said.push(`${what} ${status}`);
+      refusals.push(`${what} ${status}`);
       trial.expect(status === 503 || status === 504, {
         expected: `the isolated ${old.node} returns 503 or 504 for ${what}, because it can't know what the majority does`,
         seen: `${status}`,
@@ -65,7 +65,7 @@ export const check: Check = {
       });
     }
     const deaf = await heardAndDeaf(trial, cluster, store);
-    trial.fact(`the isolated ${old.node} returned ${said.join(', ')}; ${next.node} went on; ${deaf}`);
+    trial.fact(`the isolated ${old.node} returned ${refusals.join(', ')}; ${next.node} went on; ${deaf}`);
   },
 };
 

@@ -55,9 +55,12 @@ export const check: Check = {
     await first;
     const { currentTerm: now } = await voters.leadsAndCommits(before);
     silent = true;
-    const asked = voters.appends.length;
+    const appendsBefore = voters.appends.length;
     const second = read();
-    await trial.eventually(`${SUBJECT} sends heartbeats for the read`, () => voters.appends.length > asked);
+    await trial.eventually(
+      `${SUBJECT} sends heartbeats for the read`,
+      () => voters.appends.length > appendsBefore,
+    );
     later.resolve(now);
     const { response } = await second;
     trial.expect(response?.status !== 200, {

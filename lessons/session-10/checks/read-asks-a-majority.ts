@@ -36,10 +36,10 @@ export const check: Check = {
     // response.
     const later = Promise.withResolvers<void>();
     const held = new Set<string>();
-    let asked = false;
+    let wasRequested = false;
     let responded = 0;
     voters.onAppend = async ({ message }) => {
-      if (asked) return undefined;
+      if (wasRequested) return undefined;
       held.add(message.to);
       const data = voters.take(message);
       await later.promise;
@@ -48,7 +48,7 @@ export const check: Check = {
     };
     await trial.eventually('all others get a heartbeat', () => held.size === voters.names.length);
     const { currentTerm } = await voters.status();
-    asked = true;
+    wasRequested = true;
     const reading = trial
       .node(SUBJECT)
       .try('GET', pathOf(key), undefined, { timeoutMs: trial.patience(3_000) });

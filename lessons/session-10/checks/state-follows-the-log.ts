@@ -24,11 +24,11 @@ export const check: Check = {
     const peer = await RaftPeer.meet(trial);
     const { term } = peer;
     const keys = [trial.unique('k'), trial.unique('gone')] as const;
-    const story = commandsAndCopies(...keys);
-    const entries = story.map(([command], n) => ({ index: n + 1, term, command }));
+    const steps = commandsAndCopies(...keys);
+    const entries = steps.map(([command], n) => ({ index: n + 1, term, command }));
     const last = entries.at(-1)!;
     const expectCopy = (applied: number, when: string) =>
-      expectHeld(trial, store, keys, story.slice(0, applied), `when ${applied} of ${last.index} ${when}`);
+      expectHeld(trial, store, keys, steps.slice(0, applied), `when ${applied} of ${last.index} ${when}`);
 
     // This entry is never committed.
     const command = { op: 'put', key: keys[0], value: 'never committed' };
@@ -48,9 +48,9 @@ export const check: Check = {
 };
 
 /** Commands, each with the values that the two keys have once it's applied. */
-type Story = readonly (readonly [Command, ...held: unknown[]])[];
+type Steps = readonly (readonly [Command, ...held: unknown[]])[];
 
-function commandsAndCopies(key: string, gone: string): Story {
+function commandsAndCopies(key: string, gone: string): Steps {
   const numbered = { clientId: 'c', requestId: 1 };
   return [
     [null, undefined, undefined],
@@ -69,12 +69,12 @@ function commandsAndCopies(key: string, gone: string): Story {
   ];
 }
 
-/** Waits until node1's copy has the values that it should have after the applied part of the story. */
+/** Waits until node1's copy has the values that it should have after the applied steps. */
 async function expectHeld(
   trial: Trial,
   store: KeyValues,
   keys: readonly [string, string],
-  applied: Story,
+  applied: Steps,
   when: string,
 ): Promise<void> {
   const [command, ...held] = applied.at(-1) ?? [undefined, undefined, undefined];

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { packagePath } from '../../machine/package-root.ts';
 import { inlineHtml } from '../../web/drawing/inline.ts';
-import { parseScenario, type Scenario } from '../../web/player/figure-script.ts';
+import { type FigureScript, parseFigureScript } from '../../web/player/figure-script.ts';
 import { storyOf } from '../../web/player/story.ts';
 import type { Directive, Use } from '../directives/directive.ts';
 import { pictureOf } from './picture.ts';
@@ -33,14 +33,14 @@ export const cluster: Directive<Promise<string>> = {
   },
 };
 
-async function scenarioOf({ argument, report }: Use): Promise<Scenario | undefined> {
+async function scenarioOf({ argument, report }: Use): Promise<FigureScript | undefined> {
   const file = `book/clusters/${argument}.yaml`;
   const text = await readFile(packagePath(file), 'utf8').catch(() => undefined);
   if (text === undefined) {
     report(`there is no ${file}`);
     return undefined;
   }
-  const { scenario, problems } = parseScenario(file, text);
+  const { scenario, problems } = parseFigureScript(file, text);
   for (const { line, message } of problems) report(`${file}:${line}: ${message}`);
   return problems.length === 0 ? scenario : undefined;
 }

@@ -11,7 +11,7 @@ import { personSign } from '../../web/drawing/person-sign.ts';
 import { ROOM_LEGEND } from '../../web/drawing/room.ts';
 import { stageSvg } from '../../web/drawing/stage.ts';
 import { tableHtml } from '../../web/drawing/table.ts';
-import type { Scenario } from '../../web/player/figure-script.ts';
+import type { FigureScript } from '../../web/player/figure-script.ts';
 import type { Story } from '../../web/player/story.ts';
 import { fence } from '../directives/code.ts';
 import { runOf } from './run.ts';
@@ -19,7 +19,7 @@ import { runOf } from './run.ts';
 /** The story's most important moment, for readers who can't watch it: as HTML, and as text for the terminal. */
 export async function pictureOf(
   story: Pick<Story, 'plan' | 'actions' | 'requests' | 'people'>,
-  { picture }: Scenario,
+  { picture }: FigureScript,
 ): Promise<{ html: string; text: string }> {
   const run = await runOf(story);
   await run.goTo(picture);

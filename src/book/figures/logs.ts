@@ -34,8 +34,8 @@ export const logs: Directive = {
   terminal(use) {
     const { caption, logs, committed } = logsOf(use);
     const rows = logs.map(({ node, signs, terms, note }) => {
-      const said = [signs.map((sign) => SIGNS[sign]).join(', '), note].filter(Boolean).join('; ');
-      return [node.padEnd(8), ...terms.map((term) => term.padStart(2)), said && `  ${said}`].join(' ');
+      const label = [signs.map((sign) => SIGNS[sign]).join(', '), note].filter(Boolean).join('; ');
+      return [node.padEnd(8), ...terms.map((term) => term.padStart(2)), label && `  ${label}`].join(' ');
     });
     const end = committed > 0 ? [`committed up to entry ${committed}`] : [];
     return [caption, '```text', ...rows, ...end, '```'].filter(Boolean).join('\n');
@@ -74,8 +74,8 @@ function tableHtml(logs: readonly Log[], committed: number): string {
       const differs = term !== undefined && sameUpTo !== -1 && index > sameUpTo;
       return `<td${classOf(index, differs)}>${term === undefined ? '' : `<b>${escapeHtml(term)}</b>`}</td>`;
     });
-    const said = signs.map((sign) => SIGNS[sign]).join(', ');
-    const role = `<span class="role ${signs.join(' ')}">${node}<span class="unseen">, ${said}</span></span>`;
+    const label = signs.map((sign) => SIGNS[sign]).join(', ');
+    const role = `<span class="role ${signs.join(' ')}">${node}<span class="unseen">, ${label}</span></span>`;
     const name = signs.length > 0 ? role : node;
     const last = hasNotes ? `<td class="note">${escapeHtml(note)}</td>` : '';
     return `<tr><th scope="row">${name}</th>${cells.join('')}${last}</tr>`;

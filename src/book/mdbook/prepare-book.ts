@@ -50,7 +50,7 @@ const MERMAID_SCRIPT = 'assets/mermaid.tiny.js';
  * @returns every problem found; if there are any, don't use the book
  * @throws Error `file:line: ...` if a solution's markers are wrong
  */
-export async function preprocess(context: PreprocessorContext, book: Book): Promise<Problem[]> {
+export async function prepareBook(context: PreprocessorContext, book: Book): Promise<Problem[]> {
   const folder = context.config.book?.src ?? 'src';
   const problems: Problem[] = [];
   const build: BuildContext = {

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describeProblem, type Problem, problemIn } from '../../course/lessons/problem.ts';
-import { preprocess } from './prepare-book.ts';
+import { prepareBook } from './prepare-book.ts';
 import type { Book, PreprocessorContext } from './protocol.ts';
 
 const [STDIN, STDOUT, STDERR] = [0, 1, 2];
@@ -14,7 +14,7 @@ const [STDIN, STDOUT, STDERR] = [0, 1, 2];
 export async function main([, step, renderer]: readonly string[]): Promise<number> {
   if (step === 'supports') return renderer === 'html' ? 0 : 1;
   const [context, book] = JSON.parse(readFileSync(STDIN, 'utf8')) as [PreprocessorContext, Book];
-  const problems = await preprocess(context, book).catch(asProblems);
+  const problems = await prepareBook(context, book).catch(asProblems);
   writeFileSync(STDERR, problems.map((problem) => `${describeProblem(problem)}\n`).join(''));
   if (problems.length > 0) return 1;
   writeFileSync(STDOUT, JSON.stringify(book));

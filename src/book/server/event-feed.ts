@@ -1,11 +1,11 @@
 import type { ServerResponse } from 'node:http';
-import type { LiveEvent } from '../../observe/model/events.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
 
 /** How long to collect events before sending them together, ms. A busy cluster produces thousands of them. */
 const TOGETHER_MS = 150;
 
 /** How many events can wait for a slow browser. */
-const MOST_WAITING = 2_000;
+const MAX_WAITING = 2_000;
 
 /**
  * Server-sent events for one browser: `{ events, dropped, sentAt }`. If the browser reads too slowly, the
@@ -13,7 +13,7 @@ const MOST_WAITING = 2_000;
  */
 export class EventFeed {
   readonly #response: ServerResponse;
-  #waiting: LiveEvent[] = [];
+  #waiting: ClusterEvent[] = [];
   #dropped = 0;
   #timer: NodeJS.Timeout | undefined;
 
@@ -25,9 +25,9 @@ export class EventFeed {
     response.on('close', () => clearTimeout(this.#timer));
   }
 
-  send(event: LiveEvent): void {
+  send(event: ClusterEvent): void {
     this.#waiting.push(event);
-    if (this.#waiting.length > 2 * MOST_WAITING) this.#drop();
+    if (this.#waiting.length > 2 * MAX_WAITING) this.#drop();
     this.#sendSoon();
   }
 
@@ -41,7 +41,7 @@ export class EventFeed {
 
   #flush(): void {
     if (this.#response.writableNeedDrain || this.#response.destroyed) return;
-    if (this.#waiting.length > MOST_WAITING) this.#drop();
+    if (this.#waiting.length > MAX_WAITING) this.#drop();
     const text = JSON.stringify({ events: this.#waiting, dropped: this.#dropped, sentAt: Date.now() });
     this.#waiting = [];
     this.#dropped = 0;
@@ -49,7 +49,7 @@ export class EventFeed {
   }
 
   #drop(): void {
-    this.#dropped += this.#waiting.length - MOST_WAITING;
-    this.#waiting = this.#waiting.slice(-MOST_WAITING);
+    this.#dropped += this.#waiting.length - MAX_WAITING;
+    this.#waiting = this.#waiting.slice(-MAX_WAITING);
   }
 }

@@ -22,13 +22,13 @@ class Refusal extends Error {
 /**
  * The endpoints for the panel next to the book. Like its pages, they're below the book's secret address.
  *
- *   GET  /live/src/<file>         the panel itself
- *   GET  /live/events             what happens in the cluster, as server-sent events
- *   GET  /live/runs/<id>?check=   one check of a recorded run: { check, steps, events }
- *   GET  /live/code               { system, session, version } of the learner's TypeScript; null if there's none
- *   GET  /live/program            { program }: the same code, for the page's own clusters
- *   POST /live/act                { do, args }: a fault or `verify`; returns { did }, or { error, why, fix }
- *   POST /live/predict            { do, args, for, measure }: see PanelBackend
+ *   GET  /panel/src/<file>         the panel itself
+ *   GET  /panel/events             what happens in the cluster, as server-sent events
+ *   GET  /panel/runs/<id>?check=   one check of a recorded run: { check, steps, events }
+ *   GET  /panel/code               { system, session, version } of the learner's TypeScript; null if there's none
+ *   GET  /panel/program            { program }: the same code, for the page's own clusters
+ *   POST /panel/act                { do, args }: a fault or `verify`; returns { did }, or { error, why, fix }
+ *   POST /panel/predict            { do, args, for, measure }: see PanelBackend
  *
  * Requests from other sites' pages are refused, even if they know the secret.
  */
@@ -41,7 +41,7 @@ export class PanelRoutes {
 
   /** Adds the panel to the page at this path. */
   addPanel(page: string, pathname: string): string {
-    const folder = `${pathToRoot(pathname)}live/src/web/panel`;
+    const folder = `${pathToRoot(pathname)}panel/src/web/panel`;
     const parts = [
       `<link rel="stylesheet" href="${folder}/panel.css">`,
       `<script type="module" src="${folder}/panel.ts"></script>`,
@@ -51,11 +51,11 @@ export class PanelRoutes {
 
   /** @returns false if the request isn't for the panel */
   async handle(request: IncomingMessage, response: ServerResponse, pathname: string): Promise<boolean> {
-    if (!pathname.startsWith('/live/')) return false;
+    if (!pathname.startsWith('/panel/')) return false;
     response.setHeader('cross-origin-resource-policy', 'same-origin');
     try {
       expectOwnPage(request);
-      const file = await browserFile(pathname.replace('/live/src/', ''));
+      const file = await browserFile(pathname.replace('/panel/src/', ''));
       if (file) {
         response.writeHead(200, {
           'content-type': `${file.type}; charset=utf-8`,
@@ -77,12 +77,12 @@ export class PanelRoutes {
 
   async #route(request: IncomingMessage, response: ServerResponse, pathname: string): Promise<void> {
     const [, id] = /^\/live\/runs\/([\w.-]+)$/.exec(pathname) ?? [];
-    const method = ['/live/act', '/live/predict'].includes(pathname) ? 'POST' : 'GET';
+    const method = ['/panel/act', '/panel/predict'].includes(pathname) ? 'POST' : 'GET';
     if (request.method !== method) throw new Refusal(405, `Use ${method} for this.`);
-    if (pathname === '/live/act') {
+    if (pathname === '/panel/act') {
       const { do: what, args } = await readAction(request);
       json(response, 200, { did: await this.#cluster.act({ do: what, args }) });
-    } else if (pathname === '/live/predict') {
+    } else if (pathname === '/panel/predict') {
       const { for: lasts, measure, ...action } = await readAction(request);
       const predicted = {
         ...action,
@@ -90,11 +90,11 @@ export class PanelRoutes {
         measure: measure === true,
       };
       json(response, 200, await this.#cluster.predict(predicted));
-    } else if (pathname === '/live/events') {
+    } else if (pathname === '/panel/events') {
       this.#feed(response);
-    } else if (pathname === '/live/code') {
+    } else if (pathname === '/panel/code') {
       json(response, 200, (await this.#cluster.code()) ?? null);
-    } else if (pathname === '/live/program') {
+    } else if (pathname === '/panel/program') {
       json(response, 200, await this.#cluster.program());
     } else {
       const check = new URL(request.url ?? '/', 'http://book').searchParams.get('check') ?? undefined;

@@ -27,7 +27,7 @@ export interface CallOptions {
 const PATIENCE_MS = 60_000;
 
 /** Longer lines of JSON are hard to read, even in a wide terminal. */
-const MOST_COLUMNS = 120;
+const MAX_COLUMNS = 120;
 
 /**
  * Like HTTPie, but it knows the nodes' addresses. The body goes to stdout, and the status to stderr. With
@@ -113,7 +113,7 @@ async function send(origin: string, request: Request, options: CallOptions, cont
   );
   if (text === '') return;
   context.print(
-    typeof value === 'string' ? text.trimEnd() : showJson(value, Math.min(context.width, MOST_COLUMNS)),
+    typeof value === 'string' ? text.trimEnd() : showJson(value, Math.min(context.width, MAX_COLUMNS)),
   );
 }
 

@@ -110,15 +110,15 @@ async function observe(
   context: Context,
 ): Promise<Finding> {
   const { signal } = context;
-  let told = '';
+  let shown = '';
   for (;;) {
     const { stack } = await requireStack(context.cwd);
     const since = await lastVerifiedAt(workspace);
     const finding = await experiment.observe(await LiveEvidence.of(stack, since, signal));
     if (!watch || 'seen' in finding) return finding;
     const text = describe(experiment, finding, context).join('\n');
-    if (!json && text !== told) context.print(text, '');
-    told = text;
+    if (!json && text !== shown) context.print(text, '');
+    shown = text;
     await sleep(LOOK_AGAIN_MS, signal);
     signal.throwIfAborted();
   }

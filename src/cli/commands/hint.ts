@@ -1,7 +1,7 @@
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import type { Promised } from '../../verify/check.ts';
+import type { Property } from '../../verify/check.ts';
 import { helpWith } from '../../verify/report/help.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
@@ -52,7 +52,7 @@ async function firstFailing(workspace: string): Promise<{ session: number; id: s
   });
 }
 
-function renderHint(check: Promised, given: 1 | 2, context: Context): string[] {
+function renderHint(check: Property, given: 1 | 2, context: Context): string[] {
   const { paint, width } = context;
   const [nudge, place] = check.hints;
   const lines = [

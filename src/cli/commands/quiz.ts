@@ -79,7 +79,7 @@ function show(chapter: Chapter, { json }: QuizOptions, context: Context): void {
     return;
   }
   for (const [index, question] of chapter.quiz.entries()) {
-    context.print(asked(`${index + 1}. `, question, context));
+    context.print(questionText(`${index + 1}. `, question, context));
     for (const [option, { text }] of question.options.entries()) {
       context.print(item(`   ${optionLetter(option)}) `, text, context));
     }
@@ -92,7 +92,7 @@ async function ask(chapter: Chapter, context: Context): Promise<string[]> {
   const answers: string[] = [];
   const page = besideMarks(context);
   for (const [index, question] of chapter.quiz.entries()) {
-    const message = asked(`${index + 1}/${chapter.quiz.length} `, question, page);
+    const message = questionText(`${index + 1}/${chapter.quiz.length} `, question, page);
     const options = question.options.map(({ text }, option) => item(`${optionLetter(option)}) `, text, page));
     const answer = optionLetter(await choose(message, options, page));
     answers.push(answer);
@@ -132,7 +132,7 @@ function mark(
   }
   if (given !== undefined) {
     for (const [index, question] of chapter.quiz.entries()) {
-      context.print(asked(`${index + 1}. `, question, context));
+      context.print(questionText(`${index + 1}. `, question, context));
       context.print(...explain(question, answers[index]!, context));
     }
   }
@@ -157,7 +157,7 @@ function explain(question: Question, answer: string, context: Context): string[]
   return [...lines, ''];
 }
 
-function asked(lead: string, { ask }: Question, page: Page): string {
+function questionText(lead: string, { ask }: Question, page: Page): string {
   return page.paint.bold(item(lead, ask, page));
 }
 

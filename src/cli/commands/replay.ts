@@ -1,6 +1,6 @@
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import type { LiveEvent } from '../../observe/model/events.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
 import { placeOfRun } from '../../observe/model/replay.ts';
 import {
   checkResults,
@@ -41,7 +41,7 @@ export async function run(options: ReplayOptions, context: Context): Promise<Exi
   } else if (context.isTTY && replaySteps(check).length > 0) {
     await new ReplayScreen(id, check, events, context).run();
   } else {
-    context.print(...story(`run ${id} · ${placeOfRun(events)}`, check, context));
+    context.print(...replayLines(`run ${id} · ${placeOfRun(events)}`, check, context));
   }
   return ExitCode.ok;
 }
@@ -50,7 +50,7 @@ export async function run(options: ReplayOptions, context: Context): Promise<Exi
 async function findRun(
   workspace: string,
   { run: wanted, check }: ReplayOptions,
-): Promise<{ id: string; events: LiveEvent[] }> {
+): Promise<{ id: string; events: ClusterEvent[] }> {
   if (wanted === undefined) {
     const newest = await newestFailed(workspace, check);
     if (newest) return newest;
@@ -69,7 +69,7 @@ async function findRun(
   );
 }
 
-function nothingToReplay(id: string, events: readonly LiveEvent[], check: string | undefined): UserError {
+function nothingToReplay(id: string, events: readonly ClusterEvent[], check: string | undefined): UserError {
   const known = checkResults(events).map((result) => result.id);
   if (check !== undefined) {
     return new UserError(`Run ${id} has no check called ${check}.`, {
@@ -111,7 +111,7 @@ async function list(workspace: string, options: ReplayOptions, context: Context)
  * What `dsc verify` printed about this check.
  * @param run a line that says which run it was
  */
-function story(run: string, check: CheckResult, context: Context): string[] {
+function replayLines(run: string, check: CheckResult, context: Context): string[] {
   const { paint, width } = context;
   const promise = paragraph(`${MARKS[check.verdict]} `, inline(check.promise, paint), width);
   const lines = [paint.bold(promise), paint.dim(run), ''];

@@ -3,7 +3,7 @@ import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { observe } from '../../observe/live/observe.ts';
 import { ClusterModel } from '../../observe/model/cluster-model.ts';
-import type { LiveEvent } from '../../observe/model/events.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { Context } from '../context.ts';
 import { injectFault } from '../faults/inject-fault.ts';
 import { findObserved, requireStack } from '../session/session-target.ts';
@@ -21,7 +21,7 @@ export async function run(options: WatchOptions, context: Context): Promise<Exit
   const workspace = await requireWorkspace(context.cwd);
   const { signal } = context;
   const ended = new AbortController();
-  const watch = (tell: (event: LiveEvent) => void) =>
+  const watch = (tell: (event: ClusterEvent) => void) =>
     observe(
       { workspace, find: () => findObserved(workspace) },
       tell,
@@ -65,7 +65,7 @@ class WatchScreen {
     });
   }
 
-  take(event: LiveEvent): void {
+  take(event: ClusterEvent): void {
     this.#model.take(event);
     this.#screen.refresh();
   }

@@ -49,10 +49,10 @@ function compare(
     const { option, measured } = answers[index]!;
     const guess = guesses[index];
     const mark = guess === undefined ? '·' : guess === option ? paint.green('✔') : paint.red('✖');
-    const said = guess === undefined || guess === option ? [] : [`You said: ${options[guess]}`];
+    const guessLines = guess === undefined || guess === option ? [] : [`You said: ${options[guess]}`];
     return [
       paragraph(`${mark} `, ask, width),
-      ...[`Measured: ${measured}`, ...said].map((text) => paragraph('    ', text, width)),
+      ...[`Measured: ${measured}`, ...guessLines].map((text) => paragraph('    ', text, width)),
     ];
   });
   return [paragraph('', `${did} The fault has been undone.`, width), '', ...lines];

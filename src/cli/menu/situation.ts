@@ -4,7 +4,7 @@ import { loadLesson } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { UserError } from '../../machine/user-error.ts';
-import type { Promised } from '../../verify/check.ts';
+import type { Property } from '../../verify/check.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
 import { loadChecks } from '../../verify/load-checks.ts';
 import type { Verdict } from '../../verify/verdict.ts';
@@ -35,7 +35,7 @@ export async function findSituation(cwd: string): Promise<Situation | undefined>
   const results = await readResults(workspace);
   const verdicts = results?.sessions[progress.session] ?? {};
   const checks = await loadChecks(progress.session);
-  const isJudged = ({ id }: Promised) => id in verdicts;
+  const isJudged = ({ id }: Property) => id in verdicts;
   const functions = await loadFunctions(progress.session, progress.languages[0]!);
   // Functions come first. If checks have been judged, those without a verdict can't be called separately.
   const counted = checks.some(isJudged) ? functions.filter(isJudged) : functions;

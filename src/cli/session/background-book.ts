@@ -30,6 +30,6 @@ export async function serveInBackground(workspace: string): Promise<ServedBook> 
   const options = { withinMs: READY_WITHIN_MS, what: 'the book to be served' };
   const served = await until(server, options).catch(() => 'silent' as const);
   if (typeof served === 'object') return served;
-  const [said] = (await readFile(log, 'utf8')).replace(/^✖ /, '').split('\n');
-  throw new Error(said || `its server didn't respond within ${READY_WITHIN_MS / 1_000} s`);
+  const [firstLine] = (await readFile(log, 'utf8')).replace(/^✖ /, '').split('\n');
+  throw new Error(firstLine || `its server didn't respond within ${READY_WITHIN_MS / 1_000} s`);
 }

@@ -11,7 +11,7 @@ import { Queue } from '../../machine/queue.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { Latest } from '../../observe/live/latest.ts';
 import { observe } from '../../observe/live/observe.ts';
-import type { LiveEvent } from '../../observe/model/events.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
 import { chosenCheck, readRun, replaySteps } from '../../observe/recording/runs.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { prepareCluster } from '../../verify/pool/prepare.ts';
@@ -24,18 +24,18 @@ import { findObserved, findTarget, requireStack } from './session-target.ts';
 const LINGER_MS = 10_000;
 
 /** How many recent messages and lines to keep, so that a new page doesn't start with an empty diagram. */
-const MOST_RECENT = 600;
+const MAX_RECENT = 600;
 
 /**
  * The maximum number of messages per poll. The diagram shows a hundred a second, and reporting more would
  * slow down a busy cluster.
  */
-const MOST_MESSAGES = 100;
+const MAX_MESSAGES = 100;
 
 /** How many characters of the errors from `dsc verify` to keep. */
-const MOST_COMPLAINT = 2_000;
+const MAX_ERROR_CHARS = 2_000;
 
-type Tell = (event: LiveEvent) => void;
+type Tell = (event: ClusterEvent) => void;
 
 /** Connects the panel to the cluster of a workspace. It observes the nodes only while a page is watching. */
 export class WorkspaceBackend implements PanelBackend {
@@ -43,7 +43,7 @@ export class WorkspaceBackend implements PanelBackend {
   readonly #watchers = new Set<Tell>();
   readonly #faults = new Queue();
   #latest = new Latest();
-  #recent: LiveEvent[] = [];
+  #recent: ClusterEvent[] = [];
   #observing: AbortController | undefined;
   #linger: NodeJS.Timeout | undefined;
   #verify: ChildProcess | undefined;
@@ -134,15 +134,15 @@ export class WorkspaceBackend implements PanelBackend {
 
   #observe(): void {
     this.#observing = new AbortController();
-    const tell = (event: LiveEvent) => {
+    const tell = (event: ClusterEvent) => {
       this.#latest.take(event);
       if (event.type === 'cluster') this.#recent = [];
       if (event.type === 'message' || event.type === 'log') this.#recent.push(event);
-      if (this.#recent.length > MOST_RECENT) this.#recent.splice(0, MOST_RECENT / 4);
+      if (this.#recent.length > MAX_RECENT) this.#recent.splice(0, MAX_RECENT / 4);
       for (const watcher of this.#watchers) watcher(event);
     };
     const find = () => findObserved(this.#workspace);
-    const options = { workspace: this.#workspace, find, mostMessages: MOST_MESSAGES, lastRun: true };
+    const options = { workspace: this.#workspace, find, maxMessages: MAX_MESSAGES, lastRun: true };
     void this.#finish(observe(options, tell, this.#observing.signal));
   }
 
@@ -177,7 +177,7 @@ export class WorkspaceBackend implements PanelBackend {
     this.#verify = verify;
     let complaint = '';
     verify.stderr.setEncoding('utf8').on('data', (text: string) => {
-      complaint = `${complaint}${text}`.slice(-MOST_COMPLAINT);
+      complaint = `${complaint}${text}`.slice(-MAX_ERROR_CHARS);
     });
     return new Promise((resolve, reject) => {
       // Its first output means that it has started. If it can't start, it says why on stderr.

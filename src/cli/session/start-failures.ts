@@ -15,11 +15,11 @@ export function startFailures(failures: readonly StartFailure[], page: StartFail
   const { paint, width, shownPath } = page;
   const text = (words: string) => paragraph(INDENT, words, width);
   return foldFailures(failures).flatMap(({ failure, others }, index) => {
-    const { node, what, error, asked, detail, printed, fix = error?.fix } = failure;
+    const { node, what, error, healthCheck, detail, printed, fix = error?.fix } = failure;
     const lines = [paint.red.bold(paragraph('✖ ', `${node} ${what}.`, width)), ''];
-    if (asked) lines.push(text(`${asked.request}: ${asked.came}`));
+    if (healthCheck) lines.push(text(`${healthCheck.request}: ${healthCheck.came}`));
     if (detail) lines.push(text(detail));
-    if (asked && error) lines.push('');
+    if (healthCheck && error) lines.push('');
     if (error?.place) {
       const { file, line, column } = error.place;
       lines.push(text(paint.bold(unbroken(`${shownPath(file)}:${line}:${column}`))));

@@ -1,7 +1,7 @@
 import type { Language } from '../../course/lessons/languages.ts';
 import { availableSessions } from '../../course/lessons/sessions.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import type { Promised } from '../../verify/check.ts';
+import type { Property } from '../../verify/check.ts';
 import { isCalled, loadFunctions } from '../../verify/functions/load-functions.ts';
 import { loadChecks } from '../../verify/load-checks.ts';
 import { nearest } from '../program/nearest.ts';
@@ -17,7 +17,7 @@ export async function findCheck(
   id: string,
   session: number,
   language: Language = 'typescript',
-): Promise<{ session: number; check: Promised }> {
+): Promise<{ session: number; check: Property }> {
   const sessions = await availableSessions();
   for (const number of [session, ...sessions.filter((other) => other !== session)]) {
     if (number === 0) continue;
@@ -34,7 +34,7 @@ export async function findCheck(
 }
 
 /** Everything that `dsc verify` judges in a session, in order: the learner's functions, and then the checks. */
-export async function loadPromised(session: number, language: Language = 'typescript'): Promise<Promised[]> {
+export async function loadPromised(session: number, language: Language = 'typescript'): Promise<Property[]> {
   return [...(await loadFunctions(session, language)), ...(await loadChecks(session))];
 }
 

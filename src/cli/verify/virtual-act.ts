@@ -3,7 +3,7 @@ import { completeWorkspace } from '../../course/workspace/scaffold.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { keepRun } from '../../observe/recording/recorder.ts';
 import { eventsOf } from '../../observe/recording/simulated-run.ts';
-import type { Judged } from '../../verify/pool/jobs.ts';
+import type { JobResult } from '../../verify/pool/jobs.ts';
 import type { Reference } from '../../verify/pool/reference.ts';
 import { verifySimulated } from '../../verify/pool/verify-simulated.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
@@ -24,7 +24,7 @@ interface VirtualRun {
   result: VerifyResult;
   events: VerifyEvent[];
   /** The first check that failed, with its recording. */
-  failed: Judged | undefined;
+  failed: JobResult | undefined;
 }
 
 /**
@@ -63,8 +63,8 @@ async function judgeSeed(
     events.push(event);
     show(event);
   };
-  let failed: Judged | undefined;
-  const onRecording = (judged: Judged) => {
+  let failed: JobResult | undefined;
+  const onRecording = (judged: JobResult) => {
     failed = judged;
   };
   const result = await verifySimulated({

@@ -30,7 +30,7 @@ export interface FrameOptions extends Size {
 
 /** The lines that a part's heading takes up. If there's no room for more, the part is left out. */
 const LEAST_LINES = 2;
-const MOST_FAULTS = 3;
+const MAX_FAULTS = 3;
 
 /** Renders the cluster as lines that fit the screen. */
 export function renderFrame(model: ClusterModel, options: FrameOptions): string[] {
@@ -81,11 +81,11 @@ export function nodeLines(
       leader ? `leader ${leader}` : undefined,
       ...more,
     ];
-    const said = node.responds ? parts.filter((part) => part !== undefined).join(' ') : '';
+    const details = node.responds ? parts.filter((part) => part !== undefined).join(' ') : '';
     const mark = name === selected ? '▸' : ' ';
     const sign = signOf(node, faults);
     const state = stateWords(node);
-    const line = `${mark}${index + 1} ${glyphOf(sign)} ${name.padEnd(longest)}  ${state.padEnd(8)} ${said}`;
+    const line = `${mark}${index + 1} ${glyphOf(sign)} ${name.padEnd(longest)}  ${state.padEnd(8)} ${details}`;
     return colorOf(sign, paint)(cut(line.trimEnd(), width));
   });
 }
@@ -105,9 +105,9 @@ function colorOf({ role, cut }: NodeSign, paint: ChalkInstance): ChalkInstance {
 
 function faultLines({ faults }: ClusterModel, { width, paint }: FrameOptions): string[] {
   const words = [...new Set(faults.map(({ what }) => what))];
-  const shown = words.slice(-MOST_FAULTS).map((what) => paint.yellow(cut(`⚡ ${what}`, width)));
-  return words.length > MOST_FAULTS
-    ? [...shown, paint.yellow(`⚡ and ${words.length - MOST_FAULTS} more`)]
+  const shown = words.slice(-MAX_FAULTS).map((what) => paint.yellow(cut(`⚡ ${what}`, width)));
+  return words.length > MAX_FAULTS
+    ? [...shown, paint.yellow(`⚡ and ${words.length - MAX_FAULTS} more`)]
     : shown;
 }
 

@@ -1,5 +1,5 @@
 import { isNoteworthy, markWords, stateWords } from '../../observe/model/cluster-model.ts';
-import type { LiveEvent } from '../../observe/model/events.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
 import { inline } from '../output/inline.ts';
 import { MARKS } from '../verify/verify-report.ts';
@@ -18,11 +18,11 @@ export class PlainLines {
   #viewAt = 0;
 
   /** @returns lines without color, or none if the event isn't worth mentioning */
-  take(event: LiveEvent): string[] {
+  take(event: ClusterEvent): string[] {
     return this.#words(event).map((words) => `${clock(event.at)} ${words}`);
   }
 
-  #words(event: LiveEvent): string[] {
+  #words(event: ClusterEvent): string[] {
     switch (event.type) {
       case 'cluster':
         this.#nodes.clear();
@@ -59,8 +59,10 @@ export class PlainLines {
 
   #node(node: NodeView): string[] {
     const { name, role, term } = node;
-    const said = [role, term === undefined ? undefined : `term ${term}`].filter((part) => part !== undefined);
-    const words = [stateWords(node), ...(node.responds ? said : [])].join(', ');
+    const details = [role, term === undefined ? undefined : `term ${term}`].filter(
+      (part) => part !== undefined,
+    );
+    const words = [stateWords(node), ...(node.responds ? details : [])].join(', ');
     if (this.#nodes.get(name) === words) return [];
     this.#nodes.set(name, words);
     return [`${name}: ${words}`];
@@ -74,7 +76,7 @@ export class PlainLines {
   }
 }
 
-function verifyWords(event: Extract<LiveEvent, { type: 'verify' }>['event']): string[] {
+function verifyWords(event: Extract<ClusterEvent, { type: 'verify' }>['event']): string[] {
   switch (event.type) {
     case 'started':
       return [`verify: ${event.checks.length} checks, seed ${event.seed}`];

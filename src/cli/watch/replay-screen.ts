@@ -1,5 +1,5 @@
 import { modelAt } from '../../observe/model/cluster-model.ts';
-import type { LiveEvent, ReplayStep } from '../../observe/model/events.ts';
+import type { ClusterEvent, ReplayStep } from '../../observe/model/events.ts';
 import { decisiveStep, messageParts, placeOfRun } from '../../observe/model/replay.ts';
 import { replaySteps } from '../../observe/recording/runs.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
@@ -16,7 +16,7 @@ import { systemLines } from './system-lines.ts';
 export class ReplayScreen {
   readonly #run: string;
   readonly #check: CheckResult;
-  readonly #events: readonly LiveEvent[];
+  readonly #events: readonly ClusterEvent[];
   readonly #context: Context;
   readonly #steps: ReplayStep[];
   /** The step at which the promise broke. */
@@ -29,7 +29,7 @@ export class ReplayScreen {
   #isOpen = false;
   #scrolled = 0;
 
-  constructor(run: string, check: CheckResult, events: readonly LiveEvent[], context: Context) {
+  constructor(run: string, check: CheckResult, events: readonly ClusterEvent[], context: Context) {
     this.#run = run;
     this.#check = check;
     this.#events = events;

@@ -4,7 +4,7 @@ import { open } from 'node:fs/promises';
  * The maximum number of bytes of a node's output to read at once. A node can print faster than anything can
  * read. The course's busiest nodes print a tenth of this in a minute.
  */
-export const MOST_BYTES = 2 ** 20;
+export const MAX_BYTES = 2 ** 20;
 
 /**
  * The lines of a text file, starting at a position. Returns only the newest if there are too many, and none
@@ -12,7 +12,7 @@ export const MOST_BYTES = 2 ** 20;
  * @param from the position in bytes; a shorter file has been emptied, and is read from the beginning
  * @param most the maximum number of bytes to read
  */
-export async function newestLines(path: string, from = 0, most = MOST_BYTES): Promise<string[]> {
+export async function newestLines(path: string, from = 0, most = MAX_BYTES): Promise<string[]> {
   const file = await open(path).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT') throw error;
   });

@@ -1,13 +1,13 @@
-import type { LiveEvent } from '../model/events.ts';
+import type { ClusterEvent } from '../model/events.ts';
 
 const STATES = ['cluster', 'nodes', 'faults', 'system'] as const;
 
 /** The latest state of each type, and the events of the last `dsc verify`. A new client gets these first. */
 export class Latest {
-  #states = new Map<string, LiveEvent>();
-  #run: LiveEvent[] = [];
+  #states = new Map<string, ClusterEvent>();
+  #run: ClusterEvent[] = [];
 
-  take(event: LiveEvent): void {
+  take(event: ClusterEvent): void {
     if (event.type === 'cluster') this.#states.clear();
     if ((STATES as readonly string[]).includes(event.type)) this.#states.set(event.type, event);
     if (event.type !== 'verify') return;
@@ -15,7 +15,7 @@ export class Latest {
     this.#run.push(event);
   }
 
-  events(): LiveEvent[] {
+  events(): ClusterEvent[] {
     const states = STATES.flatMap((type) => this.#states.get(type) ?? []);
     return [...states, ...this.#run];
   }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/sleep.ts';
-import type { LiveEvent } from '../model/events.ts';
+import type { ClusterEvent } from '../model/events.ts';
 import { GrowingRun, readRunFile, runFile, runIds } from '../recording/run-file.ts';
 import { LOOK_EVERY_MS, type Observed, StackObserver } from './stack-observer.ts';
 
@@ -21,7 +21,7 @@ export interface ObserveWorkspaceOptions {
   /** Finds what's running in the workspace; undefined if nothing is. */
   find: () => Promise<Observed | undefined>;
   /** The maximum number of messages to report per poll. Default: 400. */
-  mostMessages?: number;
+  maxMessages?: number;
   /** Whether to report the last `dsc verify` even if it has already ended. */
   lastRun?: boolean;
 }
@@ -32,7 +32,7 @@ export interface ObserveWorkspaceOptions {
  */
 export async function observe(
   options: ObserveWorkspaceOptions,
-  tell: (event: LiveEvent) => void,
+  tell: (event: ClusterEvent) => void,
   signal: AbortSignal,
 ): Promise<void> {
   const runs = new RunWatch(options, tell);
@@ -49,7 +49,7 @@ export async function observe(
 class StackWatch {
   readonly #options: ObserveWorkspaceOptions;
   readonly #verifying: () => Promise<boolean>;
-  readonly #tell: (event: LiveEvent) => void;
+  readonly #tell: (event: ClusterEvent) => void;
   readonly #signal: AbortSignal;
   #record: string | undefined;
   #askedEngineAt = Number.NEGATIVE_INFINITY;
@@ -60,7 +60,7 @@ class StackWatch {
   constructor(
     options: ObserveWorkspaceOptions,
     verifying: () => Promise<boolean>,
-    tell: (event: LiveEvent) => void,
+    tell: (event: ClusterEvent) => void,
     signal: AbortSignal,
   ) {
     this.#options = options;
@@ -79,9 +79,9 @@ class StackWatch {
     if (!found) return this.#tell({ type: 'cluster', at: Date.now(), cluster: null });
     const stop = new AbortController();
     const signal = AbortSignal.any([stop.signal, this.#signal]);
-    const { mostMessages } = this.#options;
+    const { maxMessages } = this.#options;
     const observer = new StackObserver(found, this.#tell, signal, {
-      ...(mostMessages !== undefined && { mostMessages }),
+      ...(maxMessages !== undefined && { maxMessages }),
       verifying: this.#verifying,
     });
     this.#observing = { stop, ended: observer.run() };
@@ -119,7 +119,7 @@ function identityOf({ stack, lesson }: Observed): string {
 class RunWatch {
   readonly #workspace: string;
   readonly #lastRun: boolean;
-  readonly #tell: (event: LiveEvent) => void;
+  readonly #tell: (event: ClusterEvent) => void;
   /** The newest run at the last poll; undefined before the first one. */
   #newest: string | null | undefined;
   #run: GrowingRun | undefined;
@@ -130,7 +130,7 @@ class RunWatch {
   #heardAt = 0;
   readonly #looks = new Queue();
 
-  constructor({ workspace, lastRun = false }: ObserveWorkspaceOptions, tell: (event: LiveEvent) => void) {
+  constructor({ workspace, lastRun = false }: ObserveWorkspaceOptions, tell: (event: ClusterEvent) => void) {
     this.#workspace = workspace;
     this.#lastRun = lastRun;
     this.#tell = tell;
@@ -180,6 +180,6 @@ class RunWatch {
   }
 }
 
-function endsRun(event: LiveEvent): boolean {
+function endsRun(event: ClusterEvent): boolean {
   return event.type === 'verify' && ['finished', 'ended'].includes(event.event.type);
 }

@@ -7,9 +7,9 @@ import type { NodeStatus, Stack } from '../../stack/stack.ts';
 import { parseTrace, traceWords } from '../../stack/trace-line.ts';
 import { faultView } from '../fault-view.ts';
 import { messageEvent } from '../message-event.ts';
-import type { Cluster, LiveEvent, LogEvent } from '../model/events.ts';
+import type { Cluster, ClusterEvent, LogEvent } from '../model/events.ts';
 import type { NodeView } from '../model/node-view.ts';
-import { gistOf } from '../systems/summary.ts';
+import { summarize } from '../systems/summary.ts';
 import type { Probe } from '../systems/system.ts';
 import { probeFor, type SystemView } from '../systems/systems.ts';
 import { HttpAsker } from './http-asker.ts';
@@ -24,7 +24,7 @@ export interface Observed {
 
 export interface ObserveOptions {
   /** How many messages to look at each time. If there are more, only their number is reported. */
-  mostMessages?: number;
+  maxMessages?: number;
   /** Whether any dsc verify is running. */
   verifying?: () => Promise<boolean>;
 }
@@ -35,11 +35,11 @@ export const LOOK_EVERY_MS = 400;
 const GENTLE = 25;
 const LONGEST_PAUSE_MS = 5_000;
 
-const MOST_MESSAGES = 400;
-const MOST_TEXT = 1_024;
+const MAX_MESSAGES = 400;
+const MAX_TEXT = 1_024;
 
 /** How many waiting messages to look at again. */
-const MOST_WAITING = 150;
+const MAX_WAITING = 150;
 
 /** How many lines of each node's output are reported at first. */
 const FIRST_LINES = 10;
@@ -48,10 +48,10 @@ const FIRST_LINES = 10;
  * Events that a busy node traces thousands of times, and how many of them are reported per second and node.
  */
 const OFTEN: ReadonlySet<string> = new Set(['apply', 'deliver', 'send', 'recv']);
-const MOST_OFTEN = 20;
+const MAX_FREQUENT_LINES = 20;
 
 /** How many lines of a node's output are reported per second. */
-const MOST_LINES = 200;
+const MAX_LINES = 200;
 
 /** Longer lines are cut off after this many characters. */
 const LONGEST_LINE = 400;
@@ -76,13 +76,13 @@ export function clusterOf({ stack, lesson, languages }: Observed): Cluster {
  */
 export class StackObserver {
   readonly #observed: Observed;
-  readonly #tell: (event: LiveEvent) => void;
+  readonly #tell: (event: ClusterEvent) => void;
   readonly #signal: AbortSignal;
   readonly #options: ObserveOptions;
   readonly #asker: HttpAsker;
   readonly #probe: Probe<SystemView> | undefined;
   /** The last reported state of each type. */
-  readonly #told = new Map<string, string>();
+  readonly #emitted = new Map<string, string>();
   #nodes: NodeView[] | undefined;
   readonly #health = new Map<string, Record<string, unknown>>();
   #lastSeq = -1;
@@ -94,7 +94,7 @@ export class StackObserver {
   /** @param signal stops it */
   constructor(
     observed: Observed,
-    tell: (event: LiveEvent) => void,
+    tell: (event: ClusterEvent) => void,
     signal: AbortSignal,
     options: ObserveOptions = {},
   ) {
@@ -167,8 +167,8 @@ export class StackObserver {
     const { stack, lesson } = this.#observed;
     if (!stack.placement.control) return;
     const first = this.#lastSeq < 0;
-    const most = first ? 50 : (this.#options.mostMessages ?? MOST_MESSAGES);
-    const glance = { most, text: MOST_TEXT, also: this.#waiting };
+    const most = first ? 50 : (this.#options.maxMessages ?? MAX_MESSAGES);
+    const glance = { most, text: MAX_TEXT, also: this.#waiting };
     const messages = await stack.wire.glance(Math.max(0, this.#lastSeq), glance);
     const newest = messages.at(-1)?.seq ?? 0;
     const oldestNew = messages.find(({ seq }) => seq > this.#lastSeq)?.seq;
@@ -176,14 +176,14 @@ export class StackObserver {
       this.#tell({ type: 'left-out', at: Date.now(), messages: oldestNew - this.#lastSeq - 1 });
     }
     this.#lastSeq = Math.max(0, this.#lastSeq, newest);
-    const told = new Set(this.#waiting);
+    const toNotify = new Set(this.#waiting);
     const waiting = messages.filter(({ outcome }) => outcome === 'waiting');
-    this.#waiting = waiting.map(({ seq }) => seq).slice(-MOST_WAITING);
+    this.#waiting = waiting.map(({ seq }) => seq).slice(-MAX_WAITING);
     for (const message of messages) {
-      const nothingNew = message.outcome === 'waiting' && told.has(message.seq);
+      const nothingNew = message.outcome === 'waiting' && toNotify.has(message.seq);
       if (nothingNew) continue;
       const event = messageEvent(message, lesson.routine ?? []);
-      this.#tell({ ...event, gist: gistOf(message, event.routine) });
+      this.#tell({ ...event, summary: summarize(message, event.routine) });
     }
   }
 
@@ -199,18 +199,18 @@ export class StackObserver {
       if (!event) continue;
       const now = Math.floor(Date.now() / 1000);
       if (now !== second) [second, often, lines] = [now, 0, 0];
-      if (OFTEN.has(event.trace ?? '') && ++often > MOST_OFTEN) continue;
-      if (++lines <= MOST_LINES) this.#tell(event);
-      if (lines === MOST_LINES + 1) this.#tell({ ...event, text: '... some output was left out ...' });
+      if (OFTEN.has(event.trace ?? '') && ++often > MAX_FREQUENT_LINES) continue;
+      if (++lines <= MAX_LINES) this.#tell(event);
+      if (lines === MAX_LINES + 1) this.#tell({ ...event, text: '... some output was left out ...' });
     }
   }
 
   /** Reports states that have changed. */
   #tellState(type: 'nodes' | 'faults' | 'system', state: object): void {
     const text = JSON.stringify(state);
-    if (this.#told.get(type) === text) return;
-    this.#told.set(type, text);
-    this.#tell({ type, at: Date.now(), ...state } as LiveEvent);
+    if (this.#emitted.get(type) === text) return;
+    this.#emitted.set(type, text);
+    this.#tell({ type, at: Date.now(), ...state } as ClusterEvent);
   }
 }
 

@@ -3,8 +3,8 @@ import type { Verdict } from '../../verify/verdict.ts';
 import type { SystemView } from '../systems/systems.ts';
 import type {
   Cluster,
+  ClusterEvent,
   FaultView,
-  LiveEvent,
   LogEvent,
   MessageEvent,
   NoteEvent,
@@ -15,10 +15,10 @@ import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';
 
 /** How much of the past is kept. */
-export const MOST_MESSAGES = 3_000;
-export const MOST_LINES = 200;
-export const MOST_MARKS = 200;
-export const MOST_HAPPENINGS = 400;
+export const MAX_MESSAGES = 3_000;
+export const MAX_LINES = 200;
+export const MAX_MARKS = 200;
+export const MAX_HAPPENINGS = 400;
 
 /** Something that happened to a node, or to the whole cluster. */
 export interface Mark {
@@ -79,7 +79,7 @@ export class ClusterModel {
     this.#tell = tell;
   }
 
-  take(event: LiveEvent): void {
+  take(event: ClusterEvent): void {
     switch (event.type) {
       case 'cluster':
         this.#takeCluster(event.cluster, event.at);
@@ -106,8 +106,8 @@ export class ClusterModel {
         this.#mark(event.at, event.node, event.kind, event.text, event.fault);
         break;
       case 'log':
-        keep(this.lines, event, MOST_LINES);
-        if (isNoteworthy(event)) keep(this.happenings, event, MOST_HAPPENINGS);
+        keep(this.lines, event, MAX_LINES);
+        if (isNoteworthy(event)) keep(this.happenings, event, MAX_HAPPENINGS);
         break;
       case 'verify':
         this.#takeRun(event);
@@ -171,10 +171,10 @@ export class ClusterModel {
     const isNew = message.seq > (this.messages.at(-1)?.seq ?? 0);
     const known = isNew ? undefined : this.messages.findLast(({ seq }) => seq === message.seq);
     if (known) Object.assign(known, message);
-    else keep(this.messages, message, MOST_MESSAGES);
+    else keep(this.messages, message, MAX_MESSAGES);
     const kept = known ?? message;
     if (!isNoteworthy(message)) this.routine += message.outcome === 'responded' ? 1 : 0;
-    else if (!known || !this.happenings.includes(kept)) keep(this.happenings, kept, MOST_HAPPENINGS);
+    else if (!known || !this.happenings.includes(kept)) keep(this.happenings, kept, MAX_HAPPENINGS);
   }
 
   #takeRun({ at, run: id, event }: RunEvent): void {
@@ -204,8 +204,8 @@ export class ClusterModel {
 
   #mark(at: number, node: string | undefined, kind: Mark['kind'], text: string, fault?: Mark['fault']): void {
     const mark: Mark = { type: 'mark', at, node, kind, text, fault };
-    keep(this.marks, mark, MOST_MARKS);
-    keep(this.happenings, mark, MOST_HAPPENINGS);
+    keep(this.marks, mark, MAX_MARKS);
+    keep(this.happenings, mark, MAX_HAPPENINGS);
     this.#tell(text, at);
   }
 }
@@ -214,7 +214,7 @@ export class ClusterModel {
 const ROUNDING_MS = 0.001;
 
 /** The cluster as it was at a given moment of a recording, epoch ms. */
-export function modelAt(events: readonly LiveEvent[], moment: number): ClusterModel {
+export function modelAt(events: readonly ClusterEvent[], moment: number): ClusterModel {
   const model = new ClusterModel();
   for (const event of events) if (event.at <= moment + ROUNDING_MS) model.take(event);
   return model;

@@ -10,8 +10,8 @@ import type { NodeView } from './node-view.ts';
  * recording of a `dsc verify`. An event that reports a state is complete, so only the latest one counts. A
  * `message` is repeated, with the same `seq`, when more is known about it.
  */
-export type LiveEvent =
-  | ClusterEvent
+export type ClusterEvent =
+  | StackEvent
   | NodesEvent
   | FaultsEvent
   | SystemEvent
@@ -28,7 +28,7 @@ interface Moment {
 }
 
 /** State: what's running in this workspace; null if nothing is. */
-export interface ClusterEvent extends Moment {
+export interface StackEvent extends Moment {
   type: 'cluster';
   cluster: Cluster | null;
 }
@@ -93,7 +93,7 @@ export interface TimerView {
   /** When it will fire, epoch ms. */
   at: number;
   /** The longest that such a timer can take, ms. */
-  mostMs: number;
+  maxMs: number;
 }
 
 /** A message between two nodes, as the wire saw it; `at` is when it was sent. */
@@ -122,7 +122,7 @@ export interface MessageEvent extends Moment {
   /** When the request, or its response, will arrive, epoch ms. Absent if that's not known. */
   dueAt?: number;
   /** What the request and the response say, in a word or two for a picture. Absent if there's no picture. */
-  gist?: { request: string; response: string };
+  summary?: { request: string; response: string };
 }
 
 /** A line that a node printed; trace lines in words. */
@@ -164,5 +164,5 @@ export interface ReplayStep extends TimelineRow {
   /** Epoch ms, like `at` in the events of the run. */
   moment: number;
   /** What its message says, in a word or two for a picture. Empty if it has none. */
-  gist: string;
+  summary: string;
 }

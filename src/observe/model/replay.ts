@@ -1,8 +1,8 @@
 import type { WholeMessage } from '../../verify/report/timeline.ts';
-import type { LiveEvent, ReplayStep } from './events.ts';
+import type { ClusterEvent, ReplayStep } from './events.ts';
 
 /** Where a recorded run took place, worded to follow "in": `virtual time, seed 5`. */
-export function placeOfRun(events: readonly LiveEvent[]): string {
+export function placeOfRun(events: readonly ClusterEvent[]): string {
   const started = events.flatMap((event) =>
     event.type === 'verify' && event.event.type === 'started' ? [event.event] : [],
   )[0];

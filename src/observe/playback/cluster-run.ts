@@ -2,14 +2,14 @@ import type { Command } from '../../simulator/browser/cluster.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { RunPlan } from './observer.ts';
-import type { Run, Until } from './playback.ts';
+import type { Playback, Until } from './playback.ts';
 import { type Action, Playthrough } from './playthrough.ts';
 
 /**
  * A run that can go back. The plan and the actions determine everything, so an earlier moment is reached by
  * starting over.
  */
-export class ClusterRun implements Run {
+export class ClusterRun implements Playback {
   readonly actions: Action[];
   furthest = 0;
   readonly #begin: () => Promise<Playthrough>;

@@ -5,7 +5,7 @@ import type { WireMessage } from '../../stack/wire/protocol.ts';
 import { messageEvent, progressOf } from '../message-event.ts';
 import type {
   Cluster,
-  LiveEvent,
+  ClusterEvent,
   LogEvent,
   MessageEvent,
   NoteEvent,
@@ -27,7 +27,7 @@ import { answerFromDisk, needsDisk } from '../systems/disk.ts';
 import { Leases } from '../systems/queue/leases.ts';
 import { addHeld } from '../systems/store/disk.ts';
 import { RingProbe } from '../systems/store/ring.ts';
-import { gistOf } from '../systems/summary.ts';
+import { summarize } from '../systems/summary.ts';
 import type { Probe } from '../systems/system.ts';
 import { probeFor, type SystemView } from '../systems/systems.ts';
 
@@ -63,7 +63,7 @@ export class PageObserver {
   }
 
   /** The cluster before its nodes have started. */
-  beginning(): LiveEvent[] {
+  beginning(): ClusterEvent[] {
     return [
       { type: 'cluster', at: EPOCH, cluster: this.#plan.about },
       { type: 'nodes', at: EPOCH, nodes: [...this.#nodes.all] },
@@ -71,7 +71,7 @@ export class PageObserver {
   }
 
   /** What has happened since the last call, in order. */
-  news(): LiveEvent[] {
+  news(): ClusterEvent[] {
     const changes = this.#cluster.changes.slice(this.#changesSeen).map(statusChange);
     this.#changesSeen += changes.length;
     if (changes.some(({ node, now }) => node === 'broker' && now.status === 'exited')) this.#leases.clear();
@@ -79,8 +79,8 @@ export class PageObserver {
     for (const [node, printed] of this.#cluster.outputs) {
       const lines = printed.splice(0).filter((line) => !NOISE.test(line));
       if (lines.length === 0) continue;
-      const said = logEvents(node, lines, EPOCH + this.#cluster.now);
-      events.push(...said, ...said.flatMap(ownWords));
+      const output = logEvents(node, lines, EPOCH + this.#cluster.now);
+      events.push(...output, ...output.flatMap(ownWords));
       changes.push(...roleChanges(node, lines));
     }
     for (const change of changes) {
@@ -104,13 +104,13 @@ export class PageObserver {
    * Asks the nodes what they know.
    * @param nodes as they're known so far
    */
-  async look(nodes: readonly NodeView[]): Promise<LiveEvent[]> {
+  async look(nodes: readonly NodeView[]): Promise<ClusterEvent[]> {
     const at = EPOCH + this.#cluster.now;
     const asker = { ask: <T>(node: string, path: string) => this.#ask(node, path) as Promise<T> };
     const health = new Map<string, Record<string, unknown>>();
     for (const { name, status } of nodes) {
-      const said = status === 'running' && (await asker.ask<Record<string, unknown>>(name, '/health'));
-      if (said) health.set(name, said);
+      const output = status === 'running' && (await asker.ask<Record<string, unknown>>(name, '/health'));
+      if (output) health.set(name, output);
     }
     const current = nodes.map((node) => ({ ...node, ...followerIn(health.get(node.name)) }));
     // For Raft, a dead node's disk answers in its place.
@@ -123,8 +123,8 @@ export class PageObserver {
       const names = { servers: about.services, people: people.map(({ name }) => name) };
       view.details = await chatDetails(view, { asker, ...names, sent: this.#cluster.messages(0) });
     }
-    const told: LiveEvent[] = [{ type: 'nodes', at, nodes: current }];
-    return view ? [...told, { type: 'system', at, view }] : told;
+    const updates: ClusterEvent[] = [{ type: 'nodes', at, nodes: current }];
+    return view ? [...updates, { type: 'system', at, view }] : updates;
   }
 
   async #ask(node: string, path: string): Promise<unknown> {
@@ -151,15 +151,15 @@ export class PageObserver {
     const isIt = ({ ms }: Wait) => ms >= least! && ms <= most! && ms !== rpc;
     const wait = this.#cluster.waits(node).findLast(isIt);
     if (!wait) return [];
-    return [{ node, at: EPOCH + wait.startedAt + wait.ms, mostMs: most! }];
+    return [{ node, at: EPOCH + wait.startedAt + wait.ms, maxMs: most! }];
   }
 
-  #messages(): LiveEvent[] {
+  #messages(): ClusterEvent[] {
     for (const message of this.#cluster.messages(this.#lastSeq)) {
       this.#lastSeq = message.seq;
       this.#open.push({ message, state: '', event: undefined });
     }
-    const events: LiveEvent[] = [];
+    const events: ClusterEvent[] = [];
     let isOver = false;
     for (const each of this.#open) {
       const { message } = each;
@@ -188,7 +188,7 @@ export class PageObserver {
     this.#leases.note(message);
     const event = messageEvent(message, this.#plan.routine);
     const routine = event.routine && !isCatchUp(message);
-    return { ...event, routine, gist: gistOf(message, routine) };
+    return { ...event, routine, summary: summarize(message, routine) };
   }
 }
 

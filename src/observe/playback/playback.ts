@@ -14,7 +14,7 @@ export interface Until {
 }
 
 /** What a figure needs to know about a run. */
-export interface RunState {
+export interface PlaybackState {
   /** The reader's actions, in order. Those that are still ahead will happen unless the reader acts first. */
   readonly actions: readonly Action[];
   /** The cluster as it is now. */
@@ -30,7 +30,7 @@ export interface RunState {
 }
 
 /** A cluster's run, in this page or in a worker. Wait for each call to end before the next one. */
-export interface Run extends RunState {
+export interface Playback extends PlaybackState {
   /** Goes to any moment, virtual ms. */
   goTo(moment: number): Promise<void>;
   /** Lets time pass until a moment, virtual ms. Doesn't ask the nodes what they know: see `look`. */
@@ -47,4 +47,8 @@ export interface Run extends RunState {
 }
 
 /** Begins a run. @param tell called with important news, but not while a moment is being reached again */
-export type MakeRun = (plan: RunPlan, actions: readonly Action[], tell: (text: string) => void) => Run;
+export type MakePlayback = (
+  plan: RunPlan,
+  actions: readonly Action[],
+  tell: (text: string) => void,
+) => Playback;

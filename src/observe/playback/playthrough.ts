@@ -3,7 +3,7 @@ import { EPOCH } from '../../simulator/world/epoch.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import { faultView } from '../fault-view.ts';
 import { ClusterModel } from '../model/cluster-model.ts';
-import type { LiveEvent, MessageEvent } from '../model/events.ts';
+import type { ClusterEvent, MessageEvent } from '../model/events.ts';
 import { PageObserver, type RunPlan } from './observer.ts';
 
 /** Something that the reader does at a virtual moment. */
@@ -128,7 +128,7 @@ function endOf({ outcome, sentAt, respondedAt, dueAt = sentAt }: MessageEvent): 
 }
 
 /** Whether a node has changed, or a message that isn't routine has arrived or got lost. */
-function isWorthAStop(event: LiveEvent): boolean {
+function isWorthAStop(event: ClusterEvent): boolean {
   if (event.type !== 'message') return event.type === 'nodes';
   const { routine, deliveredAt, respondedAt, outcome } = event;
   return !routine && (outcome !== 'waiting' || (deliveredAt !== null && respondedAt === null));

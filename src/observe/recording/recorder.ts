@@ -2,17 +2,17 @@ import { type FileHandle, mkdir, open, rm } from 'node:fs/promises';
 import { dateStamp } from '../../machine/files/date-stamp.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { clusterOf, type Observed, StackObserver } from '../live/stack-observer.ts';
-import type { LiveEvent, RunEvent } from '../model/events.ts';
+import type { ClusterEvent, RunEvent } from '../model/events.ts';
 import { runFile, runIds, runsFolder } from './run-file.ts';
 
 /** Older runs are deleted. */
-const MOST_RUNS = 20;
+const MAX_RUNS = 20;
 
 /** The maximum number of events about the nodes to keep for a failed check. */
-const MOST_EVENTS = 3_000;
+const MAX_EVENTS = 3_000;
 
 /** Once a run's file has this many bytes, only verdicts are added. */
-const MOST_BYTES = 24 * 1024 * 1024;
+const MAX_BYTES = 24 * 1024 * 1024;
 
 const STATES: ReadonlySet<string> = new Set(['nodes', 'faults', 'system']);
 
@@ -26,9 +26,9 @@ export class RunRecorder {
   readonly #file: FileHandle;
   readonly #observer: StackObserver;
   readonly #ended = new AbortController();
-  #recent: LiveEvent[] = [];
+  #recent: ClusterEvent[] = [];
   /** The last states before the recent events. */
-  readonly #before = new Map<string, LiveEvent>();
+  readonly #before = new Map<string, ClusterEvent>();
   #bytes = 0;
   #writing: Promise<void> = Promise.resolve();
   readonly #watching: Promise<void>;
@@ -37,7 +37,7 @@ export class RunRecorder {
   private constructor(id: string, file: FileHandle, observed: Observed) {
     this.id = id;
     this.#file = file;
-    const see = (event: LiveEvent) => this.#see(event);
+    const see = (event: ClusterEvent) => this.#see(event);
     this.#observer = new StackObserver(observed, see, this.#ended.signal, { verifying: async () => true });
     this.#watching = this.#observer.run();
   }
@@ -56,11 +56,11 @@ export class RunRecorder {
       this.#write([{ ...event, type: 'note' }]);
       return;
     }
-    const told: RunEvent = { type: 'verify', at: Date.now(), run: this.id, event };
-    if (event.type === 'check-started') this.#forget(told.at);
+    const runEvent: RunEvent = { type: 'verify', at: Date.now(), run: this.id, event };
+    if (event.type === 'check-started') this.#forget(runEvent.at);
     if (event.type === 'finished') this.#finished = true;
-    if (event.type === 'check-finished' && event.result.verdict !== 'pass') this.#writeRecent(told);
-    else this.#write([told]);
+    if (event.type === 'check-finished' && event.result.verdict !== 'pass') this.#writeRecent(runEvent);
+    else this.#write([runEvent]);
   };
 
   /** Writes what's left, and ends the recording. */
@@ -73,10 +73,10 @@ export class RunRecorder {
     await this.#file.close();
   }
 
-  #see(event: LiveEvent): void {
+  #see(event: ClusterEvent): void {
     if (event.type === 'cluster') return;
     this.#recent.push(event);
-    if (this.#recent.length > 2 * MOST_EVENTS) this.#keep(this.#recent.slice(-MOST_EVENTS));
+    if (this.#recent.length > 2 * MAX_EVENTS) this.#keep(this.#recent.slice(-MAX_EVENTS));
   }
 
   /** Once a new check starts, only the last states still matter. */
@@ -85,7 +85,7 @@ export class RunRecorder {
   }
 
   /** Keeps these events, and the last states before them. */
-  #keep(kept: LiveEvent[]): void {
+  #keep(kept: ClusterEvent[]): void {
     const those = new Set(kept);
     for (const event of this.#recent) {
       if (STATES.has(event.type) && !those.has(event)) this.#before.set(event.type, event);
@@ -97,17 +97,17 @@ export class RunRecorder {
   #writeRecent(verdict: RunEvent): void {
     this.#writing = this.#writing.then(async () => {
       await this.#observer.lookAtMessages().catch(() => {});
-      const seen = [...this.#before.values(), ...lastWords(this.#recent).slice(-MOST_EVENTS)];
+      const seen = [...this.#before.values(), ...lastWords(this.#recent).slice(-MAX_EVENTS)];
       seen.sort((a, b) => a.at - b.at);
-      await this.#append(this.#bytes > MOST_BYTES ? [verdict] : [...seen, verdict]);
+      await this.#append(this.#bytes > MAX_BYTES ? [verdict] : [...seen, verdict]);
     });
   }
 
-  #write(events: LiveEvent[]): void {
+  #write(events: ClusterEvent[]): void {
     this.#writing = this.#writing.then(() => this.#append(events));
   }
 
-  async #append(events: readonly LiveEvent[]): Promise<void> {
+  async #append(events: readonly ClusterEvent[]): Promise<void> {
     const text = events.map((event) => `${JSON.stringify(event)}\n`).join('');
     this.#bytes += text.length;
     // A full disk must not stop the verification, because the verdict doesn't need the recording.
@@ -116,8 +116,8 @@ export class RunRecorder {
 }
 
 /** Keeps only the last event about each message. */
-function lastWords(events: readonly LiveEvent[]): LiveEvent[] {
-  const last = new Map<number, LiveEvent>();
+function lastWords(events: readonly ClusterEvent[]): ClusterEvent[] {
+  const last = new Map<number, ClusterEvent>();
   for (const event of events) if (event.type === 'message') last.set(event.seq, event);
   return events.filter((event) => event.type !== 'message' || last.get(event.seq) === event);
 }
@@ -130,13 +130,13 @@ function lastWords(events: readonly LiveEvent[]): LiveEvent[] {
  */
 export async function keepRun(
   workspace: string,
-  cluster: readonly LiveEvent[],
+  cluster: readonly ClusterEvent[],
   verify: readonly VerifyEvent[],
 ): Promise<string> {
   const { id, file } = await create(workspace);
   const at = Date.now();
-  const told = verify.map((event) => ({ type: 'verify', at, run: id, event }));
-  const lines = [...cluster, ...told].map((event) => `${JSON.stringify(event)}\n`);
+  const runEvents = verify.map((event) => ({ type: 'verify', at, run: id, event }));
+  const lines = [...cluster, ...runEvents].map((event) => `${JSON.stringify(event)}\n`);
   try {
     await file.appendFile(lines.join(''));
   } finally {
@@ -151,7 +151,7 @@ export async function keepRun(
  */
 async function create(workspace: string): Promise<{ id: string; file: FileHandle }> {
   await mkdir(runsFolder(workspace), { recursive: true });
-  for (const old of (await runIds(workspace)).slice(MOST_RUNS - 1)) {
+  for (const old of (await runIds(workspace)).slice(MAX_RUNS - 1)) {
     await rm(runFile(workspace, old), { force: true });
   }
   for (let count = 1; ; count++) {

@@ -1,7 +1,7 @@
 import { open, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stateFolder } from '../../course/workspace/workspace.ts';
-import type { LiveEvent } from '../model/events.ts';
+import type { ClusterEvent } from '../model/events.ts';
 
 /** Where the runs of `dsc verify` are recorded, one file each: a line of JSON for each event. */
 export function runsFolder(workspace: string): string {
@@ -22,7 +22,7 @@ export async function runIds(workspace: string): Promise<string[]> {
 /**
  * The events of a run, except for a last line that's still being written; undefined if there's no such file.
  */
-export async function readRunFile(workspace: string, id: string): Promise<LiveEvent[] | undefined> {
+export async function readRunFile(workspace: string, id: string): Promise<ClusterEvent[] | undefined> {
   const text = await readFile(runFile(workspace, id), 'utf8').catch(() => undefined);
   return text === undefined ? undefined : eventsOf(text);
 }
@@ -37,7 +37,7 @@ export class GrowingRun {
     this.#file = runFile(workspace, id);
   }
 
-  async next(): Promise<LiveEvent[]> {
+  async next(): Promise<ClusterEvent[]> {
     const file = await open(this.#file).catch(() => undefined);
     if (!file) return [];
     try {
@@ -55,12 +55,12 @@ export class GrowingRun {
   }
 }
 
-function eventsOf(text: string): LiveEvent[] {
+function eventsOf(text: string): ClusterEvent[] {
   const lines = text.split('\n');
   return lines.slice(0, text.endsWith('\n') ? undefined : -1).flatMap((line) => {
     if (line === '') return [];
     try {
-      const event = JSON.parse(line) as LiveEvent;
+      const event = JSON.parse(line) as ClusterEvent;
       return isWhole(event) ? [event] : [];
     } catch {
       // dsc was killed while it was writing, or the file is damaged.
@@ -69,7 +69,7 @@ function eventsOf(text: string): LiveEvent[] {
   });
 }
 
-function isWhole(event: LiveEvent): boolean {
+function isWhole(event: ClusterEvent): boolean {
   const isKnown = typeof event.type === 'string' && typeof event.at === 'number';
   return isKnown && (event.type !== 'verify' || typeof event.event.type === 'string');
 }

@@ -1,8 +1,8 @@
 import { readDateStamp } from '../../machine/files/date-stamp.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { CheckResult, Verdict } from '../../verify/verdict.ts';
-import type { LiveEvent, ReplayStep } from '../model/events.ts';
-import { gistOf } from '../systems/summary.ts';
+import type { ClusterEvent, ReplayStep } from '../model/events.ts';
+import { summarize } from '../systems/summary.ts';
 import { readRunFile, runIds } from './run-file.ts';
 
 /** A recorded run of `dsc verify`. */
@@ -32,7 +32,7 @@ export async function listRuns(workspace: string): Promise<RunSummary[]> {
  * @param id as `dsc replay` takes it
  * @returns undefined if there's no such run
  */
-export async function readRun(workspace: string, id: string): Promise<LiveEvent[] | undefined> {
+export async function readRun(workspace: string, id: string): Promise<ClusterEvent[] | undefined> {
   const known = (await runIds(workspace)).includes(id);
   return known ? readRunFile(workspace, id) : undefined;
 }
@@ -45,8 +45,8 @@ export async function readRun(workspace: string, id: string): Promise<LiveEvent[
 export async function newestFailed(
   workspace: string,
   check?: string,
-): Promise<{ id: string; events: LiveEvent[] } | undefined> {
-  let newest: { id: string; events: LiveEvent[] } | undefined;
+): Promise<{ id: string; events: ClusterEvent[] } | undefined> {
+  let newest: { id: string; events: ClusterEvent[] } | undefined;
   for (const id of await runIds(workspace)) {
     const events = (await readRunFile(workspace, id)) ?? [];
     const run = summary(id, events);
@@ -58,14 +58,14 @@ export async function newestFailed(
 }
 
 /** The results of the checks of a run, in order. */
-export function checkResults(events: readonly LiveEvent[]): CheckResult[] {
+export function checkResults(events: readonly ClusterEvent[]): CheckResult[] {
   return events.flatMap((event) =>
     event.type === 'verify' && event.event.type === 'check-finished' ? [event.event.result] : [],
   );
 }
 
 /** The check with this id. Without an id, the first one that didn't pass, if possible one with steps to replay. */
-export function chosenCheck(events: readonly LiveEvent[], id?: string): CheckResult | undefined {
+export function chosenCheck(events: readonly ClusterEvent[], id?: string): CheckResult | undefined {
   const results = checkResults(events);
   if (id !== undefined) return results.find((result) => result.id === id);
   const open = results.filter(({ verdict }) => verdict !== 'pass');
@@ -75,25 +75,25 @@ export function chosenCheck(events: readonly LiveEvent[], id?: string): CheckRes
 /** The rows of a failed check's timeline, with the time of day; none if it didn't fail. */
 export function replaySteps({ failure }: CheckResult): ReplayStep[] {
   const rows = failure?.timeline.rows ?? [];
-  return rows.map((row) => ({ ...row, moment: failure!.began + row.at, gist: gistOfRow(row) }));
+  return rows.map((row) => ({ ...row, moment: failure!.began + row.at, summary: summaryOfRow(row) }));
 }
 
 /** What the row's message or response says, in a word or two for a picture. */
-function gistOfRow({ kind, whole }: TimelineRow): string {
+function summaryOfRow({ kind, whole }: TimelineRow): string {
   if (!whole) return '';
   const [method = '', path = '/ws'] = whole.what.split(' ');
   const { status = null, body: response = '' } = whole.response ?? {};
-  const gist = gistOf({ method, path, body: whole.body, status, response }, false);
+  const summary = summarize({ method, path, body: whole.body, status, response }, false);
   // If a response gets lost, the request had arrived.
-  return kind === 'response' || (kind === 'lost' && status !== null) ? gist.response : gist.request;
+  return kind === 'response' || (kind === 'lost' && status !== null) ? summary.response : summary.request;
 }
 
-function summary(id: string, events: readonly LiveEvent[]): RunSummary | undefined {
+function summary(id: string, events: readonly ClusterEvent[]): RunSummary | undefined {
   const cluster = events.find((event) => event.type === 'cluster')?.cluster;
   if (!cluster) return undefined;
-  const told = events.flatMap((event) => (event.type === 'verify' ? [event.event] : []));
-  const started = told.find((event) => event.type === 'started');
-  const finished = told.find((event) => event.type === 'finished');
+  const verifyEvents = events.flatMap((event) => (event.type === 'verify' ? [event.event] : []));
+  const started = verifyEvents.find((event) => event.type === 'started');
+  const finished = verifyEvents.find((event) => event.type === 'finished');
   return {
     id,
     at: readDateStamp(id),

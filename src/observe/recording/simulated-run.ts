@@ -4,7 +4,7 @@ import type { Recording } from '../../simulator/runtime.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { messageEvent } from '../message-event.ts';
 import { showsInState } from '../model/cluster-model.ts';
-import type { Cluster, FaultView, LiveEvent } from '../model/events.ts';
+import type { Cluster, ClusterEvent, FaultView } from '../model/events.ts';
 import { logEvents, roleChanges, SimulatedNodes, statusChange } from './simulated-nodes.ts';
 
 /** A check's run in virtual time. */
@@ -20,7 +20,7 @@ export interface SimulatedRun {
 /**
  * Reports what simulated nodes did, as events like those of live nodes, in the order in which they happened.
  */
-export function eventsOf({ lesson, languages, services, events, recording }: SimulatedRun): LiveEvent[] {
+export function eventsOf({ lesson, languages, services, events, recording }: SimulatedRun): ClusterEvent[] {
   const involved = new Set([
     ...recording.states.map(({ node }) => node),
     ...recording.messages.flatMap(({ from, to }) => [from, to]),
@@ -35,10 +35,12 @@ export function eventsOf({ lesson, languages, services, events, recording }: Sim
     languages: services.flatMap((name, index) => (involved.has(name) ? [languageOf(languages, index)] : [])),
     wired: true,
   };
-  const happened: LiveEvent[] = [
+  const happened: ClusterEvent[] = [
     ...recording.messages.map((message) => messageEvent(message, lesson.routine ?? [])),
     ...Object.entries(recording.output).flatMap(([node, lines]) => logEvents(node, lines)),
-    ...events.flatMap((event): LiveEvent[] => (event.type === 'noted' ? [{ ...event, type: 'note' }] : [])),
+    ...events.flatMap((event): ClusterEvent[] =>
+      event.type === 'noted' ? [{ ...event, type: 'note' }] : [],
+    ),
     ...nodesEvents(cluster, recording),
     ...faultsEvents(events),
   ];
@@ -50,9 +52,9 @@ export function eventsOf({ lesson, languages, services, events, recording }: Sim
  * Reports all faults in force whenever one is injected or they're healed, except those that a node's state
  * already shows.
  */
-function faultsEvents(events: readonly VerifyEvent[]): LiveEvent[] {
+function faultsEvents(events: readonly VerifyEvent[]): ClusterEvent[] {
   let faults: FaultView[] = [];
-  return events.flatMap((event): LiveEvent[] => {
+  return events.flatMap((event): ClusterEvent[] => {
     if (event.type !== 'noted' || event.kind !== 'fault') return [];
     const { at, fault, node, text: what } = event;
     if (fault) faults = [...faults, { ...fault, at, nodes: node ? [node] : [], what }];
@@ -63,7 +65,7 @@ function faultsEvents(events: readonly VerifyEvent[]): LiveEvent[] {
 }
 
 /** Reports all nodes whenever the state or role of one has changed. */
-function nodesEvents(cluster: Cluster, { states, output }: Recording): LiveEvent[] {
+function nodesEvents(cluster: Cluster, { states, output }: Recording): ClusterEvent[] {
   const nodes = new SimulatedNodes(cluster);
   const roles = Object.entries(output).flatMap(([node, lines]) => roleChanges(node, lines));
   const changes = [...states.map(statusChange), ...roles].sort((one, other) => one.at - other.at);

@@ -7,10 +7,10 @@ export type Spoken = Pick<WireMessage, 'method' | 'path' | 'body' | 'status' | '
 export type Fields = Record<string, any>;
 
 /** What a message and its response say, in a word or two for a picture. */
-export type Gist = NonNullable<MessageEvent['gist']>;
+export type Summary = NonNullable<MessageEvent['summary']>;
 
 /** A request and its response. */
-export interface Exchange {
+export interface ParsedMessage {
   path: string;
   /** The request's body. */
   asked: Fields;
@@ -19,8 +19,11 @@ export interface Exchange {
   status: number | null;
 }
 
-/** `409 lease_lost`, or `200 · red`: how a request ended. @param said what the response says unless it's an error */
-export function resultWords({ status, told }: Pick<Exchange, 'status' | 'told'>, said: unknown = ''): string {
+/** `409 lease_lost`, or `200 · red`: how a request ended. @param content what the response says unless it's an error */
+export function resultWords(
+  { status, told }: Pick<ParsedMessage, 'status' | 'told'>,
+  content: unknown = '',
+): string {
   if (told.error) return `${status} ${told.error}`;
-  return said === '' ? String(status) : `${status} · ${said}`;
+  return content === '' ? String(status) : `${status} · ${content}`;
 }

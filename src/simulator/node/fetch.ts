@@ -1,4 +1,4 @@
-import { Exchange } from '../world/exchange.ts';
+import { DirectRequest } from '../world/exchange.ts';
 import type { Network, WholeResponse } from '../world/network.ts';
 import type { SimulatedProcess } from '../world/process.ts';
 
@@ -19,7 +19,7 @@ export function fetchOf(network: Network, process: SimulatedProcess): typeof fet
     const headers = ['host', host, ...[...request.headers].flat(), ...length];
     signal.throwIfAborted();
     const { promise, resolve, reject } = Promise.withResolvers<WholeResponse>();
-    const exchange = new Exchange(
+    const exchange = new DirectRequest(
       network,
       process,
       { method, url: pathname + search, headers, body },

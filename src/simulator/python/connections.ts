@@ -1,4 +1,4 @@
-import { Exchange } from '../world/exchange.ts';
+import { DirectRequest } from '../world/exchange.ts';
 import type { ArrivedRequest, Network } from '../world/network.ts';
 import type { SimulatedProcess } from '../world/process.ts';
 import { Socket } from '../world/socket.ts';
@@ -123,7 +123,7 @@ export class ClientConnection implements Connection {
   readonly #port: number;
   readonly #tell: Tell;
   #sent = '';
-  #exchange: Exchange | undefined;
+  #exchange: DirectRequest | undefined;
   /** Takes over if the program doesn't speak plain HTTP. */
   #socket: SocketConnection | undefined;
 
@@ -146,7 +146,7 @@ export class ClientConnection implements Connection {
       this.#socket = new SocketConnection(socket, this.#tell);
       return void this.#socket.send(sent);
     }
-    this.#exchange = new Exchange(this.#network, this.#process, request, {
+    this.#exchange = new DirectRequest(this.#network, this.#process, request, {
       connected: () => {},
       responded: (response) => this.#tell('received', responseText(response)),
       failed: () => this.#tell('closed', 'ECONNRESET'),

@@ -18,7 +18,7 @@ export interface Client {
  * An HTTP request and its response, on their own connection. Both are passed as objects rather than bytes,
  * which takes a third of the time.
  */
-export class Exchange implements ArrivedRequest {
+export class DirectRequest implements ArrivedRequest {
   readonly request: WholeRequest;
   readonly #network: Network;
   readonly #from: SimulatedProcess;

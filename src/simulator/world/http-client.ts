@@ -1,4 +1,4 @@
-import { Exchange } from './exchange.ts';
+import { DirectRequest } from './exchange.ts';
 import { HttpConnection, IncomingMessage, OutgoingMessage } from './http-message.ts';
 import type { Network, WholeResponse } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
@@ -28,7 +28,7 @@ export class ClientRequest extends OutgoingMessage {
   readonly #network: Network;
   readonly #process: SimulatedProcess;
   readonly #port: number;
-  #exchange: Exchange | undefined;
+  #exchange: DirectRequest | undefined;
   #response: IncomingMessage | undefined;
   #idle: Scheduled | undefined;
 
@@ -88,7 +88,7 @@ export class ClientRequest extends OutgoingMessage {
 
   protected override send(body: Buffer): void {
     const request = { method: this.method, url: this.path, headers: this.rawHeaders(), body };
-    this.#exchange = new Exchange(this.#network, this.#process, request, {
+    this.#exchange = new DirectRequest(this.#network, this.#process, request, {
       connected: () => this.#connected(),
       responded: (response) => this.#responded(response),
       failed: (error) => this.destroy(error),

@@ -1,7 +1,7 @@
 import { appendFile, mkdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { removeFolder } from '../../machine/files/files.ts';
-import { MOST_BYTES, newestLines } from '../../machine/files/newest-lines.ts';
+import { MAX_BYTES, newestLines } from '../../machine/files/newest-lines.ts';
 import type { StampedLine } from './logs.ts';
 
 /** Saves the output of replaced containers, because the engine deletes it along with the container. */
@@ -18,7 +18,7 @@ export class DockerLogArchive {
     const file = this.#file(service);
     await mkdir(this.#folder, { recursive: true });
     const present = await stat(file).catch(() => undefined);
-    if (present && present.size > MOST_BYTES) await rm(file);
+    if (present && present.size > MAX_BYTES) await rm(file);
     await appendFile(file, lines.map(({ stamp, text }) => `${stamp} ${text}\n`).join(''));
   }
 
@@ -26,7 +26,7 @@ export class DockerLogArchive {
    * The lines, oldest first.
    * @param most how many bytes to read, from the end of the file
    */
-  async read(service: string, most = 2 * MOST_BYTES): Promise<StampedLine[]> {
+  async read(service: string, most = 2 * MAX_BYTES): Promise<StampedLine[]> {
     const lines = await newestLines(this.#file(service), 0, most);
     return lines.map((line) => {
       const space = line.indexOf(' ');

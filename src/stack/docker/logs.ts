@@ -1,5 +1,5 @@
 import type Dockerode from 'dockerode';
-import { MOST_BYTES } from '../../machine/files/newest-lines.ts';
+import { MAX_BYTES } from '../../machine/files/newest-lines.ts';
 import { sleep } from '../../machine/sleep.ts';
 import { unless } from './errors.ts';
 
@@ -18,7 +18,7 @@ const HEADER_BYTES = 8;
 const LONGEST_LINE = 64 * 1024;
 
 /** If a container prints more bytes per second than this, `followLog` skips lines. */
-const MOST_A_SECOND = 2 * 2 ** 20;
+const MAX_BYTES_PER_SECOND = 2 * 2 ** 20;
 
 /** How many lines to show after skipping some. */
 const AFTER_GAP = 100;
@@ -50,7 +50,7 @@ export async function readNewest(container: Dockerode.Container, since: string):
   const last = await readLog(container, { since, tail: SAMPLE });
   if (last.length < SAMPLE) return last;
   const bytes = last.reduce((sum, { text }) => sum + text.length + 1, 0);
-  return readLog(container, { since, tail: Math.max(SAMPLE, Math.floor((SAMPLE * MOST_BYTES) / bytes)) });
+  return readLog(container, { since, tail: Math.max(SAMPLE, Math.floor((SAMPLE * MAX_BYTES) / bytes)) });
 }
 
 /** The output after a stamp, and everything that follows until the container exits or the signal aborts. */
@@ -76,7 +76,7 @@ export async function* followLog(
       // Older lines don't count toward the rate.
       if (line.stamp < began) continue;
       bytes += line.text.length;
-      isBehind = bytes > MOST_A_SECOND * Math.max(1, (Date.now() - Date.parse(began)) / 1000);
+      isBehind = bytes > MAX_BYTES_PER_SECOND * Math.max(1, (Date.now() - Date.parse(began)) / 1000);
       if (isBehind) break;
     }
     if (isBehind) await sleep(1_000, signal);

@@ -12,7 +12,7 @@ const FOLLOW_EVERY_MS = 100;
 const BLOCK_BYTES = 64 * 1024;
 
 /** If there are more new lines than this, only the last `AFTER_GAP` are returned. */
-const MOST_LINES = 1_000;
+const MAX_LINES = 1_000;
 const AFTER_GAP = 100;
 
 const LINE_FEED = 10;
@@ -79,7 +79,7 @@ async function* readToItsEnd(
         const lines = linesOf(Buffer.concat([rest, block.subarray(0, bytesRead)]));
         // The last line might continue. Keeps it for the next block unless it's too long.
         rest = lines.at(-1)!.length < BLOCK_BYTES ? lines.pop()! : Buffer.alloc(0);
-        if (looks > 0 && lines.length > MOST_LINES) {
+        if (looks > 0 && lines.length > MAX_LINES) {
           lines.splice(0, lines.length - AFTER_GAP);
           afterGap = true;
         }

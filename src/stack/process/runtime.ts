@@ -314,8 +314,8 @@ export class ProcessRuntime implements Runtime {
     const child = this.#children.get(keyOf(record));
     if (!child) return { exitCode: null, signal: null };
     // The process disappears shortly before Node gets its exit event.
-    const told = () => child.exitCode !== null || child.signalCode !== null;
-    await until(told, { withinMs: 10_000, everyMs: 1, what: `process ${record.pid} to exit` });
+    const hasExited = () => child.exitCode !== null || child.signalCode !== null;
+    await until(hasExited, { withinMs: 10_000, everyMs: 1, what: `process ${record.pid} to exit` });
     return endingOf(child);
   }
 

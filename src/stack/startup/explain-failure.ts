@@ -8,8 +8,8 @@ import { type CodePlace, OwnCode } from './own-code.ts';
 import type { StartFailure } from './start-failure.ts';
 
 /** How many of the last lines to search for an error, and how many to show if there's none. */
-const MOST_READ = 2_000;
-const MOST_PRINTED = 5;
+const MAX_LINES_READ = 2_000;
+const MAX_PRINTED = 5;
 
 export interface StartingNode {
   runtime: Runtime;
@@ -17,7 +17,7 @@ export interface StartingNode {
   /** Its URL as dsc sees it. */
   url: string;
   /** The address it was told to listen on. */
-  told: ListenAddress;
+  configured: ListenAddress;
   /** What it has printed since it started. */
   output: Output;
 }
@@ -34,7 +34,7 @@ export async function explainExit(
   const { lines, code, error } = await readOutput(node);
   if (error) return { node: name, what: "didn't start", error };
   const how = `exited right after it started${endingOf(state)}`;
-  const printed = lines.slice(-MOST_PRINTED);
+  const printed = lines.slice(-MAX_PRINTED);
   if (printed.length === 0) {
     const place = code && (await exitIn(code));
     const call = place && { error: { message: 'This might have made it exit.', place } };
@@ -57,14 +57,14 @@ export async function explainTrouble(
     node: service.name,
     ...(detail && { detail }),
     ...(trouble ?? { what: "is running, but isn't responding", late: true }),
-    asked: { request: `GET ${url}/health`, came: health.came },
+    healthCheck: { request: `GET ${url}/health`, came: health.came },
     ...(error && { error }),
     ...(health.responded && !error && { fix: 'Respond with status 200 and a JSON object.' }),
   };
 }
 
-async function describeListening({ runtime, service, told }: StartingNode): Promise<string> {
-  const order = `It was told to use HOST=${told.host} and PORT=${told.port}`;
+async function describeListening({ runtime, service, configured }: StartingNode): Promise<string> {
+  const order = `It was told to use HOST=${configured.host} and PORT=${configured.port}`;
   const addresses = await runtime.listening(service.name);
   return addresses
     ? `${order}, and is listening on ${addresses.join(' and ') || 'no port at all'}.`
@@ -73,7 +73,7 @@ async function describeListening({ runtime, service, told }: StartingNode): Prom
 
 /** The node's output since it started, without trace lines, and the error in it. */
 async function readOutput({ service, output }: Pick<StartingNode, 'service' | 'output'>) {
-  const printed = (await output()).slice(-MOST_READ);
+  const printed = (await output()).slice(-MAX_LINES_READ);
   const lines = printed.filter((line) => line.trim() !== '' && !line.startsWith('{"ts"'));
   const code = service.build && (await OwnCode.of(service.build));
   return { lines, code, error: code && (await findCodeError(lines, code)) };

@@ -8,8 +8,12 @@ export class NodeDidNotStart extends UserError {
   readonly failures: readonly StartFailure[];
 
   constructor(failures: readonly StartFailure[]) {
-    const { node, what, error, asked, printed = [], fix = error?.fix } = failures[0]!;
-    const why = error ? describeCodeError(error) : asked ? `${asked.request}: ${asked.came}` : printed.at(-1);
+    const { node, what, error, healthCheck, printed = [], fix = error?.fix } = failures[0]!;
+    const why = error
+      ? describeCodeError(error)
+      : healthCheck
+        ? `${healthCheck.request}: ${healthCheck.came}`
+        : printed.at(-1);
     super(`${node} ${what}.`, {
       code: 'node-did-not-start',
       ...(why && { why }),

@@ -48,7 +48,7 @@ const NODE_ERROR = /^(?:Uncaught )?([A-Za-z_$][\w$]*)(?: \[(\w+)\])?(?:: (.*))?$
 /** `file:///course/main.ts:18`, on a line of its own above the source code. */
 const NODE_PLACE = /^((?:file:|[a-zA-Z]:)?[\\/].+):(\d+)$/;
 /** The maximum number of lines in a message, or in the source code above it. */
-const MOST_LINES_ABOVE = 12;
+const MAX_LINES_ABOVE = 12;
 
 function* nodeErrors(lines: readonly string[], isOwn: IsOwn): Generator<PrintedError> {
   let earlier = 0;
@@ -70,7 +70,7 @@ function* nodeErrors(lines: readonly string[], isOwn: IsOwn): Generator<PrintedE
 
 /** The first line of an error's message. If the message has only one line, it's right above the stack. */
 function headerAbove(lines: readonly string[], stack: number, earlier: number): number | undefined {
-  for (let index = stack - 1; index >= Math.max(earlier, stack - MOST_LINES_ABOVE); index--) {
+  for (let index = stack - 1; index >= Math.max(earlier, stack - MAX_LINES_ABOVE); index--) {
     const [, name = ''] = NODE_ERROR.exec(lines[index]!) ?? [];
     if (/(Error|Exception)$/.test(name) || (index === stack - 1 && name !== '')) return index;
   }
@@ -84,7 +84,7 @@ function placeAbove(
   earlier: number,
   isOwn: IsOwn,
 ): PrintedPlace | undefined {
-  for (let index = header - 1; index >= Math.max(earlier, header - MOST_LINES_ABOVE); index--) {
+  for (let index = header - 1; index >= Math.max(earlier, header - MAX_LINES_ABOVE); index--) {
     const [, file = '', line] = NODE_PLACE.exec(lines[index]!) ?? [];
     if (line === undefined) continue;
     if (!isOwn(file)) return undefined;
@@ -113,23 +113,23 @@ const PYTHON_ERROR = /^([A-Za-z_][\w.]*)(?:: (.*))?$/;
 const LED_TO = /^(The above exception was the direct cause|During handling of the above exception)/;
 
 function* pythonErrors(lines: readonly string[], isOwn: IsOwn): Generator<PrintedError> {
-  const told = lines.map(ungrouped);
+  const plain = lines.map(ungrouped);
   let place: PrintedPlace | undefined;
   let inTraceback = false;
   let group: PrintedError | undefined;
-  for (const [index, text] of told.entries()) {
+  for (const [index, text] of plain.entries()) {
     const [, file = '', line] = PYTHON_FRAME.exec(text) ?? [];
     if (line !== undefined) {
       inTraceback = true;
-      const underline = /^\s+[~^][~^ ]*$/.exec(told[index + 2] ?? '')?.[0];
-      const underlined = underline && underlinedPart(told[index + 1]!, underline);
+      const underline = /^\s+[~^][~^ ]*$/.exec(plain[index + 2] ?? '')?.[0];
+      const underlined = underline && underlinedPart(plain[index + 1]!, underline);
       if (isOwn(file)) place = { file, line: Number(line), ...(underlined && { underlined }) };
       continue;
     }
     const [, name = '', message = ''] = (inTraceback && PYTHON_ERROR.exec(text)) || [];
     if (name === '') continue;
     const error = { name: name.split('.').at(-1)!, message, ...(place && { place }) };
-    const next = told.slice(index + 1).find((later) => later.trim() !== '') ?? '';
+    const next = plain.slice(index + 1).find((later) => later.trim() !== '') ?? '';
     // The members of an exception group follow, and say more than the group does.
     if (next.startsWith('+-+')) group ??= error;
     else if (!LED_TO.test(next)) yield error;

@@ -10,7 +10,7 @@ export interface StartFailure {
   /** The error in its code, if it printed one. */
   error?: CodeError;
   /** For a running node: dsc's request, and the response. */
-  asked?: { request: string; came: string };
+  healthCheck?: { request: string; came: string };
   /** A sentence that applies only to this node: where it was told to listen, or how much it prints. */
   detail?: string;
   /** The last lines it printed, if there's no other clue. */
@@ -35,8 +35,8 @@ export function describeCodeError({ place, message }: CodeError): string {
 export function foldFailures(failures: readonly StartFailure[]): FoldedFailure[] {
   const folded = new Map<string, FoldedFailure>();
   for (const failure of failures) {
-    const { what, error, asked, printed } = failure;
-    const key = JSON.stringify([what, error, asked?.came, printed]);
+    const { what, error, healthCheck, printed } = failure;
+    const key = JSON.stringify([what, error, healthCheck?.came, printed]);
     const same = folded.get(key);
     if (same) same.others.push(failure.node);
     else folded.set(key, { failure, others: [] });

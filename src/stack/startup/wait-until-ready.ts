@@ -81,12 +81,12 @@ async function ask({ runtime, service, url }: StartingNode): Promise<Health> {
 
 /** Finds out what's wrong with a running node. Undefined if it might only need more time. */
 async function lookClosely(
-  { runtime, service, told }: StartingNode,
+  { runtime, service, configured }: StartingNode,
   responded: boolean,
   ms: number,
 ): Promise<Trouble | undefined> {
   const addresses = await runtime.listening(service.name);
-  const asTold = addresses?.some((address) => reaches(address, told));
+  const asTold = addresses?.some((address) => reaches(address, configured));
   if (addresses && addresses.length > 0 && !asTold) return { what: "isn't listening where it was told to" };
   // If the node isn't listening, the response came from another program on its port. The node will notice
   // that.

@@ -3,10 +3,10 @@ import { endToEnd, hasHeader, withHeader } from './headers.ts';
 import { lookup } from './resolve.ts';
 
 /** Larger bodies are refused. Nodes have smaller limits, so callers normally hit those first. */
-const MOST_BODY_BYTES = 8 * 1024 * 1024;
+const MAX_BODY_BYTES = 8 * 1024 * 1024;
 
 /** More than a node's own server accepts. */
-export const MOST_HEADER_BYTES = 64 * 1024;
+export const MAX_HEADER_BYTES = 64 * 1024;
 
 /** A complete request or response. */
 export interface Whole {
@@ -51,7 +51,7 @@ export function deliver(
       headers: forwardedHeaders(target, request),
       agent,
       signal: options.signal,
-      maxHeaderSize: MOST_HEADER_BYTES,
+      maxHeaderSize: MAX_HEADER_BYTES,
     });
     outgoing.on('error', reject);
     outgoing.on('socket', (socket) => {
@@ -84,7 +84,7 @@ export function readBody(incoming: IncomingMessage): Promise<Buffer> {
     let bytes = 0;
     incoming.on('data', (chunk: Buffer) => {
       bytes += chunk.length;
-      if (bytes <= MOST_BODY_BYTES) chunks.push(chunk);
+      if (bytes <= MAX_BODY_BYTES) chunks.push(chunk);
       else reject(new BodyTooLarge());
     });
     incoming.on('end', () => resolve(Buffer.concat(chunks)));

@@ -25,7 +25,7 @@ export interface SetTrap {
   armed: boolean;
 }
 
-const MOST_TRAPS = 500;
+const MAX_TRAPS = 500;
 
 /** The active rules and traps. Decides what happens to messages, but doesn't carry it out. */
 export class FaultTable {
@@ -116,7 +116,7 @@ export class FaultTable {
   setTrap(trap: Trap): SetTrap {
     const set = { id: ++this.#lastTrap, trap, caught: [], taken: 0, armed: true };
     this.#traps.set(set.id, set);
-    this.#traps.delete(this.#lastTrap - MOST_TRAPS);
+    this.#traps.delete(this.#lastTrap - MAX_TRAPS);
     return set;
   }
 

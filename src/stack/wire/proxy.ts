@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { now } from './clock.ts';
 import type { LinkConfig } from './config.ts';
-import { BodyTooLarge, MOST_HEADER_BYTES, readBody, type WholeRequest } from './deliver.ts';
+import { BodyTooLarge, MAX_HEADER_BYTES, readBody, type WholeRequest } from './deliver.ts';
 import { Exchange } from './exchange.ts';
 import type { Network } from './network.ts';
 
@@ -12,7 +12,7 @@ import type { Network } from './network.ts';
  */
 export function createProxy(link: LinkConfig, network: Network): Server {
   const server = createServer({
-    maxHeaderSize: MOST_HEADER_BYTES,
+    maxHeaderSize: MAX_HEADER_BYTES,
     // Never closes idle connections. A caller that reuses one at that moment would get an error that isn't an
     // injected fault.
     keepAliveTimeout: 0,

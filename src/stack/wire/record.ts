@@ -1,11 +1,11 @@
 import { now } from './clock.ts';
 import type { WireMessage } from './protocol.ts';
 
-const MOST_MESSAGES = 5_000;
-const MOST_TEXT_BYTES = 4_096;
+const MAX_MESSAGES = 5_000;
+const MAX_TEXT_BYTES = 4_096;
 
 /** The total limit for all recorded bodies, in characters. The wire's container has little memory. */
-const MOST_TEXT_IN_ALL = 8 * 1024 * 1024;
+const MAX_TEXT_IN_ALL = 8 * 1024 * 1024;
 
 /** Limits how much a request for messages returns, to make polling cheap. */
 export interface Glance {
@@ -47,8 +47,8 @@ export class MessageRecord {
       delayMs: 0,
       faults: [],
     };
-    if (message.seq - this.#oldest === MOST_MESSAGES) this.#forgetOldest();
-    this.#ring[message.seq % MOST_MESSAGES] = message;
+    if (message.seq - this.#oldest === MAX_MESSAGES) this.#forgetOldest();
+    this.#ring[message.seq % MAX_MESSAGES] = message;
     this.#addText(message.body);
     return message;
   }
@@ -65,7 +65,7 @@ export class MessageRecord {
   after(seq: number): WireMessage[] {
     const messages: WireMessage[] = [];
     for (let next = Math.max(seq + 1, this.#oldest); next <= this.#last; next++) {
-      messages.push(this.#ring[next % MOST_MESSAGES]!);
+      messages.push(this.#ring[next % MAX_MESSAGES]!);
     }
     return messages;
   }
@@ -74,7 +74,7 @@ export class MessageRecord {
   glance(seq: number, { most, text, also }: Glance): WireMessage[] {
     const from = Math.max(seq, this.#last - most);
     const earlier = also.filter((wanted) => wanted >= this.#oldest && wanted <= from);
-    return [...earlier.map((wanted) => this.#ring[wanted % MOST_MESSAGES]!), ...this.after(from)].map(
+    return [...earlier.map((wanted) => this.#ring[wanted % MAX_MESSAGES]!), ...this.after(from)].map(
       (message) => ({
         ...message,
         body: message.body.slice(0, text),
@@ -85,16 +85,16 @@ export class MessageRecord {
 
   #addText(text: string): void {
     this.#text += text.length;
-    while (this.#text > MOST_TEXT_IN_ALL) this.#forgetOldest();
+    while (this.#text > MAX_TEXT_IN_ALL) this.#forgetOldest();
   }
 
   #forgetOldest(): void {
-    const { body, response } = this.#ring[this.#oldest++ % MOST_MESSAGES]!;
+    const { body, response } = this.#ring[this.#oldest++ % MAX_MESSAGES]!;
     this.#text -= body.length + (response?.length ?? 0);
   }
 }
 
 /** A body as text, truncated to 4 KiB. */
 function excerpt(body: Buffer): string {
-  return body.toString('utf8', 0, MOST_TEXT_BYTES);
+  return body.toString('utf8', 0, MAX_TEXT_BYTES);
 }

@@ -1,14 +1,21 @@
-import { type Answer, type FakeCall, isSpecial, type Outcome, ownCalls, type Scenario } from './scenario.ts';
+import {
+  type Answer,
+  type CallResults,
+  type FakeCall,
+  isSpecial,
+  ownCalls,
+  type Scenario,
+} from './scenario.ts';
 import { type Spelling, spellCall, spellValue } from './spell.ts';
 
 /** How many events to show. */
-const MOST_EVENTS = 12;
+const MAX_EVENTS = 12;
 
 /**
  * Tells what led to an outcome, one event a line: the calls of the learner's function, and what it called in turn. Empty
  * if there was a single call, which is already in the sentence that says what's wrong.
  */
-export function storyOf(scenario: Scenario, { fakes }: Outcome, spelling: Spelling): string[] {
+export function callLogOf(scenario: Scenario, { fakes }: CallResults, spelling: Spelling): string[] {
   const own = new Set(ownCalls(scenario));
   const others = new Set(scenario.calls.filter((call) => !own.has(call)).map(({ name }) => name));
   const answers = answersIn(scenario);
@@ -21,8 +28,8 @@ export function storyOf(scenario: Scenario, { fakes }: Outcome, spelling: Spelli
       .filter(({ name }) => !others.has(name))
       .map((fake) => () => when(fake.at) + spellFake(fake, answersOf(fake), spelling)),
   ]);
-  const more = events.length - MOST_EVENTS;
-  const [first, last] = more > 0 ? [events.slice(0, 2), events.slice(2 - MOST_EVENTS)] : [events, []];
+  const more = events.length - MAX_EVENTS;
+  const [first, last] = more > 0 ? [events.slice(0, 2), events.slice(2 - MAX_EVENTS)] : [events, []];
   const [before, after] = [first, last].map((part) => part.map((spell) => spell()));
   if (new Set([...before!, ...after!]).size === 1 && !scenario.calls[0]!.at) return [];
   return more > 0 ? [...before!, `... ${more} more ...`, ...after!] : before!;

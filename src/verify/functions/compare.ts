@@ -1,7 +1,7 @@
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Hints } from '../check.ts';
-import type { Fault, FunctionCheck } from './function-check.ts';
-import { type Ended, type Outcome, resultsOf, type Scenario } from './scenario.ts';
+import type { FunctionCheck, Violation } from './function-check.ts';
+import { type CallResults, type Ended, resultsOf, type Scenario } from './scenario.ts';
 import { type Spelling, sameName, spellCall, spellName, spellValue } from './spell.ts';
 
 /** How much two results of a calculation can differ. */
@@ -26,23 +26,24 @@ interface Difference {
 /** What a function did, and what our solution does in the same scenario. */
 export interface Pair {
   scenario: Scenario;
-  expected: Outcome;
-  seen: Outcome;
+  expected: CallResults;
+  seen: CallResults;
 }
 
 /** Says what's wrong with a result, in the learner's language. @returns undefined if nothing is */
-export function findFault(check: FunctionCheck, pair: Pair, spelling: Spelling): Fault | undefined {
+export function findFault(check: FunctionCheck, pair: Pair, spelling: Spelling): Violation | undefined {
   const { scenario, expected, seen } = pair;
   const crash = seen.calls.findIndex(({ crashed }) => crashed);
   // If our solution passes on an error of the operating system, others can throw one of their own.
   const ours = expected.calls[crash]?.threw;
   if (crash >= 0 && !(ours && ours.error in globalThis)) return describeCall(crash, pair, spelling);
-  const view = check.view ?? (check.fault ? () => undefined : (outcome) => ({ calls: resultsOf(outcome) }));
+  const view =
+    check.view ?? (check.violation ? () => undefined : (outcome) => ({ calls: resultsOf(outcome) }));
   const right = view(expected, scenario);
   let difference: Difference | undefined;
   let hints: Hints | undefined;
   try {
-    const fault = check.fault?.(seen, scenario);
+    const fault = check.violation?.(seen, scenario);
     if (fault)
       return {
         expected: inLanguage(fault.expected, spelling.language),
@@ -60,7 +61,7 @@ export function findFault(check: FunctionCheck, pair: Pair, spelling: Spelling):
 }
 
 /** What the calls returned, the fields of the last one's arguments, which it may have changed, and what it called. */
-function everythingIn(outcome: Outcome): unknown {
+function everythingIn(outcome: CallResults): unknown {
   const fields = Object.assign({}, ...outcome.calls.at(-1)!.args.filter((each) => typeof each === 'object'));
   const called = outcome.fakes.map(({ name, args }) => ({ name, args }));
   return { ...fields, calls: resultsOf(outcome), called };
@@ -92,7 +93,7 @@ function describe(
   { id }: FunctionCheck,
   pair: Pair,
   { language, fields }: Spelling,
-): Fault {
+): Violation {
   const { calls } = pair.scenario;
   // The field that differs matters in the arguments, too, because a wrong value can come from there.
   const spelling = { language, fields: fields && new Set([...fields, ...path]) };
@@ -122,7 +123,7 @@ function describe(
   };
 }
 
-function describeCall(index: number, { scenario, expected, seen }: Pair, spelling: Spelling): Fault {
+function describeCall(index: number, { scenario, expected, seen }: Pair, spelling: Spelling): Violation {
   const [right, wrong] = [expected.calls[index]!, seen.calls[index]!];
   const began = scenario.calls[index]!.at ?? expected.calls[index - 1]?.at ?? 0;
   // Code that gives up too early looks right if you don't know how long it waited.

@@ -1,12 +1,12 @@
 import type { Arbitrary } from 'fast-check';
-import type { Broken, Hints, Promised } from '../check.ts';
-import type { Outcome, Scenario } from './scenario.ts';
+import type { Broken, Hints, Property } from '../check.ts';
+import type { CallResults, Scenario } from './scenario.ts';
 
 /**
  * One of the functions that learners write, and how to find out whether it does what its docstring says. It's
  * called with generated inputs, and its outcomes are compared with those of the course's own solution.
  */
-export interface FunctionCheck extends Promised {
+export interface FunctionCheck extends Property {
   /** The function's name, as it's spelled in the learner's language. */
   id: string;
   /**
@@ -24,15 +24,15 @@ export interface FunctionCheck extends Promised {
    * What's wrong with an outcome, if anything. It's for what a comparison can't judge, such as random
    * results.
    */
-  fault?: (outcome: Outcome, scenario: Scenario) => Fault | undefined;
+  violation?: (outcome: CallResults, scenario: Scenario) => Violation | undefined;
   /**
    * Help that fits what went wrong better than `hints`, if a comparison found it.
    *
    * @param path where the first difference is: `['effects', 'persist']`
    */
   hintsFor?: (
-    seen: Outcome,
-    expected: Outcome,
+    seen: CallResults,
+    expected: CallResults,
     scenario: Scenario,
     path: readonly string[],
   ) => Hints | undefined;
@@ -40,10 +40,10 @@ export interface FunctionCheck extends Promised {
    * The parts of an outcome to compare, without anything that the contract, the task, and the docstring leave
    * open. By default, what each call returns or throws, or nothing if there's a `fault`.
    */
-  view?: (outcome: Outcome, scenario: Scenario) => unknown;
+  view?: (outcome: CallResults, scenario: Scenario) => unknown;
 }
 
 /**
  * What's wrong, as a sentence in two parts: "majorityIndex([3, 1]) should return 1", and "yours returns 3".
  */
-export type Fault = Pick<Broken, 'expected' | 'seen' | 'hints'>;
+export type Violation = Pick<Broken, 'expected' | 'seen' | 'hints'>;

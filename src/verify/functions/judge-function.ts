@@ -5,8 +5,8 @@ import { realNow } from '../../simulator/node/host.ts';
 import type { Half } from '../pool/jobs.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
 import { findFault } from './compare.ts';
-import type { Fault, FunctionCheck } from './function-check.ts';
-import { type Library, NotCallable, type Outcome, ownCalls, type Scenario } from './scenario.ts';
+import type { FunctionCheck, Violation } from './function-check.ts';
+import { type CallResults, type Library, NotCallable, ownCalls, type Scenario } from './scenario.ts';
 import { spellCall } from './spell.ts';
 import type { TypeScriptLibrary } from './typescript-library.ts';
 
@@ -17,7 +17,7 @@ import type { TypeScriptLibrary } from './typescript-library.ts';
 const AT_ONCE = 25;
 
 /** How many times to look for a smaller input that still shows a fault. */
-const MOST_ROUNDS = 40;
+const MAX_ROUNDS = 40;
 
 /** When to stop looking for a smaller input, in real ms. Only very slow functions take this long. */
 const SHRINK_MS = 4_000;
@@ -36,9 +36,9 @@ export interface Judging {
 }
 
 /** What's wrong with a function. */
-export interface FunctionFault extends Fault {
+export interface FunctionFault extends Violation {
   scenario: Scenario;
-  outcome: Outcome;
+  outcome: CallResults;
   /** The exercise's id, if it isn't written yet. */
   unwritten?: string;
 }
@@ -76,7 +76,7 @@ async function simplest(check: FunctionCheck, first: Found, judging: Judging): P
   };
   const deadline = realNow() + SHRINK_MS;
   let found = first;
-  for (let round = 0; round < MOST_ROUNDS && realNow() < deadline; round++) {
+  for (let round = 0; round < MAX_ROUNDS && realNow() < deadline; round++) {
     const { value_: scenario, context } = found.input;
     const next = await tryAfresh(take(AT_ONCE, check.scenarios.shrink(scenario, context)));
     if (!next) break;
@@ -138,7 +138,7 @@ async function firstFault(
   return undefined;
 }
 
-function unwrittenIn({ calls }: Outcome): string | undefined {
+function unwrittenIn({ calls }: CallResults): string | undefined {
   for (const { threw } of calls) {
     const exercise = NOT_IMPLEMENTED.exec(threw?.message ?? '')?.[1];
     if (exercise) return exercise;

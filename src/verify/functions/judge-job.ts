@@ -5,11 +5,11 @@ import { exerciseFile } from '../../course/lessons/languages.ts';
 import { LeftSimulation } from '../../simulator/left-simulation.ts';
 import { realNow } from '../../simulator/node/host.ts';
 import type { Callable } from '../../simulator/python/interpreter.ts';
-import { type Judged, NOT_CALLABLE, type Setup, type Task } from '../pool/jobs.ts';
+import { type Job, type JobResult, NOT_CALLABLE, type Setup } from '../pool/jobs.ts';
 import { findUnwritten, newestOf } from '../report/explain.ts';
 import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
-import { storyOf } from './call-log.ts';
+import { callLogOf } from './call-log.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { type FunctionFault, judgeFunction } from './judge-function.ts';
 import { PythonLibrary } from './python-library.ts';
@@ -21,18 +21,18 @@ import { TypeScriptLibrary } from './typescript-library.ts';
  * Judges one of the learner's functions, in each language that the nodes run.
  * @param counter see TypeScriptLibrary
  */
-export async function judgeFunctionTask(
+export async function judgeFunctionJob(
   check: FunctionCheck,
-  task: Task,
+  job: Job,
   setup: Setup,
   python: Callable | undefined,
   counter: Int32Array<ArrayBufferLike>,
-): Promise<Judged> {
+): Promise<JobResult> {
   const began = realNow();
   counter[0] = 0;
-  const hanging = new Map(task.endless?.map(({ event, place }) => [event, place]));
+  const hanging = new Map(job.endless?.map(({ event, place }) => [event, place]));
   const { own, reference } = setup.functions!;
-  const judged = (how: Pick<Judged, 'verdict' | 'failure' | 'problem'>): Judged => {
+  const judged = (how: Pick<JobResult, 'verdict' | 'failure' | 'problem'>): JobResult => {
     return { facts: [], ...how, ms: realNow() - began, virtualMs: 0, events: [] };
   };
   try {
@@ -42,8 +42,8 @@ export async function judgeFunctionTask(
       else library = own && new TypeScriptLibrary(own, counter, hanging);
       if (!library) throw new NotCallable("the code can't be loaded");
       const judging = {
-        ...task,
-        inputs: task.inputs!,
+        ...job,
+        inputs: job.inputs!,
         library,
         reference: new TypeScriptLibrary(reference),
         language,
@@ -76,7 +76,7 @@ async function explain(
     seen: found ? 'it throws "not implemented"' : seen,
     // In a mixed cluster, only the function's own language counts.
     ...(hints && { hints: helpWith({ hints }, undefined, [language]) }),
-    evidence: storyOf(scenario, outcome, { language }),
+    evidence: callLogOf(scenario, outcome, { language }),
     place: `${path}:${definitionLine(lines, spellName(name, language))}`,
     began: Date.now(),
     timeline: { participants: [], rows: [], earlier: 0 },

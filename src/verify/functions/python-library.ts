@@ -1,10 +1,10 @@
 import type { Callable, Caller } from '../../simulator/python/interpreter.ts';
 import type { Place } from '../../simulator/world/world.ts';
 import { mapFields } from './map-fields.ts';
-import { isSpecial, type Library, NotCallable, type Outcome, type Scenario } from './scenario.ts';
+import { type CallResults, isSpecial, type Library, NotCallable, type Scenario } from './scenario.ts';
 
 interface Answer {
-  outcomes: Outcome[];
+  outcomes: CallResults[];
   /** Where the last scenario hangs. */
   endless?: [file: string, line: number] | [null, null];
   notCallable?: string;
@@ -19,7 +19,7 @@ export class PythonLibrary implements Library {
     this.#program = program;
   }
 
-  async perform(scenarios: readonly Scenario[]): Promise<Outcome[]> {
+  async perform(scenarios: readonly Scenario[]): Promise<CallResults[]> {
     this.#caller ??= this.#program.startCaller();
     const answer = (await this.#caller.exchange(scenarios.map(withoutMaps))) as Answer | undefined;
     if (!answer) throw new NotCallable('Python exited');

@@ -67,7 +67,7 @@ export interface Answer {
 }
 
 /** What happened. Maps become objects, Sets become sorted lists, and given objects become their names. */
-export interface Outcome {
+export interface CallResults {
   calls: Ended[];
   /** The calls of fakes, in order. */
   fakes: FakeCall[];
@@ -108,7 +108,7 @@ export interface Library {
    * skipped.
    * @throws NotCallable
    */
-  perform(scenarios: readonly Scenario[]): Promise<Outcome[]>;
+  perform(scenarios: readonly Scenario[]): Promise<CallResults[]>;
   /** Ends the process that has carried out the scenarios so far. The next ones get a new process. */
   reset(): void;
 }
@@ -147,7 +147,7 @@ export function ownCalls({ given = {}, calls }: Scenario): Call[] {
  * error is sent to a client. If it has a code, that's what counts, because code can throw a subclass with fields of its
  * own.
  */
-export function resultsOf({ calls }: Outcome): unknown[] {
+export function resultsOf({ calls }: CallResults): unknown[] {
   return calls.map(({ returned, threw, at }) => {
     if (at === undefined) return { ended: false };
     if (!threw) return { returned };

@@ -9,12 +9,12 @@ import { plain } from './plain.ts';
 import {
   type Answer,
   type Call,
+  type CallResults,
   type Ended,
   type FakeCall,
   isSpecial,
   type Library,
   NotCallable,
-  type Outcome,
   type Scenario,
   type Special,
 } from './scenario.ts';
@@ -67,11 +67,11 @@ export class TypeScriptLibrary implements Library {
     return fields;
   }
 
-  async perform(scenarios: readonly Scenario[]): Promise<Outcome[]> {
+  async perform(scenarios: readonly Scenario[]): Promise<CallResults[]> {
     const first = this.#counter[0]! + 1;
     const hangs = scenarios.findIndex((_, index) => this.#hanging.has(first + index));
     const calm = hangs < 0 ? scenarios : scenarios.slice(0, hangs);
-    const outcomes: Outcome[] = [];
+    const outcomes: CallResults[] = [];
     while (outcomes.length < calm.length) {
       // An uncaught error ends the process, so the next scenario needs a new one.
       if (!this.#stage?.isAlive) this.#stage = await Stage.open(this.#program);
@@ -124,8 +124,8 @@ class Stage {
     scenarios: readonly Scenario[],
     counter: Int32Array<ArrayBufferLike>,
     fieldsRead?: Set<string>,
-  ): Promise<Outcome[]> {
-    const outcomes: Outcome[] = [];
+  ): Promise<CallResults[]> {
+    const outcomes: CallResults[] = [];
     const all = async () => {
       for (const scenario of scenarios) {
         counter[0]!++;
@@ -138,7 +138,7 @@ class Stage {
   }
 
   /** Each scenario begins at the same virtual time, and gets the same random numbers. */
-  async #performNext(scenario: Scenario, fieldsRead?: Set<string>): Promise<Outcome> {
+  async #performNext(scenario: Scenario, fieldsRead?: Set<string>): Promise<CallResults> {
     const { scheduler } = this.#world;
     // Drop the events that earlier scenarios left behind.
     while (scheduler.next());
@@ -161,7 +161,7 @@ class Stage {
 
 /** A scenario in progress. */
 class Performance {
-  readonly outcome: Outcome = { calls: [], fakes: [] };
+  readonly outcome: CallResults = { calls: [], fakes: [] };
   fieldsRead: Set<string> | undefined;
   readonly #scenario: Scenario;
   readonly #load: Load;

@@ -48,8 +48,8 @@ export async function explain<State, Input, Output>(
 ): Promise<Explanation | undefined> {
   const deadline = performance.now() + budgetMs;
   /** Also false if there was no time to find out. */
-  const isWrong = async (history: readonly Operation<Input, Output>[], mostMs = SHARE_OF_ONE * budgetMs) => {
-    const leftMs = Math.min(mostMs, deadline - performance.now());
+  const isWrong = async (history: readonly Operation<Input, Output>[], maxMs = SHARE_OF_ONE * budgetMs) => {
+    const leftMs = Math.min(maxMs, deadline - performance.now());
     const { verdict } = await checkHistory(model, history, { budgetMs: leftMs });
     return verdict === 'not-linearizable';
   };

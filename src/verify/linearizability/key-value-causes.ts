@@ -10,7 +10,7 @@ import {
 } from './key-value.ts';
 import type { Contradiction } from './model.ts';
 
-const MOST_WRITERS = 4;
+const MAX_WRITERS = 4;
 
 /** The state before an operation, assuming that it took effect; undefined if several states are possible. */
 export function stateFound({ input, response }: KeyValueOperation): KeyState | undefined {
@@ -82,5 +82,5 @@ export function writers({
     .filter((operation) => !operations.includes(operation) && wrote(operation))
     .sort((a, b) => b.called - a.called);
   const before = latestFirst.filter(({ called }) => called <= last.response!.at);
-  return before.length > 0 ? before.slice(0, MOST_WRITERS) : latestFirst.slice(-1);
+  return before.length > 0 ? before.slice(0, MAX_WRITERS) : latestFirst.slice(-1);
 }

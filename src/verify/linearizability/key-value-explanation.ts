@@ -28,7 +28,7 @@ interface Fact {
  * are likely to see.
  * @returns undefined for any other kind
  */
-export function tell({
+export function explainContradiction({
   operations,
   last,
   all,
@@ -84,10 +84,10 @@ function tellDoubled(end: Fact, all: readonly KeyValueOperation[]): string | und
     if (input.kind !== 'append' || input.text === '') continue;
     const { text } = input;
     const times = seen.split(text).length - 1;
-    const asked = written.filter((other) => other === text).length;
-    if (times <= asked || mayArise(text, new Set(written))) continue;
+    const appends = written.filter((other) => other === text).length;
+    if (times <= appends || mayArise(text, new Set(written))) continue;
     const often =
-      asked === 1 ? `${clientName(client)} appended it only once` : `it was appended ${asked} times`;
+      appends === 1 ? `${clientName(client)} appended it only once` : `it was appended ${appends} times`;
     return `${end.who} found ${words(text)} ${times} times in ${input.key}, but ${often}.`;
   }
   return undefined;

@@ -9,7 +9,7 @@ import {
   text,
 } from './key-value.ts';
 import { relevant, writers } from './key-value-causes.ts';
-import { tell } from './key-value-explanation.ts';
+import { explainContradiction } from './key-value-explanation.ts';
 import { describe } from './key-value-words.ts';
 import { type Model, REJECTED } from './model.ts';
 
@@ -24,7 +24,7 @@ export const keyValueModel: Model<KeyState, KeyValueInput, KeyValueOutput> = {
   partition: ({ key }) => key,
   describe,
   relevant,
-  tell,
+  tell: explainContradiction,
   writers,
 
   step(state, input, output) {

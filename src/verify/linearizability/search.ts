@@ -13,7 +13,7 @@ interface Configuration<State> {
 /** A search pauses after this many configurations: about a millisecond. */
 const PAUSE_EVERY = 200;
 /** A search gives up after this many configurations. Each one takes a few hundred bytes of memory. */
-const MOST_CONFIGURATIONS = 1_000_000;
+const MAX_CONFIGURATIONS = 1_000_000;
 
 /**
  * Looks for an order of the operations in which every response is right. Wing and Gong (1993) build the order
@@ -57,7 +57,7 @@ export function* findOrder<State, Input, Output>(
   const open: Configuration<State>[] = [{ done: 0n, state: model.initial }];
   for (let count = 1; open.length > 0; count++) {
     if (count % PAUSE_EVERY === 0) yield;
-    if (count > MOST_CONFIGURATIONS) return undefined;
+    if (count > MAX_CONFIGURATIONS) return undefined;
     const configuration = open.pop()!;
     const { done, state } = configuration;
     const first = returned.find(({ bit }) => (done & bit) === 0n);

@@ -23,7 +23,7 @@ const HALTS_WITHIN_MS = 3_000;
 
 const PROFILED_FOR_MS = 200;
 /** On a busy machine, the first profiles can be empty. */
-const MOST_PROFILES = 10;
+const MAX_PROFILES = 10;
 
 /**
  * Node's inspector in the threads that judge checks. It responds even while a thread is stuck in a loop, but
@@ -89,7 +89,7 @@ export class Inspector {
    */
   async #busiestLine(thread: string, program: Program): Promise<number | undefined> {
     await this.#call(thread, 'Profiler.enable');
-    for (let count = 0; count < MOST_PROFILES; count++) {
+    for (let count = 0; count < MAX_PROFILES; count++) {
       await this.#call(thread, 'Profiler.start');
       await sleep(PROFILED_FOR_MS);
       const { profile } = await this.#call<Profiler.StopReturnType>(thread, 'Profiler.stop');

@@ -1,4 +1,4 @@
-/** Decides which tasks the workers get, and in which order. */
+/** Decides which jobs the workers get, and in which order. */
 import { setImmediate } from 'node:timers/promises';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
@@ -6,9 +6,9 @@ import type { FunctionCheck } from '../functions/function-check.ts';
 import { prepareFunctions } from '../functions/prepare-functions.ts';
 import { explainStart } from '../report/explain.ts';
 import type { RunOptions } from '../run.ts';
-import type { Judged, Task } from './jobs.ts';
+import type { Job, JobResult } from './jobs.ts';
 import { prepareCluster, prepareCode } from './prepare.ts';
-import type { Done } from './shrink.ts';
+import type { FinishedJob } from './shrink.ts';
 import type { Workers } from './workers.ts';
 
 /** How many inputs a function is tried with in one run. */
@@ -17,7 +17,7 @@ const INPUTS = 200;
 /** How many inputs a function from an earlier session gets. It was judged back then, and each run brings new ones. */
 const REVIEW_INPUTS = 100;
 
-export interface Work extends RunOptions {
+export interface Batch extends RunOptions {
   composeFile: string;
   /** Functions to judge before the checks. */
   functions?: readonly FunctionCheck[];
@@ -27,11 +27,11 @@ export interface Work extends RunOptions {
 }
 
 /** Whether it's a function that isn't written in this session. */
-export function isReview(item: FunctionCheck | Check, { lesson }: Work): boolean {
+export function isReview(item: FunctionCheck | Check, { lesson }: Batch): boolean {
   return 'scenarios' in item && !lesson.exercises.some(({ id }) => id === item.exercise);
 }
 
-/** These signals drop tasks that haven't begun. */
+/** These signals drop jobs that haven't begun. */
 interface Drops {
   /** Aborts when the run has its verdict. */
   all: AbortSignal;
@@ -44,7 +44,7 @@ interface Drops {
  * wrong.
  * @returns a result for each, in the same order
  */
-export async function handOut(options: Work, drops: Drops): Promise<Promise<Done>[]> {
+export async function handOut(options: Batch, drops: Drops): Promise<Promise<FinishedJob>[]> {
   const { functions = [], checks, seed, workers } = options;
   const [setup, programs] = await Promise.all([
     prepareCode(options),
@@ -56,16 +56,16 @@ export async function handOut(options: Work, drops: Drops): Promise<Promise<Done
   );
   // Bundling the whole program would delay the first function, which is the one that a learner has just saved.
   const notStarted = Promise.resolve(calls[0]).then(() => addCluster(options, drops.all));
-  const judgeCheck = async (check: Check): Promise<Done> => {
+  const judgeCheck = async (check: Check): Promise<FinishedJob> => {
     const judged = await notStarted;
-    return judged ? { judged, task: { id: check.id, seed } } : judgeSeeds(check, options, drops.all);
+    return judged ? { judged, job: { id: check.id, seed } } : judgeSeeds(check, options, drops.all);
   };
   const runs = new Map(fromBothEnds(checks).map((check) => [check, judgeCheck(check)]));
   const judging = [
     // If a function can't be called because the code doesn't even start, that's the better explanation.
     ...calls.map(async (call) => {
-      const { judged, task } = await call;
-      return { judged: (judged.problem && (await notStarted)) ?? judged, task };
+      const { judged, job } = await call;
+      return { judged: (judged.problem && (await notStarted)) ?? judged, job };
     }),
     ...checks.map((check) => runs.get(check)!),
   ];
@@ -79,7 +79,7 @@ export async function handOut(options: Work, drops: Drops): Promise<Promise<Done
  * @param signal once it aborts, the workers may belong to another run
  * @returns the result of every check if the nodes can't start; otherwise undefined
  */
-async function addCluster(options: Work, signal: AbortSignal): Promise<Judged | undefined> {
+async function addCluster(options: Batch, signal: AbortSignal): Promise<JobResult | undefined> {
   try {
     // If the first function has failed, the run is about to end.
     await setImmediate();
@@ -106,31 +106,31 @@ function fromBothEnds(checks: readonly Check[]): Check[] {
 /** @returns the check's first run that failed, or else didn't pass, or its very first one if they all passed */
 async function judgeSeeds(
   { id, seeds = 1 }: Check,
-  { seed, workers }: Work,
+  { seed, workers }: Batch,
   signal: AbortSignal,
-): Promise<Done> {
-  const tasks = Array.from({ length: seeds }, (_, more): Task => ({ id, seed: seed + more }));
-  const judged = await Promise.all(tasks.map((task) => workers.judge(task, signal)));
+): Promise<FinishedJob> {
+  const jobs = Array.from({ length: seeds }, (_, more): Job => ({ id, seed: seed + more }));
+  const judged = await Promise.all(jobs.map((job) => workers.judge(job, signal)));
   const failed = judged.findIndex(({ verdict }) => verdict === 'fail');
   const undecided = judged.findIndex(({ verdict }) => verdict !== 'pass');
   const index = Math.max(0, failed < 0 ? undecided : failed);
-  return { judged: judged[index]!, task: tasks[index]! };
+  return { judged: judged[index]!, job: jobs[index]! };
 }
 
 /** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
-async function judgeInputs(check: FunctionCheck, options: Work, signal: AbortSignal): Promise<Done> {
+async function judgeInputs(check: FunctionCheck, options: Batch, signal: AbortSignal): Promise<FinishedJob> {
   const { seed, workers, functions } = options;
   // In watch mode, the first function is the one that was just edited.
   const isFirst = check === functions?.[0];
   const { inputs = isReview(check, options) && !isFirst ? REVIEW_INPUTS : INPUTS } = options;
-  const task = { id: check.id, isFunction: true, seed, inputs };
+  const job = { id: check.id, isFunction: true, seed, inputs };
   const isShared = isFirst || check === functions?.at(-1);
-  if (!isShared) return { judged: await workers.judge(task, signal), task };
+  if (!isShared) return { judged: await workers.judge(job, signal), job };
   // The second half has the largest input, so it needs the head start.
-  const second = workers.judge({ ...task, half: 'second' }, signal);
-  const first = workers.judge({ ...task, half: 'first' }, signal);
+  const second = workers.judge({ ...job, half: 'second' }, signal);
+  const first = workers.judge({ ...job, half: 'first' }, signal);
   // If the first half fails, the second one doesn't matter, even if it's an error.
   second.catch(() => {});
   const judged = await first;
-  return { judged: judged.verdict === 'pass' ? await second : judged, task };
+  return { judged: judged.verdict === 'pass' ? await second : judged, job };
 }

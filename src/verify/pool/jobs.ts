@@ -5,7 +5,7 @@ import type { Recording } from '../../simulator/runtime.ts';
 import type { Unsimulated } from '../../simulator/world/world.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
 import type { VerifyEvent } from '../run.ts';
-import type { Outcome } from '../trial/attempt.ts';
+import type { AttemptResult } from '../trial/attempt.ts';
 import type { Endless } from './endless.ts';
 
 /** What a worker needs to know to judge the code. Plain data. */
@@ -20,11 +20,11 @@ export interface Setup {
   /** Undefined if only checks are judged. */
   functions?: Functions | undefined;
   /** Only checks need this, so it can be added later. */
-  cluster?: Cluster;
+  cluster?: NodeProgram;
 }
 
 /** What it takes to run the code as nodes. */
-export interface Cluster {
+export interface NodeProgram {
   model: ComposeModel;
   /** The learner's program in TypeScript. Undefined if no node runs it. */
   program: Program | undefined;
@@ -41,12 +41,12 @@ export interface Functions {
 export type Half = 'first' | 'second';
 
 /** A check or a function to judge once, in a world that depends only on the seed. */
-export interface Task {
+export interface Job {
   id: string;
   isFunction?: boolean;
   /** How many inputs a function gets. Checks don't have this. */
   inputs?: number;
-  /** Which half of the work this task does. Default: both. */
+  /** Which half of the work this job does. Default: both. */
   half?: Half;
   seed: number;
   /** Whether to return a recording, even if the check passes. */
@@ -63,8 +63,8 @@ export const LIVE_ONLY = 'live-only';
 /** The problem's code if a function can't be judged on its own, usually because the learner has moved it. */
 export const NOT_CALLABLE = 'not-callable';
 
-/** The result of a task. */
-export interface Judged extends Outcome {
+/** The result of a job. */
+export interface JobResult extends AttemptResult {
   /** How long it took, in real ms. */
   ms: number;
   /** How much virtual time passed, ms. */
@@ -80,13 +80,13 @@ export interface Judged extends Outcome {
 
 export type ToWorker =
   | { type: 'setup'; setup: Setup }
-  | { type: 'cluster'; cluster: Cluster }
-  /** No other thread of this process has the same lane until the task is done. */
-  | { type: 'judge'; task: Task; lane: number }
+  | { type: 'cluster'; cluster: NodeProgram }
+  /** No other thread of this process has the same lane until the job is done. */
+  | { type: 'judge'; job: Job; lane: number }
   /** Checks whether the thread is still responding. */
   | { type: 'ping' };
 
 export type FromWorker =
-  | { type: 'judged'; judged: Judged }
+  | { type: 'judged'; judged: JobResult }
   | { type: 'failed'; error: unknown }
   | { type: 'pong' };

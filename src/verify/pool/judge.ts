@@ -9,19 +9,19 @@ import { Stack } from '../../stack/stack.ts';
 import { createControl } from '../../stack/wire/control.ts';
 import type { Check } from '../check.ts';
 import type { VerifyEvent } from '../run.ts';
-import { attemptCheck, type Outcome } from '../trial/attempt.ts';
+import { type AttemptResult, attemptCheck } from '../trial/attempt.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import { sized } from './cluster-size.ts';
 import type { Endless } from './endless.ts';
-import { type Cluster, type Judged, LIVE_ONLY, type Setup, type Task } from './jobs.ts';
+import { type Job, type JobResult, LIVE_ONLY, type NodeProgram, type Setup } from './jobs.ts';
 
 /** Runs a check once, in a world of its own. The same seed gives the same run, down to the last byte. */
 export async function judge(
   given: Check,
-  { seed, record, endless = [], only }: Task,
-  setup: Setup & Cluster,
+  { seed, record, endless = [], only }: Job,
+  setup: Setup & NodeProgram,
   makeNode: MakeNode,
-): Promise<Judged> {
+): Promise<JobResult> {
   const { check, model } = sized(given, seed, setup.model);
   const began = realNow();
   const world = new World(seed, workerData, check.seeds !== undefined);
@@ -69,7 +69,7 @@ function describeEndless({ endless }: World, known: readonly Endless[]): string[
 }
 
 /** If a program leaves the simulation, only live nodes can show whether it's correct. */
-function liveOnly(error: unknown, { seeds }: Check): Outcome & Pick<Judged, 'unsimulated'> {
+function liveOnly(error: unknown, { seeds }: Check): AttemptResult & Pick<JobResult, 'unsimulated'> {
   if (!(error instanceof LeftSimulation)) throw error;
   const { node, what, place } = error.by;
   const where = place ? ` (${place.file}:${place.line})` : '';

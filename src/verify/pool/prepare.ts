@@ -7,7 +7,7 @@ import type { ComposeModel } from '../../stack/compose/model.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
 import { explainExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
-import type { Cluster, Setup } from './jobs.ts';
+import type { NodeProgram, Setup } from './jobs.ts';
 
 export interface Code {
   lesson: Lesson;
@@ -36,7 +36,7 @@ export async function prepareCode({ lesson, languages, code }: Code): Promise<Se
  * Reads the Compose file, and bundles the program.
  * @throws NodeDidNotStart if Node can't parse the code
  */
-export async function prepareCluster({ lesson, languages, code, composeFile }: Code): Promise<Cluster> {
+export async function prepareCluster({ lesson, languages, code, composeFile }: Code): Promise<NodeProgram> {
   const services = await serviceNames(composeFile);
   const folders = services.map((name, index) => [codeVariable(name), code[languageOf(languages, index)]]);
   const environment = { ...process.env, COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };

@@ -3,7 +3,7 @@ import { writeSolution } from '../../course/derive/write-solution.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
-import type { Task } from './jobs.ts';
+import type { Job } from './jobs.ts';
 import { prepare } from './prepare.ts';
 import { Workers } from './workers.ts';
 
@@ -17,10 +17,10 @@ export class Reference {
   #folder: string | undefined;
 
   /** @param composeFile the course's own Compose file for this session */
-  async passes(task: Task, lesson: Lesson, composeFile: string): Promise<boolean> {
+  async passes(job: Job, lesson: Lesson, composeFile: string): Promise<boolean> {
     this.#workers ??= new Workers(1);
     if (this.#session !== lesson.number) await this.#setUp(this.#workers, lesson, composeFile);
-    return (await this.#workers.judge(task)).verdict === 'pass';
+    return (await this.#workers.judge(job)).verdict === 'pass';
   }
 
   async close(): Promise<void> {

@@ -1,15 +1,15 @@
-import type { Judged, Task } from './jobs.ts';
+import type { Job, JobResult } from './jobs.ts';
 
 /**
  * How much virtual time all attempts together can take, ms: a few real seconds. It's always the same, so that
- * the same seed tells the same story.
+ * the same seed gives the same result.
  */
 const BUDGET_MS = 150_000;
 
 /** A run, and what it takes to repeat it. */
-export interface Done {
-  judged: Judged;
-  task: Task;
+export interface FinishedJob {
+  judged: JobResult;
+  job: Job;
 }
 
 /**
@@ -17,15 +17,18 @@ export interface Done {
  * requests, as long as the promise still breaks: half of them at first, and one at a time in the end. The
  * idea is from Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002).
  */
-export async function reduce(failed: Done, judge: (task: Task) => Promise<Judged>): Promise<Done> {
+export async function shrink(
+  failed: FinishedJob,
+  judge: (job: Job) => Promise<JobResult>,
+): Promise<FinishedJob> {
   let shortest = failed;
   let steps = failed.judged.steps ?? [];
   let spentMs = 0;
-  const tryOnly = async (only: readonly string[]): Promise<Done> => {
-    const task = { ...failed.task, only };
-    const judged = await judge(task);
+  const tryOnly = async (only: readonly string[]): Promise<FinishedJob> => {
+    const job = { ...failed.job, only };
+    const judged = await judge(job);
     spentMs += judged.virtualMs;
-    return { judged, task };
+    return { judged, job };
   };
   for (let size = Math.ceil(steps.length / 2); size >= 1; size = Math.floor(size / 2)) {
     for (let at = 0; at < steps.length && spentMs < BUDGET_MS; ) {
@@ -34,7 +37,7 @@ export async function reduce(failed: Done, judge: (task: Task) => Promise<Judged
       const shorter = (await Promise.all(attempts)).find(({ judged }) => judged.verdict === 'fail');
       if (shorter) {
         shortest = shorter;
-        steps = [...shorter.task.only!];
+        steps = [...shorter.job.only!];
       } else at += size;
     }
   }

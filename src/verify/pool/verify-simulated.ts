@@ -1,17 +1,17 @@
 import type { Language } from '../../course/lessons/languages.ts';
-import type { Promised } from '../check.ts';
+import type { Property } from '../check.ts';
 import { helpWith } from '../report/help.ts';
 import { type CheckResult, type NotJudged, overall, type VerifyResult } from '../verdict.ts';
-import { handOut, isReview, type Work } from './hand-out.ts';
-import { type Judged, LIVE_ONLY, NOT_CALLABLE, type Task } from './jobs.ts';
+import { type Batch, handOut, isReview } from './hand-out.ts';
+import { type Job, type JobResult, LIVE_ONLY, NOT_CALLABLE } from './jobs.ts';
 import type { Reference } from './reference.ts';
-import { type Done, reduce } from './shrink.ts';
+import { type FinishedJob, shrink } from './shrink.ts';
 
-export interface SimulatedOptions extends Work {
+export interface SimulatedOptions extends Batch {
   /** Confirms failures. Without it, every failure counts. */
   reference?: Pick<Reference, 'passes'>;
   /** Called with the first run that fails, and its recording. */
-  onRecording?: (judged: Judged) => void;
+  onRecording?: (judged: JobResult) => void;
 }
 
 /**
@@ -29,7 +29,7 @@ export async function verifySimulated(options: SimulatedOptions): Promise<Verify
   }
 }
 
-/** @param over drops the tasks that haven't begun */
+/** @param over drops the jobs that haven't begun */
 async function judgeInOrder(options: SimulatedOptions, over: AbortSignal): Promise<VerifyResult> {
   const { lesson, functions = [], checks, languages, seed, onEvent } = options;
   const began = performance.now();
@@ -55,10 +55,10 @@ async function judgeInOrder(options: SimulatedOptions, over: AbortSignal): Promi
     // One reason to judge the code on live nodes is enough. The remaining checks can still show that it's wrong.
     const isLiveOnly = run.judged.problem?.code === LIVE_ONLY;
     if (isLiveOnly && !options.all && results.some(({ problem }) => problem?.code === LIVE_ONLY)) continue;
-    const told = await unlessAborted(confirmed(run, options), options.signal);
-    const result = resultOf(check, told, languages);
-    if (result.verdict === 'fail' && overall(results) !== 'fail' && told.recording)
-      options.onRecording?.(told);
+    const finalResult = await unlessAborted(confirmed(run, options), options.signal);
+    const result = resultOf(check, finalResult, languages);
+    if (result.verdict === 'fail' && overall(results) !== 'fail' && finalResult.recording)
+      options.onRecording?.(finalResult);
     results.push(result);
     onEvent({ type: 'check-finished', result });
     if (result.verdict === 'pass' || isLiveOnly) continue;
@@ -86,7 +86,7 @@ async function judgeInOrder(options: SimulatedOptions, over: AbortSignal): Promi
  * Whether the checks can say more about a function than a direct call can, because it isn't written yet, the
  * learner has moved it, or the code doesn't even start.
  */
-function isLeftToChecks({ failure, problem }: Judged): boolean {
+function isLeftToChecks({ failure, problem }: JobResult): boolean {
   const isWritten = !failure?.unwritten && !failure?.notStarted;
   return !isWritten || problem?.code === NOT_CALLABLE;
 }
@@ -95,17 +95,17 @@ function isLeftToChecks({ failure, problem }: Judged): boolean {
  * A failure counts only if the course's own solution passes in the same world.
  * @returns the shortest run found that shows the failure
  */
-async function confirmed(failed: Done, options: SimulatedOptions): Promise<Judged> {
+async function confirmed(failed: FinishedJob, options: SimulatedOptions): Promise<JobResult> {
   const { reference, lesson, composeFile, workers } = options;
-  const { judged, task } = failed;
+  const { judged, job } = failed;
   const { failure, steps = [] } = judged;
-  if (!reference || !failure || failure.unwritten || failure.notStarted || task.isFunction) return judged;
-  const isConfirmed = (run: Task) => reference.passes(run, lesson, composeFile);
+  if (!reference || !failure || failure.unwritten || failure.notStarted || job.isFunction) return judged;
+  const isConfirmed = (run: Job) => reference.passes(run, lesson, composeFile);
   if (steps.length > 0) {
-    const shorter = await reduce(failed, (run) => workers.judge(run));
-    if (shorter !== failed && (await isConfirmed(shorter.task))) return shorter.judged;
+    const shorter = await shrink(failed, (run) => workers.judge(run));
+    if (shorter !== failed && (await isConfirmed(shorter.job))) return shorter.judged;
   }
-  if (await isConfirmed(task)) return judged;
+  if (await isConfirmed(job)) return judged;
   const { failure: _, ...rest } = judged;
   const why = "Our own solution fails this check with this seed, too. That's a bug in dsc, not in your code.";
   return {
@@ -116,8 +116,8 @@ async function confirmed(failed: Done, options: SimulatedOptions): Promise<Judge
 }
 
 function resultOf(
-  check: Promised,
-  { ms, verdict, facts, failure, problem }: Judged,
+  check: Property,
+  { ms, verdict, facts, failure, problem }: JobResult,
   languages: readonly Language[],
 ): CheckResult {
   const { id, promise, chapter } = check;

@@ -9,12 +9,12 @@ import { type Callable, PythonInterpreter, PythonProgram } from '../../simulator
 import { PythonProcess } from '../../simulator/python/process.ts';
 import { SpawnedProgram } from '../../simulator/python/spawned-program.ts';
 import type { MakeNode } from '../../simulator/runtime.ts';
-import type { Check, Promised } from '../check.ts';
+import type { Check, Property } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
-import { judgeFunctionTask } from '../functions/judge-job.ts';
+import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { loadChecks } from '../load-checks.ts';
-import type { Cluster, FromWorker, Judged, Setup, Task, ToWorker } from './jobs.ts';
+import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
 import { judge } from './judge.ts';
 
 const port = parentPort!;
@@ -27,15 +27,15 @@ interface Ready {
   python: Callable | undefined;
 }
 
-/** What the next task needs, if that isn't loaded yet. A thread that gets no task loads nothing. */
+/** What the next job needs, if that isn't loaded yet. A thread that gets no job loads nothing. */
 let next: Setup | undefined;
 
 let ready: Promise<Ready> | undefined;
 
-let cluster: Cluster | undefined;
+let cluster: NodeProgram | undefined;
 
-/** Settles when the last task is done. */
-let lastTask = Promise.resolve();
+/** Settles when the last job is done. */
+let lastJob = Promise.resolve();
 
 let interpreter: PythonInterpreter | undefined;
 
@@ -49,9 +49,9 @@ port.on('message', (message: ToWorker) => {
   else if (message.type === 'cluster') cluster = message.cluster;
   else if (message.type === 'ping') send({ type: 'pong' });
   else {
-    if (next) ready = prepare(next, lastTask, ready);
+    if (next) ready = prepare(next, lastJob, ready);
     next = undefined;
-    lastTask = judgeTask(message.task, message.lane, cluster).then(
+    lastJob = judgeJob(message.job, message.lane, cluster).then(
       (judged) => send({ type: 'judged', judged }),
       (error) => send({ type: 'failed', error }),
     );
@@ -65,14 +65,14 @@ function send(message: FromWorker): void {
 
 /**
  * Loads a session's checks and the code to judge.
- * @param earlierTask its nodes may still be running the old code, so wait for it before closing that code
+ * @param earlierJob its nodes may still be running the old code, so wait for it before closing that code
  */
 async function prepare(
   setup: Setup,
-  earlierTask: Promise<void>,
+  earlierJob: Promise<void>,
   earlier: Promise<Ready> | undefined,
 ): Promise<Ready> {
-  await earlierTask;
+  await earlierJob;
   const before = await earlier?.catch(() => undefined);
   before?.python?.close();
   // If our solution is the same, keep the copy that V8 has already optimized.
@@ -93,19 +93,19 @@ function loadPython({ python, code, lesson }: Setup): Callable | undefined {
   return interpreter ? interpreter.load(code.python, lesson.system) : new SpawnedProgram(python, code.python);
 }
 
-async function judgeTask(task: Task, lane: number, cluster: Cluster | undefined): Promise<Judged> {
+async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined): Promise<JobResult> {
   const { setup, checks, functions, python } = await ready!;
-  const isIt = ({ id }: Promised) => id === task.id;
+  const isIt = ({ id }: Property) => id === job.id;
   // A function's inputs go to Python in batches, so there are hardly any turns to speed up.
-  if (task.isFunction) return judgeFunctionTask(functions.find(isIt)!, task, setup, python, workerData);
+  if (job.isFunction) return judgeFunctionJob(functions.find(isIt)!, job, setup, python, workerData);
   const whole = { ...setup, ...cluster! };
   const forks = python instanceof PythonProgram ? python : undefined;
-  const run = () => judge(checks.find(isIt)!, task, whole, nodesOf(whole, forks));
+  const run = () => judge(checks.find(isIt)!, job, whole, nodesOf(whole, forks));
   return forks ? forks.inLane(lane, run) : run();
 }
 
 function nodesOf(
-  { program, model, languages }: Setup & Cluster,
+  { program, model, languages }: Setup & NodeProgram,
   python: PythonProgram | undefined,
 ): MakeNode {
   const run = program && compile(program);

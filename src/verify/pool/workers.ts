@@ -4,13 +4,13 @@ import { compileCache } from '../../machine/files/cache-folder.ts';
 import { moduleExtension } from '../../machine/package-root.ts';
 import { type Endless, Inspector } from './endless.ts';
 import {
-  type Cluster,
   type FromWorker,
-  type Judged,
+  type Job,
+  type JobResult,
   LIVE_ONLY,
   NOT_CALLABLE,
+  type NodeProgram,
   type Setup,
-  type Task,
   type ToWorker,
 } from './jobs.ts';
 
@@ -47,7 +47,7 @@ export class Workers {
   }
 
   /**
-   * Sets the code and the session for all tasks that follow. Earlier tasks that haven't begun are dropped.
+   * Sets the code and the session for all jobs that follow. Earlier jobs that haven't begun are dropped.
    */
   setUp(setup: Setup): void {
     this.#setup = setup;
@@ -56,26 +56,26 @@ export class Workers {
   }
 
   /** Completes a setup that had no cluster, so that checks can be judged, too. */
-  addCluster(cluster: Cluster): void {
+  addCluster(cluster: NodeProgram): void {
     this.#setup = { ...this.#setup!, cluster };
     for (const worker of this.#all) tell(worker, { type: 'cluster', cluster });
   }
 
-  /** @throws the signal's reason if it aborts before the task has begun */
-  async judge(task: Task, signal?: AbortSignal): Promise<Judged> {
+  /** @throws the signal's reason if it aborts before the job has begun */
+  async judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
     let worker =
       this.#idle.shift() ?? (await new Promise<JudgingThread>((resolve) => this.#waiting.push(resolve)));
     if (signal?.aborted) {
       this.#release(worker);
       throw signal.reason;
     }
-    const endless = [...(task.endless ?? [])];
+    const endless = [...(job.endless ?? [])];
     try {
       for (;;) {
-        const outcome = await this.#run(worker, { ...task, endless });
+        const outcome = await this.#run(worker, { ...job, endless });
         if ('verdict' in outcome) return outcome;
         worker = this.#replace(worker);
-        if (endless.some(({ event }) => event === outcome.event)) return takesTooLong(task);
+        if (endless.some(({ event }) => event === outcome.event)) return takesTooLong(job);
         // The same seed leads to the same event. This time, its node just stops there.
         endless.push(outcome);
       }
@@ -97,8 +97,8 @@ export class Workers {
     else this.#idle.push(worker);
   }
 
-  /** Runs a task. @returns the event during which a node hangs, if one does */
-  #run(worker: JudgingThread, task: Task): Promise<Judged | Endless> {
+  /** Runs a job. @returns the event during which a node hangs, if one does */
+  #run(worker: JudgingThread, job: Job): Promise<JobResult | Endless> {
     return new Promise((resolve, reject) => {
       const lane = takeLane();
       const settle = () => {
@@ -128,18 +128,18 @@ export class Workers {
           tell(worker, { type: 'ping' });
         } else if (process.cpuUsage(silentSince).user / 1_000 > STUCK_AFTER_MS * busyLanes.size) {
           settle();
-          this.#findEndless(worker, task).then(resolve, reject);
+          this.#findEndless(worker, job).then(resolve, reject);
         }
       }, PING_EVERY_MS);
       // A thread that has ended in the meantime never responds.
       pings.unref();
       worker.on('message', take);
       worker.on('error', fail);
-      tell(worker, { type: 'judge', task, lane });
+      tell(worker, { type: 'judge', job, lane });
     });
   }
 
-  async #findEndless(worker: JudgingThread, { isFunction }: Task): Promise<Endless> {
+  async #findEndless(worker: JudgingThread, { isFunction }: Job): Promise<Endless> {
     const program = isFunction ? this.#setup?.functions?.own : this.#setup?.cluster?.program;
     const place = typeof program === 'object' && (await inspector?.findPlace(worker, program));
     return { event: worker.events[0]!, ...(place && { place }) };
@@ -186,7 +186,7 @@ function tell(worker: JudgingThread, message: ToWorker): void {
 }
 
 /** The code isn't stuck, but it does so much that judging it here takes too long. Live nodes can still be judged. */
-function takesTooLong({ id, isFunction }: Task): Judged {
+function takesTooLong({ id, isFunction }: Job): JobResult {
   const why = `In virtual time, it takes too long to judge ${id}.`;
   const next = 'dsc verify --live judges it on live nodes.';
   const problem = { code: isFunction ? NOT_CALLABLE : LIVE_ONLY, why, next };

@@ -11,12 +11,12 @@ import { parseTrace } from '../../stack/trace-line.ts';
 import type { Run } from '../run.ts';
 import { frameRows } from '../trial/client-socket.ts';
 import { spellSettings } from '../trial/recorded-faults.ts';
-import type { LiveTrial } from '../trial/trial.ts';
+import type { StackTrial } from '../trial/trial.ts';
 import type { Failure, PromiseBroken } from '../verdict.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
 import { brief, buildTimeline, type TimelineRow, typeOf } from './timeline.ts';
 
-const MOST_OUTPUT_LINES = 12;
+const MAX_OUTPUT_LINES = 12;
 /** Longer lines are cut off after this many characters. */
 const LONGEST_LINE = 400;
 /** Only a node that has printed more characters than this is checked for endless output. */
@@ -34,7 +34,7 @@ const SHOWN_TRACES = ['timeout', 'state', 'apply', 'deliver'];
  */
 export async function explain(
   error: PromiseBroken | NodeDidNotStart,
-  trial: LiveTrial,
+  trial: StackTrial,
   { lesson, code, languages }: Pick<Run, 'lesson' | 'code' | 'languages'>,
 ): Promise<Failure> {
   const { record, stack } = trial;
@@ -76,14 +76,14 @@ export async function explain(
 /** The last lines that the learner's code printed, without stack frames inside Node.js or Python. */
 export function newestOf(lines: readonly string[]): string[] {
   const own = lines.filter((line) => !INTERNAL.test(line));
-  return own.slice(-MOST_OUTPUT_LINES).map((line) => line.slice(0, LONGEST_LINE));
+  return own.slice(-MAX_OUTPUT_LINES).map((line) => line.slice(0, LONGEST_LINE));
 }
 
 /**
  * Lists the check's settings. They explain, for example, why an election takes 150 ms although the Compose
  * file says a second.
  */
-function settingsOf({ settings = {} }: LiveTrial['check']): string[] {
+function settingsOf({ settings = {} }: StackTrial['check']): string[] {
   const words = spellSettings(settings);
   return words === '' ? [] : [`the check started the nodes with ${words}`];
 }
@@ -110,11 +110,11 @@ function startAgain(error: NodeDidNotStart): Pick<Failure, 'expected' | 'seen' |
  * What's wrong with the nodes, regardless of the promise: they exited on their own, or they're printing
  * nonstop or hanging.
  */
-export async function findTrouble(trial: LiveTrial): Promise<string[]> {
+export async function findTrouble(trial: StackTrial): Promise<string[]> {
   return troubleIn(await outputsOf(trial), trial);
 }
 
-async function troubleIn(outputs: Outputs, { record, stack }: LiveTrial): Promise<string[]> {
+async function troubleIn(outputs: Outputs, { record, stack }: StackTrial): Promise<string[]> {
   const found = [...outputs].map(async ([node, lines]) => {
     if (record.stopped.has(node)) return [];
     const state = await stack.state(node);
@@ -136,7 +136,7 @@ async function troubleIn(outputs: Outputs, { record, stack }: LiveTrial): Promis
 
 type Outputs = ReadonlyMap<string, string[]>;
 
-async function outputsOf(trial: LiveTrial): Promise<Outputs> {
+async function outputsOf(trial: StackTrial): Promise<Outputs> {
   const outputs = trial.services.map(async (node) => [node, await trial.output(node)] as const);
   return new Map(await Promise.all(outputs));
 }
@@ -169,10 +169,10 @@ export async function findUnwritten(
 /** Timeouts, state changes, and other events that only the node itself knows about. */
 function traceRow(
   { node, text }: { node: string; text: string },
-  { record: { began }, begunAt = 0 }: LiveTrial,
+  { record: { began }, begunAt = 0 }: StackTrial,
 ): TimelineRow[] {
   const trace = parseTrace(text);
-  // The nodes' startup isn't part of the story.
+  // The nodes' startup isn't part of the timeline.
   if (!trace || !SHOWN_TRACES.includes(trace.event) || trace.ts < begunAt) return [];
   const { ts, event, msg, more } = trace;
   const about =

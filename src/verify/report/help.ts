@@ -1,6 +1,6 @@
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Language } from '../../course/lessons/languages.ts';
-import type { Hints, Promised } from '../check.ts';
+import type { Hints, Property } from '../check.ts';
 
 /**
  * The hints for a broken promise, with code as it's spelled in the learner's language.
@@ -8,7 +8,7 @@ import type { Hints, Promised } from '../check.ts';
  * @param languages those of the nodes; the first one counts
  */
 export function helpWith(
-  { hints }: Pick<Promised, 'hints'>,
+  { hints }: Pick<Property, 'hints'>,
   failure: { hints?: Hints } | undefined,
   [language = 'typescript']: readonly Language[],
 ): Hints {

@@ -64,14 +64,14 @@ export interface ClientCall {
 /** The name of the checker's own line in the diagram. */
 const CLIENT = 'client';
 
-const MOST_ROWS = 24;
-const MOST_FAULTS = 4;
-const MOST_RANDOM_FAULTS = 8;
-const MOST_WRITE_ROWS = 4;
-const MOST_NAMED_ROWS = 12;
+const MAX_ROWS = 24;
+const MAX_FAULTS = 4;
+const MAX_RANDOM_FAULTS = 8;
+const MAX_WRITE_ROWS = 4;
+const MAX_NAMED_ROWS = 12;
 
 /** A row keeps at most this many characters of a body. The wire doesn't record more, either. */
-const MOST_TEXT = 4_096;
+const MAX_TEXT = 4_096;
 
 /** Everything that's known about a check. */
 export interface TimelineSources {
@@ -86,9 +86,9 @@ export interface TimelineSources {
   events: readonly TimelineRow[];
   /** Topics to leave out, because they come up all the time. */
   routine: readonly string[];
-  /** What was expected and seen. Whatever it names belongs in the story. */
+  /** What was expected and seen. Whatever it names belongs in the timeline. */
   about: string;
-  /** Epoch ms at which the story ends. Default: now. */
+  /** Epoch ms at which the timeline ends. Default: now. */
   until?: number | undefined;
   /** Whether it's a run with random faults. Such a run goes on for a while after the damage is done. */
   isRandom?: boolean;
@@ -110,7 +110,7 @@ const FIELD = /\b([a-z]+) (\d+)\b/g;
  * How many of the checker's latest GET requests are shown. Earlier ones only repeat that all was well, unless
  * they asked for something that the verdict names.
  */
-const MOST_LOOKS = 2;
+const MAX_LOOKS = 2;
 
 /** Sorts by time. Within the same millisecond, kills and restarts come after everything else. */
 function inOrder(one: TimelineRow, other: TimelineRow): number {
@@ -119,7 +119,7 @@ function inOrder(one: TimelineRow, other: TimelineRow): number {
 }
 
 /**
- * Builds the story that led to the verdict, in order: the last events, and earlier ones about whatever the
+ * Builds the timeline that led to the verdict, in order: the last events, and earlier ones about whatever the
  * verdict names.
  */
 export function buildTimeline(sources: TimelineSources): Timeline {
@@ -128,7 +128,7 @@ export function buildTimeline(sources: TimelineSources): Timeline {
   const looks = calls.filter(({ method }) => method === 'GET');
   const lastLooks = new Map(looks.map((call) => [`${call.node} ${call.path}`, call]));
   const shownLooks = new Set([
-    ...looks.slice(-MOST_LOOKS),
+    ...looks.slice(-MAX_LOOKS),
     ...[...lastLooks.values()].filter(({ path }) => names(about)({ label: path })),
   ]);
   const exchanges = [
@@ -139,10 +139,10 @@ export function buildTimeline(sources: TimelineSources): Timeline {
     ...messages.map((message) => messageRows(message, began)),
   ].filter(([first]) => !isRoutine(first!) && first!.at <= until - began);
   exchanges.sort(([one], [other]) => one!.at - other!.at);
-  const story = chooseRows(exchanges, sources).sort(inOrder);
+  const chosen = chooseRows(exchanges, sources).sort(inOrder);
   const signs = [quotes(about), names(about), isChangeAt(about), () => true];
-  const decisive = signs.map((isDecisive) => story.findLast(isDecisive)).find((row) => row !== undefined);
-  const rows = story.map((row) => (row === decisive ? { ...row, decisive: true as const } : row));
+  const decisive = signs.map((isDecisive) => chosen.findLast(isDecisive)).find((row) => row !== undefined);
+  const rows = chosen.map((row) => (row === decisive ? { ...row, decisive: true as const } : row));
   const seen = new Set(rows.flatMap((row) => [row.from ?? [], row.to ?? []].flat()));
   // Named clients, as in a chat, go side by side before the nodes.
   const named = [...seen].filter((name) => name !== CLIENT && !nodes.includes(name)).sort();
@@ -154,15 +154,15 @@ export function buildTimeline(sources: TimelineSources): Timeline {
 }
 
 /** A request and its response, or a single event. */
-type Exchange = readonly TimelineRow[];
+type RowGroup = readonly TimelineRow[];
 
 /**
  * Chooses the faults that matter, the exchanges about what the verdict names, and the checker's last call. The newest
  * of the others fill the remaining room. Messages that go on all the time are the last to get any.
  */
-function chooseRows(exchanges: readonly Exchange[], sources: TimelineSources): TimelineRow[] {
+function chooseRows(exchanges: readonly RowGroup[], sources: TimelineSources): TimelineRow[] {
   const lastLooks = new Map(exchanges.filter(isLook).map((look) => [look[0]!.label, look]));
-  const isRepeated = (look: Exchange) => isLook(look) && lastLooks.get(look[0]!.label) !== look;
+  const isRepeated = (look: RowGroup) => isLook(look) && lastLooks.get(look[0]!.label) !== look;
   const eventful = exchanges.filter((exchange) => !exchange[0]!.isRoutine && !isRepeated(exchange));
   const named = chooseNamed(eventful, sources.about);
   const lastCall = exchanges.filter(isCall).slice(-1);
@@ -172,7 +172,7 @@ function chooseRows(exchanges: readonly Exchange[], sources: TimelineSources): T
   const chosen = new Set(essential);
   for (const pool of [eventful, exchanges]) {
     const others = pool.filter((exchange) => !chosen.has(exchange) && exchange[0]!.at <= endsAt);
-    for (const filler of lastOf(others, MOST_ROWS - [...chosen].flat().length)) chosen.add(filler);
+    for (const filler of lastOf(others, MAX_ROWS - [...chosen].flat().length)) chosen.add(filler);
   }
   const asFiller = (row: TimelineRow): TimelineRow => ({ ...row, isFiller: true });
   return exchanges
@@ -181,32 +181,32 @@ function chooseRows(exchanges: readonly Exchange[], sources: TimelineSources): T
 }
 
 /** The last faults of the nodes that the verdict names. A random run is reduced to the faults it needs, so any can matter. */
-function chooseFaults(exchanges: readonly Exchange[], { about, isRandom }: TimelineSources): Exchange[] {
+function chooseFaults(exchanges: readonly RowGroup[], { about, isRandom }: TimelineSources): RowGroup[] {
   const faults = exchanges.filter(([row]) => row!.kind === 'fault');
-  const isAccused = ([row]: Exchange) => row!.from !== undefined && about.includes(row!.from);
-  const accused = lastOf(faults.filter(isAccused), MOST_FAULTS);
+  const isAccused = ([row]: RowGroup) => row!.from !== undefined && about.includes(row!.from);
+  const accused = lastOf(faults.filter(isAccused), MAX_FAULTS);
   const others = isRandom ? faults.filter((fault) => !accused.includes(fault)) : [];
-  return [...accused, ...lastOf(others, MOST_RANDOM_FAULTS - accused.length)];
+  return [...accused, ...lastOf(others, MAX_RANDOM_FAULTS - accused.length)];
 }
 
 /** The exchanges that have the most in common with the verdict. */
-function chooseNamed(exchanges: readonly Exchange[], about: string): Exchange[] {
+function chooseNamed(exchanges: readonly RowGroup[], about: string): RowGroup[] {
   const relevance = relevanceTo(about);
-  const mostIn = (exchange: Exchange) => Math.max(...exchange.map(relevance));
+  const mostIn = (exchange: RowGroup) => Math.max(...exchange.map(relevance));
   const named = exchanges
     .filter((each) => mostIn(each) > 0)
     .sort((one, other) => mostIn(one) - mostIn(other));
   // A check that waits for a value reads it again and again. That must not crowd out the writes.
   const writes = lastOf(
     named.filter(([request]) => isWrite(request!)),
-    MOST_WRITE_ROWS,
+    MAX_WRITE_ROWS,
   );
   const others = named.filter((exchange) => !writes.includes(exchange));
-  return [...writes, ...lastOf(others, MOST_NAMED_ROWS)];
+  return [...writes, ...lastOf(others, MAX_NAMED_ROWS)];
 }
 
 /** The last exchanges that fit in this many rows. */
-function lastOf(exchanges: readonly Exchange[], rows: number): Exchange[] {
+function lastOf(exchanges: readonly RowGroup[], rows: number): RowGroup[] {
   let room = rows;
   const firstLeftOut = exchanges.findLastIndex(({ length }) => {
     room -= length;
@@ -216,7 +216,7 @@ function lastOf(exchanges: readonly Exchange[], rows: number): Exchange[] {
 }
 
 /** Whether it's one of the checker's own calls. */
-function isCall([first]: Exchange): boolean {
+function isCall([first]: RowGroup): boolean {
   return first!.from === CLIENT;
 }
 
@@ -226,7 +226,7 @@ export function isWrite({ from, to, whole }: TimelineRow): boolean {
 }
 
 /** Whether an exchange only reads something. */
-function isLook([first]: Exchange): boolean {
+function isLook([first]: RowGroup): boolean {
   return first!.whole?.what.startsWith('GET ') === true;
 }
 
@@ -279,13 +279,13 @@ function isChangeAt(about: string): (row: TimelineRow) => boolean {
 /** The beginning of a body. */
 export function excerpt(body: unknown): string {
   const text = typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
-  return text.slice(0, MOST_TEXT);
+  return text.slice(0, MAX_TEXT);
 }
 
 function callRows(call: ClientCall, began: number): TimelineRow[] {
   const what = `${call.method} ${call.path}`;
   const whole = { what, body: excerpt(call.body), response: call.response ?? null, faults: [] };
-  const asked: TimelineRow = {
+  const request: TimelineRow = {
     at: call.at - began,
     kind: 'message',
     from: CLIENT,
@@ -294,10 +294,10 @@ function callRows(call: ClientCall, began: number): TimelineRow[] {
     topic: what,
     whole,
   };
-  if (call.endedAt === undefined) return [asked];
+  if (call.endedAt === undefined) return [request];
   const kind = call.lost ? 'lost' : 'response';
   const ended = { at: call.endedAt - began, label: call.outcome ?? '' };
-  return [asked, { ...ended, kind, from: call.node, to: CLIENT, whole }];
+  return [request, { ...ended, kind, from: call.node, to: CLIENT, whole }];
 }
 
 function messageRows(message: WireMessage, began: number): TimelineRow[] {

@@ -9,21 +9,21 @@ import type { Run } from '../run.ts';
 import { type CheckResult, Inconclusive, PromiseBroken } from '../verdict.ts';
 import { expectOwnNodes, expectTimeEnough } from './other-causes.ts';
 import { explainPause, PauseMonitor } from './pause-monitor.ts';
-import { LiveTrial } from './trial.ts';
+import { StackTrial } from './trial.ts';
 
 /** If a check takes longer than this many ms on an idle machine, it has hung. */
 const DEADLINE_MS = 60_000;
 
-export type Outcome = Pick<CheckResult, 'verdict' | 'facts' | 'failure' | 'problem'>;
+export type AttemptResult = Pick<CheckResult, 'verdict' | 'facts' | 'failure' | 'problem'>;
 
 /**
- * Runs a check once, on live nodes, and undoes what it did to them.
+ * Runs a check once, on a stack of live or simulated nodes, and undoes what it did to them.
  * @param fresh whether to start the nodes with empty data and without earlier faults
  */
-export async function attemptCheck(check: Check, run: Run, fresh: boolean): Promise<Outcome> {
+export async function attemptCheck(check: Check, run: Run, fresh: boolean): Promise<AttemptResult> {
   const { stack, patience, seed, simulation, signal } = run;
   const deadline = AbortSignal.timeout(Math.round(patience.factor * DEADLINE_MS));
-  const trial = new LiveTrial({
+  const trial = new StackTrial({
     check,
     stack,
     patience,
@@ -54,7 +54,7 @@ export async function attemptCheck(check: Check, run: Run, fresh: boolean): Prom
   }
 }
 
-async function play(trial: LiveTrial, fresh: boolean, signal: AbortSignal): Promise<Outcome> {
+async function play(trial: StackTrial, fresh: boolean, signal: AbortSignal): Promise<AttemptResult> {
   // What the learner broke by hand isn't the code's fault.
   if (fresh) await trial.stack.faults.heal();
   await trial.begin(fresh || trial.check.fresh === true, signal);
@@ -64,7 +64,7 @@ async function play(trial: LiveTrial, fresh: boolean, signal: AbortSignal): Prom
 }
 
 /** Decides what an error from a check means. @throws the error if it says nothing about the nodes */
-async function judge(error: unknown, trial: LiveTrial, run: Run): Promise<Outcome> {
+async function judge(error: unknown, trial: StackTrial, run: Run): Promise<AttemptResult> {
   if (error instanceof Inconclusive) return inconclusive(error.message, error.next);
   if (!(error instanceof PromiseBroken || error instanceof NodeDidNotStart)) throw error;
   await expectOwnNodes(trial);
@@ -72,7 +72,7 @@ async function judge(error: unknown, trial: LiveTrial, run: Run): Promise<Outcom
   return { verdict: 'fail', facts: [], failure: await explain(error, trial, run) };
 }
 
-async function tookTooLong(trial: LiveTrial): Promise<Outcome> {
+async function tookTooLong(trial: StackTrial): Promise<AttemptResult> {
   const trouble = (await findTrouble(trial)).map((text) => `${text}.`);
   const why = ['The check took longer than any check needs.', ...trouble].join(' ');
   return inconclusive(why, "Run it again. If that doesn't help, look at what the nodes print: dsc logs.");
@@ -89,7 +89,7 @@ function mayComeFromPause(error: unknown): boolean {
 }
 
 /** In every check, a node that exits on its own breaks the promise. */
-async function expectNoNodeDied(trial: LiveTrial): Promise<void> {
+async function expectNoNodeDied(trial: StackTrial): Promise<void> {
   for (const service of trial.services) {
     if (trial.record.stopped.has(service)) continue;
     const state = await trial.stack.state(service);
@@ -102,18 +102,18 @@ async function expectNoNodeDied(trial: LiveTrial): Promise<void> {
   }
 }
 
-function inconclusive(why: string, next: string): Outcome {
+function inconclusive(why: string, next: string): AttemptResult {
   return { verdict: 'inconclusive', facts: [], problem: { why, next } };
 }
 
-function environment(error: UserError): Outcome {
+function environment(error: UserError): AttemptResult {
   const why = error.why ? `${error.message} ${error.why}` : error.message;
   const next = error.fix ?? 'dsc doctor shows the state of this machine.';
   return { verdict: 'environment', facts: [], problem: { code: error.code, why, next } };
 }
 
 /** Reports a fault or note as it happens. */
-function report({ at, kind, from, label, fault }: TimelineRow, trial: LiveTrial, { onEvent }: Run): void {
+function report({ at, kind, from, label, fault }: TimelineRow, trial: StackTrial, { onEvent }: Run): void {
   if (kind !== 'fault' && kind !== 'note') return;
   const about = { ...(from && { node: from }), ...(fault && { fault }) };
   onEvent({ type: 'noted', at: trial.record.began + at, kind, text: label, ...about });

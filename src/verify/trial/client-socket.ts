@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import WebSocket from 'ws';
 import { now } from '../../stack/wire/clock.ts';
-import type { Ending, Frame, Line } from '../check.ts';
+import type { ClientSocket, Ending, Frame } from '../check.ts';
 import { excerpt, parsed, type TimelineRow, typeOf } from '../report/timeline.ts';
 import { PromiseBroken } from '../verdict.ts';
 
@@ -22,7 +22,7 @@ export interface RecordedFrame {
   body?: unknown;
 }
 
-export interface LineOptions {
+export interface ClientSocketOptions {
   /** The client's name in the timeline. */
   name: string;
   node: string;
@@ -40,22 +40,22 @@ export interface LineOptions {
  * Opens a WebSocket to a node. It sends only what the caller sends, and responses to the node's pings.
  * @throws PromiseBroken if it doesn't open in time
  */
-export async function openLine(options: LineOptions): Promise<Line> {
+export async function openClientSocket(options: ClientSocketOptions): Promise<ClientSocket> {
   const line = new RecordingLine(options);
   await line.opened();
   return line;
 }
 
-class RecordingLine implements Line {
+class RecordingLine implements ClientSocket {
   readonly name: string;
   readonly node: string;
   readonly frames: Frame[] = [];
   ended: Ending | undefined;
-  readonly #options: LineOptions;
+  readonly #options: ClientSocketOptions;
   readonly #webSocket: WebSocket;
   #socket: Socket | undefined;
 
-  constructor(options: LineOptions) {
+  constructor(options: ClientSocketOptions) {
     this.#options = options;
     this.name = options.name;
     this.node = options.node;

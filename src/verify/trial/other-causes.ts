@@ -4,7 +4,7 @@ import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { refusedByMachine } from '../../stack/startup/refused-by-machine.ts';
 import { type PromiseBroken, TooLate } from '../verdict.ts';
 import type { Patience } from './patience.ts';
-import type { LiveTrial } from './trial.ts';
+import type { StackTrial } from './trial.ts';
 
 /* What looks like a broken promise can have another cause that says nothing about the learner's code. */
 
@@ -15,7 +15,7 @@ export const PORT_TAKEN = 'port-taken';
  * @throws UserError if a node was removed, if the machine is to blame, or if another program might have
  * responded in its place
  */
-export async function expectOwnNodes(trial: LiveTrial): Promise<void> {
+export async function expectOwnNodes(trial: StackTrial): Promise<void> {
   for (const service of trial.services) {
     if (!trial.record.stopped.has(service) && (await trial.stack.state(service)).status === 'absent') {
       throw new UserError(`${service} was removed during a check.`, {

@@ -7,7 +7,7 @@ import { measureSlowness } from '../../machine/load.ts';
  */
 const IDLE_SLACK_MS = 250;
 /** Waiting times are extended by at most this factor. */
-const MOST_PATIENT = 12;
+const MAX_PATIENCE = 12;
 
 /** How long to wait for things, relative to an idle machine. */
 export interface Patience {
@@ -44,11 +44,11 @@ export class MeasuredPatience implements Patience {
   }
 
   get factor(): number {
-    return Math.min(MOST_PATIENT, Math.max(this.#least, this.#slowness));
+    return Math.min(MAX_PATIENCE, Math.max(this.#least, this.#slowness));
   }
 
   get isAtItsEnd(): boolean {
-    return this.#slowness > MOST_PATIENT;
+    return this.#slowness > MAX_PATIENCE;
   }
 
   get slackMs(): number {
@@ -57,7 +57,7 @@ export class MeasuredPatience implements Patience {
   }
 
   measure(): void {
-    this.#slowness = measureSlowness(MOST_PATIENT);
+    this.#slowness = measureSlowness(MAX_PATIENCE);
   }
 
   stop(): void {

@@ -6,9 +6,9 @@ import { seededRandom } from '../../stack/wire/random.ts';
 import type {
   Broken,
   Check,
+  ClientSocket,
   ConnectOptions,
   Faults,
-  Line,
   NodeClient,
   NodeResponse,
   Simulation,
@@ -20,7 +20,7 @@ import type { TimelineRow } from '../report/timeline.ts';
 import { CheckEnded, Inconclusive, PromiseBroken, TooLate } from '../verdict.ts';
 import { CheckRecord } from './check-record.ts';
 import { CheckWire } from './check-wire.ts';
-import { openLine } from './client-socket.ts';
+import { openClientSocket } from './client-socket.ts';
 import { describeDifference } from './difference.ts';
 import { RecordingClient } from './node-client.ts';
 import type { Patience } from './patience.ts';
@@ -29,9 +29,9 @@ import { recordedFaults } from './recorded-faults.ts';
 const CALL_TIMEOUT_MS = 5_000;
 const EVENTUALLY_WITHIN_MS = 10_000;
 /** How many times the limit of `eventually` can start over. */
-const MOST_EXTENSIONS = 8;
+const MAX_EXTENSIONS = 8;
 const TERMINATE_WITHIN_MS = 10_000;
-const MOST_EVIDENCE = 12;
+const MAX_EVIDENCE = 12;
 
 export interface TrialOptions {
   check: Check;
@@ -47,9 +47,9 @@ export interface TrialOptions {
 }
 
 /**
- * A trial on live nodes. `end` undoes everything it did, but keeps the record, which can explain a failure.
+ * A trial on a stack, live or simulated. `end` undoes everything it did, but keeps the record, which can explain a failure.
  */
-export class LiveTrial implements Trial {
+export class StackTrial implements Trial {
   readonly check: Check;
   readonly stack: Stack;
   readonly services: readonly string[];
@@ -124,14 +124,14 @@ export class LiveTrial implements Trial {
     return new RecordingClient(name, () => this.stack.url(name), this.record.calls, timeoutMs, this.#signal);
   }
 
-  connect(node: string, path: string, { name, label }: ConnectOptions): Promise<Line> {
+  connect(node: string, path: string, { name, label }: ConnectOptions): Promise<ClientSocket> {
     const url = this.stack.url(node) + path;
     const timeoutMs = this.patience(CALL_TIMEOUT_MS);
     const { frames: record } = this.record;
-    return openLine({ name, node, url, label, record, timeoutMs, signal: this.#signal });
+    return openClientSocket({ name, node, url, label, record, timeoutMs, signal: this.#signal });
   }
 
-  async tryConnect(node: string, path: string, options: ConnectOptions): Promise<Line | undefined> {
+  async tryConnect(node: string, path: string, options: ConnectOptions): Promise<ClientSocket | undefined> {
     try {
       return await this.connect(node, path, options);
     } catch (error) {
@@ -168,7 +168,7 @@ export class LiveTrial implements Trial {
     const withinMs = this.patience(options.withinMs ?? EVENTUALLY_WITHIN_MS);
     const began = performance.now();
     let deadline = began + withinMs;
-    let extensions = MOST_EXTENSIONS;
+    let extensions = MAX_EXTENSIONS;
     let isSoon = true;
     let pauseMs = 10;
     for (;;) {
@@ -283,7 +283,7 @@ export class LiveTrial implements Trial {
   }
 
   #withEvidence(how: Broken): Broken {
-    return { ...how, evidence: [...this.record.notes, ...(how.evidence ?? [])].slice(-MOST_EVIDENCE) };
+    return { ...how, evidence: [...this.record.notes, ...(how.evidence ?? [])].slice(-MAX_EVIDENCE) };
   }
 
   async #wait(ms: number): Promise<void> {

@@ -29,7 +29,7 @@ export function legsAt(messages: readonly MessageEvent[], now: number): Leg[] {
 const SEEN_FOR_MS = 1_200;
 
 /** How many of them can be told apart. */
-const MOST_SLOW = 12;
+const MAX_SLOW_MESSAGES = 12;
 
 /**
  * The messages between live nodes, each in slow motion. Routine messages are left out, because there's always
@@ -44,7 +44,7 @@ export function slowLegsAt(messages: readonly MessageEvent[], now: number): Leg[
     const moment = sentAt + (now - sentAt) / slowness;
     return legAt(asOf(message, moment), moment) ?? [];
   });
-  return legs.slice(-MOST_SLOW);
+  return legs.slice(-MAX_SLOW_MESSAGES);
 }
 
 /** A message as it was at a moment, epoch ms. */
@@ -60,18 +60,18 @@ function asOf(message: MessageEvent, moment: number): MessageEvent {
 }
 
 function legAt(message: MessageEvent, now: number): Leg | undefined {
-  const { seq, from, to, sentAt, deliveredAt, respondedAt, returnedAt, dueAt, outcome, gist } = message;
+  const { seq, from, to, sentAt, deliveredAt, respondedAt, returnedAt, dueAt, outcome, summary } = message;
   if (outcome === 'response-lost') {
     const lost = lostLeg(respondedAt ?? sentAt, now);
-    return lost && { seq, from: to, to: from, text: gist?.response ?? '', ...lost };
+    return lost && { seq, from: to, to: from, text: summary?.response ?? '', ...lost };
   }
   if (respondedAt !== null) {
     const end = returnedAt ?? dueAt ?? respondedAt;
     if (now >= end || outcome === 'abandoned') return undefined;
     const progress = (now - respondedAt) / (end - respondedAt);
-    return { seq, kind: 'response', from: to, to: from, text: gist?.response ?? '', progress };
+    return { seq, kind: 'response', from: to, to: from, text: summary?.response ?? '', progress };
   }
-  const text = gist?.request ?? '';
+  const text = summary?.request ?? '';
   if (deliveredAt !== null) return undefined;
   if (outcome === 'request-lost') {
     const lost = lostLeg(sentAt, now);

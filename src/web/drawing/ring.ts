@@ -99,16 +99,16 @@ export function nodeSvg(
   now: number,
 ): string {
   const { role, cut } = signOf(node, model.faults);
-  const said = nodeWords(model, node);
+  const description = nodeWords(model, node);
   const lines = [
-    text(node.name, NAME_Y[said.length]!, 'name'),
-    ...said.map((line, at) => text(line, NAME_Y[said.length]! + 16 + 14 * at)),
+    text(node.name, NAME_Y[description.length]!, 'name'),
+    ...description.map((line, at) => text(line, NAME_Y[description.length]! + 16 + 14 * at)),
   ];
   const parts = [
     CIRCLE(NODE_RADIUS),
     role === 'dead' ? '<path class="cross" d="M-28-28 28 28M-28 28 28-28"/>' : '',
     cut ? CIRCLE(CUT_RADIUS, 'cut') : '',
-    timer ? timerSvg((timer.at - now) / timer.mostMs) : '',
+    timer ? timerSvg((timer.at - now) / timer.maxMs) : '',
     ...lines,
   ];
   return group(parts.join(''), place, `node ${role}`);

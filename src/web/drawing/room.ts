@@ -37,10 +37,10 @@ function readersIn({ copies, people }: ChatDetails): Reader[] {
  */
 export function roomHtml(details: ChatDetails, width = 480): Map<string, string> {
   const all = [...details.kept, ...details.people.flatMap(({ messages }) => messages)];
-  const said = new Map(all.map((message) => [message.sequenceNumber, message]));
-  const last = Math.max(0, ...said.keys());
+  const byNumber = new Map(all.map((message) => [message.sequenceNumber, message]));
+  const last = Math.max(0, ...byNumber.keys());
   const first = Math.max(1, last - Math.floor(width / MESSAGE_WIDTH) + 1);
-  const latest = [...said.values()]
+  const latest = [...byNumber.values()]
     .filter(({ sequenceNumber }) => sequenceNumber >= first)
     .sort((one, other) => one.sequenceNumber - other.sequenceNumber);
   const lists = readersIn(details).map(({ name, has, early = [], unsent = [] }) => {

@@ -1,4 +1,4 @@
-import type { LiveEvent, ReplayStep } from '../../observe/model/events.ts';
+import type { ClusterEvent, ReplayStep } from '../../observe/model/events.ts';
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 
@@ -18,7 +18,7 @@ export interface PredictedAction extends PanelAction {
 export interface RecordedCheck {
   check: CheckResult;
   steps: ReplayStep[];
-  events: LiveEvent[];
+  events: ClusterEvent[];
 }
 
 /** The TypeScript code in a learner's folder. */
@@ -33,7 +33,7 @@ export interface LearnersCode {
 /** The cluster shown next to the book. The command that serves the book implements it. */
 export interface PanelBackend {
   /** Reports the cluster's state, and then everything that happens in it, until the signal aborts. */
-  watch(tell: (event: LiveEvent) => void, signal: AbortSignal): void;
+  watch(tell: (event: ClusterEvent) => void, signal: AbortSignal): void;
   /**
    * Does what the command of the same name does in a terminal.
    * @returns a sentence that says what was done

@@ -22,7 +22,7 @@ const WORDS = {
 export class Checks {
   readonly body: HTMLElement;
   readonly #list = element('ul');
-  readonly #summary = element('p', { class: 'live-faint' });
+  readonly #summary = element('p', { class: 'ui-faint' });
 
   constructor() {
     this.body = element('div', {}, this.#summary, this.#list);
@@ -49,21 +49,21 @@ export class Checks {
 function make({ promise }: CheckState): HTMLElement {
   return element(
     'li',
-    { class: 'live-check' },
-    element('span', { class: 'live-mark', 'aria-hidden': 'true' }),
+    { class: 'ui-check' },
+    element('span', { class: 'ui-mark', 'aria-hidden': 'true' }),
     ' ',
     element('span', {}, promise),
     ' ',
-    element('span', { class: 'live-faint' }),
+    element('span', { class: 'ui-faint' }),
   );
 }
 
 function update(item: HTMLElement, { verdict, result }: CheckState, run: string): void {
   if (item.dataset.verdict === verdict) return;
   item.dataset.verdict = verdict;
-  write(item.querySelector('.live-mark')!, MARKS[verdict]);
+  write(item.querySelector('.ui-mark')!, MARKS[verdict]);
   const took = result ? `, ${(result.ms / 1000).toFixed(1)} s` : '';
-  write(item.querySelector('.live-faint')!, `${WORDS[verdict]}${took}`);
+  write(item.querySelector('.ui-faint')!, `${WORDS[verdict]}${took}`);
   if (result && verdict !== 'pass') item.append(why(result, run));
 }
 
@@ -73,8 +73,8 @@ function update(item: HTMLElement, { verdict, result }: CheckState, run: string)
  */
 function why({ id, failure, problem, hints, chapter }: CheckResult, run: string): HTMLElement {
   if (failure?.notStarted) {
-    const code = element('pre', { class: 'live-scroll' }, failure.evidence.join('\n'));
-    return element('div', { class: 'live-why' }, element('p', {}, failure.seen), code);
+    const code = element('pre', { class: 'ui-scroll' }, failure.evidence.join('\n'));
+    return element('div', { class: 'ui-why' }, element('p', {}, failure.seen), code);
   }
   const facts: [string, string[]][] = failure
     ? [
@@ -92,14 +92,14 @@ function why({ id, failure, problem, hints, chapter }: CheckResult, run: string)
     .flatMap(([term, texts]) => [element('dt', {}, term), ...texts.map((text) => element('dd', {}, text))]);
   const links = element(
     'p',
-    { class: 'live-row' },
+    { class: 'ui-row' },
     element('a', { href: pageOf(chapter) }, 'Read the chapter'),
   );
-  const box = element('div', { class: 'live-why' }, element('dl', {}, ...rows), links);
+  const box = element('div', { class: 'ui-why' }, element('dl', {}, ...rows), links);
   if (failure && failure.timeline.rows.length > 0) {
     const replay = `?${new URLSearchParams({ run, check: id })}`;
     links.append(element('a', { href: replay }, 'Step through it'));
-    const frame = { class: 'live-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' };
+    const frame = { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' };
     const { list } = timelineView(failure.timeline);
     box.append(element('details', {}, element('summary', {}, 'Timeline'), element('div', frame, list)));
   }

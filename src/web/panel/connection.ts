@@ -1,10 +1,10 @@
-import type { LiveEvent } from '../../observe/model/events.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { LearnersCode, PanelAction, PanelBackend, RecordedCheck } from './backend.ts';
 
 /** A batch of events from the server. */
 export interface Batch {
-  events: LiveEvent[];
+  events: ClusterEvent[];
   /** How many were dropped because this browser was slow. */
   dropped: number;
   /** Epoch ms, by the server's clock. */
@@ -33,7 +33,7 @@ export class Connection {
    * @returns a function that stops it
    */
   watch(tell: (batch: Batch) => void, state: (state: 'open' | 'lost' | 'refused') => void): () => void {
-    const source = new EventSource(`${path_to_root}live/events`);
+    const source = new EventSource(`${path_to_root}panel/events`);
     source.onopen = () => state('open');
     source.onmessage = ({ data }) => tell(JSON.parse(data));
     source.onerror = () => state(source.readyState === EventSource.CLOSED ? 'refused' : 'lost');
@@ -79,7 +79,7 @@ export class Connection {
   }
 
   async #ask(path: string, options: RequestInit = {}): Promise<any> {
-    const response = await fetch(`${path_to_root}live/${path}`, options).catch(() => {
+    const response = await fetch(`${path_to_root}panel/${path}`, options).catch(() => {
       throw new Refused("This book's server isn't responding. Run npx dsc book to restart it.");
     });
     if (response.status === 403) throw new Refused(MOVED);

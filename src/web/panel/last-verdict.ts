@@ -3,7 +3,7 @@ import { element } from '../widgets/dom.ts';
 
 /** How the last `dsc verify` ended, in a few lines that stay at the top of the panel. */
 export class LastVerdict {
-  readonly body = element('div', { class: 'live-verdict', hidden: true });
+  readonly body = element('div', { class: 'ui-verdict', hidden: true });
   #shown = '';
 
   show(run: RunState | undefined): void {

@@ -4,7 +4,7 @@ import { element, keyed } from '../widgets/dom.ts';
 /** The last lines of the nodes' output. It scrolls along while the reader is at the end. */
 export class LogTail {
   readonly body: HTMLElement;
-  readonly #list = element('ol', { class: 'live-log' });
+  readonly #list = element('ol', { class: 'ui-log' });
   readonly #node = element('select', {
     'aria-label': 'Show the log of',
     onchange: () => this.show(this.#lines),
@@ -16,9 +16,9 @@ export class LogTail {
 
   constructor() {
     // Keeps screen readers from reading every new line aloud.
-    const box = { class: 'live-scroll', role: 'log', 'aria-live': 'off', 'aria-label': 'Log', tabindex: 0 };
+    const box = { class: 'ui-scroll', role: 'log', 'aria-live': 'off', 'aria-label': 'Log', tabindex: 0 };
     this.#scroll = element('div', box, this.#list);
-    this.body = element('div', {}, element('p', { class: 'live-row' }, this.#node), this.#scroll);
+    this.body = element('div', {}, element('p', { class: 'ui-row' }, this.#node), this.#scroll);
   }
 
   /** @param names the nodes to choose from */

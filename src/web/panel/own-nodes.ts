@@ -27,7 +27,7 @@ class OwnNodes {
   readonly #words = element('span');
   readonly #switch = button('', () => void (this.#version ? this.#runSolution() : this.#runCode()));
   /** Why the code can't run. */
-  readonly #problem = element('pre', { class: 'live-problem live-scroll', role: 'alert' });
+  readonly #problem = element('pre', { class: 'ui-problem ui-scroll', role: 'alert' });
   /** The version of the learner's code that's shown. Undefined if it's our solution. */
   #version: string | undefined;
   /** The last run of the learner's code. */
@@ -38,8 +38,8 @@ class OwnNodes {
   constructor(figure: HTMLElement, connection: Connection) {
     this.#figure = figure;
     this.#connection = connection;
-    const row = element('div', { class: 'live-row' }, this.#words, this.#switch);
-    const body = element('div', { class: 'live-parts own-nodes' }, row, this.#problem);
+    const row = element('div', { class: 'ui-row' }, this.#words, this.#switch);
+    const body = element('div', { class: 'ui-parts own-nodes' }, row, this.#problem);
     figure.querySelector('figcaption')!.before(body);
     this.#describe();
     setInterval(() => void this.#followCode(), LOOK_EVERY_MS);

@@ -17,7 +17,7 @@ import { offerOwnNodes } from './own-nodes.ts';
 import { enablePredictions } from './prediction-boxes.ts';
 import { Replay } from './replay.ts';
 
-const OPEN_KEY = 'dsc-live-open';
+const OPEN_KEY = 'dsc-panel-open';
 /** How often to draw the diagram, ms. That's smooth enough, and leaves CPU time for the cluster. */
 const FRAME_MS = 200;
 /** The same for readers who prefer reduced motion, ms. */
@@ -43,12 +43,12 @@ const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
 /** The panel next to the text, and the button in the book's menu that opens and closes it. */
 class Panel {
   readonly #connection: Connection;
-  readonly #title = element('h2', { id: 'live-title', tabindex: -1 }, 'Live cluster');
-  readonly #about = element('p', { class: 'live-about' });
-  readonly #news = element('p', { class: 'live-news', role: 'status' });
-  readonly #problem = element('p', { class: 'live-problem', role: 'alert' });
+  readonly #title = element('h2', { id: 'ui-title', tabindex: -1 }, 'Live cluster');
+  readonly #about = element('p', { class: 'ui-about' });
+  readonly #news = element('p', { class: 'ui-news', role: 'status' });
+  readonly #problem = element('p', { class: 'ui-problem', role: 'alert' });
   /** The lines of code that keep a node from starting. */
-  readonly #code = element('pre', { class: 'live-problem live-scroll', tabindex: 0 });
+  readonly #code = element('pre', { class: 'ui-problem ui-scroll', tabindex: 0 });
   readonly #announcer = new Announcer(this.#news);
   readonly #act: Act = (what, args = []) => void this.#send(what, args);
   readonly #faults = new ClusterFaults(this.#act);
@@ -75,7 +75,7 @@ class Panel {
       'Messages',
       this.#canvas,
       legend(),
-      element('div', { class: 'live-row' }, this.#pause),
+      element('div', { class: 'ui-row' }, this.#pause),
       this.#messages.body,
     ),
     this.#system.body,
@@ -106,13 +106,13 @@ class Panel {
   constructor(menu: Element, connection: Connection) {
     this.#connection = connection;
     const close = button('×', () => this.#close(), {
-      class: 'live-close',
+      class: 'ui-close',
       'aria-label': 'Close the live panel',
     });
-    const title = element('div', { class: 'live-title' }, this.#title, close);
+    const title = element('div', { class: 'ui-title' }, this.#title, close);
     this.#root = element(
       'aside',
-      { id: 'live-panel', class: 'live-panel live-parts', 'aria-labelledby': 'live-title', hidden: true },
+      { id: 'live-panel', class: 'live-panel ui-parts', 'aria-labelledby': 'ui-title', hidden: true },
       element('header', {}, title, this.#about, this.#verdict.body, this.#news, this.#problem, this.#code),
       this.#parts,
     );
@@ -155,7 +155,7 @@ class Panel {
     // The replay already shows how the run ended.
     this.#checkList.hidden = true;
     write(this.#title, 'Replay of dsc verify');
-    this.#root.classList.add('live-replay');
+    this.#root.classList.add('ui-replay');
     this.#show(true);
     try {
       const replay = new Replay(await this.#connection.recorded(run, check), (model, at) => {
@@ -228,7 +228,7 @@ class Panel {
     this.#root.hidden = !open;
     this.#connect();
     this.#toggle.setAttribute('aria-expanded', String(open));
-    document.documentElement.classList.toggle('live-open', open);
+    document.documentElement.classList.toggle('ui-open', open);
   }
 
   async #send(what: string, args: string[]): Promise<void> {
@@ -283,7 +283,7 @@ function legend(): HTMLElement {
   const words = ['solid line: request', 'faint: routine', 'dashed: response', 'cross: lost'];
   return element(
     'p',
-    { class: 'live-faint live-legend' },
+    { class: 'ui-faint ui-legend' },
     ...signs.map((sign) => element('span', { class: `role ${sign}` }, sign === 'cut' ? 'cut off' : sign)),
     ...words.map((text) => element('span', {}, text)),
   );
@@ -293,7 +293,7 @@ function toggleButton(onclick: () => void): HTMLElement {
   const toggle = element(
     'button',
     {
-      id: 'live-toggle',
+      id: 'ui-toggle',
       class: 'icon-button',
       type: 'button',
       title: 'Live cluster',
@@ -301,7 +301,7 @@ function toggleButton(onclick: () => void): HTMLElement {
       'aria-controls': 'live-panel',
       onclick,
     },
-    element('span', { class: 'live-hidden' }, 'Live cluster'),
+    element('span', { class: 'ui-hidden' }, 'Live cluster'),
   );
   toggle.insertAdjacentHTML(
     'afterbegin',
@@ -332,10 +332,10 @@ const menu = document.querySelector('#mdbook-menu-bar .right-buttons');
 if (menu) {
   const connection = new Connection();
   const panel = new Panel(menu, connection);
-  const asked = new URLSearchParams(location.search);
-  const run = asked.get('run');
+  const query = new URLSearchParams(location.search);
+  const run = query.get('run');
   if (run === null) panel.live();
-  else void panel.replay(run, asked.get('check'));
+  else void panel.replay(run, query.get('check'));
   enablePredictions(connection);
   void offerOwnNodes(connection);
 }

@@ -54,10 +54,10 @@ export class ReplayStage {
 }
 
 /** @param passed how much of the message's travel time has passed, 0..1 */
-function legsOf({ kind, from, to, gist }: ReplayStep, passed: number): Leg[] {
+function legsOf({ kind, from, to, summary }: ReplayStep, passed: number): Leg[] {
   if (from === undefined || to === undefined) return [];
   const isLost = kind === 'lost';
   const progress = passed * (isLost ? FARTHEST_IF_LOST : FARTHEST);
   const onItsWay = kind === 'response' ? 'response' : 'request';
-  return [{ seq: 0, kind: isLost && passed === 1 ? 'lost' : onItsWay, from, to, text: gist, progress }];
+  return [{ seq: 0, kind: isLost && passed === 1 ? 'lost' : onItsWay, from, to, text: summary, progress }];
 }

@@ -35,7 +35,7 @@ export class Replay {
     this.#mark = mark;
     const steps = element(
       'div',
-      { class: 'live-row', role: 'group', 'aria-label': 'Steps' },
+      { class: 'ui-row', role: 'group', 'aria-label': 'Steps' },
       button('First', () => this.#go(0)),
       button('Back', () => this.#go(this.#step - 1)),
       button('Forward', () => this.#go(this.#step + 1)),
@@ -45,10 +45,10 @@ export class Replay {
     this.body = element(
       'section',
       { onkeydown: (event) => this.#key(event) },
-      element('p', { class: 'live-faint' }, `Recorded in ${placeOfRun(recorded.events)}`),
+      element('p', { class: 'ui-faint' }, `Recorded in ${placeOfRun(recorded.events)}`),
       element(
         'div',
-        { class: 'live-verdict', 'data-verdict': 'fail' },
+        { class: 'ui-verdict', 'data-verdict': 'fail' },
         element('p', {}, element('b', {}, `✖ ${promise}`)),
         element('p', {}, `Expected: ${failure.expected}`),
         element('p', {}, `Seen: ${failure.seen}`),
@@ -56,7 +56,7 @@ export class Replay {
       this.#stage.body,
       steps,
       this.#words,
-      element('div', { class: 'live-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' }, list),
+      element('div', { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' }, list),
       element('p', {}, element('a', { href: location.pathname }, 'Back to the live cluster')),
     );
   }

@@ -17,18 +17,18 @@ export function timelineView(
   { participants, rows, earlier }: Timeline,
   choose?: (index: number) => void,
 ): { list: HTMLElement; mark: (index: number) => void } {
-  const list = element('ol', { class: 'live-timeline', 'aria-label': 'Timeline of the check' });
+  const list = element('ol', { class: 'ui-timeline', 'aria-label': 'Timeline of the check' });
   list.append(
     element(
       'li',
       { 'aria-hidden': 'true' },
-      element('span', { class: 'live-faint' }, 'ms'),
+      element('span', { class: 'ui-faint' }, 'ms'),
       names(participants),
       '',
     ),
   );
   if (earlier > 0)
-    list.append(element('li', {}, '', element('span', { class: 'live-faint' }, `... ${earlier} earlier`)));
+    list.append(element('li', {}, '', element('span', { class: 'ui-faint' }, `... ${earlier} earlier`)));
   const items = rows.map((row, index) => {
     const time = String(Math.round(row.at));
     const item = element(
@@ -40,12 +40,12 @@ export function timelineView(
             { type: 'button', onclick: () => choose(index), 'aria-label': `Go to ${time} ms` },
             time,
           )
-        : element('span', { class: 'live-number' }, time),
+        : element('span', { class: 'ui-number' }, time),
       lanes(row, participants),
       element(
         'span',
-        { class: 'live-label' },
-        element('span', { class: 'live-hidden' }, between(row)),
+        { class: 'ui-label' },
+        element('span', { class: 'ui-hidden' }, between(row)),
         row.whole ? opener(row.label, row.whole) : row.label,
       ),
     );
@@ -100,7 +100,7 @@ function lanes(row: TimelineRow, participants: readonly string[]): SVGElement {
   const { svg, middle } = drawing(participants);
   for (const index of participants.keys()) {
     const x = middle(index);
-    svg.append(shape('line', { class: 'live-lane', x1: x, x2: x, y1: 0, y2: '100%' }));
+    svg.append(shape('line', { class: 'ui-lane', x1: x, x2: x, y1: 0, y2: '100%' }));
   }
   const [from, to] = [participants.indexOf(row.from ?? ''), participants.indexOf(row.to ?? '')];
   // Centers the arrow vertically, however tall the row is.
@@ -110,7 +110,7 @@ function lanes(row: TimelineRow, participants: readonly string[]): SVGElement {
     const towards = to > from ? 1 : -1;
     const whole = middle(to) - middle(from);
     const end = row.kind === 'lost' ? middle(from) + whole * 0.66 : middle(to) - towards * 2;
-    half.append(shape('line', { class: 'live-shaft', x1: middle(from), x2: end, y1: 0, y2: 0 }));
+    half.append(shape('line', { class: 'ui-shaft', x1: middle(from), x2: end, y1: 0, y2: 0 }));
     const head =
       row.kind === 'lost'
         ? `M${end - 4} -4 l8 8 M${end - 4} 4 l8 -8`

@@ -1,5 +1,5 @@
 import { ClusterModel } from '../../observe/model/cluster-model.ts';
-import type { MakeRun, Run, Until } from '../../observe/playback/playback.ts';
+import type { MakePlayback, Playback, Until } from '../../observe/playback/playback.ts';
 import type { Action } from '../../observe/playback/playthrough.ts';
 import type { Command } from '../../simulator/browser/cluster.ts';
 import type { Call, Reply } from '../player/worker.ts';
@@ -8,7 +8,7 @@ import type { Call, Reply } from '../player/worker.ts';
 const STUCK_AFTER_S = 5;
 
 /** A cluster's run in a worker, which can be stopped even if the nodes' code never ends. */
-export class WorkerRun implements Run {
+export class WorkerRun implements Playback {
   actions: readonly Action[] = [];
   model = new ClusterModel();
   now = 0;
@@ -26,7 +26,7 @@ export class WorkerRun implements Run {
    * @param program the nodes' program, as an expression in JavaScript
    * @param stuck called after the run was ended because its code was stuck
    */
-  constructor(program: string, stuck: () => void, ...[plan, actions, tell]: Parameters<MakeRun>) {
+  constructor(program: string, stuck: () => void, ...[plan, actions, tell]: Parameters<MakePlayback>) {
     const engine = new URL(`${path_to_root}assets/clusters/worker.js`, location.href);
     const script = `importScripts(${JSON.stringify(engine)}); dscWorker.serve(${program});`;
     const url = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));

@@ -1,23 +1,23 @@
 import { type ClusterModel, fateWords } from '../../observe/model/cluster-model.ts';
 import type { MessageEvent } from '../../observe/model/events.ts';
-import type { RunState } from '../../observe/playback/playback.ts';
+import type { PlaybackState } from '../../observe/playback/playback.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
 import { button, element, keyed, write } from '../widgets/dom.ts';
 import type { Player } from './player.ts';
 import type { Story } from './story.ts';
 
 /** How many of the latest requests are listed. */
-const MOST_SHOWN = 4;
+const MAX_SHOWN = 4;
 
 /** What the reader's client can request, and what became of its requests. */
 export class ClientBox {
   readonly body: HTMLElement;
   readonly #player: Player;
-  readonly #run: RunState;
+  readonly #run: PlaybackState;
   readonly #node: HTMLSelectElement;
   readonly #list = element('ol', { class: 'cluster-calls' });
 
-  constructor({ requests, server, plan }: Story, player: Player, run: RunState) {
+  constructor({ requests, server, plan }: Story, player: Player, run: PlaybackState) {
     this.#player = player;
     this.#run = run;
     const nodes = server ? [server] : plan.about.services;
@@ -27,7 +27,7 @@ export class ClientBox {
       button(name, () => this.#send(request)),
     );
     const where = server ? [`at ${server}`] : ['at', this.#node];
-    const row = element('div', { class: 'live-row' }, 'Client:', ...buttons, ...where);
+    const row = element('div', { class: 'ui-row' }, 'Client:', ...buttons, ...where);
     this.body = element('div', { class: 'cluster-client' }, row, this.#list);
   }
 
@@ -35,11 +35,11 @@ export class ClientBox {
     const make = () => element('li', {}, element('code'), ' ', element('span'));
     keyed(
       this.#list,
-      messages.filter(({ from }) => from === CLIENT).slice(-MOST_SHOWN),
+      messages.filter(({ from }) => from === CLIENT).slice(-MAX_SHOWN),
       ({ seq }) => seq,
       make,
       (item, message) => {
-        write(item.querySelector('code')!, message.gist?.request ?? message.label);
+        write(item.querySelector('code')!, message.summary?.request ?? message.label);
         write(item.querySelector('span')!, `at ${message.to}: ${fateOf(message)}`);
       },
     );
@@ -58,5 +58,5 @@ export class ClientBox {
 
 function fateOf(message: MessageEvent): string {
   if (message.outcome === 'waiting') return 'waiting ...';
-  return message.outcome === 'responded' ? (message.gist?.response ?? '') : fateWords(message);
+  return message.outcome === 'responded' ? (message.summary?.response ?? '') : fateWords(message);
 }

@@ -1,5 +1,5 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import type { MakeRun, Run, RunState } from '../../observe/playback/playback.ts';
+import type { MakePlayback, Playback, PlaybackState } from '../../observe/playback/playback.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/epoch.ts';
 import { latestLeader } from '../drawing/latest-leader.ts';
@@ -24,7 +24,7 @@ const LONG_WINDOWS_MS: Readonly<Record<string, number>> = { messaging: 2_400, wo
 export class ClusterFigure {
   readonly body: HTMLElement;
   readonly player: Player;
-  readonly #run: Run;
+  readonly #run: Playback;
   readonly #client: string | undefined;
   readonly #windowMs: number;
   readonly #people: Story['people'];
@@ -38,7 +38,7 @@ export class ClusterFigure {
   #diagram: SpaceTime | undefined;
 
   /** @param linkTo see `showIn` */
-  constructor(story: Story, makeRun: MakeRun, linkTo?: (run: RunState) => string) {
+  constructor(story: Story, makeRun: MakePlayback, linkTo?: (run: PlaybackState) => string) {
     const { plan, actions, autoplay, requests, people, question } = story;
     const news = new News();
     this.#windowMs = LONG_WINDOWS_MS[plan.about.system] ?? WINDOW_MS;
@@ -70,7 +70,7 @@ export class ClusterFigure {
     this.body = element(
       'div',
       // mdBook uses single keys to turn pages and to search.
-      { class: 'cluster-live live-parts', onkeydown: (event) => event.stopPropagation() },
+      { class: 'cluster-live ui-parts', onkeydown: (event) => event.stopPropagation() },
       questionOf(question),
       above,
       element(

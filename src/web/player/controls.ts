@@ -1,4 +1,4 @@
-import type { RunState } from '../../observe/playback/playback.ts';
+import type { PlaybackState } from '../../observe/playback/playback.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { Player, Speed } from './player.ts';
 import { TimeLine } from './time-slider.ts';
@@ -15,17 +15,17 @@ const SPEEDS: readonly (readonly [name: string, speed: Speed])[] = [
 export class Controls {
   readonly body: HTMLElement;
   readonly #player: Player;
-  readonly #run: RunState;
+  readonly #run: PlaybackState;
   readonly #play: HTMLButtonElement;
   readonly #clock = element('span', { class: 'cluster-clock' });
   readonly #timeLine: TimeLine;
 
   /** @param link a button that copies a link to the moment */
-  constructor(player: Player, run: RunState, link?: HTMLElement) {
+  constructor(player: Player, run: PlaybackState, link?: HTMLElement) {
     this.#player = player;
     this.#run = run;
     this.#play = button('Run', () => (player.isPlaying ? void player.pause() : player.play()), {
-      class: 'live-main',
+      class: 'ui-main',
     });
     this.#timeLine = new TimeLine((moment) => void player.goTo(moment));
     const options = SPEEDS.map(([name]) => element('option', {}, name));

@@ -4,7 +4,7 @@ import type { Action } from '../../observe/playback/playthrough.ts';
 import { callArguments, parseAction } from './action-words.ts';
 
 /** A story that a cluster tells, from `book/clusters/<name>.yaml`. */
-export interface Scenario {
+export interface FigureScript {
   /** The nodes run our solution for this session. */
   session: number;
   /** How many equal nodes there are, or which services of the Compose file: `[broker, worker1]`. */
@@ -47,7 +47,10 @@ const NUMBERS = ['session', 'seed', 'begin', 'picture'] as const;
 const TEXTS = ['question', 'caption'] as const;
 
 /** @param file its path in this package, for error messages */
-export function parseScenario(file: string, text: string): { scenario: Scenario; problems: Problem[] } {
+export function parseFigureScript(
+  file: string,
+  text: string,
+): { scenario: FigureScript; problems: Problem[] } {
   const yaml = readLocatedYaml(file, text);
   const given = { ...DEFAULTS, ...Object(yaml.value) } as Record<string, unknown>;
   const problems = [...yaml.problems];
@@ -68,5 +71,5 @@ export function parseScenario(file: string, text: string): { scenario: Scenario;
     callArguments(text),
   ]);
   const parsed = { actions: lines.map(parseAction), requests: Object.fromEntries(requests) };
-  return { scenario: { ...given, ...parsed } as unknown as Scenario, problems };
+  return { scenario: { ...given, ...parsed } as unknown as FigureScript, problems };
 }

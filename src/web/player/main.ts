@@ -1,5 +1,5 @@
 import { ClusterRun } from '../../observe/playback/cluster-run.ts';
-import type { MakeRun, RunState } from '../../observe/playback/playback.ts';
+import type { MakePlayback, PlaybackState } from '../../observe/playback/playback.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import { element } from '../widgets/dom.ts';
 import { ClusterFigure } from './cluster-figure.ts';
@@ -22,7 +22,7 @@ export async function bringToLife(
   shared?: string,
 ): Promise<boolean> {
   const story = storyIn(figure);
-  const show = (told: Story) => showSolution(figure, program, story, told);
+  const show = (retelling: Story) => showSolution(figure, program, story, retelling);
   fold(figure.querySelector('figcaption')!);
   const moment = shared === undefined ? undefined : parseFragment(shared);
   // The moment can name nodes that the cluster doesn't have anymore.
@@ -38,22 +38,22 @@ export async function bringToLife(
 
 /**
  * Runs our solution in the page itself.
- * @param told the story as the reader changed it. Links leave out the original's own actions.
+ * @param retelling the story as the reader changed it. Links leave out the original's own actions.
  */
 export function showSolution(
   figure: HTMLElement,
   program: CompiledProgram,
   story = storyIn(figure),
-  told = story,
+  retelling = story,
 ): Promise<ClusterFigure> {
-  const linkTo = ({ now, actions, model }: RunState) =>
+  const linkTo = ({ now, actions, model }: PlaybackState) =>
     fragmentOf(figure.id, {
       seed: story.plan.seed,
       at: now,
       actions: actions.filter((action) => !story.actions.includes(action)),
       after: lastMessage(model),
     });
-  return showIn(figure, (...run) => new ClusterRun(program, ...run), told, linkTo);
+  return showIn(figure, (...run) => new ClusterRun(program, ...run), retelling, linkTo);
 }
 
 /**
@@ -63,9 +63,9 @@ export function showSolution(
  */
 export async function showIn(
   figure: HTMLElement,
-  makeRun: MakeRun,
+  makeRun: MakePlayback,
   story = storyIn(figure),
-  linkTo?: (run: RunState) => string,
+  linkTo?: (run: PlaybackState) => string,
 ): Promise<ClusterFigure> {
   const cluster = new ClusterFigure(story, makeRun, linkTo);
   const before = shown.get(figure);

@@ -8,11 +8,11 @@ import { element, write } from '../widgets/dom.ts';
 export class News {
   readonly body: HTMLElement;
   readonly #latest = element('p', { class: 'cluster-news', 'aria-hidden': 'true' });
-  readonly #refusal = element('p', { class: 'live-problem', role: 'alert' });
+  readonly #refusal = element('p', { class: 'ui-problem', role: 'alert' });
   readonly #announcer: Announcer;
 
   constructor() {
-    const heard = element('p', { class: 'live-hidden', role: 'status' });
+    const heard = element('p', { class: 'ui-hidden', role: 'status' });
     this.#announcer = new Announcer(heard);
     this.body = element('div', {}, this.#latest, heard, this.#refusal);
   }

@@ -50,7 +50,7 @@ export class PeopleList {
 
   #showState(card: HTMLElement, person: Person, { isPaused, isCut }: PersonSign): void {
     card.querySelector('strong')!.className = `role follower${isCut ? ' cut' : ''}`;
-    write(card.querySelector('.live-state')!, isPaused ? 'paused' : this.#stateOf(person));
+    write(card.querySelector('.ui-state')!, isPaused ? 'paused' : this.#stateOf(person));
     const possible = { say: !isPaused, pause: !isPaused, resume: isPaused, isolate: !isCut };
     showButtons(card, ({ dataset }) => possible[dataset.do as keyof typeof possible]);
   }
@@ -64,15 +64,15 @@ export class PeopleList {
     );
     return element(
       'li',
-      { class: 'live-node' },
+      { class: 'ui-node' },
       element(
         'div',
-        { class: 'live-what' },
+        { class: 'ui-what' },
         element('strong', {}, name),
         ' ',
-        element('span', { class: 'live-state' }),
+        element('span', { class: 'ui-state' }),
       ),
-      element('div', { class: 'live-row' }, ...buttons),
+      element('div', { class: 'ui-row' }, ...buttons),
       element('div', { class: 'cluster-screen' }),
     );
   }

@@ -1,6 +1,6 @@
 import { Queue } from '../../machine/queue.ts';
 import type { UserError } from '../../machine/user-error.ts';
-import type { Run } from '../../observe/playback/playback.ts';
+import type { Playback } from '../../observe/playback/playback.ts';
 import type { Command } from '../../simulator/browser/cluster.ts';
 import { afterThisTask } from '../../simulator/browser/tasks.ts';
 
@@ -12,7 +12,7 @@ const SLOW = 0.03;
 const QUICK = 0.4;
 
 /** How much of the time the simulation can use. The rest is for drawing. */
-const MOST_TIME = 0.5;
+const MAX_TIME_SHARE = 0.5;
 
 /** After a longer break, such as in a hidden tab, the clock continues from where it was, ms. */
 const LONGEST_FRAME_MS = 300;
@@ -43,7 +43,7 @@ interface Listener {
 export class Player {
   speed: Speed = 'auto';
   isPlaying = false;
-  readonly #run: Run;
+  readonly #run: Playback;
   readonly #listener: Listener;
   readonly #tasks = new Queue();
   #isVisible = true;
@@ -53,7 +53,7 @@ export class Player {
   #lastFrame = 0;
   #lookedAt = 0;
 
-  constructor(run: Run, listener: Listener) {
+  constructor(run: Playback, listener: Listener) {
     this.#run = run;
     this.#listener = listener;
   }
@@ -158,7 +158,7 @@ export class Player {
     const isQuick = this.speed === 'auto' && !run.isBusy;
     const rate = this.speed === 'auto' ? (isQuick ? QUICK : SLOW) : this.speed;
     const to = Math.min(this.#stepEnd, run.now + passed * rate);
-    await run.advance(to, { isBusy: isQuick, withinMs: passed * MOST_TIME });
+    await run.advance(to, { isBusy: isQuick, withinMs: passed * MAX_TIME_SHARE });
     if (run.now >= this.#stepEnd) this.isPlaying = false;
   }
 

@@ -7,18 +7,18 @@ import { readCompose } from '../../stack/compose/read-compose.ts';
 import { findLinks } from '../../stack/links.ts';
 import { withNodes } from '../../verify/pool/cluster-size.ts';
 import { inlineHtml } from '../drawing/inline.ts';
-import type { Scenario } from './figure-script.ts';
+import type { FigureScript } from './figure-script.ts';
 import { peopleIn } from './people.ts';
 
 /** Everything that a page needs to tell a scenario's story. Plain JSON. */
 export interface Story
-  extends Pick<Scenario, 'actions' | 'autoplay' | 'begin' | 'requests' | 'server' | 'people'> {
+  extends Pick<FigureScript, 'actions' | 'autoplay' | 'begin' | 'requests' | 'server' | 'people'> {
   plan: RunPlan;
   /** HTML. */
   question: string;
 }
 
-export async function storyOf(scenario: Scenario): Promise<Story> {
+export async function storyOf(scenario: FigureScript): Promise<Story> {
   const { actions, autoplay, begin, requests, server, people, question } = scenario;
   const plan = await planOf(scenario);
   return {
@@ -34,7 +34,7 @@ export async function storyOf(scenario: Scenario): Promise<Story> {
 }
 
 /** The course's own cluster, with the scenario's settings. */
-async function planOf({ session, nodes, people, seed, settings }: Scenario): Promise<RunPlan> {
+async function planOf({ session, nodes, people, seed, settings }: FigureScript): Promise<RunPlan> {
   const lesson = await loadLesson(session);
   const file = composeFile(packagePath(), lesson);
   const model = chosen(await readCompose(file, { environment: {} }), nodes);
@@ -58,7 +58,7 @@ async function planOf({ session, nodes, people, seed, settings }: Scenario): Pro
   return { seed, services, people: peopleIn(people, services), about, routine: lesson.routine ?? [] };
 }
 
-function chosen(model: ComposeModel, nodes: Scenario['nodes']): ComposeModel {
+function chosen(model: ComposeModel, nodes: FigureScript['nodes']): ComposeModel {
   if (typeof nodes === 'number') return withNodes(model, nodes);
   return { ...model, services: model.services.filter(({ name }) => nodes.includes(name)) };
 }

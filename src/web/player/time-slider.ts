@@ -1,4 +1,4 @@
-import type { RunState } from '../../observe/playback/playback.ts';
+import type { PlaybackState } from '../../observe/playback/playback.ts';
 import type { Action } from '../../observe/playback/playthrough.ts';
 import { clientWords } from '../../observe/systems/summary.ts';
 import { element, keyed } from '../widgets/dom.ts';
@@ -19,7 +19,7 @@ export class TimeLine {
     this.body = element('div', { class: 'cluster-time' }, this.#slider, this.#marks);
   }
 
-  show({ actions, now, furthest }: RunState): void {
+  show({ actions, now, furthest }: PlaybackState): void {
     const end = Math.max(SHORTEST_MS, furthest, ...actions.map(({ at }) => at));
     this.#slider.max = String(Math.ceil(end));
     this.#slider.value = String(Math.round(now));

@@ -1,17 +1,17 @@
 import { ClusterRun } from '../../observe/playback/cluster-run.ts';
-import type { MakeRun, Run, RunState } from '../../observe/playback/playback.ts';
+import type { MakePlayback, Playback, PlaybackState } from '../../observe/playback/playback.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 
 /** What a page tells the worker: `begin` with a plan and actions, and then the methods of `Run`. */
 export interface Call {
-  do: 'begin' | Exclude<keyof Run, keyof RunState>;
+  do: 'begin' | Exclude<keyof Playback, keyof PlaybackState>;
   args: readonly unknown[];
 }
 
 /** What the worker replies when a call has ended. */
 export interface Reply {
   /** Absent until the run has gone somewhere. */
-  state?: RunState;
+  state?: PlaybackState;
   /** What has happened in the meantime, in sentences. */
   news: string[];
   error?: Pick<Error, 'name' | 'message'> & { why?: string };
@@ -25,14 +25,14 @@ const SIGN_OF_LIFE_MS = 500;
  * @param program the nodes' program
  */
 export function serve(program: CompiledProgram): void {
-  let run: Run;
+  let run: Playback;
   let news: string[] = [];
-  const begin = (...[plan, actions]: Parameters<MakeRun>) => {
+  const begin = (...[plan, actions]: Parameters<MakePlayback>) => {
     run = new ClusterRun(program, plan, actions, (text) => news.push(text));
   };
   const call = async ({ do: what, args }: Call): Promise<Partial<Reply>> => {
     if (what === 'begin') {
-      begin(...(args as Parameters<MakeRun>));
+      begin(...(args as Parameters<MakePlayback>));
       return {};
     }
     await (run[what] as (...args: readonly unknown[]) => Promise<void>)(...args);
@@ -46,7 +46,7 @@ export function serve(program: CompiledProgram): void {
   setInterval(() => self.postMessage(undefined), SIGN_OF_LIFE_MS);
 }
 
-function stateOf({ actions, model, now, furthest, lastStop, isBusy }: Run): RunState {
+function stateOf({ actions, model, now, furthest, lastStop, isBusy }: Playback): PlaybackState {
   // Only a model's data can be sent.
   return { actions, model: { ...model } as typeof model, now, furthest, lastStop, isBusy };
 }

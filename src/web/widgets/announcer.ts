@@ -1,6 +1,6 @@
 /** The minimum time between announcements, so that screen readers can keep up, ms. */
 const PAUSE_MS = 1_500;
-const MOST_AT_ONCE = 3;
+const MAX_AT_ONCE = 3;
 
 /** Announces important events to screen readers, without interrupting them. */
 export class Announcer {
@@ -23,9 +23,9 @@ export class Announcer {
 
   #speak(): void {
     this.#timer = undefined;
-    const said = this.#waiting.slice(-MOST_AT_ONCE);
-    const more = this.#waiting.length - said.length;
+    const sentences = this.#waiting.slice(-MAX_AT_ONCE);
+    const more = this.#waiting.length - sentences.length;
     this.#waiting = [];
-    this.#region.textContent = `${more > 0 ? `${more} more ${more === 1 ? 'event' : 'events'}. ` : ''}${said.join(' ')}`;
+    this.#region.textContent = `${more > 0 ? `${more} more ${more === 1 ? 'event' : 'events'}. ` : ''}${sentences.join(' ')}`;
   }
 }

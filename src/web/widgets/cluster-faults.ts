@@ -12,14 +12,14 @@ export class ClusterFaults {
   readonly body: HTMLElement;
   readonly #verify: HTMLButtonElement;
   readonly #killLeader: HTMLButtonElement;
-  readonly #sides = element('span', { class: 'live-row' });
+  readonly #sides = element('span', { class: 'ui-row' });
 
   /** @param options.verify whether there's a button for `dsc verify` */
   constructor(act: Act, { verify: canVerify = true } = {}) {
     const verify = () => this.#verify.getAttribute('aria-disabled') !== 'true' && act('verify');
-    this.#verify = button('Verify', verify, { class: 'live-main' });
+    this.#verify = button('Verify', verify, { class: 'ui-main' });
     this.#verify.hidden = !canVerify;
-    this.#killLeader = button('Kill the leader', () => act('kill-leader'), { class: 'live-kill-leader' });
+    this.#killLeader = button('Kill the leader', () => act('kill-leader'), { class: 'ui-kill-leader' });
     const cut = () => {
       const boxes = [...this.#sides.querySelectorAll('input')];
       const side = (checked: boolean) =>
@@ -74,5 +74,5 @@ function group(legend: string, ...parts: HTMLElement[]): HTMLElement {
 }
 
 function row(...parts: HTMLElement[]): HTMLElement {
-  return element('div', { class: 'live-row' }, ...parts);
+  return element('div', { class: 'ui-row' }, ...parts);
 }

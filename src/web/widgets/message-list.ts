@@ -2,12 +2,12 @@ import { type ClusterModel, fateWords, isLost, messageWords } from '../../observ
 import { element, write } from './dom.ts';
 import { WINDOW_MS } from './space-time.ts';
 
-const MOST_ROWS = 15;
+const MAX_ROWS = 15;
 
 /** The diagram in words: how many messages there were, and the last ones that weren't routine. */
 export class MessageList {
   readonly body: HTMLElement;
-  readonly #summary = element('p', { class: 'live-faint' });
+  readonly #summary = element('p', { class: 'ui-faint' });
   readonly #rows = element('tbody');
   readonly #details: HTMLDetailsElement;
   #model: ClusterModel | undefined;
@@ -17,7 +17,7 @@ export class MessageList {
       element('th', { scope: 'col' }, name),
     );
     const table = element('table', {}, element('thead', {}, element('tr', {}, ...heads)), this.#rows);
-    const box = { class: 'live-scroll', tabindex: 0, role: 'group', 'aria-label': 'Messages' };
+    const box = { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Messages' };
     const ontoggle = () => this.#model && this.show(this.#model);
     const title = element('summary', {}, 'The messages as text');
     this.#details = element('details', { ontoggle }, title, element('div', box, table));
@@ -33,7 +33,7 @@ export class MessageList {
     const lost = `${recent.filter(isLost).length} of them lost or without a response`;
     write(this.#summary, `${recent.length} messages in the last ${WINDOW_MS / 1000} s, ${lost}${missed}`);
     if (!this.#details.open) return;
-    const shown = happenings.filter((happening) => happening.type === 'message').slice(-MOST_ROWS);
+    const shown = happenings.filter((happening) => happening.type === 'message').slice(-MAX_ROWS);
     const rows = shown.reverse().map((message) => {
       const time = new Date(message.sentAt).toISOString().slice(17, 23);
       const cells = [time, message.from, message.to, messageWords(message), fateWords(message)];

@@ -20,7 +20,7 @@ const FAULTS: Record<NodeFault, string> = {
 
 /** The nodes on a wire, each with its symbol, its state in words, and the buttons for its faults. */
 export class NodeCards {
-  readonly list = element('ul', { class: 'live-nodes' });
+  readonly list = element('ul', { class: 'ui-nodes' });
   readonly #act: Act;
 
   constructor(act: Act) {
@@ -47,17 +47,17 @@ export class NodeCards {
     );
     return element(
       'li',
-      { class: 'live-node' },
+      { class: 'ui-node' },
       element(
         'div',
-        { class: 'live-what' },
+        { class: 'ui-what' },
         element('strong', {}, name),
         ' ',
-        element('span', { class: 'live-state' }),
-        element('div', { class: 'live-faint live-details' }),
-        element('div', { class: 'live-fault' }),
+        element('span', { class: 'ui-state' }),
+        element('div', { class: 'ui-faint ui-details' }),
+        element('div', { class: 'ui-fault' }),
       ),
-      element('div', { class: 'live-row' }, ...buttons),
+      element('div', { class: 'ui-row' }, ...buttons),
     );
   }
 }
@@ -69,7 +69,7 @@ function update(card: HTMLElement, node: NodeView, model: ClusterModel): void {
   card.classList.toggle('broken', next !== undefined && isBroken(node, next, model.faults));
   const own = model.faults.filter((fault) => fault.nodes.includes(node.name) && !showsInState(fault));
   const texts = [stateWords(node), details(node), own.map(({ what }) => what).join('; ')];
-  for (const [index, part] of ['.live-state', '.live-details', '.live-fault'].entries()) {
+  for (const [index, part] of ['.ui-state', '.ui-details', '.ui-fault'].entries()) {
     write(card.querySelector(part)!, texts[index]!);
   }
   const possible: string[] = possibleFaults(model, node);

@@ -12,7 +12,7 @@ const COLORS = ['--dsc-accent', '--number', '--string'];
  * @param names the nodes, from the inner circle to the outer one
  */
 export function ringDrawing(points: readonly RingPoint[], names: readonly string[]): SVGElement {
-  const svg = shape('svg', { viewBox: '-110 -95 220 190', class: 'live-ring', 'aria-hidden': 'true' });
+  const svg = shape('svg', { viewBox: '-110 -95 220 190', class: 'ui-ring', 'aria-hidden': 'true' });
   svg.append(shape('circle', { r: RADIUS }));
   for (const [at, { hash, node }] of points.entries()) {
     const owner = names.indexOf(node);

@@ -15,7 +15,7 @@ const NAMES_PX = 88;
  * The maximum number of arrows. With more, the diagram is unreadable, and drawing takes CPU time from the
  * cluster.
  */
-const MOST_ARROWS = 1_200;
+const MAX_ARROWS = 1_200;
 
 type Status = NodeView['status'];
 
@@ -111,7 +111,7 @@ export class SpaceTime {
       const visible = (respondedAt ?? sentAt) > now - this.#windowMs && sentAt <= now;
       return visible && lanes.includes(from) && lanes.includes(to);
     });
-    const every = Math.ceil(seen.length / (MOST_ARROWS / 2));
+    const every = Math.ceil(seen.length / (MAX_ARROWS / 2));
     const routine = seen.filter(isPlainRoutine);
     this.#routine(
       routine.filter(({ seq }) => seq % every === 0),

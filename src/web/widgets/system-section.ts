@@ -7,7 +7,7 @@ import type { ringDrawing } from './ring.ts';
 export class SystemSection {
   readonly body: HTMLElement;
   readonly #title = element('h3');
-  readonly #about = element('p', { class: 'live-faint' });
+  readonly #about = element('p', { class: 'ui-faint' });
   readonly #ring = element('div');
   readonly #table = element('table');
   readonly #drawRing: typeof ringDrawing | undefined;
@@ -45,13 +45,13 @@ export class SystemSection {
 
 function headOf(heads: readonly string[], columns: number): HTMLElement {
   const names = heads.slice(0, columns).map((name) => element('th', { scope: 'col' }, name));
-  const below = element('th', { class: 'live-faint', colspan: columns }, heads[columns]);
+  const below = element('th', { class: 'ui-faint', colspan: columns }, heads[columns]);
   return element('thead', {}, element('tr', {}, ...names), element('tr', { hidden: !heads[columns] }, below));
 }
 
 function groupOf(columns: number): HTMLElement {
   const cells = Array.from({ length: columns - 1 }, () => element('td'));
-  const items = element('td', { colspan: columns }, element('ul', { class: 'live-items' }));
+  const items = element('td', { colspan: columns }, element('ul', { class: 'ui-items' }));
   const first = element('tr', {}, element('th', { scope: 'row' }), ...cells);
   return element('tbody', {}, first, element('tr', { hidden: true }, items));
 }

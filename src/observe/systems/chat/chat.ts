@@ -36,7 +36,7 @@ interface Room {
   sequencer?: string;
 }
 
-const MOST_ROOMS = 12;
+const MAX_ROOMS = 12;
 
 /** The rooms of all servers, each with its highest sequence number and its people. */
 export class ChatProbe implements Probe<ChatView> {
@@ -56,7 +56,7 @@ export class ChatProbe implements Probe<ChatView> {
         if (newer) rooms.set(room.roomId, { ...room, server });
       }
     }
-    const shown = [...rooms.values()].sort((a, b) => (a.roomId < b.roomId ? -1 : 1)).slice(0, MOST_ROOMS);
+    const shown = [...rooms.values()].sort((a, b) => (a.roomId < b.roomId ? -1 : 1)).slice(0, MAX_ROOMS);
     const told = shown.map(async ({ roomId, sequenceNumber = 0, sequencer, server }) => {
       const path = `/rooms/${encodeURIComponent(roomId)}/presence`;
       const present = await asker.ask<{ userId: string; status: string }[]>(server, path, 'presence');

@@ -1,11 +1,11 @@
 import { parsed } from '../../../verify/report/timeline.ts';
-import type { Fields, Gist, Spoken } from '../exchange.ts';
+import type { Fields, Spoken, Summary } from '../exchange.ts';
 
 /** The paths of what the chat's clients and servers send, except for what's only a sign of life. */
 const CHAT = /^\/(ws|_publish|_deliver|_subscribe)\b/;
 
 /** What a message of the chat says, in a word or two. Undefined for messages of other systems. */
-export function chatGist({ path, body, response, status }: Spoken): Gist | undefined {
+export function chatSummary({ path, body, response, status }: Spoken): Summary | undefined {
   if (!CHAT.test(path)) return undefined;
   const asked = Object(parsed(body)) as Fields;
   const told = Object(parsed(response ?? '')) as Fields;

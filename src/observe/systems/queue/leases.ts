@@ -51,6 +51,6 @@ export class Leases {
   /** A timer for each lease that hasn't run out. @param now epoch ms */
   timers(now: number): TimerView[] {
     const running = [...this.#byTask.values()].filter(({ until }) => until > now);
-    return running.map(({ worker, until }) => ({ node: worker, at: until, mostMs: this.#leaseMs }));
+    return running.map(({ worker, until }) => ({ node: worker, at: until, maxMs: this.#leaseMs }));
   }
 }

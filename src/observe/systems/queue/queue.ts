@@ -20,8 +20,8 @@ interface Task {
 }
 
 const STATUSES = ['pending', 'processing', 'failed'] as const;
-const MOST_OF_A_STATUS = 8;
-const MOST_COMPLETED = 12;
+const MAX_PER_STATUS = 8;
+const MAX_COMPLETED = 12;
 
 /**
  * If there are at most this many completed tasks, requests all of them, because the broker lists the oldest
@@ -30,7 +30,7 @@ const MOST_COMPLETED = 12;
 const FEW_COMPLETED = 200;
 
 /** How many tasks to request by id once they're no longer listed. */
-const MOST_FOLLOWED = 8;
+const MAX_FOLLOWED = 8;
 
 /**
  * Counts the tasks, and shows some of them. If there are many, it follows the ones it has shown until they're
@@ -50,7 +50,7 @@ export class QueueProbe implements Probe<QueueView> {
     if (!broker || !stats) return { kind: 'queue', responds: false, stats: NONE, tasks: [] };
     const lists = await Promise.all(
       STATUSES.map((status) =>
-        asker.ask<Task[]>(broker, `/tasks?status=${status}&limit=${MOST_OF_A_STATUS}`, status),
+        asker.ask<Task[]>(broker, `/tasks?status=${status}&limit=${MAX_PER_STATUS}`, status),
       ),
     );
     const present = lists.flatMap((list) => (Array.isArray(list) ? list.map(condensed) : []));
@@ -73,19 +73,19 @@ export class QueueProbe implements Probe<QueueView> {
       `/tasks?status=completed&limit=${FEW_COMPLETED}`,
       'completed',
     );
-    if (Array.isArray(list)) this.#completed = list.slice(-MOST_COMPLETED).map(condensed);
+    if (Array.isArray(list)) this.#completed = list.slice(-MAX_COMPLETED).map(condensed);
   }
 
   /** A task that's no longer in any list is most likely done. */
   async #follow(broker: string, present: readonly Task[], asker: Asker): Promise<void> {
     const seen = new Set(present.map(({ id }) => id));
-    const gone = this.#before.filter(({ id }) => !seen.has(id)).slice(0, MOST_FOLLOWED);
+    const gone = this.#before.filter(({ id }) => !seen.has(id)).slice(0, MAX_FOLLOWED);
     const found = await Promise.all(
       gone.map(({ id }) => asker.ask<Task>(broker, `/task/${encodeURIComponent(id)}`, 'task')),
     );
     const done = found.flatMap((task) => (task?.status === 'completed' ? [condensed(task)] : []));
     const known = this.#completed.filter(({ id }) => !seen.has(id) && !done.some((task) => task.id === id));
-    this.#completed = [...known, ...done].slice(-MOST_COMPLETED);
+    this.#completed = [...known, ...done].slice(-MAX_COMPLETED);
   }
 }
 

@@ -19,7 +19,7 @@ export interface RaftView {
 type RaftNode = RaftView['nodes'][number];
 type Entries = NonNullable<RaftNode['entries']>;
 
-const MOST_ENTRIES = 20;
+const MAX_ENTRIES = 20;
 
 /**
  * Each node's term, vote, and commit index, and the end of its log, which is requested only after a change.
@@ -54,8 +54,8 @@ export class RaftProbe implements Probe<RaftView> {
     const state = `${lastIndex} ${lastTerm}`;
     const known = this.#logs.get(name);
     if (known?.state === state) return known.entries;
-    const from = Math.max(1, lastIndex - MOST_ENTRIES + 1);
-    const path = `/log?from=${from}&limit=${MOST_ENTRIES}`;
+    const from = Math.max(1, lastIndex - MAX_ENTRIES + 1);
+    const path = `/log?from=${from}&limit=${MAX_ENTRIES}`;
     const told =
       lastIndex === 0
         ? []

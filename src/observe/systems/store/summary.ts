@@ -1,8 +1,8 @@
-import { type Exchange, type Gist, resultWords } from '../exchange.ts';
+import { type ParsedMessage, resultWords, type Summary } from '../exchange.ts';
 import { type Held, heldWords } from './held.ts';
 
 /** What the nodes of session 3 say to each other: `POST /_replica/write`. */
-export function replicaGist({ path, asked, told }: Exchange): Gist {
+export function replicaSummary({ path, asked, told }: ParsedMessage): Summary {
   const { key, entry, entries, step } = asked;
   const refused = told.error as string | undefined;
   switch (path.split('/').at(-1)) {
@@ -20,7 +20,7 @@ export function replicaGist({ path, asked, told }: Exchange): Gist {
 }
 
 /** `ring node1 node2`: how a client changes the ring. */
-export function ringGist(exchange: Exchange): Gist {
+export function ringSummary(exchange: ParsedMessage): Summary {
   const { asked, told } = exchange;
   const { nodes = [] } = asked;
   return { request: `ring ${nodes.join(' ')}`, response: resultWords(exchange, `${told.moved} moved`) };
