@@ -43,7 +43,7 @@ if (words[0] === '--version' || words[0] === '-V') {
 } else if (major > 22 || (major === 22 && minor >= 19)) {
   cacheCompiledCode();
   const checkout = existsSync(here('../src/cli/main.ts'));
-  const entry = words[0] === 'preprocess' ? 'book/preprocessor' : 'cli/main';
+  const entry = words[0] === 'preprocess' ? 'book/mdbook/preprocessor' : 'cli/main';
   import(checkout ? `../src/${entry}.ts` : `../dist/src/${entry}.js`)
     .then(({ main }) => main(words))
     .then((exitCode) => (process.exitCode = exitCode))

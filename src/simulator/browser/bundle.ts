@@ -20,7 +20,7 @@ const MODULES: Readonly<Record<string, string>> = {
 const UNUSED = /^\.\/(puppet-calls|resolve)\.[jt]s$/;
 
 /** The code that expects to be in the simulated world: the runtime, the wire, and the faults. */
-const IN_WORLD = /[\\/]stack[\\/]((wire|simulated)[\\/])?[\w-]+\.[jt]s$/;
+const IN_WORLD = /[\\/](simulator[\\/]runtime|stack[\\/]((wire|faults)[\\/])?[\w-]+)\.[jt]s$/;
 
 const nodeForPages: Plugin = {
   name: 'node-for-pages',
