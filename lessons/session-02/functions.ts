@@ -558,7 +558,7 @@ const records = fc.array(
 
 const about = {
   file: 'workqueue/broker',
-  fault: (outcome: CallResults, scenario: Scenario) =>
+  violation: (outcome: CallResults, scenario: Scenario) =>
     judgeSync(outcome, scenario) ?? judgeLeases(outcome, scenario) ?? judgeResult(outcome, scenario),
   view,
   hintsFor,
