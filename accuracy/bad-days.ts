@@ -8,8 +8,8 @@
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
-import { type Simulation, simulate } from '../src/verify/pool/simulate.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
+import { type Simulation, simulate } from '../src/verify/virtual/bad-days.ts';
 import { type Alteration, mutantsOf, type Of, variantsOf } from './alteration.ts';
 import { CHOICE, choose } from './choose.ts';
 import { withCode } from './solution.ts';

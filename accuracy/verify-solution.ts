@@ -3,12 +3,12 @@ import type { RuntimeName } from '../src/stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../src/stack/session-stack.ts';
 import type { Check, Property } from '../src/verify/check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
+import { verify } from '../src/verify/live-act.ts';
 import { loadChecks } from '../src/verify/load-checks.ts';
-import { type SimulatedOptions, verifySimulated } from '../src/verify/pool/verify-simulated.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import type { RunOptions, VerifyEvent } from '../src/verify/run.ts';
-import { verify } from '../src/verify/runner.ts';
 import type { VerifyResult } from '../src/verify/verdict.ts';
+import { type SimulatedOptions, verifySimulated } from '../src/verify/virtual/virtual-act.ts';
 import { type Solution, withCode } from './solution.ts';
 
 export interface VerifySolutionOptions extends Solution {

@@ -2,7 +2,7 @@ import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { keepResults } from '../../src/cli/verify/results.ts';
+import { keepResults } from '../../src/cli/verify/saved-results.ts';
 import { availableSessions, loadLesson } from '../../src/course/lessons/sessions.ts';
 import { updateProgress } from '../../src/course/workspace/progress.ts';
 import { scaffold } from '../../src/course/workspace/scaffold.ts';

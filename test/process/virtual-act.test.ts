@@ -11,8 +11,8 @@ import { packagePath } from '../../src/machine/package-root.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
 import { type Job, type JobResult, LIVE_ONLY } from '../../src/verify/pool/jobs.ts';
-import { type SimulatedOptions, verifySimulated } from '../../src/verify/pool/verify-simulated.ts';
 import { Workers } from '../../src/verify/pool/workers.ts';
+import { type SimulatedOptions, verifySimulated } from '../../src/verify/virtual/virtual-act.ts';
 import { dsc, json } from '../support/dsc.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

@@ -8,9 +8,9 @@ import { packagePath } from '../../src/machine/package-root.ts';
 import type { FunctionCheck } from '../../src/verify/functions/function-check.ts';
 import type { Setup } from '../../src/verify/pool/jobs.ts';
 import { type Code, prepare } from '../../src/verify/pool/prepare.ts';
-import { verifySimulated } from '../../src/verify/pool/verify-simulated.ts';
 import type { Workers } from '../../src/verify/pool/workers.ts';
 import type { VerifyResult } from '../../src/verify/verdict.ts';
+import { verifySimulated } from '../../src/verify/virtual/virtual-act.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 interface Options {

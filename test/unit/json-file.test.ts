@@ -2,7 +2,7 @@ import { cp, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { recordedServer, recordServer } from '../../src/book/server/served-book.ts';
-import { readResults } from '../../src/cli/verify/results.ts';
+import { readResults } from '../../src/cli/verify/saved-results.ts';
 import { stateFolder } from '../../src/course/workspace/workspace.ts';
 import { cacheFolder } from '../../src/machine/files/cache-folder.ts';
 import { readJson } from '../../src/machine/files/json-file.ts';

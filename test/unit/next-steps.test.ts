@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type CourseEntry, entryAfter, nextEntry, nextStep } from '../../src/cli/menu/course-entries.ts';
 import { welcome } from '../../src/cli/menu/welcome.ts';
 import { shownPath } from '../../src/cli/output/shown-path.ts';
-import { type SummaryOptions, verifySummary } from '../../src/cli/verify/verify-report.ts';
+import { type SummaryOptions, verifySummary } from '../../src/cli/verify/verdict-text.ts';
 import type { Language } from '../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { updateProgress } from '../../src/course/workspace/progress.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Job, JobResult } from '../../src/verify/pool/jobs.ts';
-import { shrink } from '../../src/verify/pool/shrink.ts';
+import { shrink } from '../../src/verify/virtual/shrink.ts';
 
 const steps = Array.from({ length: 40 }, (_, index) => `step ${index + 1}`);
 

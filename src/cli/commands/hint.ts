@@ -8,7 +8,7 @@ import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
 import { findCheck } from '../verify/find-check.ts';
-import { readResults } from '../verify/results.ts';
+import { readResults } from '../verify/saved-results.ts';
 
 /**
  * `dsc hint`: gives a nudge, and the second time, says where to look. If the check has just failed, its report has

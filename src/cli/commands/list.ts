@@ -92,7 +92,7 @@ async function checksOf(
   cwd: string,
 ): Promise<{ id: string; promise: string; verdict: Verdict | null }[]> {
   const { loadPromised } = await import('../verify/find-check.ts');
-  const { readResults } = await import('../verify/results.ts');
+  const { readResults } = await import('../verify/saved-results.ts');
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
   const language = workspace ? (await readProgress(workspace)).languages[0] : undefined;

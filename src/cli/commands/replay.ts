@@ -19,7 +19,7 @@ import { shownPath } from '../output/shown-path.ts';
 import { renderTable } from '../output/table.ts';
 import { renderTimeline } from '../output/timeline.ts';
 import { startFailures } from '../session/start-failures.ts';
-import { MARKS } from '../verify/verify-report.ts';
+import { MARKS } from '../verify/verdict-text.ts';
 import { ReplayScreen } from '../watch/replay-screen.ts';
 
 export interface ReplayOptions {

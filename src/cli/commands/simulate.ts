@@ -5,15 +5,15 @@ import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
-import { Reference } from '../../verify/pool/reference.ts';
-import { type Simulation, simulate } from '../../verify/pool/simulate.ts';
 import { Workers } from '../../verify/pool/workers.ts';
+import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
+import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
 import { EXIT_CODES } from '../verify/exit-codes.ts';
+import { requireCode } from '../verify/plan.ts';
 import { simulationReport } from '../verify/simulation-report.ts';
-import { requireCode } from '../verify/verify-job.ts';
 
 export interface SimulateOptions {
   session?: string;

@@ -1,14 +1,14 @@
 import type { ExitCode } from '../../machine/user-error.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import type { Context } from '../context.ts';
-import type { VerifyOptions } from '../verify/verify-job.ts';
+import type { VerifyOptions } from '../verify/plan.ts';
 
 /** Judges a session's code in virtual time and on live nodes, and explains the first broken promise. */
 export async function run(options: VerifyOptions, context: Context): Promise<ExitCode> {
   // The workers load their modules while this thread loads the rest of its own.
   const workers = options.live ? undefined : new Workers();
   try {
-    const { verifyRuns } = await import('../verify/verify-runs.ts');
+    const { verifyRuns } = await import('../verify/modes.ts');
     return await verifyRuns(options, context, workers);
   } finally {
     await workers?.close();

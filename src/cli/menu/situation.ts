@@ -11,7 +11,7 @@ import type { Verdict } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { findObserved } from '../session/session-target.ts';
-import { readResults } from '../verify/results.ts';
+import { readResults } from '../verify/saved-results.ts';
 
 /** Where a learner is in the course: the session started last, its nodes, and its checks. */
 export interface Situation {

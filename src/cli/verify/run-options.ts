@@ -1,5 +1,5 @@
 import type { RunOptions } from '../../verify/run.ts';
-import type { VerifyJob } from './verify-job.ts';
+import type { VerifyJob } from './plan.ts';
 
 /** The options for a run of these checks, on simulated or live nodes. */
 export function runOptions(

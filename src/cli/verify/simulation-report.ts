@@ -1,9 +1,9 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { Simulation } from '../../verify/pool/simulate.ts';
+import type { Simulation } from '../../verify/virtual/bad-days.ts';
 import type { Context } from '../context.ts';
 import { seconds, section } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
-import { verifySummary } from './verify-report.ts';
+import { verifySummary } from './verdict-text.ts';
 
 /**
  * What the learner sees: the first broken promise, as `dsc verify` explains it, or what the nodes went

@@ -4,14 +4,14 @@ import { packagePath } from '../../machine/package-root.ts';
 import { keepRun } from '../../observe/recording/recorder.ts';
 import { eventsOf } from '../../observe/recording/simulated-run.ts';
 import type { JobResult } from '../../verify/pool/jobs.ts';
-import type { Reference } from '../../verify/pool/reference.ts';
-import { verifySimulated } from '../../verify/pool/verify-simulated.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
+import type { Reference } from '../../verify/virtual/reference.ts';
+import { verifySimulated } from '../../verify/virtual/virtual-act.ts';
+import type { VerifyJob } from './plan.ts';
+import type { Checklist } from './present.ts';
 import { runOptions } from './run-options.ts';
-import type { VerifyJob } from './verify-job.ts';
-import type { Checklist } from './verify-output.ts';
 
 /** The threads that judge code in virtual time. They can be reused for many runs. */
 export interface Threads {

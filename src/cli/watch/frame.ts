@@ -13,7 +13,7 @@ import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
-import { MARKS } from '../verify/verify-report.ts';
+import { MARKS } from '../verify/verdict-text.ts';
 import { clock } from './clock.ts';
 import type { NodeKey } from './node-keys.ts';
 import type { Size } from './screen.ts';

@@ -2,7 +2,7 @@ import { isNoteworthy, markWords, stateWords } from '../../observe/model/cluster
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
 import { inline } from '../output/inline.ts';
-import { MARKS } from '../verify/verify-report.ts';
+import { MARKS } from '../verify/verdict-text.ts';
 import { clock } from './clock.ts';
 import { happeningWords } from './frame.ts';
 import { systemSummary } from './system-lines.ts';

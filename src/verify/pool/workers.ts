@@ -164,7 +164,7 @@ class JudgingThread extends Worker {
     // Node doesn't tell threads where it caches compiled code.
     const cache = compileCache();
     const env = { ...process.env, ...(cache && { NODE_COMPILE_CACHE: cache }) };
-    super(new URL(`./worker${moduleExtension}`, import.meta.url), {
+    super(new URL(`./worker-entry${moduleExtension}`, import.meta.url), {
       env,
       workerData: events,
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB },

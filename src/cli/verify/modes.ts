@@ -2,18 +2,18 @@ import { resolve } from 'node:path';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { Reference } from '../../verify/pool/reference.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
+import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { openStack } from '../session/session-target.ts';
 import type { CheckedNodes } from './checked-nodes.ts';
 import { Edits } from './edits.ts';
 import { EXIT_CODES } from './exit-codes.ts';
+import { chooseJob, type VerifyJob, type VerifyOptions } from './plan.ts';
 import { prepareReport } from './report-file.ts';
-import { type RunSettings, verifyJob } from './run-job.ts';
-import { chooseJob, type VerifyJob, type VerifyOptions } from './verify-job.ts';
+import { type RunSettings, verifyJob } from './two-acts.ts';
 import type { Threads } from './virtual-act.ts';
 
 /**

@@ -3,9 +3,9 @@ import { writeSolution } from '../../course/derive/write-solution.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
-import type { Job } from './jobs.ts';
-import { prepare } from './prepare.ts';
-import { Workers } from './workers.ts';
+import type { Job } from '../pool/jobs.ts';
+import { prepare } from '../pool/prepare.ts';
+import { Workers } from '../pool/workers.ts';
 
 /**
  * The course's own solution. If it fails a check, too, then the check is wrong, or its world is too harsh,

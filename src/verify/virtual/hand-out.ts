@@ -4,12 +4,12 @@ import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { prepareFunctions } from '../functions/prepare-functions.ts';
+import type { Job, JobResult } from '../pool/jobs.ts';
+import { prepareCluster, prepareCode } from '../pool/prepare.ts';
+import type { Workers } from '../pool/workers.ts';
 import { explainStart } from '../report/explain.ts';
 import type { RunOptions } from '../run.ts';
-import type { Job, JobResult } from './jobs.ts';
-import { prepareCluster, prepareCode } from './prepare.ts';
 import type { FinishedJob } from './shrink.ts';
-import type { Workers } from './workers.ts';
 
 /** How many inputs a function is tried with in one run. */
 const INPUTS = 200;

@@ -1,9 +1,9 @@
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Property } from '../check.ts';
+import { type Job, type JobResult, LIVE_ONLY, NOT_CALLABLE } from '../pool/jobs.ts';
 import { helpWith } from '../report/help.ts';
 import { type CheckResult, type NotJudged, overall, type VerifyResult } from '../verdict.ts';
 import { type Batch, handOut, isReview } from './hand-out.ts';
-import { type Job, type JobResult, LIVE_ONLY, NOT_CALLABLE } from './jobs.ts';
 import type { Reference } from './reference.ts';
 import { type FinishedJob, shrink } from './shrink.ts';
 

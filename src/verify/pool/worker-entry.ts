@@ -15,7 +15,7 @@ import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { loadChecks } from '../load-checks.ts';
 import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
-import { judge } from './judge.ts';
+import { judge } from './judge-check.ts';
 
 const port = parentPort!;
 

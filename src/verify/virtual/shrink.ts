@@ -1,4 +1,4 @@
-import type { Job, JobResult } from './jobs.ts';
+import type { Job, JobResult } from '../pool/jobs.ts';
 
 /**
  * How much virtual time all attempts together can take, ms: a few real seconds. It's always the same, so that

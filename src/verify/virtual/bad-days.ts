@@ -1,9 +1,9 @@
 import { availableParallelism } from 'node:os';
 import type { Check } from '../check.ts';
 import { loadChecks } from '../load-checks.ts';
+import type { Code } from '../pool/prepare.ts';
 import type { VerifyResult } from '../verdict.ts';
-import type { Code } from './prepare.ts';
-import { type SimulatedOptions, unlessAborted, verifySimulated } from './verify-simulated.ts';
+import { type SimulatedOptions, unlessAborted, verifySimulated } from './virtual-act.ts';
 
 export interface SimulateOptions extends Code, Pick<SimulatedOptions, 'workers' | 'reference' | 'signal'> {
   firstSeed: number;

@@ -14,10 +14,10 @@ import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { row } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
+import type { VerifyJob, VerifyOptions } from './plan.ts';
 import { writeReport } from './report-file.ts';
-import { keepResults } from './results.ts';
-import type { VerifyJob, VerifyOptions } from './verify-job.ts';
-import { checkLine, functionsLine, verifySummary } from './verify-report.ts';
+import { keepResults } from './saved-results.ts';
+import { checkLine, functionsLine, verifySummary } from './verdict-text.ts';
 
 /** A run and its verdict. */
 export interface Verified {
