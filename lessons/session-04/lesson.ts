@@ -41,7 +41,6 @@ export const lesson: Lesson = {
       symbol: 'observeTerm',
     },
   ],
-  routine: ['GET /health', 'Heartbeat', 'timeout POST /_rpc'],
   tryNext: [
     {
       command: 'dsc chaos kill-leader',

@@ -36,7 +36,6 @@ export const lesson: Lesson = {
       symbol: 'strong',
     },
   ],
-  routine: ['GET /health', 'Heartbeat', 'timeout POST /_rpc'],
   tryNext: [
     {
       command: 'dsc chaos isolate node3',

@@ -27,7 +27,6 @@ export const lesson: Lesson = {
     { id: 'heartbeat', title: 'Is anyone still there?', file: 'chat/heartbeat', symbol: 'sweep' },
     { id: 'on-close', title: 'Clean up after a connection', file: 'chat/on-close', symbol: 'onClose' },
   ],
-  routine: ['GET /health', 'ping', 'pong'],
   tryNext: [
     {
       command: 'dsc chaos kill chat1',

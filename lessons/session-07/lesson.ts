@@ -26,7 +26,6 @@ export const lesson: Lesson = {
       symbol: 'accept',
     },
   ],
-  routine: ['GET /health', 'ping', 'pong', 'POST /_presence', 'POST /_subscribe'],
   tryNext: [
     {
       command: 'dsc chaos partition chat1 chat2',

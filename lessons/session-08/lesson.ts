@@ -45,7 +45,6 @@ export const lesson: Lesson = {
       symbol: 'onRequestVoteResponse',
     },
   ],
-  routine: ['GET /health', 'GET /status', 'timeout type=POST /raft'],
   tryNext: [
     {
       command: 'dsc chaos kill-leader',

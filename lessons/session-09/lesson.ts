@@ -35,7 +35,6 @@ export const lesson: Lesson = {
       symbol: 'advanceCommitIndex',
     },
   ],
-  routine: ['GET /health', 'GET /status', 'GET /log', 'timeout type=POST /raft'],
   tryNext: [
     {
       command: 'dsc chaos kill-leader',

@@ -41,7 +41,6 @@ export const lesson: Lesson = {
       symbol: 'confirmReads',
     },
   ],
-  routine: ['GET /health', 'GET /status', 'timeout type=POST /raft'],
   tryNext: [
     {
       command: 'dsc chaos kill-leader',

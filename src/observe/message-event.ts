@@ -1,6 +1,7 @@
 import type { WireMessage } from '../stack/wire/protocol.ts';
-import { goesOnAllTheTime } from '../verify/report/routine.ts';
-import { brief, parsed, typeOf } from '../verify/report/timeline.ts';
+import { parseBody } from '../systems/message.ts';
+import type { Protocol } from '../systems/protocol.ts';
+import { brief } from '../verify/report/timeline.ts';
 import type { MessageEvent } from './model/events.ts';
 
 /**
@@ -9,14 +10,10 @@ import type { MessageEvent } from './model/events.ts';
  */
 const PLAIN_FIELD = /"(\w+)":("(?:[^"\\]|\\.)*"|-?[\d.]+|true|false|null)/g;
 
-/**
- * A message event, in the words of a check's timeline.
- * @param routine see `Lesson.routine`
- */
-export function messageEvent(message: WireMessage, routine: readonly string[]): MessageEvent {
+/** A message event, in the words of a check's timeline. */
+export function messageEvent(message: WireMessage, protocol: Protocol): MessageEvent {
   const { seq, from, to, method, path, sentAt } = message;
   const body = whole(message.body);
-  const topic = typeOf(body) ?? `${method} ${path}`;
   return {
     type: 'message',
     at: sentAt,
@@ -28,7 +25,7 @@ export function messageEvent(message: WireMessage, routine: readonly string[]): 
     label: `${method} ${path}${brief(body)}`,
     sentAt,
     ...progressOf(message),
-    routine: goesOnAllTheTime(message) || routine.includes(topic),
+    routine: protocol.isRoutine(message),
   };
 }
 
@@ -48,7 +45,7 @@ export function progressOf(message: WireMessage) {
 
 /** A body as JSON. If its end was cut off, only the fields that are still readable. */
 function whole(body: string): unknown {
-  if (!body.startsWith('{') || body.endsWith('}')) return parsed(body);
+  if (!body.startsWith('{') || body.endsWith('}')) return parseBody(body);
   const fields = [...body.matchAll(PLAIN_FIELD)].map(([, name, value]) => `"${name}":${value}`);
-  return fields.length === 0 ? body : parsed(`{${fields.join(',')}}`);
+  return fields.length === 0 ? body : parseBody(`{${fields.join(',')}}`);
 }

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { WorkspaceBackend } from '../../src/cli/session/panel-backend.ts';
 import { availableSessions, loadLesson } from '../../src/course/lessons/sessions.ts';
 import { ExitCode } from '../../src/machine/user-error.ts';
-import { probeFor } from '../../src/observe/systems/systems.ts';
+import { systemNamed } from '../../src/systems/systems.ts';
 import { dsc, json } from '../support/dsc.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -27,7 +27,9 @@ async function start(session: number, ...options: string[]) {
 test('every session either elects a leader, or says which node matters most', async () => {
   for (const session of await availableSessions()) {
     const lesson = await loadLesson(session);
-    const elects = ['RaftProbe', 'ReplicasProbe'].includes(probeFor(lesson)!.constructor.name);
+    const elects = ['RaftProbe', 'ReplicasProbe'].includes(
+      systemNamed(lesson.system).probe(session).constructor.name,
+    );
     expect([session, lesson.withoutLeader === undefined]).toEqual([session, elects]);
   }
 });

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { Protocol } from '../../src/systems/protocol.ts';
 import type { ClientSocket } from '../../src/verify/check.ts';
 import { buildTimeline } from '../../src/verify/report/timeline.ts';
 import { frameRows, openClientSocket, type RecordedFrame } from '../../src/verify/trial/client-socket.ts';
@@ -135,7 +136,7 @@ test('a timeline shows clients by name, next to each other, before the nodes', a
     calls: [],
     messages: [],
     events: frameRows(record, began),
-    routine: [],
+    protocol: new Protocol('messaging', 1),
     about: '',
   });
   expect(timeline.participants).toEqual(['alice', 'bob', 'chat1']);

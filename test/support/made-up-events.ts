@@ -1,6 +1,7 @@
+import type { SystemName } from '../../src/course/lessons/lesson.ts';
 import type { ClusterEvent, FaultView } from '../../src/observe/model/events.ts';
-import type { SystemView } from '../../src/observe/systems/systems.ts';
 import { definitionOf, type Fault } from '../../src/stack/faults/fault.ts';
+import type { SystemView } from '../../src/systems/systems.ts';
 
 export type SystemKind = SystemView['kind'];
 
@@ -18,13 +19,13 @@ const NODES: Record<SystemKind, string[]> = {
   raft: ['node1', 'node2', 'node3', 'node4', 'node5'],
 };
 
-const SESSIONS: Record<SystemKind, [number, string]> = {
-  messages: [1, 'Two nodes and a wire'],
-  queue: [2, 'Work that is never lost'],
-  ring: [3, 'Many nodes, one store'],
-  replicas: [4, 'One leader, three copies'],
-  chat: [7, 'Two servers, one room'],
-  raft: [10, 'A store that agrees'],
+const SESSIONS: Record<SystemKind, [SystemName, number, string]> = {
+  messages: ['messaging', 1, 'Two nodes and a wire'],
+  queue: ['workqueue', 2, 'Work that is never lost'],
+  ring: ['store', 3, 'Many nodes, one store'],
+  replicas: ['store', 4, 'One leader, three copies'],
+  chat: ['chat', 7, 'Two servers, one room'],
+  raft: ['consensus', 10, 'A store that agrees'],
 };
 
 const points = Array.from({ length: 48 }, (_, at) => ({
@@ -128,7 +129,7 @@ const VIEWS: { [Kind in SystemKind]: ViewOf<Kind> } = {
 /** The events of a busy cluster with a dead node, a lost message, and a failed check. */
 export function madeUpEvents(kind: SystemKind, now: number): ClusterEvent[] {
   const names = NODES[kind];
-  const [session, title] = SESSIONS[kind];
+  const [system, session, title] = SESSIONS[kind];
   const elects = kind === 'raft' || kind === 'replicas';
   const dead = names[names.length - 2]!;
   const nodes = (status: string) =>
@@ -141,7 +142,7 @@ export function madeUpEvents(kind: SystemKind, now: number): ClusterEvent[] {
     }));
   return [
     event('cluster', now - 9_000, {
-      cluster: { session, title, system: kind, runtime: 'process', services: names, wired: true },
+      cluster: { session, title, system, runtime: 'process', services: names, wired: true },
     }),
     event('nodes', now - 9_000, { nodes: nodes('running') }),
     event('nodes', now - 3_000, { nodes: nodes('exited') }),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
-import type { ChatView } from '../../src/observe/systems/chat/chat.ts';
+import type { ChatView } from '../../src/systems/chat/rooms.ts';
 import { readStory, runTo } from '../support/page-cluster.ts';
 
 /** Each story of the chat shows what its question, its caption, and the text around it say. */

@@ -18,7 +18,7 @@ function course(states: string, current: number): CourseEntry[] {
   return [...states].map((letter, index) => ({
     number: index + 1,
     title: `Title ${index + 1}`,
-    system: 'any',
+    system: 'messaging',
     chapters: [],
     state: letter === 'p' ? 'passed' : letter === 's' ? 'started' : 'open',
     current: index + 1 === current,

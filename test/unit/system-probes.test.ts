@@ -1,16 +1,19 @@
 import { expect, test } from 'vitest';
 import { messageEvent } from '../../src/observe/message-event.ts';
 import type { NodeView } from '../../src/observe/model/node-view.ts';
-import { ChatProbe } from '../../src/observe/systems/chat/chat.ts';
-import { MessagesProbe } from '../../src/observe/systems/messaging/messages.ts';
-import { QueueProbe } from '../../src/observe/systems/queue/queue.ts';
-import { RaftProbe } from '../../src/observe/systems/raft/raft.ts';
-import { ReplicasProbe } from '../../src/observe/systems/store/replicas.ts';
-import { RingProbe } from '../../src/observe/systems/store/ring.ts';
-import type { Asker } from '../../src/observe/systems/system.ts';
 import { parseTrace, traceWords } from '../../src/stack/trace-line.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';
 import { MessageRecord } from '../../src/stack/wire/record.ts';
+import { ChatProbe } from '../../src/systems/chat/rooms.ts';
+import { RaftProbe } from '../../src/systems/consensus/logs.ts';
+import { MessagesProbe } from '../../src/systems/messaging/messaging.ts';
+import { Protocol } from '../../src/systems/protocol.ts';
+import { ReplicasProbe } from '../../src/systems/store/replicas.ts';
+import { RingProbe } from '../../src/systems/store/ring.ts';
+import type { Asker } from '../../src/systems/system.ts';
+import { QueueProbe } from '../../src/systems/workqueue/tasks.ts';
+
+const raft = new Protocol('consensus', 8);
 
 const wireMessage: WireMessage = {
   seq: 1,
@@ -31,20 +34,20 @@ const wireMessage: WireMessage = {
 };
 
 test('a message is described like in a timeline, even if its body is truncated', () => {
-  expect(messageEvent(wireMessage, [])).toMatchObject({
+  expect(messageEvent(wireMessage, raft)).toMatchObject({
     label: 'POST /raft type=RequestVote term=2',
     routine: false,
     at: 5,
   });
   const cut = { ...wireMessage, body: '{"type":"AppendEntries","term":3,"data":{"entries":[{"ind' };
-  expect(messageEvent(cut, []).label).toBe('POST /raft type=AppendEntries term=3');
-  expect(messageEvent({ ...wireMessage, body: 'no JSON' }, []).label).toBe('POST /raft no JSON');
+  expect(messageEvent(cut, raft).label).toBe('POST /raft type=AppendEntries term=3');
+  expect(messageEvent({ ...wireMessage, body: 'no JSON' }, raft).label).toBe('POST /raft no JSON');
 });
 
-test("a message is routine if the lesson says so, or if it's a heartbeat, in either language", () => {
-  expect(messageEvent(wireMessage, ['RequestVote']).routine).toBe(true);
+test("a message is routine if timelines leave it out, or if it's a heartbeat, in either language", () => {
+  expect(messageEvent({ ...wireMessage, method: 'GET', path: '/status', body: '' }, raft).routine).toBe(true);
   for (const body of ['{"type":"AppendEntries","data":{"entries":[]}}', '{"type": "Heartbeat", "term": 1}']) {
-    expect(messageEvent({ ...wireMessage, body }, []).routine).toBe(true);
+    expect(messageEvent({ ...wireMessage, body }, raft).routine).toBe(true);
   }
 });
 

@@ -2,6 +2,7 @@ import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
 import { renderTimeline } from '../../src/cli/output/timeline.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';
+import { Protocol } from '../../src/systems/protocol.ts';
 import { brief, buildTimeline, type ClientCall } from '../../src/verify/report/timeline.ts';
 import { describeDifference } from '../../src/verify/trial/difference.ts';
 
@@ -11,7 +12,7 @@ const sources = {
   calls: [],
   messages: [],
   events: [],
-  routine: [],
+  protocol: new Protocol('messaging', 1),
   about: '',
 };
 

@@ -8,7 +8,7 @@ import { systemLines } from '../../src/cli/watch/system-lines.ts';
 import { ClusterModel } from '../../src/observe/model/cluster-model.ts';
 import type { ClusterEvent, MessageEvent } from '../../src/observe/model/events.ts';
 import type { NodeView } from '../../src/observe/model/node-view.ts';
-import type { SystemView } from '../../src/observe/systems/systems.ts';
+import type { SystemView } from '../../src/systems/systems.ts';
 import { madeUpFault } from '../support/made-up-events.ts';
 
 const NAMES = ['node1', 'node2', 'node3', 'node4', 'node5'];

@@ -1,8 +1,8 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { signOf } from '../../observe/model/node-sign.ts';
-import { chatDetailsOf, systemTable } from '../../observe/systems/systems.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/epoch.ts';
+import { chatDetailsOf, systemTable } from '../../systems/systems.ts';
 import { hashRingHtml } from '../../web/drawing/hash-ring.ts';
 import { LOG_LEGEND } from '../../web/drawing/log.ts';
 import { logsIn } from '../../web/drawing/logs-in.ts';

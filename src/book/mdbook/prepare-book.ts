@@ -13,6 +13,7 @@ const MAKERS = [
   'src/book',
   'src/web',
   'src/observe',
+  'src/systems',
   'src/simulator',
   'src/stack',
   'src/course',

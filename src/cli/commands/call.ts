@@ -3,7 +3,7 @@ import { sleep } from '../../machine/sleep.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
-import { parsed } from '../../verify/report/timeline.ts';
+import { parseBody } from '../../systems/message.ts';
 import { parseItems } from '../call/request-items.ts';
 import { onlyFields, showJson } from '../call/show-json.ts';
 import type { Context } from '../context.ts';
@@ -102,7 +102,7 @@ async function send(origin: string, request: Request, options: CallOptions, cont
   });
   const ms = Math.round(performance.now() - began);
   const text = body.toString('utf8');
-  const whole = parsed(text);
+  const whole = parseBody(text);
   // A response without any of the fields is probably an error, which the learner needs to see.
   const value = (only && onlyFields(whole, only)) ?? whole;
   if (options.json)

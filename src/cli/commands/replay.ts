@@ -37,8 +37,8 @@ export async function run(options: ReplayOptions, context: Context): Promise<Exi
   const check = chosenCheck(events, options.check);
   if (!check) throw nothingToReplay(id, events, options.check);
   if (options.json) {
-    context.print(JSON.stringify({ run: id, check, steps: replaySteps(check) }));
-  } else if (context.isTTY && replaySteps(check).length > 0) {
+    context.print(JSON.stringify({ run: id, check, steps: replaySteps(check, events) }));
+  } else if (context.isTTY && replaySteps(check, events).length > 0) {
     await new ReplayScreen(id, check, events, context).run();
   } else {
     context.print(...replayLines(`run ${id} · ${placeOfRun(events)}`, check, context));

@@ -85,7 +85,7 @@ export class WorkspaceBackend implements PanelBackend {
   async recorded(run: string, id?: string): Promise<RecordedCheck | undefined> {
     const events = await readRun(this.#workspace, run);
     const check = events && chosenCheck(events, id);
-    return check && { check, steps: replaySteps(check), events };
+    return check && { check, steps: replaySteps(check, events), events };
   }
 
   async code(): Promise<LearnersCode | undefined> {

@@ -34,7 +34,7 @@ export class ReplayScreen {
     this.#check = check;
     this.#events = events;
     this.#context = context;
-    this.#steps = replaySteps(check);
+    this.#steps = replaySteps(check, events);
     this.#decisive = decisiveStep(this.#steps);
     this.#step = this.#decisive;
   }

@@ -1,5 +1,5 @@
-import type { Cell, Item } from '../../observe/systems/system.ts';
-import { type SystemView, systemTable } from '../../observe/systems/systems.ts';
+import type { Cell, Item } from '../../systems/system.ts';
+import { type SystemView, systemTable } from '../../systems/systems.ts';
 import { cut } from '../output/cut.ts';
 import { renderTable } from '../output/table.ts';
 

@@ -1,11 +1,13 @@
 import type { Activity } from './session-plan.ts';
 
+/** The name of a system's folder: in a learner's code, in `solutions/`, and in `src/systems/`. */
+export type SystemName = 'messaging' | 'workqueue' | 'store' | 'chat' | 'consensus';
+
 /** A session's data: `lessons/session-NN/lesson.ts`. */
 export interface Lesson {
   number: number;
   title: string;
-  /** The code's folder: `messaging`, `workqueue`. */
-  system: string;
+  system: SystemName;
   /** The folder under `compose/`. */
   stack: string;
   /** Pages of the book, in reading order, without the leading `book/src/`. */
@@ -13,8 +15,6 @@ export interface Lesson {
   /** What each part of the session is about. The chapters say how long it takes. */
   steps: Record<Exclude<Activity, 'quiz'>, string>;
   exercises: Exercise[];
-  /** The timeline `topic`s of routine events, such as heartbeats. Diagrams of failures leave them out. */
-  routine?: string[];
   /** Faults to try after all checks pass: a dsc command and what to watch for. */
   tryNext: { command: string; watch: string }[];
   /** For `dsc chaos kill-leader` in a session without elections. Absent if the nodes elect a leader. */

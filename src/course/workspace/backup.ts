@@ -18,7 +18,7 @@ export async function backUp(
   lesson: Lesson,
   files: readonly GivenFile[],
 ): Promise<string | undefined> {
-  const systems = new Set((await loadLessons()).map(({ system }) => system));
+  const systems = new Set<string>((await loadLessons()).map(({ system }) => system));
   const paths = new Set<string>();
   for (const file of files) {
     const [top = '', system = ''] = file.path.split('/');

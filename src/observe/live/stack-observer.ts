@@ -5,13 +5,13 @@ import { sleep } from '../../machine/sleep.ts';
 import type { LogLine } from '../../stack/runtime.ts';
 import type { NodeStatus, Stack } from '../../stack/stack.ts';
 import { parseTrace, traceWords } from '../../stack/trace-line.ts';
+import { Protocol } from '../../systems/protocol.ts';
+import type { Probe } from '../../systems/system.ts';
+import { type SystemView, systemNamed } from '../../systems/systems.ts';
 import { faultView } from '../fault-view.ts';
 import { messageEvent } from '../message-event.ts';
 import type { Cluster, ClusterEvent, LogEvent } from '../model/events.ts';
 import type { NodeView } from '../model/node-view.ts';
-import { summarize } from '../systems/summary.ts';
-import type { Probe } from '../systems/system.ts';
-import { probeFor, type SystemView } from '../systems/systems.ts';
 import { HttpAsker } from './http-asker.ts';
 
 /** The stack to observe, and its session. */
@@ -80,7 +80,8 @@ export class StackObserver {
   readonly #signal: AbortSignal;
   readonly #options: ObserveOptions;
   readonly #asker: HttpAsker;
-  readonly #probe: Probe<SystemView> | undefined;
+  readonly #probe: Probe<SystemView>;
+  readonly #protocol: Protocol;
   /** The last reported state of each type. */
   readonly #emitted = new Map<string, string>();
   #nodes: NodeView[] | undefined;
@@ -105,7 +106,9 @@ export class StackObserver {
     this.#signal = signal;
     this.#options = options;
     this.#asker = new HttpAsker((node) => observed.stack.url(node), signal);
-    this.#probe = probeFor(observed.lesson);
+    const { system, number } = observed.lesson;
+    this.#probe = systemNamed(system).probe(number);
+    this.#protocol = new Protocol(system, number);
   }
 
   /** Reports events until the signal aborts. */
@@ -156,15 +159,15 @@ export class StackObserver {
   /** @returns how long to leave the nodes alone, ms */
   async #lookAtSystem(): Promise<number> {
     const nodes = this.#nodes;
-    if (!this.#probe || !nodes) return 0;
+    if (!nodes) return 0;
     if (!this.#probe.askGivenCodeOnly && (await this.#options.verifying?.())) return 0;
     const view = await this.#probe.look({ nodes, health: this.#health, asker: this.#asker });
-    if (view) this.#tellState('system', { view });
+    this.#tellState('system', { view });
     return Math.min(LONGEST_PAUSE_MS, GENTLE * this.#asker.takeSpentMs());
   }
 
   async #tellMessages(): Promise<void> {
-    const { stack, lesson } = this.#observed;
+    const { stack } = this.#observed;
     if (!stack.placement.control) return;
     const first = this.#lastSeq < 0;
     const most = first ? 50 : (this.#options.maxMessages ?? MAX_MESSAGES);
@@ -182,8 +185,8 @@ export class StackObserver {
     for (const message of messages) {
       const nothingNew = message.outcome === 'waiting' && toNotify.has(message.seq);
       if (nothingNew) continue;
-      const event = messageEvent(message, lesson.routine ?? []);
-      this.#tell({ ...event, summary: summarize(message, event.routine) });
+      const event = messageEvent(message, this.#protocol);
+      this.#tell({ ...event, summary: this.#protocol.summarize(message) });
     }
   }
 

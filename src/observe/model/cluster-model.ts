@@ -1,6 +1,7 @@
 import type { FaultKind } from '../../stack/faults/fault.ts';
+import type { TimerView } from '../../systems/system.ts';
+import type { SystemView } from '../../systems/systems.ts';
 import type { Verdict } from '../../verify/verdict.ts';
-import type { SystemView } from '../systems/systems.ts';
 import type {
   Cluster,
   ClusterEvent,
@@ -9,7 +10,6 @@ import type {
   MessageEvent,
   NoteEvent,
   RunEvent,
-  TimerView,
 } from './events.ts';
 import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';

@@ -1,8 +1,10 @@
 import type { FaultKind } from '../../stack/faults/fault.ts';
 import type { FaultReference } from '../../stack/faults/faults.ts';
+import type { Summary } from '../../systems/message.ts';
+import type { TimerView } from '../../systems/system.ts';
+import type { SystemView } from '../../systems/systems.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
-import type { SystemView } from '../systems/systems.ts';
 import type { NodeView } from './node-view.ts';
 
 /**
@@ -88,14 +90,6 @@ export interface TimersEvent extends Moment {
   timers: TimerView[];
 }
 
-export interface TimerView {
-  node: string;
-  /** When it will fire, epoch ms. */
-  at: number;
-  /** The longest that such a timer can take, ms. */
-  maxMs: number;
-}
-
 /** A message between two nodes, as the wire saw it; `at` is when it was sent. */
 export interface MessageEvent extends Moment {
   type: 'message';
@@ -122,7 +116,7 @@ export interface MessageEvent extends Moment {
   /** When the request, or its response, will arrive, epoch ms. Absent if that's not known. */
   dueAt?: number;
   /** What the request and the response say, in a word or two for a picture. Absent if there's no picture. */
-  summary?: { request: string; response: string };
+  summary?: Summary;
 }
 
 /** A line that a node printed; trace lines in words. */

@@ -2,6 +2,15 @@ import type { ClusterPlan, PageCluster } from '../../simulator/browser/cluster.t
 import type { Wait } from '../../simulator/browser/page-process.ts';
 import { EPOCH } from '../../simulator/world/epoch.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { chatDetails } from '../../systems/chat/details.ts';
+import { chatNotes, isCatchUp } from '../../systems/chat/messages.ts';
+import { answerFromDisk, needsDisk } from '../../systems/disk.ts';
+import { Protocol } from '../../systems/protocol.ts';
+import { addHeld } from '../../systems/store/disk.ts';
+import { RingProbe } from '../../systems/store/ring.ts';
+import type { Probe, TimerView } from '../../systems/system.ts';
+import { type SystemView, systemNamed } from '../../systems/systems.ts';
+import { Leases } from '../../systems/workqueue/leases.ts';
 import { messageEvent, progressOf } from '../message-event.ts';
 import type {
   Cluster,
@@ -10,7 +19,6 @@ import type {
   MessageEvent,
   NoteEvent,
   TimersEvent,
-  TimerView,
 } from '../model/events.ts';
 import type { NodeView } from '../model/node-view.ts';
 import {
@@ -20,16 +28,6 @@ import {
   SimulatedNodes,
   statusChange,
 } from '../recording/simulated-nodes.ts';
-import { chatDetails } from '../systems/chat/details.ts';
-import { chatNotes } from '../systems/chat/notes.ts';
-import { isCatchUp } from '../systems/chat/summary.ts';
-import { answerFromDisk, needsDisk } from '../systems/disk.ts';
-import { Leases } from '../systems/queue/leases.ts';
-import { addHeld } from '../systems/store/disk.ts';
-import { RingProbe } from '../systems/store/ring.ts';
-import { summarize } from '../systems/summary.ts';
-import type { Probe } from '../systems/system.ts';
-import { probeFor, type SystemView } from '../systems/systems.ts';
 
 /** What a node prints that no reader needs: the trace of a message, which the wire reports, too, and places in bundled code. */
 const NOISE = /"event":"(send|recv)"|^\s+at\b/;
@@ -37,8 +35,6 @@ const NOISE = /"event":"(send|recv)"|^\s+at\b/;
 /** A cluster and everything that's worth knowing about it. Plain JSON. */
 export interface RunPlan extends ClusterPlan {
   about: Cluster;
-  /** See `Lesson.routine`. */
-  routine: readonly string[];
 }
 
 /** Reports what happens in a page's cluster, without any effect on it. */
@@ -47,6 +43,7 @@ export class PageObserver {
   readonly #cluster: PageCluster;
   readonly #nodes: SimulatedNodes;
   readonly #probe: Probe<SystemView> | undefined;
+  readonly #protocol: Protocol;
   readonly #leases: Leases;
   #lastSeq = 0;
   /** Messages that are on their way, each with what was last reported about it. */
@@ -58,7 +55,8 @@ export class PageObserver {
     this.#plan = plan;
     this.#cluster = cluster;
     this.#nodes = new SimulatedNodes(about);
-    this.#probe = probeFor({ system: about.system, number: about.session });
+    this.#probe = systemNamed(about.system).probe(about.session);
+    this.#protocol = new Protocol(about.system, about.session);
     this.#leases = new Leases(Number(plan.services[0]!.environment.LEASE_MS));
   }
 
@@ -173,7 +171,11 @@ export class PageObserver {
       each.event = isRead ? { ...each.event!, ...progressOf(message) } : this.#read(message);
       events.push(each.event);
       if (outcome !== 'waiting')
-        events.push(...chatNotes(message).filter(({ node }) => !this.#isPaused(node)));
+        events.push(
+          ...chatNotes(message)
+            .filter(({ node }) => !this.#isPaused(node))
+            .map((note): NoteEvent => ({ type: 'note', kind: 'note', ...note })),
+        );
     }
     if (isOver) this.#open = this.#open.filter(({ message }) => message.outcome === 'waiting');
     return events;
@@ -186,9 +188,9 @@ export class PageObserver {
 
   #read(message: WireMessage): MessageEvent {
     this.#leases.note(message);
-    const event = messageEvent(message, this.#plan.routine);
+    const event = messageEvent(message, this.#protocol);
     const routine = event.routine && !isCatchUp(message);
-    return { ...event, routine, summary: summarize(message, routine) };
+    return { ...event, routine, summary: this.#protocol.summarize(message) };
   }
 }
 

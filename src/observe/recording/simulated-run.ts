@@ -1,6 +1,7 @@
 import { type Language, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Recording } from '../../simulator/runtime.ts';
+import { Protocol } from '../../systems/protocol.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { messageEvent } from '../message-event.ts';
 import { showsInState } from '../model/cluster-model.ts';
@@ -35,8 +36,9 @@ export function eventsOf({ lesson, languages, services, events, recording }: Sim
     languages: services.flatMap((name, index) => (involved.has(name) ? [languageOf(languages, index)] : [])),
     wired: true,
   };
+  const protocol = new Protocol(lesson.system, lesson.number);
   const happened: ClusterEvent[] = [
-    ...recording.messages.map((message) => messageEvent(message, lesson.routine ?? [])),
+    ...recording.messages.map((message) => messageEvent(message, protocol)),
     ...Object.entries(recording.output).flatMap(([node, lines]) => logEvents(node, lines)),
     ...events.flatMap((event): ClusterEvent[] =>
       event.type === 'noted' ? [{ ...event, type: 'note' }] : [],

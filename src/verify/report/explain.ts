@@ -8,6 +8,7 @@ import { endingOf } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import { parseTrace } from '../../stack/trace-line.ts';
+import { Protocol } from '../../systems/protocol.ts';
 import type { Run } from '../run.ts';
 import { frameRows } from '../trial/client-socket.ts';
 import { spellSettings } from '../trial/recorded-faults.ts';
@@ -61,7 +62,7 @@ export async function explain(
         ...frameRows(record.frames, record.began),
         ...lines.flatMap((line) => traceRow(line, trial)),
       ],
-      routine: lesson.routine ?? [],
+      protocol: new Protocol(lesson.system, lesson.number),
       about: `${how.expected} ${how.seen}`,
       until: 'at' in how ? how.at : undefined,
       isRandom: record.isRandom,

@@ -1,6 +1,7 @@
 import type { FaultReference } from '../../stack/faults/faults.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
-import { goesOnAllTheTime } from './routine.ts';
+import { parseBody } from '../../systems/message.ts';
+import type { Protocol } from '../../systems/protocol.ts';
 
 /** A point on the space-time diagram of a check. */
 export interface TimelineRow {
@@ -11,7 +12,7 @@ export interface TimelineRow {
   from?: string;
   to?: string;
   label: string;
-  /** What the protocol calls it, as in `Lesson.routine`: `Heartbeat`, `GET /health`. */
+  /** What the protocol calls it, as in `System.routineTopics`: `Heartbeat`, `GET /health`. */
   topic?: string;
   /** Whether such messages go on all the time, even if nothing happens. */
   isRoutine?: boolean;
@@ -84,8 +85,8 @@ export interface TimelineSources {
   messages: readonly WireMessage[];
   /** Faults, notes, frames, and the nodes' trace. */
   events: readonly TimelineRow[];
-  /** Topics to leave out, because they come up all the time. */
-  routine: readonly string[];
+  /** Says what's routine. */
+  protocol: Protocol;
   /** What was expected and seen. Whatever it names belongs in the timeline. */
   about: string;
   /** Epoch ms at which the timeline ends. Default: now. */
@@ -123,8 +124,8 @@ function inOrder(one: TimelineRow, other: TimelineRow): number {
  * verdict names.
  */
 export function buildTimeline(sources: TimelineSources): Timeline {
-  const { began, nodes, calls, messages, events, routine, about, until = Infinity } = sources;
-  const isRoutine = ({ topic }: TimelineRow) => topic !== undefined && routine.includes(topic);
+  const { began, nodes, calls, messages, events, protocol, about, until = Infinity } = sources;
+  const isRoutine = ({ topic }: TimelineRow) => topic !== undefined && protocol.routineTopics.includes(topic);
   const looks = calls.filter(({ method }) => method === 'GET');
   const lastLooks = new Map(looks.map((call) => [`${call.node} ${call.path}`, call]));
   const shownLooks = new Set([
@@ -136,7 +137,7 @@ export function buildTimeline(sources: TimelineSources): Timeline {
     ...calls
       .filter((call) => call.method !== 'GET' || shownLooks.has(call))
       .map((call) => callRows(call, began)),
-    ...messages.map((message) => messageRows(message, began)),
+    ...messages.map((message) => messageRows(message, began, protocol)),
   ].filter(([first]) => !isRoutine(first!) && first!.at <= until - began);
   exchanges.sort(([one], [other]) => one!.at - other!.at);
   const chosen = chooseRows(exchanges, sources).sort(inOrder);
@@ -300,7 +301,7 @@ function callRows(call: ClientCall, began: number): TimelineRow[] {
   return [request, { ...ended, kind, from: call.node, to: CLIENT, whole }];
 }
 
-function messageRows(message: WireMessage, began: number): TimelineRow[] {
+function messageRows(message: WireMessage, began: number, protocol: Protocol): TimelineRow[] {
   const { from, to, status, response } = message;
   const what = `${message.method} ${message.path}`;
   const whole: WholeMessage = {
@@ -317,8 +318,8 @@ function messageRows(message: WireMessage, began: number): TimelineRow[] {
     from,
     to,
     label: `${withoutPath(`${what}${brief(message.body)}`)}${faults}`,
-    topic: typeOf(parsed(message.body)) ?? what,
-    isRoutine: goesOnAllTheTime(message),
+    topic: typeOf(parseBody(message.body)) ?? what,
+    isRoutine: protocol.isRoutine(message),
     whole,
   };
   if (message.outcome === 'response-lost') {
@@ -349,7 +350,7 @@ const LONGEST_VALUE = 40;
 
 /** A short version of a body: the fields that the diagram doesn't already show, with long ids shortened. */
 export function brief(body: unknown): string {
-  const value = typeof body === 'string' ? parsed(body) : body;
+  const value = typeof body === 'string' ? parseBody(body) : body;
   if (value === undefined || value === null || value === '') return '';
   if (!isObject(value)) return ` ${briefValue(value)}`;
   // The data of a protocol message is as important as the fields around it.
@@ -385,12 +386,4 @@ function wholeWords(text: string, most: number): string {
   const kept = text.slice(0, most);
   const end = /\w/.test(text[most] ?? '') ? kept.search(/\W+\w*$/) : most;
   return end < most / 2 ? kept : kept.slice(0, end);
-}
-
-export function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
 }

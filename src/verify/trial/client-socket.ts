@@ -2,8 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import WebSocket from 'ws';
 import { now } from '../../stack/wire/clock.ts';
+import { parseBody } from '../../systems/message.ts';
 import type { ClientSocket, Ending, Frame } from '../check.ts';
-import { excerpt, parsed, type TimelineRow, typeOf } from '../report/timeline.ts';
+import { excerpt, type TimelineRow, typeOf } from '../report/timeline.ts';
 import { PromiseBroken } from '../verdict.ts';
 
 const TEXT = 0x1;
@@ -134,7 +135,7 @@ class RecordingLine implements ClientSocket {
   }
 
   #received(text: string): void {
-    const body = parsed(text);
+    const body = parseBody(text);
     this.frames.push({ at: now(), body });
     this.#note(this.node, this.name, () => this.#options.label(body), body);
   }

@@ -1,7 +1,8 @@
 import { httpRequest, NoResponse } from '../../stack/http.ts';
 import { now } from '../../stack/wire/clock.ts';
+import { parseBody } from '../../systems/message.ts';
 import type { CallOptions, NodeClient, NodeResponse, Silence } from '../check.ts';
-import { brief, type ClientCall, excerpt, parsed } from '../report/timeline.ts';
+import { brief, type ClientCall, excerpt } from '../report/timeline.ts';
 import { PromiseBroken, TooLate } from '../verdict.ts';
 
 /**
@@ -72,7 +73,7 @@ export class RecordingClient implements NodeClient {
       const response = {
         status,
         headers,
-        body: text === '' ? null : parsed(text),
+        body: text === '' ? null : parseBody(text),
         ms: performance.now() - began,
       };
       call.response = { status, body: excerpt(response.body ?? '') };

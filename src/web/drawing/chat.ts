@@ -1,6 +1,6 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { FaultView } from '../../observe/model/events.ts';
-import { chatDetailsOf } from '../../observe/systems/systems.ts';
+import { chatDetailsOf } from '../../systems/systems.ts';
 import { escapeHtml } from './escape-html.ts';
 import { type Leg, legsAt } from './legs.ts';
 import { personSign } from './person-sign.ts';

@@ -1,4 +1,4 @@
-import type { RingView } from '../../observe/systems/store/ring.ts';
+import type { RingView } from '../../systems/store/ring.ts';
 import { placeOf, ringDrawing } from './ring-drawing.ts';
 
 /** Hashes are 32-bit numbers. */

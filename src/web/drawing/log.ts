@@ -1,5 +1,5 @@
 import type { NodeView } from '../../observe/model/node-view.ts';
-import type { RaftView } from '../../observe/systems/raft/raft.ts';
+import type { RaftView } from '../../systems/consensus/logs.ts';
 import { escapeHtml } from './escape-html.ts';
 import { latestLeader } from './latest-leader.ts';
 

@@ -1,5 +1,5 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import { chatDetailsOf } from '../../observe/systems/systems.ts';
+import { chatDetailsOf } from '../../systems/systems.ts';
 import { logsHtml } from './log.ts';
 import { roomHtml } from './room.ts';
 

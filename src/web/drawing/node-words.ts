@@ -1,8 +1,8 @@
 import { type ClusterModel, stateWords } from '../../observe/model/cluster-model.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
-import { type Held, heldWords } from '../../observe/systems/store/held.ts';
-import type { ReplicasView } from '../../observe/systems/store/replicas.ts';
-import type { RingView } from '../../observe/systems/store/ring.ts';
+import { changeWords, type Held } from '../../systems/key-value.ts';
+import type { ReplicasView } from '../../systems/store/replicas.ts';
+import type { RingView } from '../../systems/store/ring.ts';
 
 /** What matters about a node, in a few short lines that fit its circle. */
 export function nodeWords(model: ClusterModel, node: NodeView): string[] {
@@ -19,7 +19,7 @@ export function nodeWords(model: ClusterModel, node: NodeView): string[] {
       return [...state, ...heldLines(heldBy(view, node))];
     case 'replicas': {
       const held = heldBy(view, node);
-      const value = held.length === 1 ? [heldWords(held[0]!)] : [];
+      const value = held.length === 1 ? [changeWords(held[0]!)] : [];
       return [...value, ...(state.length > 0 ? state : roleWords(node))];
     }
     case 'chat': {
@@ -42,7 +42,7 @@ function heldBy({ nodes }: RingView | ReplicasView, { name }: NodeView): readonl
 function heldLines(held: readonly Held[]): string[] {
   const [first] = held;
   if (held.length > 2 || !first) return [`${held.length} keys`];
-  return held.length === 1 ? [heldWords(first), `version ${first.version}`] : held.map(({ key }) => key);
+  return held.length === 1 ? [changeWords(first), `version ${first.version}`] : held.map(({ key }) => key);
 }
 
 /** A node begins as a follower, and doesn't mention that. */

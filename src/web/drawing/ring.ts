@@ -1,7 +1,7 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import type { TimerView } from '../../observe/model/events.ts';
 import { isBroken, signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
+import type { TimerView } from '../../systems/system.ts';
 import { escapeHtml } from './escape-html.ts';
 import { type Leg, legsAt } from './legs.ts';
 import { nodeWords } from './node-words.ts';

@@ -1,4 +1,4 @@
-import type { ChatDetails } from '../../observe/systems/chat/chat.ts';
+import type { ChatDetails } from '../../systems/chat/rooms.ts';
 import { escapeHtml } from './escape-html.ts';
 
 /** How wide most messages are, px. */

@@ -1,4 +1,4 @@
-import type { Cell, SystemTable } from '../../observe/systems/system.ts';
+import type { Cell, SystemTable } from '../../systems/system.ts';
 import { escapeHtml } from './escape-html.ts';
 
 /** What matters in a system, as a table for a still picture. */

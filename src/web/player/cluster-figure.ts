@@ -2,6 +2,7 @@ import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { MakePlayback, Playback, PlaybackState } from '../../observe/playback/playback.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/epoch.ts';
+import { Protocol } from '../../systems/protocol.ts';
 import { latestLeader } from '../drawing/latest-leader.ts';
 import { stageSvg } from '../drawing/stage.ts';
 import { ClusterFaults } from '../widgets/cluster-faults.ts';
@@ -54,7 +55,8 @@ export class ClusterFigure {
       await this.player.goTo(Math.ceil(this.#run.now));
       return linkTo!(this.#run);
     };
-    this.#controls = new Controls(this.player, this.#run, linkTo && linkButton(makeLink, news));
+    const protocol = new Protocol(plan.about.system, plan.about.session);
+    this.#controls = new Controls(this.player, this.#run, protocol, linkTo && linkButton(makeLink, news));
     const act = (what: string, args?: string[]) => this.#act(what, args);
     const nodes = new NodeList(act);
     const faults = new ClusterFaults(act, { verify: false });

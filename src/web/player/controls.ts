@@ -1,4 +1,5 @@
 import type { PlaybackState } from '../../observe/playback/playback.ts';
+import type { Protocol } from '../../systems/protocol.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { Player, Speed } from './player.ts';
 import { TimeLine } from './time-slider.ts';
@@ -21,13 +22,13 @@ export class Controls {
   readonly #timeLine: TimeLine;
 
   /** @param link a button that copies a link to the moment */
-  constructor(player: Player, run: PlaybackState, link?: HTMLElement) {
+  constructor(player: Player, run: PlaybackState, protocol: Protocol, link?: HTMLElement) {
     this.#player = player;
     this.#run = run;
     this.#play = button('Run', () => (player.isPlaying ? void player.pause() : player.play()), {
       class: 'ui-main',
     });
-    this.#timeLine = new TimeLine((moment) => void player.goTo(moment));
+    this.#timeLine = new TimeLine(protocol, (moment) => void player.goTo(moment));
     const options = SPEEDS.map(([name]) => element('option', {}, name));
     const speed: HTMLSelectElement = element(
       'select',

@@ -1,6 +1,6 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import type { ChatDetails } from '../../observe/systems/chat/chat.ts';
-import { chatDetailsOf } from '../../observe/systems/systems.ts';
+import type { ChatDetails } from '../../systems/chat/rooms.ts';
+import { chatDetailsOf } from '../../systems/systems.ts';
 import { type PersonSign, personSign } from '../drawing/person-sign.ts';
 import { ROOM_LEGEND, roomHtml } from '../drawing/room.ts';
 import type { Act } from '../widgets/cluster-faults.ts';

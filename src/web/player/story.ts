@@ -55,7 +55,7 @@ async function planOf({ session, nodes, people, seed, settings }: FigureScript):
     links: findLinks(model).map(({ from, to }) => [from, to] as const),
     wired: true,
   };
-  return { seed, services, people: peopleIn(people, services), about, routine: lesson.routine ?? [] };
+  return { seed, services, people: peopleIn(people, services), about };
 }
 
 function chosen(model: ComposeModel, nodes: FigureScript['nodes']): ComposeModel {

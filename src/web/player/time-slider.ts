@@ -1,6 +1,6 @@
 import type { PlaybackState } from '../../observe/playback/playback.ts';
 import type { Action } from '../../observe/playback/playthrough.ts';
-import { clientWords } from '../../observe/systems/summary.ts';
+import type { Protocol } from '../../systems/protocol.ts';
 import { element, keyed } from '../widgets/dom.ts';
 
 /** The shortest time that the line shows, virtual ms. */
@@ -12,8 +12,11 @@ export class TimeLine {
   readonly #slider: HTMLInputElement;
   readonly #marks = element('ul', { 'aria-label': 'What happens' });
 
+  readonly #protocol: Protocol;
+
   /** @param goTo called with a moment, virtual ms */
-  constructor(goTo: (moment: number) => void) {
+  constructor(protocol: Protocol, goTo: (moment: number) => void) {
+    this.#protocol = protocol;
     const oninput = () => goTo(Number(this.#slider.value));
     this.#slider = element('input', { type: 'range', min: 0, 'aria-label': 'Time', oninput });
     this.body = element('div', { class: 'cluster-time' }, this.#slider, this.#marks);
@@ -27,22 +30,23 @@ export class TimeLine {
     keyed(
       this.#marks,
       actions,
-      (action) => `${actions.indexOf(action)} ${wordsOf(action)}`,
-      (action) => element('li', { title: wordsOf(action), 'data-do': action.do }, wordsOf(action)),
+      (action) => `${actions.indexOf(action)} ${this.#words(action)}`,
+      (action) => element('li', { title: this.#words(action), 'data-do': action.do }, this.#words(action)),
       (mark, { at }) => {
         mark.style.setProperty('--at', String(at / end));
         mark.dataset.ahead = String(at > now);
       },
     );
   }
-}
 
-/** `2.00 s: isolate node1`, or `2.10 s: POST roof=slate at node1`. */
-function wordsOf({ at, do: what, args }: Action): string {
-  const [node, method = '', path = '', body] = args;
-  const words: Record<string, string> = {
-    call: `${clientWords(method, path, body)} at ${node}`,
-    say: `${node} says "${args.slice(1).join(' ')}"`,
-  };
-  return `${(at / 1_000).toFixed(2)} s: ${words[what] ?? `${what} ${args.join(' ')}`}`;
+  /** `2.00 s: isolate node1`, or `2.10 s: POST roof=slate at node1`. */
+  #words({ at, do: what, args }: Action): string {
+    const [node, method = '', path = '', body = ''] = args;
+    const call = { method, path, body, status: null, response: null };
+    const words: Record<string, string> = {
+      call: `${this.#protocol.summarize(call, { evenIfRoutine: true }).request} at ${node}`,
+      say: `${node} says "${args.slice(1).join(' ')}"`,
+    };
+    return `${(at / 1_000).toFixed(2)} s: ${words[what] ?? `${what} ${args.join(' ')}`}`;
+  }
 }

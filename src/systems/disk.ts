@@ -1,7 +1,7 @@
-import { answerFromBroker } from './queue/disk.ts';
-import type { Leases } from './queue/leases.ts';
-import { answerFromRaft } from './raft/disk.ts';
+import { answerFromRaft } from './consensus/disk.ts';
 import { entriesOnDisk } from './store/disk.ts';
+import { answerFromBroker } from './workqueue/disk.ts';
+import type { Leases } from './workqueue/leases.ts';
 
 /** Whether a node writes to its disk before it responds. Then asking it would change the run. */
 export function needsDisk(path: string): boolean {

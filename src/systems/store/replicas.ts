@@ -1,5 +1,5 @@
+import type { Held } from '../key-value.ts';
 import { type Look, number, type Probe, type SystemTable } from '../system.ts';
-import type { Held } from './held.ts';
 
 /** Sessions 4 and 5: the leader, and how far behind each copy is. */
 export interface ReplicasView {

@@ -1,6 +1,6 @@
-import type { WireMessage } from '../../../stack/wire/protocol.ts';
-import { parsed } from '../../../verify/report/timeline.ts';
-import type { TimerView } from '../../model/events.ts';
+import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { parseBody } from '../message.ts';
+import type { TimerView } from '../system.ts';
 
 interface Lease {
   worker: string;
@@ -31,7 +31,7 @@ export class Leases {
   /** Call it with each message, once the broker has responded. */
   note({ path, response, respondedAt }: WireMessage): void {
     if (!/^\/(lease|task)/.test(path) || respondedAt === null) return;
-    const told = Object(parsed(response ?? '')) as Told;
+    const told = Object(parseBody(response ?? '')) as Told;
     const { id, status, worker } = told.task ?? told;
     if (!id || !status) return;
     const until = told.expiresAt ?? respondedAt + this.#leaseMs;

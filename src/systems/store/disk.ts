@@ -1,5 +1,5 @@
+import type { Held } from '../key-value.ts';
 import type { SystemView } from '../systems.ts';
-import type { Held } from './held.ts';
 
 /** What's in an entry, in either of the store's journals. */
 interface Entry {

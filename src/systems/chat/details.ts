@@ -1,8 +1,8 @@
-import type { Said, Screen } from '../../../simulator/browser/person.ts';
-import type { WireMessage } from '../../../stack/wire/protocol.ts';
-import { parsed } from '../../../verify/report/timeline.ts';
+import type { Said, Screen } from '../../simulator/browser/person.ts';
+import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { parseBody } from '../message.ts';
 import type { Asker } from '../system.ts';
-import type { ChatDetails, ChatView } from './chat.ts';
+import type { ChatDetails, ChatView } from './rooms.ts';
 
 /** How many of the latest deliveries can matter. */
 const LATEST = 20;
@@ -46,7 +46,7 @@ function earlyAt(server: string, last: number, sent: readonly WireMessage[]): nu
   const numbers = sent
     .filter(isDelivery)
     .slice(-LATEST)
-    .flatMap(({ body }) => (Object(parsed(body)) as { messages?: Said[] }).messages ?? [])
+    .flatMap(({ body }) => (Object(parseBody(body)) as { messages?: Said[] }).messages ?? [])
     .map(({ sequenceNumber }) => sequenceNumber);
   return numbers.filter((number) => number > last);
 }

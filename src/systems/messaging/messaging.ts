@@ -1,6 +1,41 @@
-import type { Look, Probe, SystemTable } from '../system.ts';
+import {
+  type Fields,
+  type ParsedMessage,
+  plainSummary,
+  resultWords,
+  type Summary,
+  words,
+} from '../message.ts';
+import type { Look, Probe, System, SystemTable } from '../system.ts';
 
-/** Session 1. Numbers are absent if the node doesn't respond. */
+/** Session 1: nodes that send each other messages until they're acknowledged. */
+export const messaging = {
+  routineTopics: () => [],
+  isRoutine: () => false,
+  summarize,
+  probe: () => new MessagesProbe(),
+  table: messagesTable,
+} satisfies System<MessagesView>;
+
+/** `add 1 to node2` from a client, and `add 1, id 9a61` between nodes. All copies of a message have the same id. */
+function summarize(message: ParsedMessage): Summary {
+  const { path, request, response } = message;
+  const content = contentOf(request);
+  const reply = words`counter ${response.reply?.counter}`;
+  if (path === '/send')
+    return { request: content && words`${content} to ${request.to}`, response: resultWords(message, reply) };
+  if (path !== '/message') return plainSummary(message);
+  return {
+    request: content && words`${content}, id ${request.id?.toString().slice(0, 4)}`,
+    response: response.error ?? reply,
+  };
+}
+
+function contentOf({ type, data }: Fields): string {
+  return type === 'add' ? words`add ${data?.n}` : words`${type}`;
+}
+
+/** Numbers are absent if the node doesn't respond. */
 export interface MessagesView {
   kind: 'messages';
   nodes: { name: string; handled?: number; counter?: number; last?: string }[];
@@ -35,7 +70,7 @@ export class MessagesProbe implements Probe<MessagesView> {
   }
 }
 
-export function messagesTable({ nodes }: MessagesView): SystemTable {
+function messagesTable({ nodes }: MessagesView): SystemTable {
   return {
     title: 'Messages handled',
     heads: ['Node', 'Handled', 'Counter', 'Last'],

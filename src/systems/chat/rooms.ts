@@ -1,4 +1,4 @@
-import type { Said, Screen } from '../../../simulator/browser/person.ts';
+import type { Said, Screen } from '../../simulator/browser/person.ts';
 import { type Look, type Probe, responding, type SystemTable } from '../system.ts';
 
 /** Sessions 6 and 7. */

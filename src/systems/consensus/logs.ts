@@ -1,3 +1,4 @@
+import { changeWords } from '../key-value.ts';
 import { type Asker, type Look, number, type Probe, type SystemTable } from '../system.ts';
 
 /** Sessions 8 to 10. A node that doesn't respond has only its name. */
@@ -64,19 +65,11 @@ export class RaftProbe implements Probe<RaftView> {
     const entries = told.map(({ index, term, command }, at) => ({
       index: index ?? from + at,
       term: Number(term),
-      ...(command != null && { command: commandWords(command) }),
+      ...(command != null && { command: changeWords(command) }),
     }));
     this.#logs.set(name, { state, entries });
     return entries;
   }
-}
-
-/** `roof=slate`: what a client's command changes. */
-export function commandWords(command: unknown): string {
-  const { op, key, value } = Object(command) as { op?: string; key?: string; value?: unknown };
-  if (op === 'delete') return `${key} deleted`;
-  const text = typeof value === 'string' ? value : JSON.stringify(value);
-  return `${key}${op === 'append' ? '+=' : '='}${text}`;
 }
 
 /** How many entries of each log fit beside the other columns. */

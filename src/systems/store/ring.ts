@@ -1,5 +1,5 @@
+import type { Held } from '../key-value.ts';
 import { type Look, number, type Probe, type RingPoint, responding, type SystemTable } from '../system.ts';
-import type { Held } from './held.ts';
 
 /** Session 3: the ring, and what each node stores. */
 export interface RingView {

@@ -1,4 +1,49 @@
-import type { NodeView } from '../model/node-view.ts';
+import type { ParsedMessage, Summary } from './message.ts';
+
+/** Everything that dsc knows about one of the course's systems. */
+export interface System<View = unknown> {
+  /**
+   * The topics that a session's timelines leave out, because they come up all the time. A topic is a message's `type`
+   * (`Heartbeat`), a request without one (`GET /health`), or a traced event with the type of its message.
+   */
+  routineTopics(session: number): readonly string[];
+  /** Whether nodes send such messages all the time, even if nothing is going on. `routineTopics` count, too. */
+  isRoutine(message: ParsedMessage): boolean;
+  /** Whether a picture puts words on this routine message. By default, it doesn't. */
+  deservesWords?(message: ParsedMessage): boolean;
+  /** May throw if a field has the wrong type, so call it through `Protocol`. */
+  summarize(message: ParsedMessage): Summary;
+  probe(session: number): Probe<View>;
+  table(view: View): SystemTable;
+}
+
+/** What's known about a node without asking it more than `GET /health`. */
+export interface NodeState {
+  name: string;
+  status: 'running' | 'paused' | 'exited' | 'absent';
+  /** Whether the node just responded to GET /health; false unless it's running. */
+  responds: boolean;
+  /** From /health; absent if it doesn't say. */
+  role?: string;
+  term?: number;
+}
+
+/** Something that will happen to a node unless a message comes first. */
+export interface TimerView {
+  node: string;
+  /** When it will fire, epoch ms. */
+  at: number;
+  /** The longest that such a timer can take, ms. */
+  maxMs: number;
+}
+
+/** A sentence of a figure's story. */
+export interface Note {
+  /** Epoch ms. */
+  at: number;
+  node: string;
+  text: string;
+}
 
 /** Asks nodes about themselves. */
 export interface Asker {
@@ -12,7 +57,7 @@ export interface Asker {
 
 /** What a probe starts from: the current state of the nodes. */
 export interface Look {
-  nodes: readonly NodeView[];
+  nodes: readonly NodeState[];
   /** What /health said, by node. */
   health: ReadonlyMap<string, Record<string, unknown>>;
   asker: Asker;

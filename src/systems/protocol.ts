@@ -1,0 +1,42 @@
+import { type Message, type ParsedMessage, parseMessage, type Summary } from './message.ts';
+import type { System } from './system.ts';
+import { systemNamed } from './systems.ts';
+
+const NOTHING: Summary = { request: '', response: '' };
+
+/** Reads the messages of a session. They can come from a learner's nodes, so no message makes it throw. */
+export class Protocol {
+  /** The topics that timelines leave out. See `System.routineTopics`. */
+  readonly routineTopics: readonly string[];
+  readonly #system: System;
+
+  /** @param system see `Lesson.system` */
+  constructor(system: string, session: number) {
+    this.#system = systemNamed(system);
+    this.routineTopics = this.#system.routineTopics(session);
+  }
+
+  /** Whether nodes send such messages all the time, even if nothing is going on. */
+  isRoutine(message: Message): boolean {
+    return this.#isRoutine(parseMessage(message));
+  }
+
+  /** What a message and its response say, in a word or two for a picture. Most routine messages get no words. */
+  summarize(message: Message, { evenIfRoutine = false } = {}): Summary {
+    const parsed = parseMessage(message);
+    const isQuiet = !evenIfRoutine && this.#isRoutine(parsed) && !this.#system.deservesWords?.(parsed);
+    if (isQuiet) return NOTHING;
+    try {
+      return this.#system.summarize(parsed);
+    } catch {
+      // A field has a type that the protocol doesn't allow.
+      return NOTHING;
+    }
+  }
+
+  #isRoutine(message: ParsedMessage): boolean {
+    const { method, path, request } = message;
+    const topic = typeof request.type === 'string' ? request.type : `${method} ${path}`;
+    return this.routineTopics.includes(topic) || this.#system.isRoutine(message);
+  }
+}

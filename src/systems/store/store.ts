@@ -1,0 +1,61 @@
+import { changeWords, clientSummary, type Held } from '../key-value.ts';
+import { lastSegment, type ParsedMessage, resultWords, type Summary, words } from '../message.ts';
+import { isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
+import type { System } from '../system.ts';
+import { ReplicasProbe, type ReplicasView, replicasTable } from './replicas.ts';
+import { RingProbe, type RingView, ringTable } from './ring.ts';
+
+/** From this session on, the store has a leader and replicas. */
+const REPLICATED_SINCE = 4;
+
+/** From this session on, the store's nodes respond to `GET /_lag`. */
+const LAG_SINCE = 5;
+
+/** Requests of nodes that keep comparing their data. */
+const COMPARING = /^\/_replica\/(sums|stamps)/;
+
+/** Sessions 3 to 5: a key-value store, first partitioned over a ring, and then replicated by a leader. */
+export const store = {
+  routineTopics: (session) =>
+    session < REPLICATED_SINCE ? [] : ['GET /health', 'Heartbeat', 'timeout POST /_rpc'],
+  isRoutine: (message) => isHeartbeat(message) || COMPARING.test(message.path),
+  deservesWords: isRefused,
+  summarize(message) {
+    if (message.path.startsWith('/_replica/')) return replicaSummary(message);
+    if (message.path === '/_ring') return ringSummary(message);
+    return peerSummary(message) ?? clientSummary(message);
+  },
+  probe: (session) =>
+    session < REPLICATED_SINCE ? new RingProbe() : new ReplicasProbe(session >= LAG_SINCE),
+  table: (view) => (view.kind === 'ring' ? ringTable(view) : replicasTable(view)),
+} satisfies System<RingView | ReplicasView>;
+
+/** What the nodes of session 3 say to each other: `POST /_replica/write`. */
+function replicaSummary({ path, request, response }: ParsedMessage): Summary {
+  const { key, entry, entries, step } = request;
+  const refused = response.error as string | undefined;
+  switch (lastSegment(path)) {
+    case 'read':
+      return {
+        request: words`${key}?`,
+        response: refused ?? (response.entry ? changeWords(response.entry) : 'nothing'),
+      };
+    case 'write':
+      return { request: changeWords(entry), response: refused ?? 'stored' };
+    case 'copy':
+      return { request: (entries as Held[]).map(({ key }) => key).join(', '), response: refused ?? 'stored' };
+    case 'ring':
+      return { request: words`ring: ${step}`, response: refused ?? 'ok' };
+    default:
+      return { request: '', response: '' };
+  }
+}
+
+/** `ring node1 node2`: how a client changes the ring. */
+function ringSummary(message: ParsedMessage): Summary {
+  const { nodes = [] } = message.request;
+  return {
+    request: `ring ${nodes.join(' ')}`,
+    response: resultWords(message, words`${message.response.moved} moved`),
+  };
+}
