@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { pythonEnvironment } from '../src/machine/python.ts';
-import { until } from '../src/machine/until.ts';
+import { until } from '../src/machine/wait.ts';
 import { freePorts } from '../src/stack/ports.ts';
 import { cpuMs } from './cpu.ts';
 import { median } from './median.ts';

@@ -13,7 +13,7 @@ import { codeVariable, portVariable } from '../src/course/workspace/compose-fold
 import { updateProgress } from '../src/course/workspace/progress.ts';
 import { createWorkspace, stateFolder } from '../src/course/workspace/workspace.ts';
 import { packagePath } from '../src/machine/package-root.ts';
-import { until } from '../src/machine/until.ts';
+import { until } from '../src/machine/wait.ts';
 import { ProcessRuntime } from '../src/stack/process/runtime.ts';
 import { Stack } from '../src/stack/stack.ts';
 import { seededRandom } from '../src/stack/wire/random.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Agent } from 'undici';
 import { encode, Gateway } from '../accuracy/etcd/gateway.ts';
 import { pythonEnvironment } from '../src/machine/python.ts';
-import { until } from '../src/machine/until.ts';
+import { until } from '../src/machine/wait.ts';
 import { freePorts } from '../src/stack/ports.ts';
 import { cpuMs } from './cpu.ts';
 

@@ -3,7 +3,7 @@ import { mkdtemp, open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
-import { until } from '../src/machine/until.ts';
+import { until } from '../src/machine/wait.ts';
 import { median } from './median.ts';
 import { Cluster, type System, systemsToMeasure } from './raft-clusters.ts';
 

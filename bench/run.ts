@@ -10,7 +10,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { cpus, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../src/machine/package-root.ts';
-import { until } from '../src/machine/until.ts';
+import { until } from '../src/machine/wait.ts';
 import { findEngine } from '../src/stack/docker/engine.ts';
 import { median } from './median.ts';
 import { DSC, inWorkspace, timed } from './workspace.ts';

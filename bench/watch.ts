@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
 import type { Language } from '../src/course/lessons/languages.ts';
 import { exerciseFile } from '../src/course/lessons/languages.ts';
-import { until } from '../src/machine/until.ts';
+import { until } from '../src/machine/wait.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { median } from './median.ts';
 import { eachSession, seconds, table } from './sessions.ts';

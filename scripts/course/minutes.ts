@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { measureMinutes } from '../../src/book/pages/minutes.ts';
 import { readSources } from '../../src/book/pages/sources.ts';
 import type { Chapter } from '../../src/course/lessons/chapter.ts';
+import { type Activity, SESSION_PLAN } from '../../src/course/lessons/lesson.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
-import { type Activity, SESSION_PLAN } from '../../src/course/lessons/session-plan.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { problemAt } from './problem-at.ts';
 

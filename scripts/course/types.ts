@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';
 import { editorFiles } from '../../src/course/workspace/editor-files.ts';
-import { writeTree } from '../../src/machine/files/write-tree.ts';
+import { writeTree } from '../../src/machine/files/files.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { problemAt } from './problem-at.ts';
 import type { Starter } from './starters.ts';

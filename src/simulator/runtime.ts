@@ -5,7 +5,7 @@ import type { ListenAddress, LogLine, LogOptions, NodeState, Placement, Runtime 
 import { Network } from '../stack/wire/network.ts';
 import type { WireMessage } from '../stack/wire/protocol.ts';
 import { createProxy } from '../stack/wire/proxy.ts';
-import { EPOCH } from './world/epoch.ts';
+import { EPOCH } from './world/clock.ts';
 import type { SimulatedProcess } from './world/process.ts';
 import type { World } from './world/world.ts';
 

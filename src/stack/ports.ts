@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { connect } from 'node:net';
-import { until } from '../machine/until.ts';
 import { UserError } from '../machine/user-error.ts';
+import { until } from '../machine/wait.ts';
 import type { Service } from './compose/model.ts';
 import { reservedPorts } from './registry.ts';
 import type { NodeState, Placement } from './runtime.ts';

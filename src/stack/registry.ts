@@ -4,9 +4,8 @@ import { uptime } from 'node:os';
 import { basename, join } from 'node:path';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
 import { cacheFolder, cacheFolders } from '../machine/files/cache-folder.ts';
-import { folderIdentity } from '../machine/files/folder-identity.ts';
-import { readJson } from '../machine/files/json-file.ts';
-import { until } from '../machine/until.ts';
+import { folderIdentity, readJson } from '../machine/files/files.ts';
+import { until } from '../machine/wait.ts';
 import type { Placement, RuntimeName } from './runtime.ts';
 
 /** How long to wait for a damaged entry to be corrected, in ms. */

@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { cacheFolder } from '../machine/files/cache-folder.ts';
-import { folderIdentity } from '../machine/files/folder-identity.ts';
+import { folderIdentity } from '../machine/files/files.ts';
 import { UserError } from '../machine/user-error.ts';
 import type { Engine, NoEngine } from './docker/engine.ts';
 import { isInPlace, type RegisteredStack, registeredStacks, unregisterStack } from './registry.ts';

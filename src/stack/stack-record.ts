@@ -1,7 +1,6 @@
 import { join, relative, resolve } from 'node:path';
 import { atomicWrite, PRIVATE } from '../machine/files/atomic-write.ts';
-import { folderIdentity } from '../machine/files/folder-identity.ts';
-import { readJson } from '../machine/files/json-file.ts';
+import { folderIdentity, readJson } from '../machine/files/files.ts';
 import type { ComposeModel } from './compose/model.ts';
 import type { Placement, RuntimeName } from './runtime.ts';
 

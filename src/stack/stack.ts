@@ -10,7 +10,6 @@ import { PassingLedger } from './faults/ledger.ts';
 import { LedgerFile } from './faults/ledger-file.ts';
 import { askHealth } from './health.ts';
 import { findLinks, throughTheWire } from './links.ts';
-import { type Output, outputFromNow } from './output.ts';
 import { portIsLost } from './ports.ts';
 import { registerStack, unregisterStack } from './registry.ts';
 import { removeRecords, removeRemains } from './remove-stacks.ts';
@@ -24,6 +23,7 @@ import type {
   Runtime,
   RuntimeName,
 } from './runtime.ts';
+import { type Output, outputFromNow } from './runtime.ts';
 import { readStackRecord, type StackRecord, writeStackRecord } from './stack-record.ts';
 import { type CodeError, findCodeError } from './startup/code-error.ts';
 import type { StartingNode } from './startup/explain-failure.ts';

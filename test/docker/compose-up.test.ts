@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { findObserved } from '../../src/cli/session/session-target.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { observe } from '../../src/observe/live/observe.ts';
 import { ClusterModel } from '../../src/observe/model/cluster-model.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../support/dsc.ts';

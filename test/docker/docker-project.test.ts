@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { readCompose } from '../../src/stack/compose/read-compose.ts';
 import { DockerRuntime } from '../../src/stack/docker/runtime.ts';
 import { httpRequest } from '../../src/stack/http.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { execa } from 'execa';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { DockerRuntime } from '../../src/stack/docker/runtime.ts';
 import { httpRequest } from '../../src/stack/http.ts';
 import type { LogLine } from '../../src/stack/runtime.ts';

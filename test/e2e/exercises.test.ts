@@ -6,8 +6,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { availableSessions } from '../../src/course/lessons/sessions.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { sleep as pause } from '../../src/machine/sleep.ts';
-import { until } from '../../src/machine/until.ts';
+import { sleep as pause, until } from '../../src/machine/wait.ts';
 import { loadExperiments } from '../../src/verify/load-checks.ts';
 import { dsc, json, type Run, TEST_ENVIRONMENT } from '../support/dsc.ts';
 

@@ -4,7 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { deriveTree, solutionFiles } from '../../src/course/derive/derive-tree.ts';
 import { readExerciseTexts } from '../../src/course/derive/exercise-texts.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';
-import { writeTree } from '../../src/machine/files/write-tree.ts';
+import { writeTree } from '../../src/machine/files/files.ts';
 import { lessonsPath } from '../../src/machine/package-root.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { Workers } from '../../src/verify/pool/workers.ts';

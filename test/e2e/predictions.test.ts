@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { availableSessions } from '../../src/course/lessons/sessions.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { dsc, json } from '../support/dsc.ts';
 
 /** For each session, faults, and what dsc has to measure while they last. */

@@ -10,7 +10,7 @@ import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { LANGUAGES, parseLanguages } from '../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { pythonEnvironment } from '../../src/machine/python.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { freePorts } from '../../src/stack/ports.ts';
 import { createSessionStack } from '../../src/stack/session-stack.ts';
 import type { Stack } from '../../src/stack/stack.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { type Engine, findEngine } from '../../src/stack/docker/engine.ts';
 import { removeOldImages } from '../../src/stack/docker/remove.ts';
 import { dsc, json } from '../support/dsc.ts';

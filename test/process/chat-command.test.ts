@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
-import { writeTree } from '../../src/machine/files/write-tree.ts';
+import { writeTree } from '../../src/machine/files/files.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../support/dsc.ts';
 
 const WITHIN_MS = 30_000;

@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../support/dsc.ts';
 
 const WITHIN = 30_000;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../support/dsc.ts';
 import { foreignProgram } from '../support/foreign-program.ts';
 import { processesBelow } from '../support/processes-below.ts';

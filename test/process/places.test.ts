@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { cp, readFile, rename, rm, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { dsc, json } from '../support/dsc.ts';
 import { filesBelow } from '../support/files-below.ts';
 import { processesBelow } from '../support/processes-below.ts';

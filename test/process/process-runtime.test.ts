@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { identify, processState } from '../../src/machine/processes/processes.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { readCompose } from '../../src/stack/compose/read-compose.ts';
 import { findLinks } from '../../src/stack/links.ts';
 import { portIsFree } from '../../src/stack/ports.ts';

@@ -8,10 +8,10 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import WebSocket from 'ws';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import { LANGUAGES, type Language } from '../../src/course/lessons/languages.ts';
-import { writeTree } from '../../src/machine/files/write-tree.ts';
+import { writeTree } from '../../src/machine/files/files.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../src/machine/python.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { httpRequest } from '../../src/stack/http.ts';
 
 let directory: string;

@@ -6,7 +6,7 @@ import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { composeFile } from '../../src/course/workspace/compose-folder.ts';
 import { createWorkspace } from '../../src/course/workspace/workspace.ts';
-import { writeTree } from '../../src/machine/files/write-tree.ts';
+import { writeTree } from '../../src/machine/files/files.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { modelAt } from '../../src/observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../src/observe/model/events.ts';
 import type { NodeView } from '../../src/observe/model/node-view.ts';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { WireClient } from '../../src/stack/wire/client.ts';
 import type { Trap, WireMessage } from '../../src/stack/wire/protocol.ts';
 import {

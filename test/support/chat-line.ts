@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 
 const WITHIN_MS = 20_000;
 

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { runOf } from '../../src/book/clusters/run.ts';
+import { runOf } from '../../src/book/clusters/engine.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
 import { parseFigureScript } from '../../src/web/player/figure-script.ts';

@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { execa } from 'execa';
 import { onTestFinished } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { TEST_ENVIRONMENT } from './dsc.ts';
 
 const WITHIN_MS = 60_000;

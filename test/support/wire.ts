@@ -4,10 +4,9 @@ import { createServer, request } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { WireClient } from '../../src/stack/wire/client.ts';
-import type { WireConfig } from '../../src/stack/wire/config.ts';
-import type { WireMessage } from '../../src/stack/wire/protocol.ts';
+import type { WireConfig, WireMessage } from '../../src/stack/wire/protocol.ts';
 
 const PROGRAM = fileURLToPath(new URL('../../src/stack/wire/main.ts', import.meta.url));
 const TOKEN = 'the right token';

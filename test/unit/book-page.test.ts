@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { mask, parseTranscript, shownText, writeTranscript } from '../../src/book/directives/transcript.ts';
-import { checkFence } from '../../src/book/pages/fences.ts';
+import { checkFence } from '../../src/book/mdbook/finish-page.ts';
 import { anchorsOf, checkLink, linksOf } from '../../src/book/pages/links.ts';
 import { piecesOf } from '../../src/book/pages/page.ts';
 

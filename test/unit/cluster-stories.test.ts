@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
-import { EPOCH } from '../../src/simulator/world/epoch.ts';
+import { EPOCH } from '../../src/simulator/world/clock.ts';
 import type { RaftView } from '../../src/systems/consensus/logs.ts';
 import type { RingView } from '../../src/systems/store/ring.ts';
 import { nodeWords } from '../../src/web/drawing/node-words.ts';

@@ -13,7 +13,7 @@ import { type ExerciseTexts, readExerciseTexts } from '../../src/course/derive/e
 import { dropUnusedImports } from '../../src/course/derive/imports.ts';
 import { inLanguage, stubLines } from '../../src/course/derive/stub.ts';
 import { LANGUAGES } from '../../src/course/lessons/languages.ts';
-import { writeTree } from '../../src/machine/files/write-tree.ts';
+import { writeTree } from '../../src/machine/files/files.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const SOURCE = `import { b, c } from './b.ts';

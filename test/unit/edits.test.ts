@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Edits } from '../../src/cli/verify/edits.ts';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
-import { writeTree } from '../../src/machine/files/write-tree.ts';
+import { writeTree } from '../../src/machine/files/files.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

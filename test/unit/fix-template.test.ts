@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fixTemplate } from '../../src/book/mdbook/fix-template.ts';
-import { writeTree } from '../../src/machine/files/write-tree.ts';
+import { writeTree } from '../../src/machine/files/files.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 test('a book that mdBook built on Windows finds its fonts', async () => {

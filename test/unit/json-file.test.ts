@@ -5,7 +5,7 @@ import { recordedServer, recordServer } from '../../src/book/server/served-book.
 import { readResults } from '../../src/cli/verify/saved-results.ts';
 import { stateFolder } from '../../src/course/workspace/workspace.ts';
 import { cacheFolder } from '../../src/machine/files/cache-folder.ts';
-import { readJson } from '../../src/machine/files/json-file.ts';
+import { readJson } from '../../src/machine/files/files.ts';
 import { withLock } from '../../src/machine/files/lock.ts';
 import { readRunFile, runFile, runsFolder } from '../../src/observe/recording/run-file.ts';
 import { listRuns } from '../../src/observe/recording/runs.ts';

@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { webSocketOf } from '../../src/simulator/browser/client-web-socket.ts';
-import * as small from '../../src/simulator/browser/modules/ws.ts';
+import * as small from '../../src/simulator/browser/server-web-socket.ts';
 import { WEB_SOCKETS } from '../../src/simulator/browser/server-web-socket.ts';
 import { builtInsOf } from '../../src/simulator/world/built-ins.ts';
 import { SimulatedProcess } from '../../src/simulator/world/process.ts';

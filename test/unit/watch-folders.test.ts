@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { watchFolders } from '../../src/cli/verify/watch-folders.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { until } from '../../src/machine/until.ts';
+import { until } from '../../src/machine/wait.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const WITHIN = { withinMs: 5_000 };

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { packagePath } from '../../machine/package-root.ts';
-import { inlineHtml } from '../../web/drawing/inline.ts';
+import { inlineHtml } from '../../web/drawing/figure.ts';
 import { type FigureScript, parseFigureScript } from '../../web/player/figure-script.ts';
 import { storyOf } from '../../web/player/story.ts';
 import type { Directive, Use } from '../directives/directive.ts';

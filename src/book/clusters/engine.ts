@@ -4,10 +4,11 @@ import { Script } from 'node:vm';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
-import { removeFolder } from '../../machine/files/files.ts';
-import { writeTree } from '../../machine/files/write-tree.ts';
-import { moduleExtension } from '../../machine/package-root.ts';
+import { removeFolder, writeTree } from '../../machine/files/files.ts';
+import { moduleExtension, packagePath } from '../../machine/package-root.ts';
+import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { buildPageProgram, FOR_PAGES } from '../../simulator/browser/bundle.ts';
+import type { Story } from '../../web/player/story.ts';
 
 /** The code that simulates clusters in pages, as an expression: the module `observe/playback/cluster-run.ts`. */
 export async function engineForPages(): Promise<string> {
@@ -49,4 +50,39 @@ async function programForPages(system: string, write: (folder: string) => Promis
   } finally {
     await removeFolder(folder);
   }
+}
+
+/** Loaded once, because a book has many clusters. */
+let engine: Promise<string> | undefined;
+const programs = new Map<number, Promise<string>>();
+
+/** Runs a story's cluster in this process, in the same way as a page does. */
+export async function runOf({ plan, actions }: Pick<Story, 'plan' | 'actions'>): Promise<ClusterRun> {
+  const { session } = plan.about;
+  engine ??= engineForPages();
+  const program = programs.get(session) ?? solutionForPages(session);
+  programs.set(session, program);
+  const module = evaluate<typeof import('../../observe/playback/cluster-run.ts')>(await engine);
+  return new module.ClusterRun(evaluate(await program), plan, actions);
+}
+
+/** What pages with clusters load, by file name. @param sessions whose nodes they run */
+export async function clusterScripts(sessions: readonly number[]): Promise<Map<string, string>> {
+  const { build } = await import('esbuild');
+  const bundle = async (file: string, globalName = 'dscClusters') => {
+    const entryPoints = [packagePath('src/web/player', file)];
+    const { outputFiles } = await build({ ...FOR_PAGES, entryPoints, globalName });
+    return outputFiles[0]!.text;
+  };
+  const files = new Map([
+    ['figure.js', await bundle('main.ts')],
+    ['figure.css', await bundle('figure.css')],
+    // Only needed for the reader's own code, so the published book never loads it.
+    ['worker.js', await bundle('worker.ts', 'dscWorker')],
+  ]);
+  for (const session of sessions) {
+    const program = await solutionForPages(session);
+    files.set(`session-${session}.js`, `(globalThis.dscPrograms??={})[${session}]=${program};`);
+  }
+  return files;
 }

@@ -1,8 +1,10 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { signOf } from '../../observe/model/node-sign.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
-import { EPOCH } from '../../simulator/world/epoch.ts';
+import { EPOCH } from '../../simulator/world/clock.ts';
+import type { Cell, SystemTable } from '../../systems/system.ts';
 import { chatDetailsOf, systemTable } from '../../systems/systems.ts';
+import { escapeHtml } from '../../web/drawing/escape-html.ts';
 import { hashRingHtml } from '../../web/drawing/hash-ring.ts';
 import { LOG_LEGEND } from '../../web/drawing/log.ts';
 import { logsIn } from '../../web/drawing/logs-in.ts';
@@ -10,11 +12,10 @@ import { nodeWords } from '../../web/drawing/node-words.ts';
 import { personSign } from '../../web/drawing/person-sign.ts';
 import { ROOM_LEGEND } from '../../web/drawing/room.ts';
 import { stageSvg } from '../../web/drawing/stage.ts';
-import { tableHtml } from '../../web/drawing/table.ts';
 import type { FigureScript } from '../../web/player/figure-script.ts';
 import type { Story } from '../../web/player/story.ts';
 import { fence } from '../directives/code.ts';
-import { runOf } from './run.ts';
+import { runOf } from './engine.ts';
 
 /** The story's most important moment, for readers who can't watch it: as HTML, and as text for the terminal. */
 export async function pictureOf(
@@ -71,4 +72,19 @@ function rows(model: ClusterModel): string[] {
 
 function row(name: string, state: readonly string[], entries: readonly string[]): string {
   return [name.padEnd(8), state.join(', ').padEnd(26), ...entries].join('  ').trimEnd();
+}
+
+/** What matters in a system, as a table for a still picture. */
+function tableHtml({ heads, rows }: SystemTable): string {
+  const head = heads.map((name) => `<th scope="col">${escapeHtml(name)}</th>`);
+  const lines = rows.map(([name, ...cells]) => {
+    const rest = cells.map((cell) => `<td>${escapeHtml(cellText(cell))}</td>`);
+    return `<tr><th scope="row">${escapeHtml(cellText(name))}</th>${rest.join('')}</tr>`;
+  });
+  return `<table class="cluster-table"><thead><tr>${head.join('')}</tr></thead><tbody>${lines.join('')}</tbody></table>`;
+}
+
+/** A cell as text. If it's a list, its items are separated by commas. */
+function cellText(cell: Cell): string {
+  return Array.isArray(cell) ? cell.map(({ text }) => text).join(', ') : String(cell ?? '');
 }

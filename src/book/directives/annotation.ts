@@ -1,5 +1,5 @@
 import type { Language } from '../../course/lessons/languages.ts';
-import { inlineHtml } from '../../web/drawing/inline.ts';
+import { inlineHtml } from '../../web/drawing/figure.ts';
 import { fence, folded, howToSeeSolution, languageTabs, regionIn } from './code.ts';
 import { codeBlock } from './code-block.ts';
 import { chapterOf, type Directive, type Use } from './directive.ts';

@@ -1,7 +1,7 @@
 import type { CodeRegion } from '../../course/derive/derive-tree.ts';
 import { chapterNumber } from '../../course/lessons/chapter.ts';
 import { LANGUAGE_NAMES, LANGUAGES, type Language } from '../../course/lessons/languages.ts';
-import { inlineHtml } from '../../web/drawing/inline.ts';
+import { inlineHtml } from '../../web/drawing/figure.ts';
 import { codeBlock } from './code-block.ts';
 import type { Directive, Use } from './directive.ts';
 

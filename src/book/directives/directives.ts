@@ -1,4 +1,4 @@
-import { inlineHtml } from '../../web/drawing/inline.ts';
+import { inlineHtml } from '../../web/drawing/figure.ts';
 import { cluster } from '../clusters/cluster.ts';
 import { course } from '../figures/course.ts';
 import { logs } from '../figures/logs.ts';

@@ -1,7 +1,7 @@
 import { chapterNumber, type Option, type Question } from '../../course/lessons/chapter.ts';
 import { optionLetter } from '../../course/lessons/quiz.ts';
 import { escapeHtml } from '../../web/drawing/escape-html.ts';
-import { inlineHtml } from '../../web/drawing/inline.ts';
+import { inlineHtml } from '../../web/drawing/figure.ts';
 import { chapterOf, type Directive, type Use } from './directive.ts';
 import { fileOf } from './transcript.ts';
 

@@ -1,6 +1,6 @@
 import { type Chapter, chapterNumber } from '../../course/lessons/chapter.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { type Activity, SESSION_PLAN } from '../../course/lessons/session-plan.ts';
+import { type Activity, SESSION_PLAN } from '../../course/lessons/lesson.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { Directive, Use } from './directive.ts';
 

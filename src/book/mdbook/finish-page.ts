@@ -1,11 +1,17 @@
 import type { Problem } from '../../course/lessons/problem.ts';
 import { checkDiagrams } from '../directives/diagram-syntax.ts';
-import { checkFence } from '../pages/fences.ts';
 import { anchorsOf, type Link, linksOf } from '../pages/links.ts';
 import { type DirectivePiece, type Fence, type Piece, piecesOf } from '../pages/page.ts';
 import { isDiagram, renderPage } from '../pages/render-page.ts';
 import type { Sources } from '../pages/sources.ts';
 import type { BuildCache } from './build-cache.ts';
+
+/**
+ * Languages of fenced blocks that authors write by hand. Code from the solutions is included with `{{#code}}`
+ * instead.
+ */
+const PLAIN = ['text', 'json', 'yaml', 'bash', 'console', 'dockerfile', 'http'];
+const FRAGMENT = /^(typescript|python),fragment$/;
 
 export interface PageSource {
   /** Below `src/`. */
@@ -103,4 +109,20 @@ function check(piece: Exclude<Piece, DirectivePiece>, report: Report): void {
   if (piece.kind === 'fence' && !isDiagram(piece)) checkFence(piece, reportInside);
   const left = piece.text.split('\n').findIndex((line) => line.includes('{{#'));
   if (left !== -1) reportInside('a directive must be on a line of its own, outside code', left);
+}
+
+/** @param report called for each problem, with its line in the fence (0 is the opening line) */
+export function checkFence(
+  { info, code }: { info: string; code: string },
+  report: (message: string, line: number) => void,
+): void {
+  if (info === 'typescript' || info === 'python') {
+    report('show code from the solutions with {{#code}}, or mark deliberately wrong code as ",fragment"', 0);
+  } else if (!PLAIN.includes(info) && !FRAGMENT.test(info)) {
+    report(`a block can't be "${info}", only ${PLAIN.join(', ')}, or mermaid`, 0);
+  }
+  if (info !== 'console') return;
+  const output = code.split('\n').findIndex((line) => line.trim() !== '' && !line.startsWith('$ '));
+  if (output === -1) return;
+  report('output that nobody checks: make it a transcript (book/transcripts/), or a text block', output + 1);
 }

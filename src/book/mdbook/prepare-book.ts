@@ -109,7 +109,7 @@ async function provideClusters(
   const sessions = [...new Set(pages.flatMap(({ clusters }) => clusters))].sort((one, other) => one - other);
   if (sessions.length === 0) return;
   const scripts = await cache.get('cluster scripts', JSON.stringify([sourcesHash, sessions]), async () => {
-    const { clusterScripts } = await import('../clusters/scripts.ts');
+    const { clusterScripts } = await import('../clusters/engine.ts');
     return clusterScripts(sessions);
   });
   mkdirSync(folder, { recursive: true });

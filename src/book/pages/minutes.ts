@@ -1,5 +1,5 @@
 import type { Chapter } from '../../course/lessons/chapter.ts';
-import type { Activity } from '../../course/lessons/session-plan.ts';
+import type { Activity } from '../../course/lessons/lesson.ts';
 import { isBackground, regionLines } from '../directives/code.ts';
 import { shownText } from '../directives/transcript.ts';
 import { sectionKind, withoutFolded } from './callouts.ts';

@@ -1,5 +1,5 @@
 import { type Chapter, chapterNumber } from '../../course/lessons/chapter.ts';
-import { SESSION_PLAN } from '../../course/lessons/session-plan.ts';
+import { SESSION_PLAN } from '../../course/lessons/lesson.ts';
 import { escapeHtml } from '../../web/drawing/escape-html.ts';
 import { minutesOf } from '../directives/schedule.ts';
 import type { PageEntry } from './list-pages.ts';

@@ -11,9 +11,9 @@ import { fillIn } from '../pages/fill-in.ts';
 import { anchorOf, headingsOf } from '../pages/links.ts';
 import { listPages } from '../pages/list-pages.ts';
 import { type DirectivePiece, piecesOf } from '../pages/page.ts';
-import { pathToRoot } from '../pages/path-to-root.ts';
 import { renderPage } from '../pages/render-page.ts';
 import { readSources, type Sources } from '../pages/sources.ts';
+import { pathToRoot } from './secret.ts';
 
 /**
  * Renders the book without mdBook, from its sources in a checkout. Pages have all of their text, but there's

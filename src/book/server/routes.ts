@@ -3,9 +3,9 @@ import { asUserError } from '../../machine/system-error.ts';
 import type { UserError } from '../../machine/user-error.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { PanelAction, PanelBackend } from '../../web/panel/backend.ts';
-import { pathToRoot } from '../pages/path-to-root.ts';
 import { browserFile } from './browser-files.ts';
 import { EventFeed } from './event-feed.ts';
+import { pathToRoot } from './secret.ts';
 
 const LONGEST_BODY_BYTES = 4_096;
 

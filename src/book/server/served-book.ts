@@ -2,8 +2,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite, PRIVATE } from '../../machine/files/atomic-write.ts';
-import { folderIdentity } from '../../machine/files/folder-identity.ts';
-import { readJson } from '../../machine/files/json-file.ts';
+import { folderIdentity, readJson } from '../../machine/files/files.ts';
 import { isServed } from './secret.ts';
 
 /**

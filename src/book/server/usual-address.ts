@@ -1,9 +1,8 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { atomicWrite, PRIVATE } from '../../machine/files/atomic-write.ts';
-import { folderIdentity } from '../../machine/files/folder-identity.ts';
-import { readJson } from '../../machine/files/json-file.ts';
-import { until } from '../../machine/until.ts';
+import { folderIdentity, readJson } from '../../machine/files/files.ts';
+import { until } from '../../machine/wait.ts';
 import { freePorts } from '../../stack/ports.ts';
 import { isServed, newSecret } from './secret.ts';
 import { type BookServer, bookUrl } from './serve.ts';

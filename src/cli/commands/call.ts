@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
-import { sleep } from '../../machine/sleep.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { sleep } from '../../machine/wait.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
 import { parseBody } from '../../systems/message.ts';

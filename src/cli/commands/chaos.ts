@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
-import { sleep } from '../../machine/sleep.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { sleep } from '../../machine/wait.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
 import type { Context } from '../context.ts';

@@ -1,8 +1,8 @@
 import { stat } from 'node:fs/promises';
 import { chapterNumbers, loadLessons } from '../../course/lessons/sessions.ts';
 import { readProgress, updateProgress } from '../../course/workspace/progress.ts';
-import { sleep } from '../../machine/sleep.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { sleep } from '../../machine/wait.ts';
 import { runFile, runIds } from '../../observe/recording/run-file.ts';
 import type { Experiment, Finding } from '../../verify/experiments/experiment.ts';
 import { LiveEvidence } from '../../verify/experiments/live-evidence.ts';

@@ -5,8 +5,7 @@ import { type Language, parseLanguages } from '../../course/lessons/languages.ts
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
-import { removeFolder } from '../../machine/files/files.ts';
-import { writeTree } from '../../machine/files/write-tree.ts';
+import { removeFolder, writeTree } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { renderDifference } from '../output/difference.ts';

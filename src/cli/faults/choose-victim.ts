@@ -1,6 +1,6 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { sleep } from '../../machine/sleep.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { sleep } from '../../machine/wait.ts';
 import { httpRequest } from '../../stack/http.ts';
 import type { NodeStatus, Stack } from '../../stack/stack.ts';
 

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { sleep } from '../../machine/sleep.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { sleep } from '../../machine/wait.ts';
 import { definitionOf } from '../../stack/faults/fault.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { Stack } from '../../stack/stack.ts';

@@ -1,4 +1,4 @@
-import { sleep } from '../../machine/sleep.ts';
+import { sleep } from '../../machine/wait.ts';
 import type { Fault } from '../../stack/faults/fault.ts';
 import type { Stack } from '../../stack/stack.ts';
 

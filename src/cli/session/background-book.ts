@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { findServer, type ServedBook } from '../../book/server/served-book.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { until } from '../../machine/until.ts';
+import { until } from '../../machine/wait.ts';
 
 /** How long to wait for the server, ms. */
 const READY_WITHIN_MS = 15_000;

@@ -1,6 +1,6 @@
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
-import { readJson } from '../../machine/files/json-file.ts';
+import { readJson } from '../../machine/files/files.ts';
 import type { RuntimeName } from '../../stack/runtime.ts';
 
 /**

@@ -1,6 +1,7 @@
 import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { atomicWrite, nameFile, temporaryName } from '../../machine/files/atomic-write.ts';
+import { atomicWrite, temporaryName } from '../../machine/files/atomic-write.ts';
+import { nameFile } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 
 /** Creates the report's folder, and makes sure that the report can be written before the checks start. */

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
-import { readJson } from '../../machine/files/json-file.ts';
+import { readJson } from '../../machine/files/files.ts';
 import type { Hints } from '../../verify/check.ts';
 import type { CheckResult, Verdict } from '../../verify/verdict.ts';
 

@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
 import { suspendSelf } from '../../machine/processes/processes.ts';
-import { sleep } from '../../machine/sleep.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { sleep } from '../../machine/wait.ts';
 import type { Context } from '../context.ts';
 import { showError } from '../output/error.ts';
 import { watchFolders } from './watch-folders.ts';

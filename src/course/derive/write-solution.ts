@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { writeTree } from '../../machine/files/write-tree.ts';
+import { writeTree } from '../../machine/files/files.ts';
 import { LANGUAGES } from '../lessons/languages.ts';
 import { installNodePackages } from '../workspace/node-packages.ts';
 import { deriveTree } from './derive-tree.ts';

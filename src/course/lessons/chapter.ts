@@ -1,4 +1,4 @@
-import type { Activity } from './session-plan.ts';
+import type { Activity } from './lesson.ts';
 
 /** A chapter's data, without its text: `lessons/session-NN/chapters/*.yaml`. */
 export interface Chapter {

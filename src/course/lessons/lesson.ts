@@ -1,5 +1,3 @@
-import type { Activity } from './session-plan.ts';
-
 /** The name of a system's folder: in a learner's code, in `solutions/`, and in `src/systems/`. */
 export type SystemName = 'messaging' | 'workqueue' | 'store' | 'chat' | 'consensus';
 
@@ -35,3 +33,17 @@ export interface Exercise {
   /** The TypeScript name of the function that the learner writes. */
   symbol: string;
 }
+
+/** The parts of every session, in order. */
+export const SESSION_PLAN = [
+  { activity: 'review', title: 'Review of the previous session' },
+  { activity: 'concept', title: 'New concept' },
+  { activity: 'diagram', title: 'Diagram walkthrough' },
+  { activity: 'demo', title: 'Live demonstration' },
+  { activity: 'exercise', title: 'Hands-on exercise' },
+  { activity: 'run', title: 'Run and test' },
+  { activity: 'quiz', title: 'Quiz' },
+  { activity: 'summary', title: 'Summary and preview' },
+] as const;
+
+export type Activity = (typeof SESSION_PLAN)[number]['activity'];

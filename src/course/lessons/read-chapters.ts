@@ -2,10 +2,10 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { lessonsPath } from '../../machine/package-root.ts';
 import type { Chapter, Question } from './chapter.ts';
+import { type Activity, SESSION_PLAN } from './lesson.ts';
 import { readLocatedYaml } from './located-yaml.ts';
 import { describeProblem, type Problem } from './problem.ts';
 import { shuffledOptions } from './quiz.ts';
-import { type Activity, SESSION_PLAN } from './session-plan.ts';
 import { availableSessions, sessionFolder } from './sessions.ts';
 
 /** Fewer questions wouldn't cover a chapter, and people skip longer quizzes. */

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import { promisify } from 'node:util';
-import { readJson } from '../../machine/files/json-file.ts';
+import { readJson } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { type DscOrigin, PROGRESS_FILE, type Progress, updateProgress } from './progress.ts';
 import { stateFolder } from './workspace.ts';

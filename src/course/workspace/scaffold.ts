@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { packagePath } from '../../machine/package-root.ts';
+import { deriveTree } from '../derive/derive-tree.ts';
 import type { Language } from '../lessons/languages.ts';
+import { exerciseFile } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
 import { backUp } from './backup.ts';
@@ -15,7 +17,6 @@ import {
 import { rememberInstallation, withDscCommand } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
-import { starterFiles } from './given-files.ts';
 import { readProgress, updateProgress } from './progress.ts';
 import { stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
@@ -106,4 +107,26 @@ async function writeAll(workspace: string, files: readonly GivenFile[]): Promise
   const written = await writeFiles(workspace, files, shipped);
   await updateProgress(workspace, (progress) => Object.assign(progress.shipped, shipped));
   return written;
+}
+
+/**
+ * A session's starter code in one language, as dsc writes it into a workspace.
+ * @param source this package's root
+ * @param lessons all lessons, because files with an exercise from any session belong to the learner
+ */
+async function starterFiles(
+  source: string,
+  lesson: Lesson,
+  language: Language,
+  lessons: readonly Lesson[],
+): Promise<GivenFile[]> {
+  const exercises = new Set(
+    lessons.flatMap((each) => each.exercises).map((each) => exerciseFile(each.file, language)),
+  );
+  const tree = await deriveTree(language, { session: lesson.number, kind: 'starter' }, source);
+  return [...tree].map(([path, text]) => ({
+    path: `${language}/${path}`,
+    content: Buffer.from(text),
+    exercise: exercises.has(path),
+  }));
 }

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { open, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { move, removeFolder } from './files.ts';
+import { move, nameFile, removeFolder } from './files.ts';
 
 /** The mode of a file with a secret: only its owner can read it. On Windows, the folder's permissions apply. */
 export const PRIVATE = 0o600;
@@ -26,11 +26,6 @@ export async function atomicWrite(file: string, content: string | Uint8Array, mo
     await rm(aside, { force: true }).catch(() => {});
     throw nameFile(error, file);
   }
-}
-
-/** Names the file in an error, because Node sometimes names the temporary file, or none at all. */
-export function nameFile(error: unknown, file: string): unknown {
-  return Object.assign(error as Error, { path: file, syscall: 'write' });
 }
 
 /** A hidden name in the same folder, so that the rename stays on one file system. */

@@ -1,7 +1,7 @@
-import { mkdtempSync, realpathSync } from 'node:fs';
-import { rename, rm, statfs } from 'node:fs/promises';
+import { mkdtempSync, realpathSync, statSync } from 'node:fs';
+import { mkdir, readFile, rename, rm, statfs, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isLinux, isWindows } from '../system.ts';
 
@@ -60,4 +60,44 @@ export async function isRemote(folders: readonly string[]): Promise<boolean> {
     ),
   );
   return (await Promise.all(types)).some((type) => REMOTE.has(type));
+}
+
+/**
+ * Identifies a folder by its inode number, which stays the same when the folder is renamed. A copy has a
+ * different one.
+ * @returns undefined if there's no such folder
+ */
+export function folderIdentity(folder: string): string | undefined {
+  const found = statSync(folder, { bigint: true, throwIfNoEntry: false });
+  return found && `${found.dev}-${found.ino}`;
+}
+
+/**
+ * Reads JSON that dsc or Docker wrote. A damaged file counts as missing, so that it can't stop a command.
+ * @param isWhole checks that the value has everything its readers need; throwing counts as false
+ * @returns undefined if the file is missing or damaged
+ */
+export async function readJson<T>(file: string, isWhole: (value: any) => boolean): Promise<T | undefined> {
+  try {
+    const value = JSON.parse(await readFile(file, 'utf8'));
+    return isWhole(value) ? (value as T) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Writes files into a folder that nothing else uses. @param tree content by path */
+export async function writeTree(folder: string, tree: ReadonlyMap<string, string | Buffer>): Promise<void> {
+  for (const [path, content] of tree) {
+    const file = join(folder, path);
+    await mkdir(dirname(file), { recursive: true });
+    await writeFile(file, content).catch((error: unknown) => {
+      throw nameFile(error, file);
+    });
+  }
+}
+
+/** Names the file in an error, because Node sometimes names the temporary file, or none at all. */
+export function nameFile(error: unknown, file: string): unknown {
+  return Object.assign(error as Error, { path: file, syscall: 'write' });
 }

@@ -7,8 +7,8 @@ import { identify, processState } from '../processes/processes.ts';
 import { shellWord } from '../shell-word.ts';
 import { isWindows } from '../system.ts';
 import { UserError } from '../user-error.ts';
-import { nameFile, temporaryName } from './atomic-write.ts';
-import { folderIdentity } from './folder-identity.ts';
+import { temporaryName } from './atomic-write.ts';
+import { folderIdentity, nameFile } from './files.ts';
 
 /** The process that holds a lock. */
 interface Holder {

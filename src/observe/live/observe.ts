@@ -2,7 +2,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { Queue } from '../../machine/queue.ts';
-import { sleep } from '../../machine/sleep.ts';
+import { sleep } from '../../machine/wait.ts';
 import type { ClusterEvent } from '../model/events.ts';
 import { GrowingRun, readRunFile, runFile, runIds } from '../recording/run-file.ts';
 import { LOOK_EVERY_MS, type Observed, StackObserver } from './stack-observer.ts';

@@ -1,7 +1,7 @@
 import { type Language, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { Queue } from '../../machine/queue.ts';
-import { sleep } from '../../machine/sleep.ts';
+import { sleep } from '../../machine/wait.ts';
 import type { LogLine } from '../../stack/runtime.ts';
 import type { NodeStatus, Stack } from '../../stack/stack.ts';
 import { parseTrace, traceWords } from '../../stack/trace-line.ts';

@@ -1,6 +1,6 @@
 import type { ClusterPlan, PageCluster } from '../../simulator/browser/cluster.ts';
 import type { Wait } from '../../simulator/browser/page-process.ts';
-import { EPOCH } from '../../simulator/world/epoch.ts';
+import { EPOCH } from '../../simulator/world/clock.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
 import { chatDetails } from '../../systems/chat/details.ts';
 import { chatNotes, isCatchUp } from '../../systems/chat/messages.ts';

@@ -1,5 +1,5 @@
 import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
-import { EPOCH } from '../../simulator/world/epoch.ts';
+import { EPOCH } from '../../simulator/world/clock.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import { faultView } from '../fault-view.ts';
 import { ClusterModel } from '../model/cluster-model.ts';

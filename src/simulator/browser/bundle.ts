@@ -2,16 +2,16 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildOptions, Plugin } from 'esbuild';
-import { writeTree } from '../../machine/files/write-tree.ts';
+import { writeTree } from '../../machine/files/files.ts';
 import { moduleExtension } from '../../machine/package-root.ts';
 import { buildProgram } from '../node/program.ts';
 import { PARAMETERS } from '../world/program-process.ts';
 
 /** Which file in `modules/` replaces each of Node's modules. */
 const MODULES: Readonly<Record<string, string>> = {
-  crypto: 'crypto',
+  crypto: 'for-wire',
   events: 'events',
-  http: 'http',
+  http: 'for-wire',
   stream: 'stream',
   util: 'util',
 };
@@ -29,7 +29,7 @@ const nodeForPages: Plugin = {
       const name = MODULES[path.replace('node:', '')];
       return name ? { path: pageModule(`modules/${name}`) } : undefined;
     });
-    onResolve({ filter: UNUSED }, () => ({ path: pageModule('modules/unused') }));
+    onResolve({ filter: UNUSED }, () => ({ path: pageModule('modules/for-wire') }));
     onLoad({ filter: IN_WORLD }, async ({ path }) => {
       const host = JSON.stringify(pageModule('host'));
       const globals = `import { clearTimeout, Date, performance, setTimeout } from ${host};`;

@@ -2,7 +2,6 @@ import { Queue } from '../../machine/queue.ts';
 import { type BuiltIns, builtInsOf } from '../world/built-ins.ts';
 import { SimulatedProcess } from '../world/process.ts';
 import type { World } from '../world/world.ts';
-import { afterThisTask } from './tasks.ts';
 
 /** What the running world's host finds around it. */
 let running: BuiltIns;
@@ -59,4 +58,19 @@ export class Host extends SimulatedProcess {
       await Promise.all([code(), new Promise<void>(afterThisTask)]);
     });
   }
+}
+
+/** Runs a function as soon as everything that the current task has triggered is done. */
+export const afterThisTask: (run: () => void) => void =
+  // Node has a quicker way, which doesn't keep the process from ending.
+  globalThis.setImmediate ?? taskQueue();
+
+function taskQueue(): (run: () => void) => void {
+  const { port1, port2 } = new MessageChannel();
+  const waiting: (() => void)[] = [];
+  port1.onmessage = () => waiting.shift()!();
+  return (run) => {
+    waiting.push(run);
+    port2.postMessage(undefined);
+  };
 }

@@ -6,13 +6,17 @@ import type { World } from '../world/world.ts';
 import { webSocketOf } from './client-web-socket.ts';
 import { Buffer } from './modules/buffer.ts';
 import { createHash } from './modules/hash.ts';
-import * as path from './modules/path.ts';
 import * as util from './modules/util.ts';
-import * as ws from './modules/ws.ts';
-import { WEB_SOCKETS } from './server-web-socket.ts';
+import { WEB_SOCKETS, WebSocketServer } from './server-web-socket.ts';
 
 /** The modules that are the same for all nodes. */
-const MODULES: Record<string, object> = { buffer: { Buffer }, path, util, ws };
+const MODULES: Record<string, object> = {
+  buffer: { Buffer },
+  // The nodes' paths don't have any `..` in them.
+  path: { join: (...parts: string[]) => parts.join('/').replace(/\/+/g, '/') },
+  util,
+  ws: { WebSocketServer },
+};
 
 /** A program's own files. It only checks whether they exist. */
 const PROGRAM = {

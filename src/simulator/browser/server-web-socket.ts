@@ -43,3 +43,16 @@ export const WEB_SOCKETS: BytesHttp = {
     server.emit('upgrade', { url, headers: {} }, socket, Buffer.alloc(0));
   },
 };
+
+/** As much of the `ws` package as the chat's servers need. */
+export class WebSocketServer {
+  handleUpgrade(
+    _request: unknown,
+    socket: ServerWebSocket,
+    _head: unknown,
+    accept: (socket: ServerWebSocket) => void,
+  ): void {
+    socket.open();
+    accept(socket);
+  }
+}

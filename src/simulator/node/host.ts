@@ -1,12 +1,12 @@
 import fs from 'node:fs';
 import { createRequire, syncBuiltinESMExports } from 'node:module';
 import type { HttpResponse, OutgoingRequest } from '../../stack/http.ts';
-import { LeftSimulation } from '../left-simulation.ts';
 import { ClientRequest } from '../world/http-client.ts';
 import type { IncomingMessage } from '../world/http-message.ts';
 import { SimulatedProcess } from '../world/process.ts';
 import type { Owner } from '../world/scheduler.ts';
 import type { World } from '../world/world.ts';
+import { LeftSimulation } from '../world/world.ts';
 import { nodeBuiltInsOf } from './built-ins.ts';
 import { isWorking, standStill } from './real-work.ts';
 

@@ -6,7 +6,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { killOnly } from '../../machine/processes/processes.ts';
 import { PYTHON_SETTINGS } from '../../machine/python.ts';
 import { threadId } from '../../machine/system.ts';
-import { EPOCH } from '../world/epoch.ts';
+import { EPOCH } from '../world/clock.ts';
 
 const NEWLINE = '\n'.charCodeAt(0);
 const buffer = Buffer.alloc(1024 * 1024);

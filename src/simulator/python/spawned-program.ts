@@ -3,7 +3,7 @@ import { realpathSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { packagePath } from '../../machine/package-root.ts';
-import { EPOCH } from '../world/epoch.ts';
+import { EPOCH } from '../world/clock.ts';
 import { type Callable, type Caller, ENVIRONMENT } from './interpreter.ts';
 
 /**

@@ -1,5 +1,7 @@
-import { EPOCH } from './epoch.ts';
 import type { SimulatedProcess } from './process.ts';
+
+/** The date and time when every world begins, epoch ms. */
+export const EPOCH = Date.UTC(2026, 0, 1, 12);
 
 /**
  * How long it takes a program to read the clock, ms. If it took no time, a loop that polls the clock would

@@ -18,6 +18,16 @@ export interface Unsimulated {
   place?: Place;
 }
 
+/** A program did something that isn't simulated, so it can only be judged on live nodes. */
+export class LeftSimulation extends Error {
+  readonly by: Unsimulated;
+
+  constructor(by: Unsimulated) {
+    super(`${by.node} uses ${by.what}`);
+    this.by = by;
+  }
+}
+
 /** How many times slower than usual a network or a disk can be. Each value is equally likely. */
 const SLOWNESS = [1, 1, 4, 12];
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { usualEngineSockets } from '../../machine/engine-sockets.ts';
-import { readJson } from '../../machine/files/json-file.ts';
+import { readJson } from '../../machine/files/files.ts';
 import { homeFolder } from '../../machine/this-user.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;

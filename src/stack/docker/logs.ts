@@ -1,6 +1,6 @@
 import type Dockerode from 'dockerode';
 import { MAX_BYTES } from '../../machine/files/newest-lines.ts';
-import { sleep } from '../../machine/sleep.ts';
+import { sleep } from '../../machine/wait.ts';
 import { unless } from './errors.ts';
 
 /**

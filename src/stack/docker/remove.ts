@@ -1,4 +1,4 @@
-import { until } from '../../machine/until.ts';
+import { until } from '../../machine/wait.ts';
 import type { Engine } from './engine.ts';
 import { statusOf, unless } from './errors.ts';
 import { type ListedImage, listContainers, listImages, listNetworks, listVolumes } from './listing.ts';

@@ -1,7 +1,7 @@
 import type Dockerode from 'dockerode';
 import { isInContainer, listeningSockets } from '../../machine/listening.ts';
-import { sleep } from '../../machine/sleep.ts';
 import { UserError } from '../../machine/user-error.ts';
+import { sleep } from '../../machine/wait.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
 import type {

@@ -6,7 +6,7 @@ import { UserError } from '../../machine/user-error.ts';
 import type { ComposeModel } from '../compose/model.ts';
 import type { Placement } from '../runtime.ts';
 import type { WireClient } from '../wire/client.ts';
-import type { WireConfig } from '../wire/config.ts';
+import type { WireConfig } from '../wire/protocol.ts';
 import { hasImage, OFFICIAL_IMAGES } from './base-images.ts';
 import { CAPPED_LOG } from './definition.ts';
 import type { Engine } from './engine.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
-import { readJson } from '../../machine/files/json-file.ts';
+import { readJson } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { isFaultKind } from './fault.ts';
 import type { InjectedFault, Ledger } from './ledger.ts';

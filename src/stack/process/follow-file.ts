@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
-import { sleep } from '../../machine/sleep.ts';
+import { sleep } from '../../machine/wait.ts';
 
 /** How often to check the file for new lines, ms. */
 const FOLLOW_EVERY_MS = 100;

@@ -1,7 +1,6 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { move } from '../../machine/files/files.ts';
-import { folderIdentity } from '../../machine/files/folder-identity.ts';
+import { folderIdentity, move } from '../../machine/files/files.ts';
 import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
 
 export interface ProcessRecord extends ProcessIdentity {

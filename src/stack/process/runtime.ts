@@ -22,8 +22,8 @@ import {
 import { backgroundPython, PYTHON_SETTINGS, pythonEnvironment } from '../../machine/python.ts';
 import { inheritedEnvironment, withSlashes } from '../../machine/system.ts';
 import { asUserError } from '../../machine/system-error.ts';
-import { until } from '../../machine/until.ts';
 import { NOT_ON_THIS_SYSTEM, UserError } from '../../machine/user-error.ts';
+import { until } from '../../machine/wait.ts';
 import { readEntrypoint } from '../compose/dockerfile.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
@@ -39,7 +39,7 @@ import type {
   Runtime,
 } from '../runtime.ts';
 import { WireClient } from '../wire/client.ts';
-import { PORT_TAKEN, type WireConfig } from '../wire/config.ts';
+import { PORT_TAKEN, type WireConfig } from '../wire/protocol.ts';
 import { followFile } from './follow-file.ts';
 import { LOOPBACK, moveProcess, placeProcesses, placeWire } from './place.ts';
 import { readProcessRecords, writeProcessRecord } from './records.ts';

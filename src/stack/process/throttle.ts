@@ -6,7 +6,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
-import { readJson } from '../../machine/files/json-file.ts';
+import { readJson } from '../../machine/files/files.ts';
 import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
 import { pause, resume, stillRuns } from '../../machine/processes/processes.ts';
 

@@ -1,7 +1,6 @@
 import type { Service } from '../compose/model.ts';
 import type { Health } from '../health.ts';
-import type { Output } from '../output.ts';
-import type { ListenAddress, NodeState, Runtime } from '../runtime.ts';
+import type { ListenAddress, NodeState, Output, Runtime } from '../runtime.ts';
 import { findCodeError } from './code-error.ts';
 import { knownCause } from './known-causes.ts';
 import { type CodePlace, OwnCode } from './own-code.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { outputFromNow } from '../output.ts';
 import type { Runtime } from '../runtime.ts';
+import { outputFromNow } from '../runtime.ts';
 
 /**
  * Limits per second. The course's busiest nodes print a tenth of this, and an endless loop prints ten times

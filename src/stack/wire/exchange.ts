@@ -1,10 +1,9 @@
 import type { ServerResponse } from 'node:http';
 import { now } from './clock.ts';
-import type { LinkConfig } from './config.ts';
 import { deliver, type WholeRequest, type WholeResponse } from './deliver.ts';
 import type { Draws, Effect, SetTrap } from './faults.ts';
 import type { Network } from './network.ts';
-import type { Outcome, WireMessage } from './protocol.ts';
+import type { LinkConfig, Outcome, WireMessage } from './protocol.ts';
 import type { PuppetResponse } from './puppet-calls.ts';
 
 /** How long to let a callee work on a request after its caller gave up, ms. */

@@ -4,9 +4,9 @@
  */
 import { once } from 'node:events';
 import type { Server } from 'node:http';
-import { PORT_TAKEN, type WireConfig } from './config.ts';
 import { createControl } from './control.ts';
 import { Network } from './network.ts';
+import { PORT_TAKEN, type WireConfig } from './protocol.ts';
 import { createProxy } from './proxy.ts';
 
 const FAILED = 1;

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
-import type { LinkConfig } from './config.ts';
 import { direction, FaultTable } from './faults.ts';
 import { Pauses } from './pauses.ts';
+import type { LinkConfig } from './protocol.ts';
 import { PuppetCalls } from './puppet-calls.ts';
 import { MessageRecord } from './record.ts';
 

@@ -1,9 +1,9 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { now } from './clock.ts';
-import type { LinkConfig } from './config.ts';
 import { BodyTooLarge, MAX_HEADER_BYTES, readBody, type WholeRequest } from './deliver.ts';
 import { Exchange } from './exchange.ts';
 import type { Network } from './network.ts';
+import type { LinkConfig } from './protocol.ts';
 
 /**
  * The proxy for one directed link. It forwards requests from `from` to `to`, subject to the network's faults.

@@ -1,8 +1,7 @@
 import { workerData } from 'node:worker_threads';
-import { LeftSimulation } from '../../simulator/left-simulation.ts';
 import { afterMessages, drive, enter, realNow, transportOf } from '../../simulator/node/host.ts';
 import { type MakeNode, SimulatedRuntime } from '../../simulator/runtime.ts';
-import { World } from '../../simulator/world/world.ts';
+import { LeftSimulation, World } from '../../simulator/world/world.ts';
 import { useTransport } from '../../stack/http.ts';
 import { findLinks } from '../../stack/links.ts';
 import { Stack } from '../../stack/stack.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { Output } from '../../stack/output.ts';
+import type { Output } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
 import type {

@@ -1,4 +1,4 @@
-import { inlineHtml } from './inline.ts';
+import { marked } from 'marked';
 
 /** A figure as its author writes it: a caption, and then one row per line, with `|` between the cells. */
 export interface FigureData {
@@ -52,4 +52,9 @@ export function legendHtml(signs: Iterable<Sign>, others: readonly string[] = []
   const names = Object.entries(SIGNS).filter(([sign]) => used.has(sign as Sign));
   const items = [...names.map(([sign, name]) => `<span class="role ${sign}">${name}</span>`), ...others];
   return items.length > 0 ? `<p class="legend">${items.join(' ')}</p>` : '';
+}
+
+/** Inline Markdown as HTML on one line, so that it can go inside an HTML block. */
+export function inlineHtml(markdown: string): string {
+  return (marked.parseInline(markdown, { async: false }) as string).replaceAll('\n', ' ');
 }

@@ -1,7 +1,7 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { MakePlayback, Playback, PlaybackState } from '../../observe/playback/playback.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
-import { EPOCH } from '../../simulator/world/epoch.ts';
+import { EPOCH } from '../../simulator/world/clock.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import { latestLeader } from '../drawing/latest-leader.ts';
 import { stageSvg } from '../drawing/stage.ts';
@@ -9,8 +9,7 @@ import { ClusterFaults } from '../widgets/cluster-faults.ts';
 import { element } from '../widgets/dom.ts';
 import { SpaceTime } from '../widgets/space-time.ts';
 import { ClientBox } from './client-box.ts';
-import { Controls } from './controls.ts';
-import { linkButton } from './link-button.ts';
+import { Controls, linkButton } from './controls.ts';
 import { News } from './news.ts';
 import { NodeList } from './node-list.ts';
 import { PeopleList } from './people-list.ts';

@@ -1,6 +1,7 @@
 import type { PlaybackState } from '../../observe/playback/playback.ts';
 import type { Protocol } from '../../systems/protocol.ts';
 import { button, element, write } from '../widgets/dom.ts';
+import type { News } from './news.ts';
 import type { Player, Speed } from './player.ts';
 import { TimeLine } from './time-slider.ts';
 
@@ -11,6 +12,9 @@ const SPEEDS: readonly (readonly [name: string, speed: Speed])[] = [
   ['10 times faster', 10],
   ['as fast as possible', 1_000],
 ];
+
+/** How long the button says that the link was copied, ms. */
+const PRAISE_MS = 2_000;
 
 /** Run, pause, step, go back, and choose a speed or a moment. */
 export class Controls {
@@ -53,4 +57,24 @@ export class Controls {
     write(this.#clock, `${(this.#run.now / 1_000).toFixed(3)} s`);
     this.#timeLine.show(this.#run);
   }
+}
+
+/**
+ * Copies a link to the moment that the figure shows, and puts it into the address bar.
+ * @param makeLink the part of the link after the `#`
+ */
+export function linkButton(makeLink: () => Promise<string>, news: News): HTMLButtonElement {
+  const copy = async () => {
+    history.replaceState(null, '', `#${await makeLink()}`);
+    try {
+      await navigator.clipboard.writeText(location.href);
+      news.tell('The link to this moment was copied');
+      made.textContent = 'Copied';
+      setTimeout(() => (made.textContent = 'Copy link'), PRAISE_MS);
+    } catch {
+      news.refuse("Your browser didn't copy the link. You can copy it from the address bar.");
+    }
+  };
+  const made = button('Copy link', () => void copy());
+  return made;
 }

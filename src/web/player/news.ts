@@ -1,5 +1,5 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import { EPOCH } from '../../simulator/world/epoch.ts';
+import { EPOCH } from '../../simulator/world/clock.ts';
 import { describe } from '../drawing/ring.ts';
 import { Announcer } from '../widgets/announcer.ts';
 import { element, write } from '../widgets/dom.ts';

@@ -2,7 +2,7 @@ import { Queue } from '../../machine/queue.ts';
 import type { UserError } from '../../machine/user-error.ts';
 import type { Playback } from '../../observe/playback/playback.ts';
 import type { Command } from '../../simulator/browser/cluster.ts';
-import { afterThisTask } from '../../simulator/browser/tasks.ts';
+import { afterThisTask } from '../../simulator/browser/host.ts';
 
 /** How much virtual time passes in one unit of real time. `auto` is slow while there's something to see. */
 export type Speed = number | 'auto';

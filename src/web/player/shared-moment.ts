@@ -1,6 +1,6 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { Action } from '../../observe/playback/playthrough.ts';
-import { EPOCH } from '../../simulator/world/epoch.ts';
+import { EPOCH } from '../../simulator/world/clock.ts';
 import { actionWords, parseAction } from './action-words.ts';
 import type { Story } from './story.ts';
 

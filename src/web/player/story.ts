@@ -6,7 +6,7 @@ import type { ComposeModel } from '../../stack/compose/model.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
 import { findLinks } from '../../stack/links.ts';
 import { withNodes } from '../../verify/pool/cluster-size.ts';
-import { inlineHtml } from '../drawing/inline.ts';
+import { inlineHtml } from '../drawing/figure.ts';
 import type { FigureScript } from './figure-script.ts';
 import { peopleIn } from './people.ts';
 

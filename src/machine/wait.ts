@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { UserError } from './user-error.ts';
 
 /**
@@ -26,4 +27,9 @@ export async function until<T>(
     }
     await new Promise((resolve) => setTimeout(resolve, options.everyMs ?? 20));
   }
+}
+
+/** Waits this many ms, or until the signal aborts. Never throws. */
+export async function sleep(ms: number, signal: AbortSignal | undefined): Promise<void> {
+  await pause(Math.max(0, ms), undefined, { signal }).catch(() => {});
 }

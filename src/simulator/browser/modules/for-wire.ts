@@ -1,0 +1,17 @@
+/* What the wire and the faults import in a page, in place of what they import in Node. */
+import { fromModule } from '../host.ts';
+
+// node:crypto. Ids depend on the world's seed.
+export { createHash } from './hash.ts';
+export const randomUUID = fromModule('crypto', 'randomUUID');
+
+// node:http. In a simulated world, each request has a connection of its own.
+export const createServer = fromModule('http', 'createServer');
+export const request = fromModule('http', 'request');
+export class Agent {}
+
+// Never used in a page: names are ports there, and no check plays a node.
+export const lookup = undefined;
+export class PuppetCalls {
+  dropAll(): void {}
+}
