@@ -8,8 +8,8 @@ import { type Story, storyOf } from '../../src/web/player/story.ts';
 /** The story of `book/clusters/<name>.yaml`, and the moment of its still picture, virtual ms. */
 export async function readStory(name: string): Promise<Story & { picture: number }> {
   const file = `book/clusters/${name}.yaml`;
-  const { scenario } = parseFigureScript(file, await readFile(packagePath(file), 'utf8'));
-  return { ...(await storyOf(scenario)), picture: scenario.picture };
+  const { script } = parseFigureScript(file, await readFile(packagePath(file), 'utf8'));
+  return { ...(await storyOf(script)), picture: script.picture };
 }
 
 /** A story's cluster at a moment, virtual ms. */

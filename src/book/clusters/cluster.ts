@@ -12,35 +12,35 @@ import { pictureOf } from './picture.ts';
  */
 export const cluster: Directive<Promise<string>> = {
   async html(use) {
-    const scenario = await scenarioOf(use);
-    if (!scenario) return '';
-    const story = await storyOf(scenario);
-    const { html } = await pictureOf(story, scenario);
+    const script = await scriptOf(use);
+    if (!script) return '';
+    const story = await storyOf(script);
+    const { html } = await pictureOf(story, script);
     return [
-      `<figure class="figure cluster" data-session="${scenario.session}" id="cluster-${use.argument}">`,
+      `<figure class="figure cluster" data-session="${script.session}" id="cluster-${use.argument}">`,
       `<div class="cluster-still">${html}</div>`,
-      // A "<" could end the script.
+      // A "<" could end the element.
       `<script type="application/json">${JSON.stringify(story).replaceAll('<', '\\u003c')}</script>`,
-      `<figcaption>${inlineHtml(scenario.caption)}</figcaption>`,
+      `<figcaption>${inlineHtml(script.caption)}</figcaption>`,
       '</figure>',
     ].join('\n');
   },
   async terminal(use) {
-    const scenario = await scenarioOf(use);
-    if (!scenario) return '';
-    const { text } = await pictureOf(await storyOf(scenario), scenario);
-    return `${text}\n\n${scenario.caption} (In the browser, you can play with this cluster: \`dsc book\`)`;
+    const script = await scriptOf(use);
+    if (!script) return '';
+    const { text } = await pictureOf(await storyOf(script), script);
+    return `${text}\n\n${script.caption} (In the browser, you can play with this cluster: \`dsc book\`)`;
   },
 };
 
-async function scenarioOf({ argument, report }: Use): Promise<FigureScript | undefined> {
+async function scriptOf({ argument, report }: Use): Promise<FigureScript | undefined> {
   const file = `book/clusters/${argument}.yaml`;
   const text = await readFile(packagePath(file), 'utf8').catch(() => undefined);
   if (text === undefined) {
     report(`there is no ${file}`);
     return undefined;
   }
-  const { scenario, problems } = parseFigureScript(file, text);
+  const { script, problems } = parseFigureScript(file, text);
   for (const { line, message } of problems) report(`${file}:${line}: ${message}`);
-  return problems.length === 0 ? scenario : undefined;
+  return problems.length === 0 ? script : undefined;
 }

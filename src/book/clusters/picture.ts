@@ -22,9 +22,9 @@ export async function pictureOf(
   story: Pick<Story, 'plan' | 'actions' | 'requests' | 'people'>,
   { picture }: FigureScript,
 ): Promise<{ html: string; text: string }> {
-  const run = await runOf(story);
-  await run.goTo(picture);
-  const { model, now } = run;
+  const playback = await runOf(story);
+  await playback.goTo(picture);
+  const { model, now } = playback;
   const client = Object.keys(story.requests).length > 0 ? CLIENT : undefined;
   const stage = stageSvg(model, { now: EPOCH + now, client, people: story.people });
   const html = [stage, ...details(model)].join('\n');

@@ -32,7 +32,7 @@ export async function explainExit(
   const { name } = node.service;
   const { lines, code, error } = await readOutput(node);
   if (error) return { node: name, what: "didn't start", error };
-  const how = `exited right after it started${endingOf(state)}`;
+  const how = `exited right after it started${describeExit(state)}`;
   const printed = lines.slice(-MAX_PRINTED);
   if (printed.length === 0) {
     const place = code && (await exitIn(code));
@@ -79,7 +79,7 @@ async function readOutput({ service, output }: Pick<StartingNode, 'service' | 'o
 }
 
 /** How a node ended, to add to a sentence: ` (exit code 7)`, ` (SIGKILL)`. Empty if unknown. */
-export function endingOf(state: NodeState): string {
+export function describeExit(state: NodeState): string {
   if (state.status === 'absent') return ' (it was removed)';
   if (state.status !== 'exited') return '';
   if (state.signal !== null) return ` (${state.signal})`;

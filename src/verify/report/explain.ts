@@ -4,7 +4,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { askHealth } from '../../stack/health.ts';
-import { endingOf } from '../../stack/startup/explain-failure.ts';
+import { describeExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import { parseTrace } from '../../stack/trace-line.ts';
@@ -121,7 +121,7 @@ async function troubleIn(outputs: Outputs, { record, stack }: StackTrial): Promi
     const state = await stack.state(node);
     if (state.status === 'exited') {
       const error = await stack.codeError(node, lines);
-      const how = error ? `: ${describeCodeError(error)}` : ` on its own${endingOf(state)}`;
+      const how = error ? `: ${describeCodeError(error)}` : ` on its own${describeExit(state)}`;
       return [`${node} exited${how}`];
     }
     const printed = lines.reduce((sum, line) => sum + line.length, 0);

@@ -1,6 +1,6 @@
 import { asUserError } from '../../machine/system-error.ts';
 import type { UserError } from '../../machine/user-error.ts';
-import { endingOf } from '../../stack/startup/explain-failure.ts';
+import { describeExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import { explain, findTrouble } from '../report/explain.ts';
@@ -96,7 +96,7 @@ async function expectNoNodeDied(trial: StackTrial): Promise<void> {
     if (state.status === 'running' || state.status === 'paused') continue;
     trial.broken({
       expected: `${service} keeps running, no matter what it's sent`,
-      seen: `it exited on its own during the check${endingOf(state)}`,
+      seen: `it exited on its own during the check${describeExit(state)}`,
       conclusive: true,
     });
   }

@@ -2,7 +2,7 @@ import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { chatSvg } from './chat.ts';
 import { type RingOptions, ringSvg } from './ring.ts';
 
-/** The nodes with their clients, and the messages between them, as an SVG. @param people see `Scenario.people` */
+/** The nodes with their clients, and the messages between them, as an SVG. @param people see `FigureScript.people` */
 export function stageSvg(
   model: ClusterModel,
   options: RingOptions & { people: Readonly<Record<string, string>> },

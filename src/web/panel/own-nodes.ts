@@ -1,6 +1,6 @@
 import { button, element, write } from '../widgets/dom.ts';
 import type { Connection, Refused } from './connection.ts';
-import { WorkerRun } from './worker-run.ts';
+import { WorkerPlayback } from './worker-playback.ts';
 
 /** How often to look whether the learner has saved a file, ms. */
 const LOOK_EVERY_MS = 1_000;
@@ -31,7 +31,7 @@ class OwnNodes {
   /** The version of the learner's code that's shown. Undefined if it's our solution. */
   #version: string | undefined;
   /** The last run of the learner's code. */
-  #run: WorkerRun | undefined;
+  #playback: WorkerPlayback | undefined;
   /** Counts what the reader and their editor have asked for. Only the latest of it matters. */
   #turn = 0;
 
@@ -55,10 +55,10 @@ class OwnNodes {
       if (turn !== this.#turn) return;
       this.#describe('These nodes run your code, and start again when you save it.', 'Run our solution');
       const stuck = () => write(this.#problem, STUCK);
-      this.#run?.end();
-      await dscClusters.showIn(this.#figure, (...run) => {
-        this.#run = new WorkerRun(program, stuck, ...run);
-        return this.#run;
+      this.#playback?.end();
+      await dscClusters.showIn(this.#figure, (...args) => {
+        this.#playback = new WorkerPlayback(program, stuck, ...args);
+        return this.#playback;
       });
     } catch (error) {
       if (turn !== this.#turn) return;
@@ -76,7 +76,7 @@ class OwnNodes {
     this.#version = undefined;
     this.#describe();
     const program = dscPrograms[this.#figure.dataset.session!]!;
-    this.#run?.end();
+    this.#playback?.end();
     await dscClusters.showSolution(this.#figure, program);
   }
 

@@ -13,13 +13,13 @@ const MAX_SHOWN = 4;
 export class ClientBox {
   readonly body: HTMLElement;
   readonly #player: Player;
-  readonly #run: PlaybackState;
+  readonly #playback: PlaybackState;
   readonly #node: HTMLSelectElement;
   readonly #list = element('ol', { class: 'cluster-calls' });
 
-  constructor({ requests, server, plan }: Story, player: Player, run: PlaybackState) {
+  constructor({ requests, server, plan }: Story, player: Player, playback: PlaybackState) {
     this.#player = player;
-    this.#run = run;
+    this.#playback = playback;
     const nodes = server ? [server] : plan.about.services;
     const options = nodes.map((name) => element('option', {}, name));
     this.#node = element('select', { 'aria-label': 'Node' }, ...options);
@@ -47,7 +47,7 @@ export class ClientBox {
 
   /** Each `#` in the request becomes its number. */
   #send(request: readonly string[]): void {
-    const { actions, now } = this.#run;
+    const { actions, now } = this.#playback;
     const sent = actions.filter(({ do: what, at }) => what === 'call' && at <= now).length;
     const args = request.map((part) => part.replaceAll('#', String(sent + 1)));
     void this.#player.act({ do: 'call', args: [this.#node.value, ...args] });

@@ -24,7 +24,7 @@ const LONG_WINDOWS_MS: Readonly<Record<string, number>> = { messaging: 2_400, wo
 export class ClusterFigure {
   readonly body: HTMLElement;
   readonly player: Player;
-  readonly #run: Playback;
+  readonly #playback: Playback;
   readonly #client: string | undefined;
   readonly #windowMs: number;
   readonly #people: Story['people'];
@@ -38,30 +38,35 @@ export class ClusterFigure {
   #diagram: SpaceTime | undefined;
 
   /** @param linkTo see `showIn` */
-  constructor(story: Story, makeRun: MakePlayback, linkTo?: (run: PlaybackState) => string) {
+  constructor(story: Story, makePlayback: MakePlayback, linkTo?: (playback: PlaybackState) => string) {
     const { plan, actions, autoplay, requests, people, question } = story;
     const news = new News();
     this.#windowMs = LONG_WINDOWS_MS[plan.about.system] ?? WINDOW_MS;
-    this.#run = makeRun(plan, actions, (text) => news.tell(text));
-    this.player = new Player(this.#run, {
+    this.#playback = makePlayback(plan, actions, (text) => news.tell(text));
+    this.player = new Player(this.#playback, {
       moved: () => this.#draw(),
       looked: () => this.#showWords(),
-      jumped: () => news.tellState(this.#run.model, this.#run.now),
+      jumped: () => news.tellState(this.#playback.model, this.#playback.now),
       refused: (why) => news.refuse(why),
     });
     const makeLink = async () => {
       // What the reader sees has to be what the link leads to, which is a whole number of ms.
-      await this.player.goTo(Math.ceil(this.#run.now));
-      return linkTo!(this.#run);
+      await this.player.goTo(Math.ceil(this.#playback.now));
+      return linkTo!(this.#playback);
     };
     const protocol = new Protocol(plan.about.system, plan.about.session);
-    this.#controls = new Controls(this.player, this.#run, protocol, linkTo && linkButton(makeLink, news));
+    this.#controls = new Controls(
+      this.player,
+      this.#playback,
+      protocol,
+      linkTo && linkButton(makeLink, news),
+    );
     const act = (what: string, args?: string[]) => this.#act(what, args);
     const nodes = new NodeList(act);
     const faults = new ClusterFaults(act, { verify: false });
     const hasClient = Object.keys(requests).length > 0;
     this.#client = hasClient ? CLIENT : undefined;
-    const client = hasClient ? [new ClientBox(story, this.player, this.#run)] : [];
+    const client = hasClient ? [new ClientBox(story, this.player, this.#playback)] : [];
     this.#people = people;
     const list = Object.keys(people).length > 0 ? [new PeopleList(act, people)] : [];
     this.#parts = [nodes, ...list, faults, news, ...client];
@@ -87,7 +92,7 @@ export class ClusterFigure {
 
   /** What the figure shows. */
   get model(): ClusterModel {
-    return this.#run.model;
+    return this.#playback.model;
   }
 
   /** Call it once the figure is in the page. @param moment where to begin, virtual ms */
@@ -104,7 +109,7 @@ export class ClusterFigure {
   }
 
   #act(what: string, args: string[] = []): void {
-    const leader = latestLeader(this.#run.model.nodes)?.name;
+    const leader = latestLeader(this.#playback.model.nodes)?.name;
     if (what !== 'kill-leader') void this.player.act({ do: what, args });
     else if (leader) void this.player.act({ do: 'kill', args: [leader] });
     // Until time passes, there's nothing to see.
@@ -113,7 +118,7 @@ export class ClusterFigure {
 
   /** Draws what moves. */
   #draw(): void {
-    const { model, now } = this.#run;
+    const { model, now } = this.#playback;
     const width = this.#ring.clientWidth;
     this.#ring.innerHTML = stageSvg(model, {
       now: EPOCH + now,
@@ -125,13 +130,13 @@ export class ClusterFigure {
   }
 
   #showWords(): void {
-    const { model, now } = this.#run;
+    const { model, now } = this.#playback;
     for (const part of this.#parts) part.show(model);
     this.#diagram?.draw(model, EPOCH + now);
   }
 }
 
-/** @param html from the scenario */
+/** @param html from the figure's script */
 function questionOf(html: string): HTMLElement {
   const question = element('p', { class: 'cluster-question' });
   question.innerHTML = `<b>Predict first.</b> ${html}`;

@@ -3,7 +3,7 @@ import type { Protocol } from '../../systems/protocol.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { News } from './news.ts';
 import type { Player, Speed } from './player.ts';
-import { TimeLine } from './time-slider.ts';
+import { TimeSlider } from './time-slider.ts';
 
 const SPEEDS: readonly (readonly [name: string, speed: Speed])[] = [
   ['automatic', 'auto'],
@@ -20,19 +20,19 @@ const PRAISE_MS = 2_000;
 export class Controls {
   readonly body: HTMLElement;
   readonly #player: Player;
-  readonly #run: PlaybackState;
+  readonly #playback: PlaybackState;
   readonly #play: HTMLButtonElement;
   readonly #clock = element('span', { class: 'cluster-clock' });
-  readonly #timeLine: TimeLine;
+  readonly #slider: TimeSlider;
 
   /** @param link a button that copies a link to the moment */
-  constructor(player: Player, run: PlaybackState, protocol: Protocol, link?: HTMLElement) {
+  constructor(player: Player, playback: PlaybackState, protocol: Protocol, link?: HTMLElement) {
     this.#player = player;
-    this.#run = run;
+    this.#playback = playback;
     this.#play = button('Run', () => (player.isPlaying ? void player.pause() : player.play()), {
       class: 'ui-main',
     });
-    this.#timeLine = new TimeLine(protocol, (moment) => void player.goTo(moment));
+    this.#slider = new TimeSlider(protocol, (moment) => void player.goTo(moment));
     const options = SPEEDS.map(([name]) => element('option', {}, name));
     const speed: HTMLSelectElement = element(
       'select',
@@ -48,14 +48,14 @@ export class Controls {
       element('label', {}, 'Speed ', speed),
       link,
       this.#clock,
-      this.#timeLine.body,
+      this.#slider.body,
     );
   }
 
   show(): void {
     write(this.#play, this.#player.isPlaying ? 'Pause' : 'Run');
-    write(this.#clock, `${(this.#run.now / 1_000).toFixed(3)} s`);
-    this.#timeLine.show(this.#run);
+    write(this.#clock, `${(this.#playback.now / 1_000).toFixed(3)} s`);
+    this.#slider.show(this.#playback);
   }
 }
 

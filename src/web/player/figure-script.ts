@@ -47,10 +47,7 @@ const NUMBERS = ['session', 'seed', 'begin', 'picture'] as const;
 const TEXTS = ['question', 'caption'] as const;
 
 /** @param file its path in this package, for error messages */
-export function parseFigureScript(
-  file: string,
-  text: string,
-): { scenario: FigureScript; problems: Problem[] } {
+export function parseFigureScript(file: string, text: string): { script: FigureScript; problems: Problem[] } {
   const yaml = readLocatedYaml(file, text);
   const given = { ...DEFAULTS, ...Object(yaml.value) } as Record<string, unknown>;
   const problems = [...yaml.problems];
@@ -71,5 +68,5 @@ export function parseFigureScript(
     callArguments(text),
   ]);
   const parsed = { actions: lines.map(parseAction), requests: Object.fromEntries(requests) };
-  return { scenario: { ...given, ...parsed } as unknown as FigureScript, problems };
+  return { script: { ...given, ...parsed } as unknown as FigureScript, problems };
 }

@@ -53,21 +53,21 @@ export function showSolution(
       actions: actions.filter((action) => !story.actions.includes(action)),
       after: lastMessage(model),
     });
-  return showIn(figure, (...run) => new ClusterRun(program, ...run), retelling, linkTo);
+  return showIn(figure, (...args) => new ClusterRun(program, ...args), retelling, linkTo);
 }
 
 /**
  * Puts a cluster into the figure, in place of the one that might be there.
- * @param makeRun begins its run
+ * @param makePlayback begins its run
  * @param linkTo the end of the address that leads to a moment of this run. Absent if others can't see the same run.
  */
 export async function showIn(
   figure: HTMLElement,
-  makeRun: MakePlayback,
+  makePlayback: MakePlayback,
   story = storyIn(figure),
-  linkTo?: (run: PlaybackState) => string,
+  linkTo?: (playback: PlaybackState) => string,
 ): Promise<ClusterFigure> {
-  const cluster = new ClusterFigure(story, makeRun, linkTo);
+  const cluster = new ClusterFigure(story, makePlayback, linkTo);
   const before = shown.get(figure);
   void before?.player.pause();
   before?.body.remove();

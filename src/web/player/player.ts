@@ -43,7 +43,7 @@ interface Listener {
 export class Player {
   speed: Speed = 'auto';
   isPlaying = false;
-  readonly #run: Playback;
+  readonly #playback: Playback;
   readonly #listener: Listener;
   readonly #tasks = new Queue();
   #isVisible = true;
@@ -53,8 +53,8 @@ export class Player {
   #lastFrame = 0;
   #lookedAt = 0;
 
-  constructor(run: Playback, listener: Listener) {
-    this.#run = run;
+  constructor(playback: Playback, listener: Listener) {
+    this.#playback = playback;
     this.#listener = listener;
   }
 
@@ -73,28 +73,28 @@ export class Player {
   async pause(): Promise<void> {
     if (!this.isPlaying) return;
     this.isPlaying = false;
-    await this.#do(() => this.#run.look());
+    await this.#do(() => this.#playback.look());
   }
 
   /** Plays until something happens. */
   step(): void {
-    this.#stepFrom = this.#run.now;
+    this.#stepFrom = this.#playback.now;
     this.#begin();
   }
 
   stepBack(): Promise<void> {
-    return this.#jump(() => this.#run.stepBack());
+    return this.#jump(() => this.#playback.stepBack());
   }
 
   /** @param moment virtual ms */
   goTo(moment: number): Promise<void> {
-    return this.#jump(() => this.#run.goTo(moment));
+    return this.#jump(() => this.#playback.goTo(moment));
   }
 
   /** Does something now, without stopping the run. */
   async act(command: Command): Promise<void> {
     try {
-      await this.#do(() => this.#run.act(command));
+      await this.#do(() => this.#playback.act(command));
       this.#listener.refused('');
     } catch (error) {
       // Its class is another one if it comes from a worker.
@@ -145,37 +145,37 @@ export class Player {
     await this.#tasks.run(() => this.#advance());
     if (this.isPlaying && performance.now() - this.#lookedAt < LOOK_EVERY_MS) return;
     this.#lookedAt = performance.now();
-    await this.#do(() => this.#run.look());
+    await this.#do(() => this.#playback.look());
   }
 
   async #advance(): Promise<void> {
     // The reader might have stopped the run since this frame began.
     if (!this.isPlaying) return;
-    const run = this.#run;
+    const playback = this.#playback;
     const began = performance.now();
     const passed = Math.min(LONGEST_FRAME_MS, began - this.#lastFrame);
     this.#lastFrame = began;
-    const isQuick = this.speed === 'auto' && !run.isBusy;
+    const isQuick = this.speed === 'auto' && !playback.isBusy;
     const rate = this.speed === 'auto' ? (isQuick ? QUICK : SLOW) : this.speed;
-    const to = Math.min(this.#stepEnd, run.now + passed * rate);
-    await run.advance(to, { isBusy: isQuick, withinMs: passed * MAX_TIME_SHARE });
-    if (run.now >= this.#stepEnd) this.isPlaying = false;
+    const to = Math.min(this.#stepEnd, playback.now + passed * rate);
+    await playback.advance(to, { isBusy: isQuick, withinMs: passed * MAX_TIME_SHARE });
+    if (playback.now >= this.#stepEnd) this.isPlaying = false;
   }
 
   /** A whole step at once. */
   async #leap(): Promise<void> {
-    const run = this.#run;
-    const { now } = run;
-    await run.advance(now + LONGEST_STEP_MS, { stopAfter: now });
-    await run.advance(run.lastStop);
-    await run.look();
+    const playback = this.#playback;
+    const { now } = playback;
+    await playback.advance(now + LONGEST_STEP_MS, { stopAfter: now });
+    await playback.advance(playback.lastStop);
+    await playback.look();
     if (this.#stepFrom !== undefined) this.isPlaying = false;
   }
 
   /** When the current step ends, as far as is known, virtual ms. */
   get #stepEnd(): number {
     if (this.#stepFrom === undefined) return Number.POSITIVE_INFINITY;
-    const { lastStop } = this.#run;
+    const { lastStop } = this.#playback;
     return lastStop > this.#stepFrom ? lastStop : this.#stepFrom + LONGEST_STEP_MS;
   }
 }

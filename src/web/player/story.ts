@@ -10,7 +10,7 @@ import { inlineHtml } from '../drawing/figure.ts';
 import type { FigureScript } from './figure-script.ts';
 import { peopleIn } from './people.ts';
 
-/** Everything that a page needs to tell a scenario's story. Plain JSON. */
+/** Everything that a page needs to tell a figure's story. Plain JSON. */
 export interface Story
   extends Pick<FigureScript, 'actions' | 'autoplay' | 'begin' | 'requests' | 'server' | 'people'> {
   plan: RunPlan;
@@ -18,9 +18,9 @@ export interface Story
   question: string;
 }
 
-export async function storyOf(scenario: FigureScript): Promise<Story> {
-  const { actions, autoplay, begin, requests, server, people, question } = scenario;
-  const plan = await planOf(scenario);
+export async function storyOf(script: FigureScript): Promise<Story> {
+  const { actions, autoplay, begin, requests, server, people, question } = script;
+  const plan = await planOf(script);
   return {
     plan,
     actions,
@@ -33,7 +33,7 @@ export async function storyOf(scenario: FigureScript): Promise<Story> {
   };
 }
 
-/** The course's own cluster, with the scenario's settings. */
+/** The course's own cluster, with the script's settings. */
 async function planOf({ session, nodes, people, seed, settings }: FigureScript): Promise<RunPlan> {
   const lesson = await loadLesson(session);
   const file = composeFile(packagePath(), lesson);

@@ -3,11 +3,11 @@ import type { Action } from '../../observe/playback/playthrough.ts';
 import type { Protocol } from '../../systems/protocol.ts';
 import { element, keyed } from '../widgets/dom.ts';
 
-/** The shortest time that the line shows, virtual ms. */
+/** The shortest time that the slider shows, virtual ms. */
 const SHORTEST_MS = 3_000;
 
-/** A line from the beginning to the latest moment, with a mark for each action. Readers can go to any moment. */
-export class TimeLine {
+/** A slider from the beginning to the latest moment, with a mark for each action. Readers can go to any moment. */
+export class TimeSlider {
   readonly body: HTMLElement;
   readonly #slider: HTMLInputElement;
   readonly #marks = element('ul', { 'aria-label': 'What happens' });

@@ -2,7 +2,7 @@ import { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { MakePlayback, Playback, PlaybackState } from '../../observe/playback/playback.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 
-/** What a page tells the worker: `begin` with a plan and actions, and then the methods of `Run`. */
+/** What a page tells the worker: `begin` with a plan and actions, and then the methods of `Playback`. */
 export interface Call {
   do: 'begin' | Exclude<keyof Playback, keyof PlaybackState>;
   args: readonly unknown[];
@@ -25,18 +25,18 @@ const SIGN_OF_LIFE_MS = 500;
  * @param program the nodes' program
  */
 export function serve(program: CompiledProgram): void {
-  let run: Playback;
+  let playback: Playback;
   let news: string[] = [];
   const begin = (...[plan, actions]: Parameters<MakePlayback>) => {
-    run = new ClusterRun(program, plan, actions, (text) => news.push(text));
+    playback = new ClusterRun(program, plan, actions, (text) => news.push(text));
   };
   const call = async ({ do: what, args }: Call): Promise<Partial<Reply>> => {
     if (what === 'begin') {
       begin(...(args as Parameters<MakePlayback>));
       return {};
     }
-    await (run[what] as (...args: readonly unknown[]) => Promise<void>)(...args);
-    return { state: stateOf(run) };
+    await (playback[what] as (...args: readonly unknown[]) => Promise<void>)(...args);
+    return { state: stateOf(playback) };
   };
   self.onmessage = async ({ data }: MessageEvent<Call>) => {
     const result = await call(data).catch(({ name, message, why }) => ({ error: { name, message, why } }));

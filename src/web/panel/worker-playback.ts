@@ -8,7 +8,7 @@ import type { Call, Reply } from '../player/worker.ts';
 const STUCK_AFTER_S = 5;
 
 /** A cluster's run in a worker, which can be stopped even if the nodes' code never ends. */
-export class WorkerRun implements Playback {
+export class WorkerPlayback implements Playback {
   actions: readonly Action[] = [];
   model = new ClusterModel();
   now = 0;
