@@ -19,12 +19,3 @@ export async function sideBySide<Item>(
   const ended = await Promise.allSettled(Array.from({ length: availableParallelism() }, worker));
   for (const end of ended) if (end.status === 'rejected') throw end.reason;
 }
-
-/**
- * Every nth item of a list. The selection changes every day, because CI doesn't have time for the whole list.
- * @param every 1 returns the whole list, 2 half of it
- */
-export function todaysShare<T>(all: readonly T[], every: number): T[] {
-  const today = Math.floor(Date.now() / 86_400_000);
-  return all.filter((_, index) => index % every === today % every);
-}

@@ -1,7 +1,7 @@
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import type { Alteration, Of } from './alteration.ts';
-import { todaysShare } from './batch.ts';
+import { shareOf } from './shard.ts';
 
 /** The options that `npm run mutants` and `npm run variants` share, for `parseArgs`. */
 export const CHOICE = {
@@ -28,7 +28,7 @@ export async function choose<Kind extends Alteration>(
   const languages = parseLanguages(lang ?? 'mixed');
   const all = (await Promise.all(sessions.map(alterationsOf))).flat();
   const wanted = all.filter(({ language, id }) => languages.includes(language) && (!only || id === only));
-  const chosen = todaysShare(wanted, Number(every));
+  const chosen = shareOf(wanted, Number(every));
   if (chosen.length > 0) return chosen;
   console.error('Nothing to verify: these options match no mutant or variant.');
   process.exit(2);

@@ -8,6 +8,7 @@ import { parseArgs } from 'node:util';
 import { packagePath } from '../src/machine/package-root.ts';
 import { loadChecks } from '../src/verify/load-checks.ts';
 import type { VerifyEvent } from '../src/verify/run.ts';
+import { shard } from './shard.ts';
 import { verifySolution } from './verify-solution.ts';
 
 const SESSION = 10;
@@ -29,7 +30,7 @@ const OUR_OWN = [
 const { values: args } = parseArgs({
   options: {
     runs: { type: 'string', default: '1' },
-    seed: { type: 'string', default: String(Date.now() % 1_000_000) },
+    seed: { type: 'string', default: String(shard()) },
     only: { type: 'string' },
   },
 });

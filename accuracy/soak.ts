@@ -11,8 +11,8 @@ import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
-import { todaysShare } from './batch.ts';
 import { burnEveryCore } from './burn-every-core.ts';
+import { shard, shareOf } from './shard.ts';
 import { verifySolution } from './verify-solution.ts';
 
 const CLUSTERS = ['ts', 'py', 'ts,py', 'py,ts', 'ts,ts,py', 'py,py,ts'];
@@ -25,13 +25,13 @@ const { values: args } = parseArgs({
     runtime: { type: 'string', default: 'both' },
     idle: { type: 'boolean', default: false },
     stop: { type: 'boolean', default: false },
-    seed: { type: 'string', default: String(Date.now() % 1_000_000) },
+    seed: { type: 'string', default: String(shard()) },
   },
 });
 
 const sessions = args.session
   ? [Number(args.session)]
-  : todaysShare(await availableSessions(), Number(args.every));
+  : shareOf(await availableSessions(), Number(args.every));
 const helpers = [...(args.idle ? [] : burnEveryCore()), ...(args.stop ? [suspendAgainAndAgain()] : [])];
 const runs = sessions.flatMap((session) => {
   return Array.from({ length: Number(args.runs) }, (_, run) => ({ session, run }));

@@ -2,7 +2,7 @@
  * Verifies correct solutions in other styles. Every check must pass.
  *   node accuracy/variants.ts [--session n] [--lang ts|py] [--only id] [--every n]
  *     [--runtime simulated|process|docker]
- * `--every 3` takes a third of them, a different third every day. Exits with 1 if a check doesn't pass.
+ * `--every 3` takes a third of them (shard.ts says which). Exits with 1 if a check doesn't pass.
  */
 import { parseArgs } from 'node:util';
 import type { RuntimeName } from '../src/stack/runtime.ts';

@@ -12,8 +12,9 @@ import { LIVE_ONLY } from '../src/verify/pool/jobs.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import { variantsOf } from './alteration.ts';
-import { sideBySide, todaysShare } from './batch.ts';
+import { sideBySide } from './batch.ts';
 import { CONTROLS } from './controls/index.ts';
+import { shard, shareOf } from './shard.ts';
 import { type Solution, withCode } from './solution.ts';
 
 /** Python takes many times as long, so its clusters get only one in this many seeds. */
@@ -25,7 +26,7 @@ const { values: args } = parseArgs({
     session: { type: 'string' },
     only: { type: 'string' },
     every: { type: 'string', default: '1' },
-    seed: { type: 'string', default: String(Date.now() % 1_000_000) },
+    seed: { type: 'string', default: String(shard()) },
   },
 });
 const sessions = args.session ? [Number(args.session)] : await availableSessions();
@@ -33,7 +34,7 @@ const all = (await Promise.all(sessions.map(correctSolutions))).flat();
 const wanted = all.filter(({ id }) => !args.only || id === args.only);
 const counts = { runs: 0, inPython: 0, wrong: 0 };
 let nextSeed = Number(args.seed);
-await sideBySide(todaysShare(wanted, Number(args.every)), async (solution) => {
+await sideBySide(shareOf(wanted, Number(args.every)), async (solution) => {
   const workers = new Workers(1);
   await withCode(solution, async (code) => {
     workers.setUp(await prepare(code));
