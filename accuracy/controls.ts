@@ -1,6 +1,6 @@
 /**
- * Verifies the controls: whole systems whose authors knew only the contract. If one fails a check, either the check or
- * the contract is probably wrong.
+ * Verifies the controls: whole systems that were written from the contract alone. If one fails a check, either the
+ * check or the contract is probably wrong.
  *   node accuracy/controls.ts [--session n] [--only check] [--seed n] [--runtime simulated|process]
  * Exits with 1 if a check doesn't pass.
  */

@@ -2,13 +2,12 @@
  * Verifies every mutant and says which function or check catches it.
  *   node accuracy/mutants.ts [--session n] [--lang ts|py] [--only id] [--every n]
  *     [--runtime simulated|process|docker] [--write]
- *   node accuracy/mutants.ts --page
  *   node accuracy/mutants.ts --generate [--session n] [--lang ts|py] [--every n] [--write]
  * It begins with whatever caught the mutant last time. If that's no longer enough, it goes on like `dsc verify`,
  * and calls the functions first. With `--write`, every mutant goes through the functions and the checks, and the
- * results are written to docs/MUTANTS.md. `--page` updates only that page's wording, without verifying anything.
- * Mutants that survive in virtual time are verified on local processes. `--every 3` takes a third of the mutants, a
- * different third every day. `--generate` verifies mutants that nobody chose (generated/).
+ * results are written to results/mutants.json. Mutants that survive in virtual time are verified on local processes.
+ * `--every 3` takes a third of the mutants (shard.ts says which). `--generate` verifies mutants that nobody chose
+ * (generated/).
  * Exits with 1 if a mutant survives.
  */
 import { parseArgs } from 'node:util';
@@ -20,14 +19,13 @@ import type { Catch } from './catches.ts';
 import { CHOICE, choose } from './choose.ts';
 import { generateMutants } from './generated/generate.ts';
 import { verifyGenerated } from './generated/verify.ts';
-import { readCatches, writeMutantsPage } from './mutants-page.ts';
+import { readCatches, writeCatches } from './results.ts';
 import { endSimulations, type VerifySolutionOptions, verifySolution } from './verify-solution.ts';
 
 const { values: args } = parseArgs({
   options: {
     ...CHOICE,
     write: { type: 'boolean', default: false },
-    page: { type: 'boolean', default: false },
     generate: { type: 'boolean', default: false },
   },
 });
@@ -39,10 +37,6 @@ if (args.generate) {
   process.exit(survivors > 0 ? 1 : 0);
 }
 const catches = await readCatches();
-if (args.page) {
-  await writeMutantsPage(catches);
-  process.exit();
-}
 const chosen = await choose(mutantsOf, args);
 let survived = 0;
 await sideBySide(chosen, async (mutant) => {
@@ -53,7 +47,7 @@ await sideBySide(chosen, async (mutant) => {
   if (by.length === 0) survived += 1;
   console.log(`session ${nameOf(mutant)}: ${by.length > 0 ? `caught by ${by.join(' and ')}` : 'SURVIVED'}`);
 });
-if (args.write) await writeMutantsPage(catches);
+if (args.write) await writeCatches(catches);
 console.log(`${chosen.length - survived} of ${chosen.length} mutants caught`);
 await endSimulations();
 process.exitCode = survived > 0 ? 1 : 0;

@@ -3,7 +3,7 @@
  * is, and which edit or command fixes it. Exits with 1 if there are any. Type-checking the Python starters
  * requires mypy. With DSC_REQUIRE_ALL=1, it's an error if mypy isn't installed.
  */
-import { readCatches } from '../accuracy/mutants-page.ts';
+import { readCatches } from '../accuracy/results.ts';
 import { describeProblem, type Problem } from '../src/course/lessons/problem.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { checkChecks, checkFunctions } from './course/checks.ts';
@@ -13,7 +13,7 @@ import { checkExercises } from './course/exercises.ts';
 import { checkExperiments } from './course/experiments.ts';
 import { checkHints } from './course/hints.ts';
 import { checkMinutes } from './course/minutes.ts';
-import { checkMutants, checkMutantsPage } from './course/mutants.ts';
+import { checkMutants } from './course/mutants.ts';
 import { deriveStarters } from './course/starters.ts';
 import { checkTerms } from './course/terms.ts';
 import { checkTwins } from './course/twins.ts';
@@ -41,8 +41,6 @@ report(await checkMinutes());
 report(await checkTerms());
 report(await checkTwins());
 report(await checkTypes(starters.filter(({ language }) => mypy || language === 'typescript')));
-// This page is generated from the data checked above, so it makes sense only if that's correct.
-if (problems.length === 0) report(await checkMutantsPage(catches));
 
 const lines = new Set(problems.map(describeProblem));
 for (const line of lines) console.error(line);

@@ -1,10 +1,12 @@
 /**
  * Writes the files that are derived from the solutions: the files in each starter that learners edit, and the
  * web pages that servers in both languages use. Also writes how many minutes each chapter takes, estimated
- * from its page. With `--check`, writes nothing, and fails if a file is outdated.
+ * from its page, and the figures in accuracy/README.md. With `--check`, writes nothing, and fails if a file is
+ * outdated.
  */
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
+import { FIGURES_PAGE, withCurrentFigures } from '../accuracy/figures.ts';
 import { deriveTree, solutionFiles } from '../src/course/derive/derive-tree.ts';
 import { LANGUAGES } from '../src/course/lessons/languages.ts';
 import { availableSessions, sessionFolder } from '../src/course/lessons/sessions.ts';
@@ -57,7 +59,8 @@ async function present(): Promise<Map<string, string>> {
 }
 
 const [want, have] = [await wanted(), await present()];
-for (const [path, content] of await withMeasuredMinutes()) {
+const partlyDerived = new Map(await withMeasuredMinutes()).set(FIGURES_PAGE, await withCurrentFigures());
+for (const [path, content] of partlyDerived) {
   want.set(path, content);
   have.set(path, await readFile(packagePath(path), 'utf8'));
 }

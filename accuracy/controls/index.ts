@@ -1,6 +1,6 @@
 import { packagePath } from '../../src/machine/package-root.ts';
 
-/** A whole system whose author knew only the contract. */
+/** A whole system that was written from the contract alone. */
 export interface Control {
   id: string;
   /** A session whose promises it keeps. */

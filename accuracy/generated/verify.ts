@@ -2,13 +2,15 @@ import { exerciseFile } from '../../src/course/lessons/languages.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import type { Mutant, Of } from '../alteration.ts';
 import { sideBySide } from '../batch.ts';
+import { type Fates, updateFates } from '../results.ts';
 import { verifySolution } from '../verify-solution.ts';
 import { EQUIVALENT } from './equivalent.ts';
-import { type Fate, writeGeneratedPage } from './page.ts';
+
+type Fate = keyof Fates;
 
 /**
  * Verifies generated mutants in virtual time, and prints those that survive.
- * @param write whether to update docs/GENERATED-MUTANTS.md. Then `mutants` has to contain all those of a session.
+ * @param write whether to update results/generated.json. Then `mutants` has to contain all those of a session.
  * @returns how many survive
  */
 export async function verifyGenerated(mutants: readonly Of<Mutant>[], write: boolean): Promise<number> {
@@ -19,12 +21,24 @@ export async function verifyGenerated(mutants: readonly Of<Mutant>[], write: boo
     const { session, language, id, mistake } = mutant;
     if (fate === 'survived') console.log(`session ${session} ${language} ${id} SURVIVED: ${mistake}`);
   });
-  if (write) await writeGeneratedPage(fates);
+  if (write) await updateFates(countFates(fates));
   const survivors = [...fates.values()].filter((fate) => fate === 'survived').length;
   console.log(
     `${mutants.length - survivors} of ${mutants.length} generated mutants are caught or make no difference`,
   );
   return survivors;
+}
+
+/** Counts the fates by session and language. */
+function countFates(fates: ReadonlyMap<Of<Mutant>, Fate>): Map<string, Fates> {
+  const counts = new Map<string, Fates>();
+  for (const [{ session, language }, fate] of fates) {
+    const name = `${session} ${language}`;
+    const count = counts.get(name) ?? { caught: 0, equivalent: 0, survived: 0 };
+    count[fate] += 1;
+    counts.set(name, count);
+  }
+  return counts;
 }
 
 async function fateOf(mutant: Of<Mutant>): Promise<Fate> {

@@ -1,12 +1,9 @@
-import { readFile } from 'node:fs/promises';
 import { alter, mutantsOf, nameOf, variantsOf } from '../../accuracy/alteration.ts';
 import type { Catches } from '../../accuracy/catches.ts';
-import { mutantsPage } from '../../accuracy/mutants-page.ts';
 import { checkLink } from '../../src/book/pages/links.ts';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';
-import { packagePath } from '../../src/machine/package-root.ts';
 import { anchorsOfBook } from './checks.ts';
 import { problemAt } from './problem-at.ts';
 
@@ -48,14 +45,4 @@ export async function checkMutants(session: number, catches: Catches): Promise<P
 
 function fileOf(folder: string, session: number): string {
   return `accuracy/${folder}/${sessionFolder(session)}.ts`;
-}
-
-/** docs/MUTANTS.md must have the current text of every mutant and check. */
-export async function checkMutantsPage(catches: Catches): Promise<Problem[]> {
-  const file = 'docs/MUTANTS.md';
-  const [page, current] = [await readFile(packagePath(file), 'utf8'), await mutantsPage(catches)];
-  if (page === current) return [];
-  const lines = current.split('\n');
-  const line = page.split('\n').findIndex((text, index) => text !== lines[index]) + 1;
-  return [{ file, line: Math.max(line, 1), message: 'this page is out of date: npm run mutants -- --page' }];
 }

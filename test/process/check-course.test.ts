@@ -95,7 +95,7 @@ let checkout: string;
 let problems: string[];
 
 beforeAll(async () => {
-  checkout = await copyCheckout(['scripts', 'accuracy', 'docs', 'python/pyproject.toml']);
+  checkout = await copyCheckout(['scripts', 'accuracy', 'python/pyproject.toml']);
   for (const { file, from, to } of BREAKS) await replaceIn(join(checkout, file), from, to);
   const { stderr, exitCode } = await execa(process.execPath, ['scripts/check-course.ts'], {
     cwd: checkout,

@@ -1,16 +1,16 @@
-import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { type Catch, leadsOf } from '../../accuracy/catches.ts';
-import { packagePath } from '../../src/machine/package-root.ts';
+import { readCatches } from '../../accuracy/results.ts';
+import { availableSessions } from '../../src/course/lessons/sessions.ts';
 
-/** The minimum share of mutants whose first failure leads to the mistake. */
-const LEAST = 0.95;
+/** The minimum share of mutants whose first failure leads to the mistake. accuracy/README.md promises it. */
+const MIN_SHARE = 0.95;
 
 test('for nearly all mutants, the first failure leads to the mistake', async () => {
-  const page = await readFile(packagePath('docs', 'MUTANTS.md'), 'utf8');
-  const rows = page.split('\n').filter((line) => /^\| (typescript|python) \|/.test(line));
-  const misleading = rows.filter((line) => line.endsWith(' | - |'));
-  expect(1 - misleading.length / rows.length, misleading.join('\n')).toBeGreaterThanOrEqual(LEAST);
+  const catches = await readCatches();
+  const leads = await Promise.all((await availableSessions()).map((session) => leadsOf(session, catches)));
+  const misleading = [...catches.keys()].filter((name) => !leads.some((each) => each.has(name)));
+  expect(1 - misleading.length / catches.size, misleading.join('\n')).toBeGreaterThanOrEqual(MIN_SHARE);
 });
 
 test.each<[string, Catch, string | undefined]>([

@@ -1,0 +1,71 @@
+import { readFile } from 'node:fs/promises';
+import { availableSessions } from '../src/course/lessons/sessions.ts';
+import { packagePath } from '../src/machine/package-root.ts';
+import { mutantsOf, nameOf, variantsOf } from './alteration.ts';
+import { CONTROLS } from './controls/index.ts';
+import { type Fates, readCatches, readFates } from './results.ts';
+
+/** The page with the table of figures, by its path in the project. */
+export const FIGURES_PAGE = 'accuracy/README.md';
+
+const TABLE = /(?<=<!-- figures: npm run derive -->\n)[\s\S]*?(?=<!-- end -->)/;
+
+/** Returns the text of the page, with a table of the current lists and results. */
+export async function withCurrentFigures(): Promise<string> {
+  const header = [
+    ['solutions', 'how many', 'result', 'command'],
+    ['---', '---:', '---', '---'],
+  ];
+  const rows = [...header, await listedRow(), await generatedRow(), ...(await correctRows())];
+  const table = rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('');
+  return (await readFile(packagePath(FIGURES_PAGE), 'utf8')).replace(TABLE, () => table);
+}
+
+async function listedRow(): Promise<string[]> {
+  const mutants = (await Promise.all((await availableSessions()).map(mutantsOf))).flat();
+  const catches = await readCatches();
+  const caught = mutants.flatMap((mutant) => catches.get(nameOf(mutant)) ?? []);
+  const live = caught.filter(({ isLive }) => isLive);
+  return [
+    '[wrong](mutants), with one plausible mistake each',
+    spell(mutants.length),
+    `[${spell(caught.length)} are caught](results/mutants.json), ${spell(live.length)} of them only on live nodes`,
+    '`npm run mutants`',
+  ];
+}
+
+async function generatedRow(): Promise<string[]> {
+  const fates = [...(await readFates()).values()];
+  const total = (fate: keyof Fates) => fates.reduce((sum, each) => sum + each[fate], 0);
+  const [caught, equivalent, survived] = [total('caught'), total('equivalent'), total('survived')];
+  const results = [
+    `[${spell(caught)} are caught](results/generated.json)`,
+    `[${spell(equivalent)} make no difference](generated/equivalent.ts)`,
+    `and ${spell(survived)} survive`,
+  ];
+  return [
+    '[changed by mutation testers](generated), in every line that learners write',
+    spell(caught + equivalent + survived),
+    results.join(', '),
+    '`npm run mutants -- --generate`',
+  ];
+}
+
+async function correctRows(): Promise<string[][]> {
+  const variants = (await Promise.all((await availableSessions()).map(variantsOf))).flat();
+  const controls = new Set(CONTROLS.map(({ id }) => id));
+  return [
+    ['[correct](variants), in other styles', spell(variants.length), 'all must pass', '`npm run variants`'],
+    [
+      '[whole systems](controls), written from the contract alone',
+      spell(controls.size),
+      'all must pass',
+      '`npm run controls`',
+    ],
+    ['[a real etcd](etcd), behind the API of session 10', '1', 'it must pass', '`npm run control:etcd`'],
+  ];
+}
+
+function spell(count: number): string {
+  return count.toLocaleString('en-US');
+}
