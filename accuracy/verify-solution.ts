@@ -3,7 +3,7 @@ import type { RuntimeName } from '../src/stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../src/stack/session-stack.ts';
 import type { Check, Property } from '../src/verify/check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
-import { verify } from '../src/verify/live-act.ts';
+import { verifyLive } from '../src/verify/live-act.ts';
 import { loadChecks } from '../src/verify/load-checks.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import type { RunOptions, VerifyEvent } from '../src/verify/run.ts';
@@ -61,16 +61,16 @@ export function verifySolution(options: VerifySolutionOptions): Promise<VerifyRe
       return simulate({ ...run, functions, ...(inputs && { inputs }) });
     }
     const project = `dsc-accuracy-${process.pid}-${++clusters}`;
-    return verifyLive({ ...run, home: join(home, '.dsc'), project, runtime, report: () => {} });
+    return verifyOnOwnStack({ ...run, home: join(home, '.dsc'), project, runtime, report: () => {} });
   });
 }
 
 /** Verifies code on a stack of its own, which is always removed afterward. */
-async function verifyLive(options: SessionStackOptions & RunOptions): Promise<VerifyResult> {
+async function verifyOnOwnStack(options: SessionStackOptions & RunOptions): Promise<VerifyResult> {
   const stack = await createSessionStack({ ...options, ownPorts: true });
   let result: VerifyResult | undefined;
   try {
-    result = await verify({ ...options, stack });
+    result = await verifyLive({ ...options, stack });
     return result;
   } finally {
     // If the machine is the problem, the cleanup can fail, too. The result already says why.

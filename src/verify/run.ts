@@ -1,10 +1,12 @@
+/** A run of checks, on simulated or live nodes: what it's given, what it reports, and its loop. */
 import type { Language } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import type { FaultReference } from '../stack/faults/faults.ts';
 import type { Stack } from '../stack/stack.ts';
-import type { Check, Simulation } from './check.ts';
+import type { Check, Property, Simulation } from './check.ts';
+import { helpWith } from './report/help.ts';
 import type { Patience } from './trial/patience.ts';
-import type { CheckResult, VerifyResult } from './verdict.ts';
+import { type CheckResult, type NotJudged, overall, type VerifyResult } from './verdict.ts';
 
 export type VerifyEvent =
   | {
@@ -48,4 +50,76 @@ export interface Run extends RunOptions {
   patience: Patience;
   /** What only virtual time can do. */
   simulation?: Simulation;
+}
+
+/** What judging a promise has found. */
+export type Judgment = Omit<CheckResult, keyof Property>;
+
+/** What differs between virtual time and live nodes. */
+export interface Judge<Judged extends Property> {
+  runtime: string;
+  patience: Patience;
+  /** Whether to leave out a promise whose turn has come. */
+  skips?(promise: Judged): boolean;
+  /**
+   * @param earlier the run's results so far
+   * @returns a judgment, or why there can't be one; undefined to leave the promise out
+   */
+  judge(
+    promise: Judged,
+    earlier: readonly CheckResult[],
+  ): Promise<Judgment | Pick<NotJudged, 'why'> | undefined>;
+  /** Whether the run ends with this result. */
+  endsRun(result: CheckResult): boolean;
+}
+
+/**
+ * Has the promises judged in order, and reports each result as soon as it's known.
+ * @throws the signal's reason if it aborts
+ */
+export async function judgeInOrder<Judged extends Property>(
+  promises: readonly Judged[],
+  { runtime, patience, skips, judge, endsRun }: Judge<Judged>,
+  { lesson, languages, seed, onEvent, signal }: RunOptions,
+): Promise<VerifyResult> {
+  const began = performance.now();
+  const names = promises.map(({ id, promise }) => ({ id, promise }));
+  onEvent({ type: 'started', session: lesson.number, runtime, seed, checks: names });
+  const results: CheckResult[] = [];
+  const notJudged: NotJudged[] = [];
+  let reached = 0;
+  for (const each of promises) {
+    signal.throwIfAborted();
+    reached += 1;
+    if (skips?.(each)) continue;
+    const { id, promise, chapter } = each;
+    onEvent({ type: 'check-started', id, promise });
+    const judgment = await judge(each, results);
+    if (!judgment) continue;
+    if ('why' in judgment) {
+      notJudged.push({ id, promise, why: judgment.why });
+      continue;
+    }
+    const result = { id, promise, chapter, hints: helpWith(each, judgment.failure, languages), ...judgment };
+    results.push(result);
+    onEvent({ type: 'check-finished', result });
+    if (endsRun(result)) break;
+  }
+  const ms = performance.now() - began;
+  const result: VerifyResult = {
+    session: lesson.number,
+    title: lesson.title,
+    runtime,
+    languages: [...languages],
+    seed,
+    verdict: overall(results),
+    ms,
+    patience: patience.factor,
+    results,
+    acts: [{ runtime, checks: results.length, ms }],
+    notRun: names.slice(reached),
+    notJudged,
+  };
+  onEvent({ type: 'finished', result });
+  return result;
 }

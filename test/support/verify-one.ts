@@ -5,7 +5,7 @@ import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { ProcessRuntime } from '../../src/stack/process/runtime.ts';
 import { Stack } from '../../src/stack/stack.ts';
 import type { Check } from '../../src/verify/check.ts';
-import { verify } from '../../src/verify/live-act.ts';
+import { verifyLive } from '../../src/verify/live-act.ts';
 import type { CheckResult } from '../../src/verify/verdict.ts';
 import { writeSmallCluster } from './small-cluster.ts';
 
@@ -38,7 +38,7 @@ export async function verifyAll(
     settings,
     run,
   }));
-  const { results } = await verify({
+  const { results } = await verifyLive({
     lesson: await loadLesson(1),
     checks,
     stack,

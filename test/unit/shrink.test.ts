@@ -24,19 +24,19 @@ test.each([
   { needed: ['step 3', 'step 4', 'step 21', 'step 22'] },
 ])('only $needed are left', async ({ needed }) => {
   const job = { id: 'bad-day', seed: 1 };
-  const failed = { judged: runOf(needed, {}), job };
+  const failed = { result: runOf(needed, {}), job };
   const shortest = await shrink(failed, async (shorter) => runOf(needed, shorter));
   expect(shortest.job).toEqual({ ...job, only: needed });
 });
 
 test('it gives up after a while, and keeps what it has found', async () => {
-  const failed = { judged: runOf(['step 9'], {}), job: { id: 'bad-day', seed: 1 } };
+  const failed = { result: runOf(['step 9'], {}), job: { id: 'bad-day', seed: 1 } };
   let runs = 0;
   const shortest = await shrink(failed, async (job) => {
     runs += 1;
     return { ...runOf(['step 9'], job), virtualMs: 50_000 };
   });
   expect(runs).toBeLessThan(6);
-  expect(shortest.judged.verdict).toBe('fail');
+  expect(shortest.result.verdict).toBe('fail');
   expect(shortest.job).not.toEqual(failed.job);
 });

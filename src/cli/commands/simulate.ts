@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { writeSolution } from '../../course/derive/write-solution.ts';
 import { parseLanguages } from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
@@ -10,10 +11,12 @@ import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
+import { seconds, section } from '../output/rows.ts';
+import { shownPath } from '../output/shown-path.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
-import { EXIT_CODES } from '../verify/exit-codes.ts';
 import { requireCode } from '../verify/plan.ts';
-import { simulationReport } from '../verify/simulation-report.ts';
+import { EXIT_CODES } from '../verify/present.ts';
+import { verifySummary } from '../verify/verdict-text.ts';
 
 export interface SimulateOptions {
   session?: string;
@@ -26,7 +29,7 @@ export interface SimulateOptions {
 
 const SEEDS = 100;
 /** Without a terminal, reports progress after this many runs. */
-const TOLD_EVERY = 250;
+const REPORT_EVERY = 250;
 
 /**
  * `dsc simulate`: puts simulated nodes through random operations and faults, which are different for each
@@ -43,7 +46,7 @@ export async function run(options: SimulateOptions, context: Context): Promise<E
     const simulation = await watched(target, options, context);
     const { result, runs } = simulation;
     if (options.json) context.print(JSON.stringify({ ...result, runs }));
-    else context.print(...simulationReport(simulation, target.lesson, options, context));
+    else context.print(...report(simulation, target.lesson, options, context));
     await context.written(); // A verdict that no one could read isn't a success.
     return EXIT_CODES[result.verdict];
   } finally {
@@ -73,11 +76,47 @@ async function watched(
       seeds,
       signal: context.signal,
       onProgress: (runs) => {
-        if (context.isTTY || runs % TOLD_EVERY === 0) progress.step(`${runs} of ${seeds} bad days`);
+        if (context.isTTY || runs % REPORT_EVERY === 0) progress.step(`${runs} of ${seeds} bad days`);
       },
     });
   } finally {
     progress.stop();
     await Promise.all([workers.close(), reference.close()]);
   }
+}
+
+/**
+ * What the learner sees: the first broken promise, as `dsc verify` explains it, or what the nodes went
+ * through.
+ */
+function report(
+  { result, runs }: Simulation,
+  lesson: Lesson,
+  { solution, lang }: SimulateOptions,
+  context: Context,
+): string[] {
+  const { paint, width, cwd, stdout } = context;
+  if (result.verdict === 'pass') {
+    const days = runs === 1 ? 'a bad day' : `${runs} bad days`;
+    const title = `Every promise was kept through ${days}, in ${seconds(result.ms)}.`;
+    return [
+      paint.green.bold(title),
+      ...section(`What happened with seed ${result.seed}`, result.results[0]!.facts, context),
+    ];
+  }
+  const typed = [`dsc simulate ${lesson.number}`, solution && '--solution', lang && `--lang ${lang}`];
+  return verifySummary(result, lesson, {
+    paint,
+    width,
+    height: (stdout as NodeJS.WriteStream).rows || Infinity,
+    shownPath: (path) => shownPath(cwd, path),
+    command: typed.filter(Boolean).join(' '),
+    again: `--seed ${result.seed}`,
+    own: false,
+    whole: true,
+    nodesRun: false,
+    next: [],
+    run: undefined,
+    book: undefined,
+  });
 }

@@ -8,8 +8,8 @@ export async function run(options: VerifyOptions, context: Context): Promise<Exi
   // The workers load their modules while this thread loads the rest of its own.
   const workers = options.live ? undefined : new Workers();
   try {
-    const { verifyRuns } = await import('../verify/modes.ts');
-    return await verifyRuns(options, context, workers);
+    const { verifyInMode } = await import('../verify/modes.ts');
+    return await verifyInMode(options, context, workers);
   } finally {
     await workers?.close();
   }

@@ -1,20 +1,19 @@
 import { resolve } from 'node:path';
 import { withLock } from '../../machine/files/lock.ts';
-import { ExitCode } from '../../machine/user-error.ts';
+import type { ExitCode } from '../../machine/user-error.ts';
 import type { Stack } from '../../stack/stack.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
+import { trySeeds } from '../../verify/seeds.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
-import { openStack } from '../session/session-target.ts';
+import { openStack, type SessionTarget } from '../session/session-target.ts';
 import type { CheckedNodes } from './checked-nodes.ts';
 import { Edits } from './edits.ts';
-import { EXIT_CODES } from './exit-codes.ts';
-import { chooseJob, type VerifyJob, type VerifyOptions } from './plan.ts';
-import { prepareReport } from './report-file.ts';
-import { type RunSettings, verifyJob } from './two-acts.ts';
-import type { Threads } from './virtual-act.ts';
+import { type Plan, planVerify, type VerifyOptions } from './plan.ts';
+import { EXIT_CODES, prepareReport } from './present.ts';
+import { type Threads, verifyOnce } from './two-acts.ts';
 
 /**
  * How long to wait for another command, ms. The first files that `dsc next` writes trigger a run while it's
@@ -26,17 +25,27 @@ const WAIT_FOR_OTHERS_MS = 120_000;
  * Verifies once, several times, or after every save.
  * @param workers undefined to use only live nodes
  */
-export async function verifyRuns(
+export async function verifyInMode(
   options: VerifyOptions,
   context: Context,
   workers: Workers | undefined,
 ): Promise<ExitCode> {
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
   if (options.output) await prepareReport(resolve(context.cwd, options.output));
-  const job = await chooseJob(options, context);
+  const plan = await planVerify(options, context.cwd);
+  const { workspace, lesson } = plan.target;
+  const { repeat: times = 1 } = options;
   const threads = workers && { workers, reference: new Reference() };
+  const verifyNow = async () => {
+    const result = await (times > 1
+      ? repeat(times, plan, context, threads)
+      : verifyOnce(plan, context, { threads }));
+    return EXIT_CODES[result.verdict];
+  };
   try {
-    const exitCode = options.watch ? await watch(job, threads) : await verifyNow(job, threads);
+    const exitCode = options.watch
+      ? await watch(plan.target, options, context, threads)
+      : await withLock(workspace, `verify session-${lesson.number}`, verifyNow);
     await context.written(); // A verdict that no one could read isn't a success.
     return exitCode;
   } finally {
@@ -44,29 +53,25 @@ export async function verifyRuns(
   }
 }
 
-function verifyNow(job: VerifyJob, threads: Threads | undefined): Promise<ExitCode> {
-  const { workspace, lesson } = job.target;
-  return withLock(workspace, `verify session-${lesson.number}`, async () => {
-    if ((job.options.repeat ?? 1) > 1) return repeat(job, { threads });
-    return EXIT_CODES[(await verifyJob(job, { threads })).verdict];
-  });
-}
-
-/** Verifies several times, each with its own seed, and prints the pass rate. */
-async function repeat(job: VerifyJob, settings: RunSettings): Promise<ExitCode> {
-  const { options, context } = job;
-  const results: VerifyResult[] = [];
-  for (let run = 0; run < options.repeat!; run++) {
-    results.push(await verifyJob({ ...job, seed: job.seed + run }, settings));
-  }
-  const others = results.filter((result) => result.verdict !== 'pass');
-  context.stderr.write(`${results.length - others.length} of ${results.length} runs passed.\n`);
-  for (const { verdict, seed } of others) {
-    const again = `dsc verify ${job.target.lesson.number} --seed ${seed}`;
+/**
+ * Verifies several times, each with its own seed, and prints the pass rate.
+ * @returns the worst result
+ */
+async function repeat(
+  times: number,
+  plan: Plan,
+  context: Context,
+  threads: Threads | undefined,
+): Promise<VerifyResult> {
+  const { runs, notPassed, worst } = await trySeeds({ first: plan.seed, count: times, all: true }, (seed) =>
+    verifyOnce({ ...plan, seed }, context, { threads }),
+  );
+  context.stderr.write(`${runs - notPassed.length} of ${runs} runs passed.\n`);
+  for (const { verdict, seed } of notPassed) {
+    const again = `dsc verify ${plan.target.lesson.number} --seed ${seed}`;
     context.stderr.write(`${paragraph(`  ${verdict}: `, again, context.widthOfErrors)}\n`);
   }
-  const worst = others.find((result) => result.verdict === 'fail') ?? others[0];
-  return worst ? EXIT_CODES[worst.verdict] : ExitCode.ok;
+  return worst;
 }
 
 /**
@@ -74,7 +79,9 @@ async function repeat(job: VerifyJob, settings: RunSettings): Promise<ExitCode> 
  * course folder. If one of them starts another session, that session is verified next.
  */
 async function watch(
-  { options, context, target }: VerifyJob,
+  target: SessionTarget,
+  options: VerifyOptions,
+  context: Context,
   threads: Threads | undefined,
 ): Promise<ExitCode> {
   /** Nodes that this command started. They're kept between runs, because starting them takes time. */
@@ -86,9 +93,10 @@ async function watch(
   };
   const edits = new Edits();
   const verifyAgain = async (beforeLive: () => Promise<boolean>) => {
-    const job = await chooseJob(options, context);
-    job.functions = edits.latestFirst(job.functions, job.target);
-    return EXIT_CODES[(await verifyJob(job, { threads, beforeLive, onNodes })).verdict];
+    const plan = await planVerify(options, context.cwd);
+    plan.functions = edits.latestFirst(plan.functions, plan.target);
+    plan.justEdited = plan.functions[0]?.id;
+    return EXIT_CODES[(await verifyOnce(plan, context, { threads, beforeLive, onNodes })).verdict];
   };
   const waiting = { waitMs: WAIT_FOR_OTHERS_MS, signal: context.signal };
   const work = {

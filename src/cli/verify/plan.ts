@@ -1,17 +1,16 @@
 import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { RuntimeName } from '../../stack/runtime.ts';
-import type { Check } from '../../verify/check.ts';
+import { canBeLive, type Wanted } from '../../verify/decide.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { isCalled, loadFunctions } from '../../verify/functions/load-functions.ts';
 import { loadChecks } from '../../verify/load-checks.ts';
-import type { Context } from '../context.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
 import { findCheck, unknownCheck } from './find-check.ts';
 
@@ -41,18 +40,31 @@ export interface VerifyOptions {
   output?: string;
 }
 
-/** A single `dsc verify`: what was typed, and what that means in this workspace. */
-export interface VerifyJob {
-  options: VerifyOptions;
-  context: Context;
+/** What the options of a `dsc verify` mean in this workspace. */
+export interface Plan extends Wanted {
   target: SessionTarget;
+  /** Whether the code is the course's solution, rather than the learner's. */
+  solution: boolean;
   /** The learner's functions that are judged on their own. */
   functions: readonly FunctionCheck[];
-  checks: readonly Check[];
+  /** In watch mode, the id of the function that the learner is working on. */
+  justEdited?: string | undefined;
   /** Whether these are all of the session's checks. */
   whole: boolean;
+  /** Whether to continue after a check that doesn't pass. */
+  all: boolean;
   /** Decides all random choices of the run. */
   seed: number;
+  /** How many seeds to try in virtual time, starting with `seed`. */
+  seeds: number;
+  /** Undefined for that of the running nodes, or the last one requested. */
+  runtime: RuntimeName | undefined;
+  /** Whether to print the result as JSON. */
+  json: boolean;
+  /** Where a JUnit report goes, if one was requested. */
+  junit: 'stdout' | { file: string } | undefined;
+  /** The command as it was typed, but without its checks: `dsc verify 3 --runtime process`. */
+  command: string;
 }
 
 /**
@@ -60,9 +72,8 @@ export interface VerifyJob {
  * session.
  * @throws UserError if there's no such session or check, or its code is missing
  */
-export async function chooseJob(options: VerifyOptions, context: Context): Promise<VerifyJob> {
+export async function planVerify(options: VerifyOptions, cwd: string): Promise<Plan> {
   const { session: first, check = [], only = [] } = options;
-  const { cwd } = context;
   const named = first !== undefined && sessionNumber(first) !== undefined;
   const ids = [...(first === undefined || named ? [] : [first]), ...check, ...only]
     .flatMap((text) => text.split(','))
@@ -87,8 +98,28 @@ export async function chooseJob(options: VerifyOptions, context: Context): Promi
   const whole = ids.length === 0;
   const checks = allChecks.filter(({ id }) => whole || ids.includes(id));
   const functions = allFunctions.filter((each) => whole || ids.some((name) => isCalled(each, name)));
-  if (options.live && checks.every(({ seeds }) => seeds !== undefined)) throw needsVirtualTime(ids[0]!);
-  return { options, context, target, functions, checks, whole, seed: options.seed ?? randomInt(1_000_000) };
+  if (options.live && !checks.some(canBeLive)) throw needsVirtualTime(ids[0]!);
+  const { solution, runtime, output } = options;
+  return {
+    target,
+    solution: solution === true,
+    functions,
+    checks,
+    whole,
+    all: options.all === true,
+    seed: options.seed ?? randomInt(1_000_000),
+    seeds: options.seeds ?? 1,
+    onlySimulated: options.simulated === true,
+    runtime,
+    json: options.json === true,
+    junit: options.reporter && (output ? { file: resolve(cwd, output) } : 'stdout'),
+    command: spellCommand(number, options),
+  };
+}
+
+function spellCommand(session: number, { solution, lang, runtime }: VerifyOptions): string {
+  const options = [solution && '--solution', lang && `--lang ${lang}`, runtime && `--runtime ${runtime}`];
+  return [`dsc verify ${session}`, ...options].filter(Boolean).join(' ');
 }
 
 function needsVirtualTime(check: string): UserError {

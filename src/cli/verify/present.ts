@@ -1,29 +1,36 @@
-import { resolve } from 'node:path';
+import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
 import { spellLanguages } from '../../course/lessons/languages.ts';
 import { sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
-import { LIVE_ONLY } from '../../verify/pool/jobs.ts';
+import { atomicWrite, temporaryName } from '../../machine/files/atomic-write.ts';
+import { nameFile } from '../../machine/files/files.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { junit } from '../../verify/report/reporters.ts';
-import type { VerifyEvent } from '../../verify/run.ts';
-import type { CheckResult, VerifyResult } from '../../verify/verdict.ts';
+import type { Verdict, VerifyResult } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { courseEntries, courseFinished, entryAfter } from '../menu/course-entries.ts';
 import { showError } from '../output/error.ts';
-import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
-import { ProgressLine } from '../output/progress.ts';
 import { row } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
-import type { VerifyJob, VerifyOptions } from './plan.ts';
-import { writeReport } from './report-file.ts';
+import type { Plan } from './plan.ts';
 import { keepResults } from './saved-results.ts';
-import { checkLine, functionsLine, verifySummary } from './verdict-text.ts';
+import { verifySummary } from './verdict-text.ts';
+
+/** The exit code for each verdict of a run. */
+export const EXIT_CODES: Readonly<Record<Verdict, ExitCode>> = {
+  pass: ExitCode.ok,
+  fail: ExitCode.checksFailed,
+  inconclusive: ExitCode.inconclusive,
+  environment: ExitCode.environment,
+};
 
 /** A run and its verdict. */
 export interface Verified {
   result: VerifyResult;
   /** The id for `dsc replay`, if the run was recorded. */
-  run?: string;
+  run: string | undefined;
   /** Whether nodes are still running after this command. */
   nodesRun: boolean;
   /**
@@ -33,88 +40,34 @@ export interface Verified {
   healed: string[];
 }
 
-export interface Checklist {
-  show(event: VerifyEvent): void;
-  /** Shows what's going on, in a few words. */
-  step(text: string): void;
-  /** Has to be called at the end, even after an error. */
-  end(): void;
-}
-
-/**
- * Prints each check with its result. In a terminal, also shows the current one. All functions that work share
- * a line, except that in watch mode, the one that was just edited doesn't wait for the others.
- */
-export async function liveChecklist(job: VerifyJob): Promise<Checklist> {
-  const { target, functions, checks, options, context } = job;
-  if (options.json || (options.reporter && !options.output))
-    return { show: () => {}, step: () => {}, end: () => {} };
-  const { paint, print } = context;
-  const progress = await ProgressLine.create(context, !context.isTTY);
-  let isFirst = true;
-  const isFunction = (id: string) => checks.length > 0 && functions.some((each) => each.id === id);
-  const endsLine = [options.watch && functions[0]?.id, functions.at(-1)?.id];
-  let right: CheckResult[] = [];
-  const showRight = () => {
-    if (right.length > 0) print(functionsLine(right, context));
-    right = [];
-  };
-  const show = (event: VerifyEvent) => {
-    if (event.type === 'started') {
-      const { lesson, languages } = target;
-      const about = `${spellLanguages(languages)} · seed ${event.seed}`;
-      if (isFirst) print(paint.bold(`Session ${lesson.number}: ${lesson.title}`), paint.dim(about));
-      isFirst = false;
-      const act =
-        event.runtime === 'simulated' ? 'In virtual time' : `On live nodes (runtime ${event.runtime})`;
-      print('', paint.bold(act));
-    } else if (event.type === 'check-started') {
-      progress.step(inline(event.promise).replaceAll('`', ''));
-    } else if (event.type === 'check-finished') {
-      const isRight = isFunction(event.result.id) && event.result.verdict === 'pass';
-      if (isRight) right.push(event.result);
-      if (isRight && !endsLine.includes(event.result.id)) return;
-      progress.stop();
-      showRight();
-      if (isRight) return;
-      print(checkLine(event.result, context));
-      // Live nodes will judge all promises again, so the summary won't explain this one.
-      const { problem } = event.result;
-      if (problem?.code === LIVE_ONLY) print(paint.dim(paragraph('    ', problem.why, context.width)));
-    }
-  };
-  return { show, step: progress.step, end: () => progress.stop() };
-}
-
 /** Prints the verdict or writes the requested report, and saves the results. */
-export async function present(verified: Verified, job: VerifyJob): Promise<void> {
-  const { options, context } = job;
+export async function present(verified: Verified, plan: Plan, context: Context): Promise<void> {
   const { result } = verified;
-  const report = options.reporter && junit(result);
-  if (report && !options.output) context.print(report.trimEnd());
-  if (options.json) context.print(JSON.stringify(result));
-  else if (!report || options.output) await summarize(verified, job);
+  if (plan.junit === 'stdout') context.print(junit(result).trimEnd());
+  if (plan.json) context.print(JSON.stringify(result));
+  else if (plan.junit !== 'stdout') await summarize(verified, plan, context);
   // Save it after printing it, because the verdict counts even if it can't be saved.
-  if (!options.solution) {
-    await remember(result, job).catch((error: unknown) => showError(error, context, options.json));
+  if (!plan.solution) {
+    await remember(result, plan).catch((error: unknown) => showError(error, context, plan.json));
   }
-  if (report && options.output) await writeReport(resolve(context.cwd, options.output), report);
+  if (typeof plan.junit === 'object') await writeReport(plan.junit.file, junit(result));
 }
 
 async function summarize(
   { result, run, nodesRun, healed }: Verified,
-  { target, whole, options, context }: VerifyJob,
+  { target, solution, whole, command }: Plan,
+  context: Context,
 ): Promise<void> {
   const lines = verifySummary(result, target.lesson, {
     paint: context.paint,
     width: context.width,
     height: (context.stdout as NodeJS.WriteStream).rows || Infinity,
     shownPath: (path) => shownPath(context.cwd, path),
-    command: spellCommand(result.session, options),
-    own: !options.solution,
+    command,
+    own: !solution,
     whole,
     nodesRun,
-    next: options.solution ? [] : await afterPassing(result.session, context),
+    next: solution ? [] : await afterPassing(result.session, context),
     run,
     book: (await findServer(target.workspace))?.url,
   });
@@ -124,12 +77,6 @@ async function summarize(
   context.print('', paragraph('', note, context.width));
 }
 
-/** The command as it was typed, but without its checks. */
-function spellCommand(session: number, { solution, lang, runtime }: VerifyOptions): string {
-  const options = [solution && '--solution', lang && `--lang ${lang}`, runtime && `--runtime ${runtime}`];
-  return [`dsc verify ${session}`, ...options].filter(Boolean).join(' ');
-}
-
 async function afterPassing(session: number, context: Context): Promise<string[]> {
   const next = entryAfter(await courseEntries(context.cwd), session);
   if (!next) return ['', ...(await courseFinished(context))];
@@ -137,7 +84,7 @@ async function afterPassing(session: number, context: Context): Promise<string[]
 }
 
 /** Saves the results for `dsc list`, `dsc hint`, `dsc progress`, and the menu. */
-async function remember(result: VerifyResult, { target, whole }: VerifyJob): Promise<void> {
+async function remember(result: VerifyResult, { target, whole }: Plan): Promise<void> {
   await keepResults(target.workspace, result.session, result.results, whole);
   if (!whole) return;
   await updateProgress(target.workspace, (progress) => {
@@ -147,4 +94,27 @@ async function remember(result: VerifyResult, { target, whole }: VerifyJob): Pro
     session.passedAt ??= new Date().toISOString();
     session.passedIn = [...new Set([...(session.passedIn ?? []), spellLanguages(target.languages)])];
   });
+}
+
+/** Creates the report's folder, and makes sure that the report can be written before the checks start. */
+export async function prepareReport(file: string): Promise<void> {
+  await mkdir(dirname(file), { recursive: true });
+  const probe = join(dirname(file), temporaryName(basename(file)));
+  await writeFile(probe, '').catch((error: unknown) => {
+    throw nameFile(error, file);
+  });
+  await rm(probe);
+  const present = await stat(file).catch(() => undefined);
+  if (!present?.isDirectory()) return;
+  throw new UserError(`${file} is a folder.`, {
+    code: 'output-is-folder',
+    fix: '--output takes the name of a file.',
+    exitCode: ExitCode.usage,
+  });
+}
+
+/** Replaces a file in one step. Something like /dev/stdout can't be replaced, so it's written to directly. */
+async function writeReport(file: string, text: string): Promise<void> {
+  const present = await stat(file).catch(() => undefined);
+  await (present?.isFile() === false ? writeFile(file, text) : atomicWrite(file, text));
 }

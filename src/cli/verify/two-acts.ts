@@ -1,109 +1,183 @@
 import { join } from 'node:path';
 import { writeSolution } from '../../course/derive/write-solution.ts';
-import { describeIgnored } from '../../course/workspace/compose-folder.ts';
+import { composeFile, describeIgnored, serviceNames } from '../../course/workspace/compose-folder.ts';
+import { completeWorkspace } from '../../course/workspace/scaffold.ts';
 import { removeFolder } from '../../machine/files/files.ts';
-import { RunRecorder } from '../../observe/recording/recorder.ts';
-import { accountFor, combineActs } from '../../verify/decide.ts';
-import { verify } from '../../verify/live-act.ts';
-import { LIVE_ONLY } from '../../verify/pool/jobs.ts';
-import type { VerifyEvent } from '../../verify/run.ts';
-import type { VerifyResult } from '../../verify/verdict.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { keepRun, RunRecorder } from '../../observe/recording/recorder.ts';
+import { eventsOf } from '../../observe/recording/simulated-run.ts';
+import type { Stack } from '../../stack/stack.ts';
+import { decideLiveAct, type LiveAct } from '../../verify/decide.ts';
+import { verifyLive } from '../../verify/live-act.ts';
+import type { JobResult } from '../../verify/pool/jobs.ts';
+import type { Workers } from '../../verify/pool/workers.ts';
+import type { RunOptions, VerifyEvent } from '../../verify/run.ts';
+import { trySeeds } from '../../verify/seeds.ts';
+import type { Verdict, VerifyResult } from '../../verify/verdict.ts';
+import type { Reference } from '../../verify/virtual/reference.ts';
+import { verifySimulated } from '../../verify/virtual/virtual-act.ts';
+import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
-import { openStack } from '../session/session-target.ts';
+import { openStack, type SessionTarget } from '../session/session-target.ts';
 import { type CheckedNodes, prepareNodes, putBack, solutionNodes } from './checked-nodes.ts';
-import type { VerifyJob } from './plan.ts';
-import { type Checklist, liveChecklist, present, type Verified } from './present.ts';
-import { runOptions } from './run-options.ts';
-import { recordVirtual, type Threads, verifyVirtually } from './virtual-act.ts';
+import { type Checklist, startChecklist } from './checklist.ts';
+import type { Plan } from './plan.ts';
+import { present, type Verified } from './present.ts';
 
-const NEEDS_VIRTUAL_TIME = '--live leaves out everything that needs virtual time.';
+/** The threads that judge code in virtual time. They can be reused for many runs. */
+export interface Threads {
+  workers: Workers;
+  reference: Reference;
+}
 
-export interface RunSettings {
-  /** Threads that judge the code in virtual time; undefined to use only live nodes. */
+export interface OnceOptions {
+  /** Undefined to use only live nodes. */
   threads: Threads | undefined;
-  /** Called before the live nodes are used. If it returns false, the run ends without them. */
+  /** Called before a live act that can wait. If it returns false, the run ends without it. */
   beforeLive?: () => Promise<boolean>;
   /** Called with the live nodes. It can decide what happens to them afterward. */
   onNodes?: (nodes: CheckedNodes) => void;
 }
 
-/** What the live act needs from the run so far. */
-interface Progress {
+/** A `dsc verify` that's under way. */
+interface Verifying {
+  plan: Plan;
+  context: Context;
   checklist: Checklist;
-  /** Adds the first act to the result of the live one. */
-  complete: (live: VerifyResult) => VerifyResult;
-  onNodes: RunSettings['onNodes'];
+}
+
+/** A run in virtual time. */
+interface VirtualRun {
+  verdict: Verdict;
+  result: VerifyResult;
+  events: VerifyEvent[];
+  /** The first check that failed, with its recording. */
+  failed: JobResult | undefined;
 }
 
 /**
- * Judges the code in virtual time, and then on live nodes. If the first act finds a broken promise, the live
- * nodes aren't touched.
+ * Judges the code in virtual time, and then on live nodes if `decideLiveAct` says so. Prints and saves the
+ * result.
  */
-export async function verifyJob(job: VerifyJob, settings: RunSettings): Promise<VerifyResult> {
-  const { target, options } = job;
-  const { threads, beforeLive, onNodes } = settings;
-  const checklist = await liveChecklist(job);
+export async function verifyOnce(
+  plan: Plan,
+  context: Context,
+  { threads, beforeLive = async () => true, onNodes }: OnceOptions,
+): Promise<VerifyResult> {
+  const { target, solution } = plan;
+  const verifying = { plan, context, checklist: await startChecklist(plan, context) };
   try {
-    if (options.solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
-    const virtual = threads && (await verifyVirtually(job, threads, checklist));
-    const isUndecided = virtual?.result.verdict === 'inconclusive';
-    const liveOnly = isUndecided && virtual.result.results.find(({ problem }) => problem?.code === LIVE_ONLY);
-    const canBeLive = job.checks.some(({ seeds }) => seeds === undefined);
-    const simulated = liveOnly && canBeLive && !options.simulated ? undefined : virtual?.result;
-    const live = simulated ? job.checks.filter((check) => check.live !== undefined) : job.checks;
-    const isDecided = simulated?.verdict !== 'pass' || options.simulated || live.length === 0;
-    if (simulated && (isDecided || (await beforeLive?.()) === false)) {
-      const nodesRun = !options.solution && (await openStack(target.home)) !== undefined;
-      const run = options.solution ? undefined : await recordVirtual(virtual!, job);
-      await present({ result: simulated, ...(run && { run }), nodesRun, healed: [] }, job);
-      return simulated;
-    }
-    const complete = (result: VerifyResult) => {
-      if (simulated) return combineActs(simulated, result);
-      if (!liveOnly) return accountFor([...job.functions, ...job.checks], result, NEEDS_VIRTUAL_TIME);
-      const both = combineActs(onlyFunctions(virtual.result, job), result);
-      return accountFor(job.checks, both, `${liveOnly.problem!.why} That rules out virtual time.`);
-    };
-    return await verifyNodes({ ...job, checks: live }, { checklist, complete, onNodes });
+    if (solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
+    const virtual = threads && (await inVirtualTime(threads, verifying));
+    const live = decideLiveAct(plan, virtual?.result);
+    if (!live || (live.canWait && !(await beforeLive()))) return await endWith(virtual!, verifying);
+    const nodes = await startNodes(verifying);
+    onNodes?.(nodes);
+    return await nodes.stack.undisturbed('verify', () => onLiveNodes(live, nodes, verifying));
   } finally {
-    checklist.end();
-    if (options.solution) await removeFolder(target.home);
+    verifying.checklist.end();
+    if (solution) await removeFolder(target.home);
   }
 }
 
-/** What remains of the first act if the nodes can't be simulated. */
-function onlyFunctions(simulated: VerifyResult, { functions }: VerifyJob): VerifyResult {
-  const results = simulated.results.filter(({ id }) => functions.some((each) => each.id === id));
-  return { ...simulated, results, acts: simulated.acts.map((act) => ({ ...act, checks: results.length })) };
+/** @returns the first run that doesn't pass, or else that of the first seed */
+async function inVirtualTime(threads: Threads, verifying: Verifying): Promise<VirtualRun> {
+  const { plan, checklist } = verifying;
+  const { target, seed: first, seeds: count } = plan;
+  if (!plan.solution) await completeWorkspace(target.workspace, target.lesson);
+  const { worst } = await trySeeds({ first, count }, async (seed) => {
+    if (seed === first) return judgeSeed(seed, threads, verifying, checklist.show);
+    // Later seeds show only what's wrong.
+    checklist.step(`seed ${seed - first + 1} of ${count}`);
+    const run = await judgeSeed(seed, threads, verifying, () => {});
+    for (const result of run.result.results) {
+      if (result.verdict !== 'pass') checklist.show({ type: 'check-finished', result });
+    }
+    return run;
+  });
+  return worst;
 }
 
-/** Verifies live nodes, reports the result, and leaves the machine as it was. */
-async function verifyNodes(
-  job: VerifyJob,
-  { checklist, complete, onNodes }: Progress,
-): Promise<VerifyResult> {
-  const nodes = await prepare(job);
-  onNodes?.(nodes);
-  return nodes.stack.undisturbed('verify', () => verifyThese(nodes, job, { checklist, complete }));
+async function judgeSeed(
+  seed: number,
+  threads: Threads,
+  verifying: Verifying,
+  show: Checklist['show'],
+): Promise<VirtualRun> {
+  const { target, functions, checks } = verifying.plan;
+  const events: VerifyEvent[] = [];
+  let failed: JobResult | undefined;
+  const result = await verifySimulated({
+    ...forBothActs(verifying),
+    ...threads,
+    composeFile: composeFile(packagePath(), target.lesson),
+    functions,
+    checks,
+    seed,
+    onEvent(event) {
+      events.push(event);
+      show(event);
+    },
+    onRecording(recorded) {
+      failed = recorded;
+    },
+  });
+  return { verdict: result.verdict, result, events, failed };
 }
 
-async function verifyThese(
-  nodes: CheckedNodes,
-  job: VerifyJob,
-  { checklist, complete }: Pick<Progress, 'checklist' | 'complete'>,
-): Promise<VerifyResult> {
+/** Presents the result in virtual time. The learner's nodes aren't touched. */
+async function endWith(virtual: VirtualRun, { plan, context }: Verifying): Promise<VerifyResult> {
+  const { result } = virtual;
+  const nodesRun = !plan.solution && (await openStack(plan.target.home)) !== undefined;
+  const run = plan.solution ? undefined : await recordVirtual(virtual, plan.target);
+  await present({ result, run, nodesRun, healed: [] }, plan, context);
+  return result;
+}
+
+/**
+ * Records a run, so that it can be replayed, and so that the panel shows its verdict.
+ * @returns its id for `dsc replay`; undefined if the recording fails, which doesn't change the verdict
+ */
+async function recordVirtual(
+  { events, failed }: VirtualRun,
+  target: SessionTarget,
+): Promise<string | undefined> {
+  const services = await serviceNames(composeFile(packagePath(), target.lesson));
+  const recording = failed?.recording ?? { messages: [], output: {}, states: [] };
+  const happened = eventsOf({ ...target, services, events: failed?.events ?? [], recording });
+  return keepRun(target.workspace, happened, events).catch(() => undefined);
+}
+
+/** Prepares the nodes to check. Prints which lines of the learner's Compose file the checks ignore. */
+async function startNodes({ plan, context }: Verifying): Promise<CheckedNodes> {
+  const { target, runtime } = plan;
+  const progress = await ProgressLine.create(context, plan.json);
+  try {
+    if (plan.solution) return await solutionNodes(target, runtime, progress.step);
+    const { nodes, ignored } = await prepareNodes(target, runtime, progress.step);
+    progress.stop();
+    for (const line of ignored) context.stderr.write(`${context.paintError.yellow(describeIgnored(line))}\n`);
+    return nodes;
+  } finally {
+    progress.stop();
+  }
+}
+
+/** Verifies live nodes, presents the result, and leaves the machine as it was. */
+async function onLiveNodes(live: LiveAct, nodes: CheckedNodes, verifying: Verifying): Promise<VerifyResult> {
+  const { plan, context, checklist } = verifying;
   const isRestarted = nodes.afterward === 'restart';
   let result: VerifyResult | undefined;
   try {
     const healed = [...new Set((await nodes.stack.faults.ledger()).map(({ what }) => what))];
-    const recorded = await recordedRun(nodes, job, checklist);
-    result = complete(recorded.result);
-    await present({ ...recorded, result, nodesRun: isRestarted, healed }, job);
+    const recorded = await judgeAndRecord(live, nodes.stack, verifying);
+    result = live.conclude(recorded.result);
+    await present({ result, run: recorded.run, nodesRun: isRestarted, healed }, plan, context);
     return result;
   } finally {
     // After Ctrl-C, it still shows the current check.
     checklist.end();
-    const progress = await ProgressLine.create(job.context, !job.context.isTTY);
+    const progress = await ProgressLine.create(context, !context.isTTY);
     progress.step(isRestarted ? 'starting your nodes again' : "removing this run's nodes");
     // Don't wait for nodes after Ctrl-C, or if they've already failed to start. If the machine was at fault,
     // ignore errors here, because the report already covers them.
@@ -116,38 +190,30 @@ async function verifyThese(
   }
 }
 
-/** Prepares the nodes to check. Prints which lines of the learner's Compose file the checks ignore. */
-async function prepare({ target, options, context }: VerifyJob): Promise<CheckedNodes> {
-  const progress = await ProgressLine.create(context, options.json);
-  try {
-    if (options.solution) return await solutionNodes(target, options.runtime, progress.step);
-    const { nodes, ignored } = await prepareNodes(target, options.runtime, progress.step);
-    progress.stop();
-    for (const line of ignored) context.stderr.write(`${context.paintError.yellow(describeIgnored(line))}\n`);
-    return nodes;
-  } finally {
-    progress.stop();
-  }
-}
-
-async function recordedRun(
-  { stack }: CheckedNodes,
-  job: VerifyJob,
-  checklist: Checklist,
+async function judgeAndRecord(
+  { checks }: LiveAct,
+  stack: Stack,
+  verifying: Verifying,
 ): Promise<Pick<Verified, 'result' | 'run'>> {
-  const { lesson, languages, workspace } = job.target;
+  const { target, solution, seed } = verifying.plan;
+  const { lesson, languages, workspace } = target;
   // A full disk prevents the recording, but not the verdict.
-  const recorder = job.options.solution
+  const recorder = solution
     ? undefined
     : await RunRecorder.begin(workspace, { stack, lesson, languages }).catch(() => undefined);
   const onEvent = (event: VerifyEvent) => {
     recorder?.take(event);
-    checklist.show(event);
+    verifying.checklist.show(event);
   };
   try {
-    const result = await verify({ ...runOptions(job, onEvent), stack });
-    return { result, ...(recorder && { run: recorder.id }) };
+    const result = await verifyLive({ ...forBothActs(verifying), checks, seed, stack, onEvent });
+    return { result, run: recorder?.id };
   } finally {
     await recorder?.end();
   }
+}
+
+function forBothActs({ plan, context }: Verifying): Omit<RunOptions, 'checks' | 'seed' | 'onEvent'> {
+  const { lesson, languages, code } = plan.target;
+  return { lesson, languages, code, all: plan.all, signal: context.signal };
 }

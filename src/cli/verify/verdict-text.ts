@@ -3,7 +3,7 @@ import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { CheckResult, NotJudged, VerifyResult } from '../../verify/verdict.ts';
 import { inline } from '../output/inline.ts';
-import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
+import { paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
 import { block, row, seconds, section } from '../output/rows.ts';
 import { renderTimeline } from '../output/timeline.ts';
@@ -38,31 +38,6 @@ export interface SummaryOptions extends StartFailuresPage {
   run: string | undefined;
   /** The URL of this workspace's book server, without a trailing slash. */
   book: string | undefined;
-}
-
-/** A line of the checklist. */
-export function checkLine(result: CheckResult, { paint, width }: Page): string {
-  const color = {
-    pass: paint.green,
-    fail: paint.red,
-    inconclusive: paint.yellow,
-    environment: paint.yellow,
-  };
-  const mark = color[result.verdict](MARKS[result.verdict]);
-  const again = result.attempts > 1 ? `, ${result.attempts} attempts` : '';
-  return paragraph(
-    `  ${mark} `,
-    `${inline(result.promise, paint)} ${paint.dim(unbroken(`${seconds(result.ms)}${again}`))}`,
-    width,
-  );
-}
-
-/** A single line for all functions that work. */
-export function functionsLine(results: readonly CheckResult[], { paint, width }: Page): string {
-  const names = results.map(({ id }) => id).join(', ');
-  const ms = results.reduce((sum, result) => sum + result.ms, 0);
-  const text = `Your functions do what they should: ${names} ${paint.dim(unbroken(seconds(ms)))}`;
-  return paragraph(`  ${paint.green(MARKS.pass)} `, text, width);
 }
 
 /**

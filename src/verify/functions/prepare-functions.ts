@@ -3,7 +3,7 @@ import { join, posix, relative, sep } from 'node:path';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { buildLibrary, type Program } from '../../simulator/node/program.ts';
-import type { Functions } from '../pool/jobs.ts';
+import type { FunctionPrograms } from '../pool/jobs.ts';
 import type { Code } from '../pool/prepare.ts';
 
 /** Solutions by session. They can be reused, because they never change. */
@@ -15,7 +15,7 @@ interface Reference {
 }
 
 /** Reads what workers need to call the learner's functions, and those of the course's own solution. */
-export async function prepareFunctions({ lesson, languages, code }: Code): Promise<Functions> {
+export async function prepareFunctions({ lesson, languages, code }: Code): Promise<FunctionPrograms> {
   const building = references.get(lesson.number) ?? buildReference(lesson.number);
   references.set(lesson.number, building);
   const { program, modules } = await building;

@@ -18,7 +18,7 @@ export interface Setup {
   /** Path of the Python interpreter. Undefined if no node runs Python. */
   python: string | undefined;
   /** Undefined if only checks are judged. */
-  functions?: Functions | undefined;
+  functions?: FunctionPrograms | undefined;
   /** Only checks need this, so it can be added later. */
   cluster?: NodeProgram;
 }
@@ -31,7 +31,7 @@ export interface NodeProgram {
 }
 
 /** Programs whose functions can be called. */
-export interface Functions {
+export interface FunctionPrograms {
   /** The learner's program in TypeScript. Undefined if there's none, or if it can't be loaded. */
   own: Program | undefined;
   /** The course's own solution. */
@@ -78,6 +78,12 @@ export interface JobResult extends AttemptResult {
   unsimulated?: Unsimulated;
 }
 
+/** A job, which is all it takes to repeat a run, and what came of it. */
+export interface FinishedJob {
+  job: Job;
+  result: JobResult;
+}
+
 export type ToWorker =
   | { type: 'setup'; setup: Setup }
   | { type: 'cluster'; cluster: NodeProgram }
@@ -87,6 +93,6 @@ export type ToWorker =
   | { type: 'ping' };
 
 export type FromWorker =
-  | { type: 'judged'; judged: JobResult }
+  | { type: 'done'; result: JobResult }
   | { type: 'failed'; error: unknown }
   | { type: 'pong' };

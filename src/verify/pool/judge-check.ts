@@ -2,6 +2,7 @@ import { workerData } from 'node:worker_threads';
 import { afterMessages, drive, enter, realNow, transportOf } from '../../simulator/node/host.ts';
 import { type MakeNode, SimulatedRuntime } from '../../simulator/runtime.ts';
 import { LeftSimulation, World } from '../../simulator/world/world.ts';
+import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
 import { useTransport } from '../../stack/http.ts';
 import { findLinks } from '../../stack/links.ts';
 import { Stack } from '../../stack/stack.ts';
@@ -10,12 +11,11 @@ import type { Check } from '../check.ts';
 import type { VerifyEvent } from '../run.ts';
 import { type AttemptResult, attemptCheck } from '../trial/attempt.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
-import { sized } from './cluster-size.ts';
 import type { Endless } from './endless.ts';
 import { type Job, type JobResult, LIVE_ONLY, type NodeProgram, type Setup } from './jobs.ts';
 
 /** Runs a check once, in a world of its own. The same seed gives the same run, down to the last byte. */
-export async function judge(
+export async function judgeCheck(
   given: Check,
   { seed, record, endless = [], only }: Job,
   setup: Setup & NodeProgram,
@@ -57,6 +57,13 @@ export async function judge(
   const recording = (record || outcome.verdict === 'fail') && { recording: runtime.recording() };
   const ms = realNow() - began;
   return { ...outcome, ms, virtualMs: world.scheduler.now, events, steps, ...recording };
+}
+
+/** The check and its cluster, with as many nodes as this seed chooses. */
+function sized(check: Check, seed: number, model: ComposeModel): { check: Check; model: ComposeModel } {
+  if (!check.sizes) return { check, model };
+  const cluster = withNodes(model, check.sizes[seed % check.sizes.length]!);
+  return { check: { ...check, services: cluster.services.map(({ name }) => name) }, model: cluster };
 }
 
 /** @param known events that an earlier run has traced to a place in the code */

@@ -15,7 +15,7 @@ import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { loadChecks } from '../load-checks.ts';
 import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
-import { judge } from './judge-check.ts';
+import { judgeCheck } from './judge-check.ts';
 
 const port = parentPort!;
 
@@ -52,7 +52,7 @@ port.on('message', (message: ToWorker) => {
     if (next) ready = prepare(next, lastJob, ready);
     next = undefined;
     lastJob = judgeJob(message.job, message.lane, cluster).then(
-      (judged) => send({ type: 'judged', judged }),
+      (result) => send({ type: 'done', result }),
       (error) => send({ type: 'failed', error }),
     );
   }
@@ -100,7 +100,7 @@ async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined
   if (job.isFunction) return judgeFunctionJob(functions.find(isIt)!, job, setup, python, workerData);
   const whole = { ...setup, ...cluster! };
   const forks = python instanceof PythonProgram ? python : undefined;
-  const run = () => judge(checks.find(isIt)!, job, whole, nodesOf(whole, forks));
+  const run = () => judgeCheck(checks.find(isIt)!, job, whole, nodesOf(whole, forks));
   return forks ? forks.inLane(lane, run) : run();
 }
 

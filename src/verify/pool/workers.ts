@@ -113,7 +113,7 @@ export class Workers {
           return;
         }
         settle();
-        if (message.type === 'judged') resolve(message.judged);
+        if (message.type === 'done') resolve(message.result);
         else reject(message.error);
       };
       const fail = (error: unknown) => {

@@ -4,12 +4,12 @@ import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { prepareFunctions } from '../functions/prepare-functions.ts';
-import type { Job, JobResult } from '../pool/jobs.ts';
+import type { FinishedJob, JobResult } from '../pool/jobs.ts';
 import { prepareCluster, prepareCode } from '../pool/prepare.ts';
 import type { Workers } from '../pool/workers.ts';
 import { explainStart } from '../report/explain.ts';
 import type { RunOptions } from '../run.ts';
-import type { FinishedJob } from './shrink.ts';
+import { trySeeds } from '../seeds.ts';
 
 /** How many inputs a function is tried with in one run. */
 const INPUTS = 200;
@@ -57,15 +57,15 @@ export async function handOut(options: Batch, drops: Drops): Promise<Promise<Fin
   // Bundling the whole program would delay the first function, which is the one that a learner has just saved.
   const notStarted = Promise.resolve(calls[0]).then(() => addCluster(options, drops.all));
   const judgeCheck = async (check: Check): Promise<FinishedJob> => {
-    const judged = await notStarted;
-    return judged ? { judged, job: { id: check.id, seed } } : judgeSeeds(check, options, drops.all);
+    const result = await notStarted;
+    return result ? { result, job: { id: check.id, seed } } : judgeSeeds(check, options, drops.all);
   };
   const runs = new Map(fromBothEnds(checks).map((check) => [check, judgeCheck(check)]));
   const judging = [
     // If a function can't be called because the code doesn't even start, that's the better explanation.
     ...calls.map(async (call) => {
-      const { judged, job } = await call;
-      return { judged: (judged.problem && (await notStarted)) ?? judged, job };
+      const { result, job } = await call;
+      return { result: (result.problem && (await notStarted)) ?? result, job };
     }),
     ...checks.map((check) => runs.get(check)!),
   ];
@@ -109,12 +109,12 @@ async function judgeSeeds(
   { seed, workers }: Batch,
   signal: AbortSignal,
 ): Promise<FinishedJob> {
-  const jobs = Array.from({ length: seeds }, (_, more): Job => ({ id, seed: seed + more }));
-  const judged = await Promise.all(jobs.map((job) => workers.judge(job, signal)));
-  const failed = judged.findIndex(({ verdict }) => verdict === 'fail');
-  const undecided = judged.findIndex(({ verdict }) => verdict !== 'pass');
-  const index = Math.max(0, failed < 0 ? undecided : failed);
-  return { judged: judged[index]!, job: jobs[index]! };
+  const { worst } = await trySeeds({ first: seed, count: seeds, all: true, atOnce: seeds }, async (seed) => {
+    const job = { id, seed };
+    const result = await workers.judge(job, signal);
+    return { job, result, verdict: result.verdict };
+  });
+  return worst;
 }
 
 /** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
@@ -125,12 +125,12 @@ async function judgeInputs(check: FunctionCheck, options: Batch, signal: AbortSi
   const { inputs = isReview(check, options) && !isFirst ? REVIEW_INPUTS : INPUTS } = options;
   const job = { id: check.id, isFunction: true, seed, inputs };
   const isShared = isFirst || check === functions?.at(-1);
-  if (!isShared) return { judged: await workers.judge(job, signal), job };
+  if (!isShared) return { result: await workers.judge(job, signal), job };
   // The second half has the largest input, so it needs the head start.
   const second = workers.judge({ ...job, half: 'second' }, signal);
   const first = workers.judge({ ...job, half: 'first' }, signal);
   // If the first half fails, the second one doesn't matter, even if it's an error.
   second.catch(() => {});
-  const judged = await first;
-  return { judged: judged.verdict === 'pass' ? await second : judged, job };
+  const result = await first;
+  return { result: result.verdict === 'pass' ? await second : result, job };
 }

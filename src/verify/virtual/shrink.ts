@@ -1,16 +1,10 @@
-import type { Job, JobResult } from '../pool/jobs.ts';
+import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 
 /**
  * How much virtual time all attempts together can take, ms: a few real seconds. It's always the same, so that
  * the same seed gives the same result.
  */
 const BUDGET_MS = 150_000;
-
-/** A run, and what it takes to repeat it. */
-export interface FinishedJob {
-  judged: JobResult;
-  job: Job;
-}
 
 /**
  * Looks for a shorter version of a random run that broke its promise. It leaves out faults, clients, and
@@ -22,19 +16,19 @@ export async function shrink(
   judge: (job: Job) => Promise<JobResult>,
 ): Promise<FinishedJob> {
   let shortest = failed;
-  let steps = failed.judged.steps ?? [];
+  let steps = failed.result.steps ?? [];
   let spentMs = 0;
   const tryOnly = async (only: readonly string[]): Promise<FinishedJob> => {
     const job = { ...failed.job, only };
-    const judged = await judge(job);
-    spentMs += judged.virtualMs;
-    return { judged, job };
+    const result = await judge(job);
+    spentMs += result.virtualMs;
+    return { job, result };
   };
   for (let size = Math.ceil(steps.length / 2); size >= 1; size = Math.floor(size / 2)) {
     for (let at = 0; at < steps.length && spentMs < BUDGET_MS; ) {
       // Two attempts at once, because there's more than one processor.
       const attempts = [2 * size, size].map((count) => tryOnly(steps.toSpliced(at, count)));
-      const shorter = (await Promise.all(attempts)).find(({ judged }) => judged.verdict === 'fail');
+      const shorter = (await Promise.all(attempts)).find(({ result }) => result.verdict === 'fail');
       if (shorter) {
         shortest = shorter;
         steps = [...shorter.job.only!];

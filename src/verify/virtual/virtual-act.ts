@@ -1,17 +1,18 @@
-import type { Language } from '../../course/lessons/languages.ts';
-import type { Property } from '../check.ts';
-import { type Job, type JobResult, LIVE_ONLY, NOT_CALLABLE } from '../pool/jobs.ts';
-import { helpWith } from '../report/help.ts';
-import { type CheckResult, type NotJudged, overall, type VerifyResult } from '../verdict.ts';
+import type { Check } from '../check.ts';
+import type { FunctionCheck } from '../functions/function-check.ts';
+import { type FinishedJob, type Job, type JobResult, LIVE_ONLY, NOT_CALLABLE } from '../pool/jobs.ts';
+import { type Judge, judgeInOrder } from '../run.ts';
+import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
+import { overall, type VerifyResult } from '../verdict.ts';
 import { type Batch, handOut, isReview } from './hand-out.ts';
 import type { Reference } from './reference.ts';
-import { type FinishedJob, shrink } from './shrink.ts';
+import { shrink } from './shrink.ts';
 
 export interface SimulatedOptions extends Batch {
   /** Confirms failures. Without it, every failure counts. */
   reference?: Pick<Reference, 'passes'>;
   /** Called with the first run that fails, and its recording. */
-  onRecording?: (judged: JobResult) => void;
+  onRecording?: (failed: JobResult) => void;
 }
 
 /**
@@ -20,66 +21,57 @@ export interface SimulatedOptions extends Batch {
  * @returns the verdicts in the order of the checks, up to the first one that didn't pass, unless `all` is set
  */
 export async function verifySimulated(options: SimulatedOptions): Promise<VerifyResult> {
+  const { functions = [], checks } = options;
+  const promises = [...functions, ...checks];
   const over = new AbortController();
   try {
-    return await judgeInOrder(options, over.signal);
+    return await judgeInOrder(promises, virtualJudge(promises, options, over.signal), options);
   } finally {
     // In watch mode, the next save needs the workers.
     over.abort();
   }
 }
 
-/** @param over drops the jobs that haven't begun */
-async function judgeInOrder(options: SimulatedOptions, over: AbortSignal): Promise<VerifyResult> {
-  const { lesson, functions = [], checks, languages, seed, onEvent } = options;
-  const began = performance.now();
-  const all = [...functions, ...checks];
-  const names = all.map(({ id, promise }) => ({ id, promise }));
-  onEvent({ type: 'started', session: lesson.number, runtime: 'simulated', seed, checks: names });
-  const results: CheckResult[] = [];
-  const notJudged: NotJudged[] = [];
-  let done = 0;
+/**
+ * Gives all promises to the workers at once, and takes their results one by one.
+ * @param over drops the jobs that haven't begun
+ */
+function virtualJudge(
+  promises: readonly (FunctionCheck | Check)[],
+  options: SimulatedOptions,
+  over: AbortSignal,
+): Judge<FunctionCheck | Check> {
+  const { checks, all, signal, onRecording } = options;
   const review = new AbortController();
-  const judging = await handOut(options, { all: over, review: AbortSignal.any([over, review.signal]) });
-  for (const [index, check] of all.entries()) {
-    options.signal.throwIfAborted();
-    done += 1;
-    if (review.signal.aborted && isReview(check, options)) continue;
-    onEvent({ type: 'check-started', id: check.id, promise: check.promise });
-    const run = await unlessAborted(judging[index]!, options.signal);
-    if (run.judged.failure?.unwritten && checks.length > 0) review.abort();
-    if (checks.length > 0 && index < functions.length && isLeftToChecks(run.judged)) {
-      if (run.judged.problem) notJudged.push({ ...names[index]!, why: run.judged.problem.why });
-      continue;
-    }
-    // One reason to judge the code on live nodes is enough. The remaining checks can still show that it's wrong.
-    const isLiveOnly = run.judged.problem?.code === LIVE_ONLY;
-    if (isLiveOnly && !options.all && results.some(({ problem }) => problem?.code === LIVE_ONLY)) continue;
-    const finalResult = await unlessAborted(confirmed(run, options), options.signal);
-    const result = resultOf(check, finalResult, languages);
-    if (result.verdict === 'fail' && overall(results) !== 'fail' && finalResult.recording)
-      options.onRecording?.(finalResult);
-    results.push(result);
-    onEvent({ type: 'check-finished', result });
-    if (result.verdict === 'pass' || isLiveOnly) continue;
-    if (!options.all || result.failure?.notStarted) break;
-  }
-  const result: VerifyResult = {
-    session: lesson.number,
-    title: lesson.title,
+  let jobs: Promise<FinishedJob>[] | undefined;
+  return {
     runtime: 'simulated',
-    languages: [...languages],
-    seed,
-    verdict: overall(results),
-    ms: performance.now() - began,
-    patience: 1,
-    results,
-    acts: [{ runtime: 'simulated', checks: results.length, ms: performance.now() - began }],
-    notRun: names.slice(done),
-    notJudged,
+    patience: VIRTUAL_PATIENCE,
+    skips: (promise) => review.signal.aborted && isReview(promise, options),
+    async judge(promise, earlier) {
+      jobs ??= await handOut(options, { all: over, review: AbortSignal.any([over, review.signal]) });
+      const finished = await unlessAborted(jobs[promises.indexOf(promise)]!, signal);
+      const { job, result } = finished;
+      if (checks.length > 0) {
+        if (result.failure?.unwritten) review.abort();
+        if (job.isFunction && isLeftToChecks(result)) return result.problem && { why: result.problem.why };
+      }
+      // One reason to judge the code on live nodes is enough. The remaining checks can still show that it's wrong.
+      if (isLiveOnly(result) && !all && earlier.some(isLiveOnly)) return undefined;
+      const final = await unlessAborted(confirmed(finished, options), signal);
+      const { ms, verdict, facts, failure, problem, recording } = final;
+      if (verdict === 'fail' && overall(earlier) !== 'fail' && recording) onRecording?.(final);
+      return { ms, attempts: 1, verdict, facts, ...(failure && { failure }), ...(problem && { problem }) };
+    },
+    endsRun(result) {
+      if (result.verdict === 'pass' || isLiveOnly(result)) return false;
+      return !all || result.failure?.notStarted !== undefined;
+    },
   };
-  onEvent({ type: 'finished', result });
-  return result;
+}
+
+function isLiveOnly({ problem }: Pick<JobResult, 'problem'>): boolean {
+  return problem?.code === LIVE_ONLY;
 }
 
 /**
@@ -97,33 +89,22 @@ function isLeftToChecks({ failure, problem }: JobResult): boolean {
  */
 async function confirmed(failed: FinishedJob, options: SimulatedOptions): Promise<JobResult> {
   const { reference, lesson, composeFile, workers } = options;
-  const { judged, job } = failed;
-  const { failure, steps = [] } = judged;
-  if (!reference || !failure || failure.unwritten || failure.notStarted || job.isFunction) return judged;
+  const { job, result } = failed;
+  const { failure, steps = [] } = result;
+  if (!reference || !failure || failure.unwritten || failure.notStarted || job.isFunction) return result;
   const isConfirmed = (run: Job) => reference.passes(run, lesson, composeFile);
   if (steps.length > 0) {
     const shorter = await shrink(failed, (run) => workers.judge(run));
-    if (shorter !== failed && (await isConfirmed(shorter.job))) return shorter.judged;
+    if (shorter !== failed && (await isConfirmed(shorter.job))) return shorter.result;
   }
-  if (await isConfirmed(job)) return judged;
-  const { failure: _, ...rest } = judged;
+  if (await isConfirmed(job)) return result;
+  const { failure: _, ...rest } = result;
   const why = "Our own solution fails this check with this seed, too. That's a bug in dsc, not in your code.";
   return {
     ...rest,
     verdict: 'inconclusive',
     problem: { why, next: 'Run dsc verify again. It will use another seed.' },
   };
-}
-
-function resultOf(
-  check: Property,
-  { ms, verdict, facts, failure, problem }: JobResult,
-  languages: readonly Language[],
-): CheckResult {
-  const { id, promise, chapter } = check;
-  const how = { ...(failure && { failure }), ...(problem && { problem }) };
-  const hints = helpWith(check, failure, languages);
-  return { id, promise, chapter, hints, ms, attempts: 1, verdict, facts, ...how };
 }
 
 /** @throws the signal's reason as soon as it aborts */
