@@ -1,80 +1,42 @@
 import { availableParallelism } from 'node:os';
+import { basename } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
-/** By default, Vitest leaves one processor to itself. */
-const maxWorkers = availableParallelism();
+/** Time limits are only there to end what hangs, so they leave room for a very busy machine. Speed belongs in bench/. */
+const TEST_WITHIN_MS = 300_000;
+const POLL_WITHIN_MS = 60_000;
 
-/** Before every test file. */
-const setupFiles = ['test/support/own-ports.ts'];
+/**
+ * The tests in one folder, named after it.
+ * @param groupOrder projects with a higher number wait until those with a lower one are done
+ */
+function project(folder: string, groupOrder = 0) {
+  return {
+    test: {
+      name: basename(folder),
+      include: [`${folder}/**/*.test.ts`],
+      setupFiles: ['test/support/own-ports.ts'],
+      testTimeout: TEST_WITHIN_MS,
+      hookTimeout: TEST_WITHIN_MS,
+      expect: { poll: { timeout: POLL_WITHIN_MS } },
+      // By default, Vitest leaves one processor to itself.
+      maxWorkers: availableParallelism(),
+      sequence: { groupOrder },
+    },
+  };
+}
 
 export default defineConfig({
   test: {
     projects: [
-      {
-        test: {
-          name: 'unit',
-          setupFiles,
-          include: ['test/unit/**/*.test.ts'],
-          testTimeout: 10_000,
-          maxWorkers,
-        },
-      },
-      {
-        test: {
-          name: 'process',
-          setupFiles,
-          include: ['test/process/**/*.test.ts'],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          maxWorkers,
-        },
-      },
-      {
-        test: {
-          name: 'browser',
-          setupFiles,
-          include: ['test/browser/**/*.test.ts'],
-          testTimeout: 60_000,
-          hookTimeout: 120_000,
-          maxWorkers,
-        },
-      },
-      {
-        test: {
-          name: 'docker',
-          setupFiles,
-          include: ['test/docker/**/*.test.ts'],
-          testTimeout: 240_000,
-          hookTimeout: 240_000,
-          maxWorkers,
-          // Docker creates networks, and Chromium breaks off its requests each time that happens.
-          sequence: { groupOrder: 1 },
-        },
-      },
-      {
-        // Every session, language and runtime, and Raft on live nodes: longer than `npm test` may take.
-        test: {
-          name: 'e2e',
-          setupFiles,
-          include: ['test/e2e/**/*.test.ts'],
-          testTimeout: 240_000,
-          hookTimeout: 240_000,
-          maxWorkers,
-          sequence: { groupOrder: 2 },
-        },
-      },
-      {
-        // Other systems, shells, engines, and users. These need root, and the programs that .ci/run installs.
-        test: {
-          name: 'platforms',
-          setupFiles,
-          include: ['test/platforms/**/*.test.ts'],
-          testTimeout: 300_000,
-          hookTimeout: 300_000,
-          maxWorkers,
-          sequence: { groupOrder: 3 },
-        },
-      },
+      project('test/unit'),
+      project('test/smoke'),
+      project('test/slow/process'),
+      project('test/slow/browser'),
+      // Docker creates networks, and Chromium breaks off its requests each time that happens.
+      project('test/slow/docker', 1),
+      project('test/slow/e2e', 2),
+      project('test/slow/platforms', 3),
     ],
   },
 });

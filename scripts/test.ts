@@ -1,65 +1,113 @@
 /**
- * `npm test`: runs every test that this machine can run, and counts them.
- * Without a Docker engine or Chromium, their tests are skipped with a note. With DSC_REQUIRE_ALL=1, that's a failure.
+ * Runs the tests in some folders, and ends with a line `N passed, N failed`.
+ *   node scripts/test.ts <folder...> [--every n]
+ * `--every 4` runs a quarter of the files in test/slow/e2e (accuracy/shard.ts says which). If this machine lacks what a
+ * file needs, the file is left out, with a note. With DSC_REQUIRE_ALL=1, that's a failure, and so is a skipped test.
  */
+import { globSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
+import { parseArgs } from 'node:util';
 import { execa } from 'execa';
+import type { JsonTestResults } from 'vitest/node';
+import { shareOf } from '../accuracy/shard.ts';
 import { findEngine } from '../src/stack/docker/engine.ts';
-import { findChromium } from '../test/support/chromium.ts';
+import { findChromium, findProgram } from '../test/support/chromium.ts';
 
-interface TestOutcome {
-  fullName: string;
-  status: string;
-  failureMessages: string[];
+/** Something that not every machine has. */
+interface Need {
+  /** The test files that need it. */
+  files: RegExp;
+  /** @returns what's missing, if anything */
+  missing(): Promise<string | undefined>;
 }
 
-const engine = await findEngine(process.env);
-const chromium = findChromium();
-const missing = [
-  ...(engine.found ? [] : [`Without Docker: the docker tests need an engine (${engine.why}).`]),
-  ...(chromium ? [] : ['Without a browser: the browser tests need Chromium (DSC_CHROMIUM, or on PATH).']),
+const PLATFORM_PROGRAMS = ['ld', 'micromamba', 'podman', 'pwsh', 'wine', 'zsh'];
+
+const NEEDS: readonly Need[] = [
+  {
+    files: /^test\/slow\/.*\bdocker\b/,
+    async missing() {
+      const engine = await findEngine(process.env);
+      return engine.found ? undefined : `a Docker engine (${engine.why})`;
+    },
+  },
+  {
+    files: /^test\/slow\/(.*\bbrowser\b|platforms\/other-laptops)/,
+    missing: async () => (findChromium() ? undefined : 'Chromium (on PATH, or in DSC_CHROMIUM)'),
+  },
+  {
+    files: /^test\/slow\/platforms\//,
+    async missing() {
+      const root = process.getuid?.() === 0 ? [] : ['root'];
+      return [...root, ...PLATFORM_PROGRAMS.filter((name) => !findProgram(name))].join(', ') || undefined;
+    },
+  },
 ];
-if (missing.length > 0 && process.env.DSC_REQUIRE_ALL) {
-  console.error(missing.join('\n'));
-  process.exit(1);
+
+const { values: args, positionals: folders } = parseArgs({
+  options: { every: { type: 'string', default: '1' } },
+  allowPositionals: true,
+});
+const wanted = filesIn(folders, Number(args.every));
+const leftOut = await impossibleHere(wanted);
+const results = await runVitest(wanted.filter((file) => !leftOut.has(file)));
+
+const failures = failuresIn(results);
+for (const failure of failures) console.log(`FAILED ${failure}`);
+for (const [file, missing] of leftOut) console.log(`NOT RUN ${file} needs ${missing}`);
+const skipped = results.numPendingTests + results.numTodoTests + leftOut.size;
+const isStrict = Boolean(process.env.DSC_REQUIRE_ALL);
+// Vitest can also fail without a test to blame, such as for an unhandled error.
+const failed = Math.max(failures.length, results.exitCode === 0 ? 0 : 1) + (isStrict ? skipped : 0);
+const note = skipped === 0 ? '' : isStrict ? ` (${skipped} of them by not running)` : `, ${skipped} skipped`;
+console.log(`${results.numPassedTests} passed, ${failed} failed${note}`);
+process.exitCode = failed > 0 ? 1 : 0;
+
+/** @returns paths in the project, with forward slashes */
+function filesIn(folders: readonly string[], every: number): string[] {
+  const found = globSync(folders.map((folder) => `${folder}/**/*.test.ts`));
+  const files = found.map((file) => file.replaceAll(sep, '/')).sort();
+  const endToEnd = files.filter((file) => file.startsWith('test/slow/e2e/'));
+  return [...files.filter((file) => !endToEnd.includes(file)), ...shareOf(endToEnd, every)];
 }
-const projects = ['unit', 'process', ...(chromium ? ['browser'] : []), ...(engine.found ? ['docker'] : [])];
-const directory = await mkdtemp(join(tmpdir(), 'dsc-test-'));
-const report = join(directory, 'report.json');
-const vitest = await execa(
-  'vitest',
-  [
-    'run',
-    ...projects.flatMap((name) => ['--project', name]),
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile=${report}`,
-  ],
-  { preferLocal: true, stdio: 'inherit', reject: false },
-);
-const counts = JSON.parse(await readFile(report, 'utf8')) as {
-  numPassedTests: number;
-  numFailedTests: number;
-  numPendingTests: number;
-  testResults: { name: string; message: string; assertionResults: TestOutcome[] }[];
-};
-await rm(directory, { recursive: true });
-if (engine.found) console.log(`With ${engine.description}.`);
-for (const note of missing) console.log(note);
-for (const file of counts.testResults) {
-  for (const { fullName, failureMessages } of file.assertionResults.filter(
-    ({ status }) => status === 'failed',
-  )) {
-    console.log(
-      `FAILED ${file.name}: ${fullName}\n${failureMessages.join('\n').split('\n').slice(0, 30).join('\n')}`,
-    );
+
+/** @returns the files that this machine can't run, each with what's missing */
+async function impossibleHere(files: readonly string[]): Promise<Map<string, string>> {
+  const impossible = new Map<string, string>();
+  for (const need of NEEDS) {
+    const needy = files.filter((file) => need.files.test(file));
+    const missing = needy.length > 0 && (await need.missing());
+    if (missing) for (const file of needy) impossible.set(file, missing);
   }
-  if (file.message) console.log(`FAILED ${file.name}: ${file.message}`);
+  return impossible;
 }
-const failed = counts.numFailedTests + (counts.numFailedTests === 0 && vitest.exitCode !== 0 ? 1 : 0);
-console.log(
-  `${counts.numPassedTests} passed, ${failed} failed${counts.numPendingTests > 0 ? `, ${counts.numPendingTests} skipped` : ''}`,
-);
-process.exitCode = failed > 0 || (process.env.DSC_REQUIRE_ALL && counts.numPendingTests > 0) ? 1 : 0;
+
+async function runVitest(
+  files: readonly string[],
+): Promise<JsonTestResults & { exitCode?: number | undefined }> {
+  // Without files, Vitest would run all of them.
+  if (files.length === 0) throw new Error(`This machine can't run any tests in ${folders.join(', ')}.`);
+  const directory = await mkdtemp(join(tmpdir(), 'dsc-test-'));
+  const report = join(directory, 'report.json');
+  const words = ['run', ...files, '--reporter=default', '--reporter=json', `--outputFile=${report}`];
+  try {
+    const { exitCode } = await execa('vitest', words, { preferLocal: true, stdio: 'inherit', reject: false });
+    return { ...JSON.parse(await readFile(report, 'utf8')), exitCode };
+  } finally {
+    await rm(directory, { recursive: true });
+  }
+}
+
+/** Each failed test, and each file that failed outside of its tests, with the start of its error. */
+function failuresIn({ testResults }: JsonTestResults): string[] {
+  return testResults.flatMap(({ name, status, message, assertionResults }) => {
+    const tests = assertionResults.filter((test) => test.status === 'failed');
+    if (status === 'failed' && tests.length === 0) return [`${name}: ${message}`];
+    return tests.map(({ fullName, failureMessages }) => {
+      const lines = (failureMessages ?? []).join('\n').split('\n');
+      return [`${name}: ${fullName}`, ...lines.slice(0, 30)].join('\n');
+    });
+  });
+}

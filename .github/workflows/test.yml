@@ -24,9 +24,13 @@ jobs:
         with:
           persist-credentials: false
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends docker-compose tmux zsh
+      # Some tests fill a disk or lower a limit in a user namespace of their own, which Ubuntu restricts.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
       - run: npm run lint
       - run: npm test
+      # Without test/slow/platforms, which needs root. .ci/run has that, and the tests of the checks.
+      - run: npx node scripts/test.ts test/slow/process test/slow/browser test/slow/docker test/slow/e2e --every 4
 
   first-steps:
     strategy:

@@ -15,9 +15,13 @@ const NAMES = [
 
 /** Finds Chromium: DSC_CHROMIUM, or the first one on PATH. */
 export function findChromium(): string | undefined {
-  if (process.env.DSC_CHROMIUM) return process.env.DSC_CHROMIUM;
+  return process.env.DSC_CHROMIUM || NAMES.map(findProgram).find((file) => file !== undefined);
+}
+
+/** @returns the program's path, if it's on PATH */
+export function findProgram(name: string): string | undefined {
   const folders = (process.env.PATH ?? '').split(delimiter);
-  return NAMES.flatMap((name) => folders.map((folder) => join(folder, name))).find(isExecutable);
+  return folders.map((folder) => join(folder, name)).find(isExecutable);
 }
 
 function isExecutable(file: string): boolean {

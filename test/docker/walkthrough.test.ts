@@ -1,4 +1,0 @@
-import { walkthrough } from '../support/walkthrough.ts';
-
-// The other sessions, languages, and mixes are in test/e2e.
-walkthrough(1, 'py', 'docker');

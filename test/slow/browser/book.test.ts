@@ -1,0 +1,167 @@
+import { readdir, readFile } from 'node:fs/promises';
+import { join, posix } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { drawn, read } from '../../support/read-book.ts';
+import { BOOK_URL, type RenderedBook, renderBook } from '../../support/rendered-book.ts';
+
+const QUEUE = 'fundamentals/03-queue-system.html';
+const MESSAGES = 'fundamentals/02-message-passing.html';
+
+let book: RenderedBook;
+
+beforeAll(async () => {
+  book = await renderBook();
+});
+
+afterAll(() => book?.close());
+
+describe('every page', () => {
+  test('is valid HTML, has no broken links, and is smaller than 250 KB', async () => {
+    const { HtmlValidate } = await import('html-validate');
+    const validator = new HtmlValidate({ extends: ['html-validate:standard'], root: true });
+    const { JSDOM } = await import('jsdom');
+    const documents = new Map<string, Document>();
+    for (const path of [...book.pages, 'print.html']) {
+      const html = await readFile(join(book.folder, path), 'utf8');
+      documents.set(path, new JSDOM(html).window.document);
+      if (path !== 'print.html')
+        expect({ path, large: html.length > 250_000 }).toEqual({ path, large: false });
+      const { results } = await validator.validateString(html);
+      const messages = results.flatMap((result) => result.messages);
+      const errors = messages
+        .filter(({ severity }) => severity === 2)
+        .map(({ line, ruleId, message }) => `${path}:${line} ${ruleId} ${message}`);
+      expect(errors).toEqual([]);
+    }
+    for (const [path, document] of documents) {
+      for (const link of document.querySelectorAll<HTMLAnchorElement>('main a[href]')) {
+        const href = link.getAttribute('href')!;
+        if (/^https:/.test(href)) continue;
+        const [file = '', anchor] = href.split('#');
+        const target = file === '' ? path : posix.join(posix.dirname(path), file);
+        const found = documents.get(target);
+        expect({ path, href, page: found !== undefined }).toEqual({ path, href, page: true });
+        if (anchor) {
+          const there = found!.getElementById(decodeURIComponent(anchor)) !== null;
+          expect({ path, href, anchor: there }).toEqual({ path, href, anchor: true });
+        }
+      }
+    }
+  });
+});
+
+describe('a diagram', () => {
+  test('follows the theme without being rendered again', async () => {
+    const { page } = await read(book, QUEUE, { theme: 'light' });
+    await drawn(page);
+    const look = () =>
+      page.evaluate(() => {
+        const label = document.querySelector('figure.diagram svg .nodeLabel, figure.diagram svg text')!;
+        return { fill: getComputedStyle(label).fill, same: (label as any).marked === true };
+      });
+    await page.evaluate(() => {
+      (document.querySelector('figure.diagram svg .nodeLabel, figure.diagram svg text') as any).marked = true;
+    });
+    const light = await look();
+    await page.evaluate(() => document.querySelector<HTMLElement>('#mdbook-theme-navy')!.click());
+    const dark = await look();
+    expect(dark.same).toBe(true);
+    expect(dark.fill).not.toBe(light.fill);
+  });
+
+  test('is the only reason for a page to load Mermaid', async () => {
+    const { page } = await read(book, 'reference/docker-setup.html');
+    await page.waitForLoadState('load');
+    expect(await page.evaluate(() => document.querySelectorAll('script[src*="mermaid"]').length)).toBe(0);
+  });
+});
+
+describe('the tabs', () => {
+  const shown = (page: Page) =>
+    page.evaluate(() => [
+      ...new Set(
+        [...document.querySelectorAll<HTMLElement>('.language-pane')]
+          .filter((pane) => pane.offsetHeight > 0)
+          .map((pane) => pane.dataset.language),
+      ),
+    ]);
+
+  test('all switch together, by mouse and by keyboard, and survive a reload', async () => {
+    const { page } = await read(book, MESSAGES);
+    expect(await shown(page)).toEqual(['typescript']);
+    await page.locator('[role=tab]', { hasText: 'Python' }).first().click();
+    expect(await shown(page)).toEqual(['python']);
+    await page.reload();
+    expect(await shown(page)).toEqual(['python']);
+    await page.locator('[role=tab][aria-selected=true]').first().focus();
+    await page.keyboard.press('ArrowLeft');
+    expect(await shown(page)).toEqual(['typescript']);
+    expect(page.url()).toContain(MESSAGES);
+    await page.goto(`${BOOK_URL}/${QUEUE}?lang=py`);
+    expect(await shown(page)).toEqual(['python']);
+  });
+
+  test('a link to code in the hidden language shows that language', async () => {
+    const { page } = await read(book, `${MESSAGES}#python-version`);
+    expect(await shown(page)).toEqual(['python']);
+  });
+
+  test("aren't needed: without JavaScript, both languages are visible, each with its name", async () => {
+    const { page } = await read(book, MESSAGES, { javaScriptEnabled: false });
+    expect(await page.locator('.language-pane').first().isVisible()).toBe(true);
+    expect(await page.locator('.language-pane').nth(1).isVisible()).toBe(true);
+    expect(await page.locator('#python-version').isVisible()).toBe(true);
+  });
+});
+
+describe('the quiz', () => {
+  test('explains each choice, keeps the score, and saves the answers', async () => {
+    const { page } = await read(book, MESSAGES);
+    const first = page.locator('fieldset[data-question]').first();
+    expect(await first.locator('.answer').isVisible()).toBe(false);
+    const right = await first.locator('[data-right=true]').getAttribute('data-option');
+    const wrong = right === 'a' ? 'b' : 'a';
+    await first.locator(`input[value=${wrong}]`).check();
+    expect(await first.locator(`[data-option=${wrong}]`).isVisible()).toBe(true);
+    expect(await page.locator('.quiz-score').textContent()).toContain('0 of 1 right, 7 to go');
+    await first.locator(`input[value=${right}]`).check();
+    expect(await page.locator('.quiz-score').textContent()).toContain('1 of 1 right');
+    await page.reload();
+    expect(await page.locator('.quiz-score').textContent()).toContain('1 of 1 right');
+    await page.locator('form.quiz > button').click();
+    expect(await first.locator('.answer').isVisible()).toBe(false);
+  });
+
+  test('shows its answers on a click without JavaScript', async () => {
+    const { page } = await read(book, MESSAGES, { javaScriptEnabled: false });
+    const first = page.locator('fieldset[data-question]').first();
+    await first.locator('summary').click();
+    expect(await first.locator('[data-right=true]').isVisible()).toBe(true);
+  });
+});
+
+test('what learners write is folded, except on paper and when a search finds something in it', async () => {
+  const solution = 'details.folded pre';
+  const { page } = await read(book, MESSAGES);
+  expect(await page.locator(solution).first().isVisible()).toBe(false);
+  await page.emulateMedia({ media: 'print' });
+  expect(await page.locator(solution).first().isVisible()).toBe(true);
+  await page.emulateMedia({ media: 'screen' });
+  await page.goto(`${BOOK_URL}/${MESSAGES}?highlight=backoffMs`);
+  await page.locator(`${solution} mark`).first().waitFor({ state: 'visible' });
+});
+
+test("search leads to an entry of the glossary, and doesn't find the source of diagrams", async () => {
+  const { page } = await read(book, 'reference/glossary.html?highlight=split%20brain#glossary');
+  await page.waitForURL(/#split-brain$/);
+  const index = (await readdir(book.folder)).find((name) => name.startsWith('searchindex'))!;
+  expect(await readFile(join(book.folder, index), 'utf8')).not.toContain('accDescr');
+});
+
+test('code in both languages and YAML is highlighted', async () => {
+  const { page } = await read(book, QUEUE);
+  for (const language of ['typescript', 'python', 'yaml']) {
+    expect(await page.locator(`code.language-${language} span[class^=hljs]`).count()).toBeGreaterThan(3);
+  }
+});

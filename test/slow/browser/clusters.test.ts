@@ -1,0 +1,186 @@
+import { join } from 'node:path';
+import type { BrowserContextOptions, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { engineForPages, solutionForPages } from '../../../src/book/clusters/engine.ts';
+import { clusterBytes } from '../../support/cluster-bytes.ts';
+import {
+  CHAT,
+  ELECTION,
+  figure,
+  OLD_LEADER,
+  openCluster,
+  pause,
+  press,
+  seconds,
+  states,
+} from '../../support/cluster-page.ts';
+import { everythingIn, readStory, runTo } from '../../support/page-cluster.ts';
+import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
+
+/** The most that a page's clusters can add to it, bytes with gzip. */
+const MAX_BYTES = 60_000;
+
+let book: RenderedBook;
+
+beforeAll(async () => {
+  book = await renderBook();
+});
+
+afterAll(() => book?.close());
+
+const open = (path: string, options?: BrowserContextOptions) => openCluster(book, path, options);
+
+test.each(['old-leader', 'gap'])('%s has the same events in Chromium as in Node', async (name) => {
+  const { plan, actions } = await readStory(name);
+  const context = await book.browser.newContext();
+  const page = await context.newPage();
+  const [engine, program] = [await engineForPages(), await solutionForPages(plan.about.session)];
+  await page.addScriptTag({ content: `window.engine = ${engine}; window.program = ${program};` });
+  const events = await page.evaluate(
+    async ([given, given2, everything]) => {
+      const { engine, program } = window as any;
+      const run = new engine.ClusterRun(program, given, given2);
+      await run.goTo(4_500);
+      await run.goTo(1_000);
+      await run.goTo(4_000);
+      return new Function(`return (${everything})(arguments[0])`)(run) as string;
+    },
+    [plan, actions, everythingIn.toString()] as const,
+  );
+  expect(events).toBe(everythingIn(await runTo({ plan, actions }, 4_000)));
+  await context.close();
+});
+
+describe('a cluster in a page', () => {
+  test('can be run as soon as its buttons are there', async () => {
+    const page = await book.browser.newPage();
+    const complaints: string[] = [];
+    page.on('pageerror', ({ message }) => complaints.push(message));
+    await page.goto(`file://${join(book.folder, ELECTION)}`);
+    await figure(page).scrollIntoViewIfNeeded();
+    await press(page, 'Run');
+    await expect.poll(() => states(page), { timeout: 30_000 }).toContain('leader · term 1');
+    expect(complaints).toEqual([]);
+    await page.close();
+  });
+
+  test('runs, stops, steps, and goes back, without a server', async () => {
+    const page = await open(ELECTION);
+    expect(await states(page)).toEqual(Array(3).fill('follower · term 0'));
+    await press(page, 'Run');
+    await expect.poll(() => states(page), { timeout: 30_000 }).toContain('leader · term 1');
+    await pause(page);
+    const stopped = await seconds(page);
+    await page.waitForTimeout(300);
+    expect(await seconds(page)).toBe(stopped);
+    await press(page, 'Back');
+    await expect.poll(() => seconds(page)).toBeLessThan(stopped);
+    const before = await seconds(page);
+    await press(page, 'Step');
+    await figure(page).getByRole('button', { name: 'Run', exact: true }).waitFor();
+    expect(await seconds(page)).toBeGreaterThan(before);
+    await page.context().close();
+  }, 90_000);
+
+  test('goes another way when the reader does something', async () => {
+    const page = await open(OLD_LEADER);
+    await press(page, 'Kill node1');
+    await figure(page).getByText('node1 is dead').first().waitFor();
+    // What would have happened next doesn't happen anymore.
+    expect(await figure(page).locator('.cluster-time li').allTextContents()).toEqual(['1.45 s: kill node1']);
+    await page.context().close();
+  });
+
+  test('numbers what a client writes, and says why a fault is impossible', async () => {
+    const page = await open(OLD_LEADER);
+    const done = figure(page).locator('.cluster-time li');
+    for (const count of [1, 2, 3]) {
+      await press(page, 'Write');
+      await expect.poll(() => done.count()).toBe(count);
+    }
+    const writes = (await done.allTextContents()).map((text) => text.split('s: ').at(-1));
+    expect(writes).toEqual([1, 2, 3].map((n) => `POST n=${n} at node1`));
+    await figure(page).getByText('More faults').click();
+    await press(page, 'Partition');
+    await expect
+      .poll(() => figure(page).getByRole('alert').textContent())
+      .toBe('There must be nodes on both sides.');
+    await page.context().close();
+  });
+
+  test('lets readers speak in a chat, and shows who has the message', async () => {
+    const page = await open(CHAT);
+    const logs = () => figure(page).locator('.cluster-live .cluster-log').allTextContents();
+    await press(page, 'Say hello as alice');
+    await expect.poll(logs, { timeout: 30_000 }).toEqual(Array(4).fill('hello1 alice'));
+    await pause(page);
+    await press(page, 'Isolate bob');
+    await press(page, 'Say hello as bob');
+    await expect.poll(async () => (await logs()).at(-1)).toBe('hello1 alicehellono ack');
+    await page.context().close();
+  }, 60_000);
+
+  test('moves in steps for readers who prefer reduced motion', async () => {
+    const page = await open(ELECTION, { reducedMotion: 'reduce' });
+    await press(page, 'Step');
+    await expect.poll(() => states(page), { timeout: 30_000 }).toContain('candidate · term 1');
+    await page.context().close();
+  });
+});
+
+describe('a link to a moment', () => {
+  /** What a reader sees of the moment. */
+  const seen = async (page: Page) => ({
+    clock: await figure(page).locator('.cluster-clock').textContent(),
+    states: await states(page),
+    actions: await figure(page).locator('.cluster-time li').allTextContents(),
+    ring: await figure(page).locator('.cluster-stage').innerHTML(),
+  });
+
+  test('shows the same run to someone else, and scrolls to it', async () => {
+    const page = await open(OLD_LEADER);
+    await press(page, 'Kill node2');
+    await press(page, 'Write');
+    await expect.poll(() => seconds(page), { timeout: 20_000 }).toBeGreaterThan(1.47);
+    await press(page, 'Copy link');
+    await figure(page).getByRole('button', { name: 'Copied' }).waitFor();
+    const link = page.url();
+    expect(link).toMatch(/#cluster-old-leader&seed=52&at=\d+&do=\d+\+kill\+node2&do=\d+\+call/);
+
+    const other = await page.context().newPage();
+    await other.goto(link);
+    await figure(other).locator('.cluster-live:not([inert])').waitFor();
+    await expect.poll(() => seen(other)).toEqual(await seen(page));
+    await expect.poll(() => other.evaluate(() => window.scrollY)).toBeGreaterThan(1_000);
+    await press(other, 'Copy link');
+    await expect.poll(() => other.url()).toBe(link);
+    await page.context().close();
+  });
+});
+
+test('nothing is loaded until a cluster is near the view, and nothing runs while it is out of sight', async () => {
+  const context = await book.browser.newContext();
+  const page = await context.newPage();
+  const asked: string[] = [];
+  page.on('request', (request) => asked.push(request.url()));
+  await page.goto(`file://${join(book.folder, OLD_LEADER)}`);
+  await page.waitForLoadState('load');
+  const loaded = () => asked.filter((url) => url.includes('assets/clusters'));
+  expect(loaded()).toEqual([]);
+  await figure(page).scrollIntoViewIfNeeded();
+  await figure(page).locator('.ui-node').first().waitFor();
+  expect(loaded()).toHaveLength(3);
+  await press(page, 'Run');
+  await page.evaluate(() => window.scrollTo(0, 0));
+  await page.waitForTimeout(500);
+  const stopped = await seconds(page);
+  await page.waitForTimeout(500);
+  expect(await seconds(page)).toBe(stopped);
+  await context.close();
+});
+
+test('clusters add at most 60 kB to a page', async () => {
+  const bytes = await clusterBytes(book);
+  expect(bytes.size).toBeGreaterThanOrEqual(7);
+  expect([...bytes].filter(([, added]) => added > MAX_BYTES)).toEqual([]);
+});

@@ -1,0 +1,94 @@
+import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { BrowserContextOptions, Page } from 'playwright-core';
+import sirv from 'sirv';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { seriousViolations } from '../../support/live-page.ts';
+import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
+
+/** Where GitHub Pages would put the book of a repository called `dsc`. */
+const BASE = '/dsc/';
+
+let book: RenderedBook;
+let server: Server;
+let site = '';
+
+beforeAll(async () => {
+  book = await renderBook();
+  const files = sirv(book.folder);
+  server = createServer((request, response) => {
+    const notFound = () => void response.writeHead(404).end();
+    if (!request.url?.startsWith(BASE)) return notFound();
+    request.url = request.url.slice(BASE.length - 1);
+    files(request, response, notFound);
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  site = `http://127.0.0.1:${(server.address() as AddressInfo).port}${BASE}`;
+});
+
+afterAll(async () => {
+  server?.close();
+  await book?.close();
+});
+
+/** Opens the site's first page. Only the site can be reached. */
+async function open(options: BrowserContextOptions = {}): Promise<{ page: Page; complaints: string[] }> {
+  const context = await book.browser.newContext(options);
+  const complaints: string[] = [];
+  await context.route('**', (route) => {
+    const url = route.request().url();
+    if (url.startsWith(site)) return route.continue();
+    complaints.push(`asks for ${url}`);
+    return route.abort();
+  });
+  context.on('response', (response) => {
+    if (!response.ok()) complaints.push(`${response.status()} for ${response.url()}`);
+  });
+  const page = await context.newPage();
+  page.on('pageerror', ({ message }) => complaints.push(message));
+  await page.goto(site);
+  return { page, complaints };
+}
+
+/** Waits until a node leads in this term. */
+const led = (page: Page, term: number) =>
+  page.locator('.ui-node', { hasText: `leader · term ${term}` }).waitFor();
+
+test('below any path and with only the keyboard, a visitor can kill the leader and go on to the book', async () => {
+  const { page, complaints } = await open();
+  await led(page, 1);
+  const kill = page.getByRole('button', { name: 'Kill the leader' });
+  for (let keys = 0; keys < 60 && !(await kill.evaluate((it) => it === document.activeElement)); keys++)
+    await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  // Until the next one is elected, there's no leader to kill.
+  await expect.poll(() => kill.getAttribute('aria-disabled')).toBe('true');
+  await led(page, 2);
+  await page.getByRole('link', { name: 'Introduction' }).last().click();
+  await page.getByRole('heading', { name: "Who it's for" }).waitFor();
+  expect(page.url()).toBe(`${site}introduction.html`);
+  expect(complaints).toEqual([]);
+  await page.context().close();
+}, 60_000);
+
+test('the page is accessible in every theme, and fits on a phone', async () => {
+  const { page } = await open({ viewport: { width: 390, height: 844 } });
+  await led(page, 1);
+  for (const theme of ['light', 'navy']) {
+    await page.evaluate(
+      (name) => document.querySelector<HTMLElement>(`#mdbook-theme-${name}`)!.click(),
+      theme,
+    );
+    expect({ theme, found: await seriousViolations(page, false, 'main') }).toEqual({ theme, found: [] });
+  }
+  expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBe(0);
+  await page.context().close();
+}, 60_000);
+
+test('without JavaScript, there is a picture of an election', async () => {
+  const { page, complaints } = await open({ javaScriptEnabled: false });
+  expect(await page.locator('.cluster-still svg').isVisible()).toBe(true);
+  expect(await page.getByText("one of three isn't a majority").isVisible()).toBe(true);
+  expect(complaints).toEqual([]);
+  await page.context().close();
+});

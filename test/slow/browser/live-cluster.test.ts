@@ -1,0 +1,159 @@
+import { cp, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { bookSource, buildBook } from '../../../src/book/mdbook/mdbook.ts';
+import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
+import { WorkspaceBackend } from '../../../src/cli/session/panel-backend.ts';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { launchChromium } from '../../support/chromium.ts';
+import { figure } from '../../support/cluster-page.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { seriousViolations, visit } from '../../support/live-page.ts';
+import { sendWithNewIds } from '../../support/new-ids.ts';
+
+const CHAPTER = 'fundamentals/02-message-passing.html';
+const WITHIN = { timeout: 30_000 };
+
+let folder = '';
+let workspace = '';
+let browser: Browser;
+let cluster: WorkspaceBackend;
+let server: BookServer;
+let page: Page;
+let complaints: string[];
+
+/** Starts session 1 with code that gives a new id to each later attempt. */
+beforeAll(async () => {
+  folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-live-')));
+  workspace = join(folder, 'course');
+  const start = ['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace];
+  expect((await dsc(start, folder)).exitCode).toBe(0);
+  await writeSolution(join(folder, 'solution'), 1);
+  await cp(join(folder, 'solution', 'typescript'), join(workspace, 'typescript'), { recursive: true });
+  await sendWithNewIds(workspace);
+  expect((await dsc(start, folder)).exitCode).toBe(0);
+  const target = join(folder, 'book');
+  await buildBook({ source: bookSource(), target, report: () => {}, complain: console.error });
+  cluster = new WorkspaceBackend(workspace);
+  server = await serveBook(target, 0, cluster);
+  browser = await launchChromium();
+  ({ page, complaints } = await visit(browser, `${server.url}/${CHAPTER}`));
+});
+
+afterAll(async () => {
+  await page?.unrouteAll({ behavior: 'ignoreErrors' });
+  await browser?.close();
+  await server?.close();
+  await cluster?.end();
+  await dsc(['stop'], workspace);
+  await rm(folder, { recursive: true, force: true });
+});
+
+const card = (name: string) => page.locator('.ui-node', { has: page.getByText(name, { exact: true }) });
+const state = (name: string) => card(name).locator('.ui-state').textContent();
+
+describe('a real cluster beside the chapter', () => {
+  test('a killed node is shown and announced as dead, and can be started again', async () => {
+    await expect.poll(() => state('node2'), WITHIN).toBe('running');
+    await page.getByRole('button', { name: 'Kill node2' }).click();
+    await expect.poll(() => state('node2'), WITHIN).toBe('dead');
+    await expect.poll(() => page.locator('.ui-news').textContent(), WITHIN).toContain('node2 is dead');
+    const { nodes } = json(await dsc(['status', '--json'], workspace));
+    expect(nodes.find(({ name }: any) => name === 'node2').state.status).toBe('exited');
+    await page.getByRole('button', { name: 'Restart node2' }).click();
+    await expect.poll(() => state('node2'), WITHIN).toBe('running');
+  });
+
+  test("messages to an isolated node are shown as lost until it's healed", async () => {
+    await page.getByRole('button', { name: 'Isolate node3' }).click();
+    await expect.poll(() => card('node3').textContent(), WITHIN).toContain('node3 isolated');
+    const body = '{"to":"node3","type":"echo","data":"hello","deadlineMs":500}';
+    await dsc(['call', 'node1', 'POST', '/send', '-d', body], workspace);
+    await page.getByText('The messages as text').click();
+    const row = page.locator('#live-panel tr', { hasText: 'echo' }).first();
+    await expect.poll(() => row.textContent(), WITHIN).toMatch(/node1node3.*cut/);
+    await page.getByRole('button', { name: 'Heal' }).click();
+    await expect.poll(() => card('node3').textContent(), WITHIN).not.toContain('isolated');
+  });
+
+  test("the chapter's own cluster runs the learner's code, where their bug can be seen, and follows each save", async () => {
+    const button = (name: string) => figure(page).getByRole('button', { name, exact: true });
+    /** What `node2` says in the end about a message that was sent again, because its first reply got lost. */
+    const outcome = async () => {
+      await figure(page).getByLabel('Speed').selectOption('10 times faster');
+      await button('Run').click();
+      const reply = figure(page).locator('.cluster-calls span');
+      await expect.poll(() => reply.textContent(), WITHIN).toContain('counter');
+      return reply.textContent();
+    };
+    await figure(page).scrollIntoViewIfNeeded();
+    expect(await outcome()).toContain('counter 1');
+    await button('Run your code').click();
+    await figure(page).getByText('These nodes run your code').waitFor();
+    expect(await outcome()).toContain('counter 2');
+
+    const file = join(workspace, 'typescript', 'messaging', 'inbox.ts');
+    const code = await readFile(file, 'utf8');
+    await writeFile(file, `${code}\n)`);
+    await figure(page).getByText("Your code can't run yet").waitFor(WITHIN);
+    expect(await figure(page).getByRole('alert').last().textContent()).toContain('inbox.ts');
+    await writeFile(file, `while (true);\n${code}`);
+    await figure(page).getByText('a loop that never ends').waitFor(WITHIN);
+    await writeFile(file, code);
+    // It can't be used before its nodes have started.
+    await figure(page).locator('.cluster-live:not([inert])').waitFor(WITHIN);
+    expect(await outcome()).toContain('counter 2');
+    await button('Run our solution').click();
+    await figure(page).getByText('These nodes run our solution').waitFor();
+    expect(await outcome()).toContain('counter 1');
+    // The browser reports the server's refusal, too.
+    expect(complaints.splice(0).every((text) => text.includes('409'))).toBe(true);
+  }, 120_000);
+
+  test('the panel starts dsc verify, shows each check as it ends, and replays the failed one step by step', async () => {
+    await page.getByRole('button', { name: 'Verify' }).click();
+    const failed = page.locator('.ui-check[data-verdict=fail]');
+    await failed.waitFor(WITHIN);
+    expect(await page.locator('.ui-check[data-verdict=pass]').count()).toBeGreaterThan(0);
+    await page.getByRole('button', { name: 'Verify' }).waitFor(WITHIN);
+    await failed.getByText('Timeline').click();
+    const shown = await failed.locator('.ui-timeline [data-kind] .ui-label').allTextContents();
+    await failed.getByRole('link', { name: 'Step through it' }).click();
+    await page.getByText(/^Step \d+ of \d+/).waitFor();
+
+    const { check, steps } = json(await dsc(['replay', '--json'], workspace));
+    const labels = await page.locator('.ui-timeline [data-kind] .ui-label').allTextContents();
+    const told = (text: string) => text.replace(/^(lost, |fault, |response, )?(\S+( to \S+)?: )?/, '');
+    expect(labels).toEqual(shown);
+    expect(labels.map(told)).toEqual(steps.map(({ label }: any) => told(label)));
+    expect(steps.map(({ label }: any) => label)).toEqual(
+      check.failure.timeline.rows.map(({ label }: any) => label),
+    );
+
+    expect(await seriousViolations(page)).toEqual([]);
+    // The same figure as in the chapters shows the step's message on its way.
+    const names = await page.locator('.ui-replay .cluster-ring .name').allTextContents();
+    expect(names).toEqual(expect.arrayContaining(['node1', 'node2']));
+    await page.locator('.ui-replay .cluster-ring .message').waitFor();
+    const step = () => page.getByText(/^Step \d+ of/).textContent();
+    const broke = steps.findIndex(({ decisive }: any) => decisive) + 1;
+    expect(await step()).toContain(`Step ${broke} of ${steps.length}`);
+    await page.locator('#live-panel').getByRole('button', { name: 'Back' }).press('Enter');
+    expect(await step()).toContain(`Step ${broke - 1} of`);
+    await page.keyboard.press('Home');
+    expect(await step()).toContain('Step 1 of');
+    await page.locator('.ui-timeline .ui-label button').first().press('Enter');
+    expect(await page.locator('.ui-timeline pre').textContent()).toContain(steps[0].whole.what);
+    expect(await page.locator('[aria-current=step]').count()).toBe(1);
+    expect(page.url()).toContain(CHAPTER.replace(/.*\//, ''));
+    await page.getByRole('link', { name: 'Back to the live cluster' }).click();
+    await expect.poll(() => state('node1'), WITHIN).toBe('running');
+    await page.reload();
+    const verdict = page.locator('.live-panel > header .ui-verdict');
+    await expect.poll(() => verdict.textContent(), WITHIN).toContain(`Seen: ${check.failure.seen}`);
+    expect(await verdict.getByRole('link').getAttribute('href')).toContain(`check=${check.id}`);
+    expect(complaints).toEqual([]);
+  });
+});

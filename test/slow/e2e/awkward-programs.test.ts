@@ -1,0 +1,114 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import type { JobResult } from '../../../src/verify/pool/jobs.ts';
+import { Workers } from '../../../src/verify/pool/workers.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { simulatedSolution } from '../../support/virtual-time.ts';
+
+/** Judges a node that does something unusual when a message arrives. */
+async function judge(does: string, imports = ''): Promise<JobResult> {
+  const change = {
+    file: 'messaging/node.ts',
+    by: (source: string) => `${imports} ${source.replace("case 'echo':", `case 'echo': ${does}`)}`,
+  };
+  const setup = await simulatedSolution(1, { change });
+  const workers = new Workers(1);
+  workers.setUp(setup);
+  const judged = await workers.judge({ id: 'echo-comes-back', seed: 1 });
+  await workers.close();
+  return judged;
+}
+
+test.each([
+  { what: 'worker_threads.Worker', does: "new Worker('./x.js');", from: 'worker_threads' },
+  { what: 'child_process.spawn', does: "spawn('ls');", from: 'node:child_process' },
+  { what: 'vm.runInNewContext', does: "runInNewContext('Date.now()');", from: 'node:vm' },
+  { what: 'fs.watch', does: "watch('/tmp');", from: 'fs' },
+  { what: 'dgram.createSocket', does: "process.getBuiltinModule('dgram').createSocket('udp4');" },
+  { what: 'WebSocket', does: "new globalThis.WebSocket('ws://node2');" },
+])('$what can only be judged live', async ({ what, does, from }) => {
+  const name = what.split('.')[1];
+  const { verdict, unsimulated } = await judge(does, from && `import { ${name} } from '${from}';`);
+  const place = { file: 'messaging/node.ts', line: expect.any(Number) };
+  expect({ verdict, unsimulated }).toEqual({
+    verdict: 'inconclusive',
+    unsimulated: { node: 'node2', what, place },
+  });
+});
+
+test('dsc names the line of a loop without end', async () => {
+  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
+  await writeSolution(workspace, 1);
+  const path = join(workspace, 'typescript/messaging/node.ts');
+  const source = (await readFile(path, 'utf8')).replace("case 'echo':", "case 'echo': for (;;);");
+  await writeFile(path, source);
+  const line = source.split('\n').findIndex((text) => text.includes('for (;;);')) + 1;
+  const run = await dsc(['verify', '--simulated', '--only', 'echo-comes-back', '--json'], workspace);
+  const { failure } = json(run).results[0];
+  expect(failure.evidence[0]).toBe(`node2 is stuck in a loop: messaging/node.ts:${line}`);
+  expect(failure.timeline.rows).not.toEqual([]);
+});
+
+test.each([
+  'for (;;) await null;',
+  'const again = () => process.nextTick(again); again();',
+  'const again = () => queueMicrotask(again); again();',
+])('a node that is stuck in a loop fails: %s', async (does) => {
+  const { verdict, failure } = await judge(does);
+  expect(verdict).toBe('fail');
+  expect(failure?.evidence[0]).toMatch(/^node\d is stuck in a loop/);
+});
+
+test('a storm of messages can only be judged live', async () => {
+  const { verdict, unsimulated } = await judge(
+    'for (const peer of this.#config.peers.keys()) void this.send(peer, { ...message, deadlineMs: 500 }).catch(() => {});',
+  );
+  expect({ verdict, unsimulated }).toEqual({
+    verdict: 'inconclusive',
+    unsimulated: { node: expect.any(String), what: 'more messages and timers than a simulation can handle' },
+  });
+});
+
+test.each([
+  'const again = () => setImmediate(again); again();',
+  'for (let step = 0; step < 1_000; step++) await new Promise((done) => setImmediate(done));',
+  'for (const end = Date.now() + 50; Date.now() < end; );',
+  "await crypto.subtle.digest('SHA-1', new Uint8Array(3));",
+  "await process.getBuiltinModule('util').promisify(setTimeout)(10);",
+])('a node may be slow: %s', async (does) => {
+  expect(await judge(does)).toMatchObject({ verdict: 'pass' });
+});
+
+test.each([
+  "const response = await fetch(peer + '/health'); assert.equal((await response.json()).status, 'ok');",
+  "const response = await fetch(peer + '/send', { method: 'POST', body: '{}' }); assert.equal(response.status, 400);",
+  "await assert.rejects(fetch('http://node1:9'), (error) => error instanceof TypeError && error.cause.code === 'ECONNREFUSED');",
+  "const stop = new AbortController(); setImmediate(() => stop.abort()); await assert.rejects(fetch(peer, { signal: stop.signal }), { name: 'AbortError' });",
+])('fetch works in virtual time: %s', async (does) => {
+  expect(
+    await judge(
+      `{ const [peer] = this.#config.peers.values(); ${does} }`,
+      "import assert from 'node:assert';",
+    ),
+  ).toMatchObject({ verdict: 'pass' });
+});
+
+test('a computer may sleep while dsc judges in virtual time', async () => {
+  const command = [packagePath('bin', 'dsc.js'), 'verify', '4', '--solution', '--simulated', '--seeds', '3'];
+  const run = execa(process.execPath, command, { cwd: await temporaryFolder(), reject: false });
+  // After the first promise, others are being judged.
+  await new Promise<void>((resolve) => {
+    run.stdout.on('data', (text) => String(text).includes('✔') && resolve());
+  });
+  run.kill('SIGSTOP');
+  await sleep(21_000);
+  run.kill('SIGCONT');
+  expect(await run).toMatchObject({ exitCode: 0, stdout: expect.not.stringContaining('live') });
+});

@@ -1,0 +1,94 @@
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { copyCheckout } from '../../support/checkout.ts';
+import { dsc, dscIn, json } from '../../support/dsc.ts';
+import { sendWithNewIds } from '../../support/new-ids.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+/** A fresh clone, where the book hasn't been built yet. */
+let clone = '';
+
+beforeAll(async () => {
+  clone = await copyCheckout();
+});
+afterAll(() => rm(clone, { recursive: true, force: true }));
+
+const text = async (url: string) => (await fetch(url)).text();
+
+/** The processes of dsc and mdBook that run in the clone. */
+const processes = async () => (await execa('pgrep', ['-af', clone], { reject: false })).stdout;
+
+test('dsc start serves the book until dsc stop, even right after a fresh clone', async () => {
+  const workspace = join(await temporaryFolder(), 'course');
+  const words = ['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace, '--json'];
+  const start = async () => json(await dscIn(clone, words, '/tmp')).book as string;
+  try {
+    const first = await start();
+    expect(await text(first)).toContain('The full book is being built.');
+    expect((await dscIn(clone, ['stop'], workspace)).exitCode).toBe(0);
+    await expect.poll(processes, { timeout: 20_000 }).toBe('');
+    expect(existsSync(join(clone, 'dist', 'book'))).toBe(false);
+
+    const book = await start();
+    expect(book).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/[\w-]{16}\/fundamentals\/01-what-is-ds\.html$/);
+    expect(book).toBe(first);
+    const root = book.slice(0, book.indexOf('/fundamentals'));
+    await expect.poll(() => text(book), { timeout: 90_000, interval: 500 }).toContain('id="mdbook-sidebar"');
+
+    // Later commands find the same server.
+    expect(await start()).toBe(book);
+    const opened = await dsc(['book', '2', '--no-open'], workspace);
+    expect(opened).toMatchObject({
+      exitCode: 0,
+      stdout: `The book: ${root}/fundamentals/02-message-passing.html`,
+    });
+
+    await writeSolution(workspace, 1);
+    await sendWithNewIds(workspace);
+    const failed = await dsc(['verify'], workspace);
+    expect(failed.exitCode).toBe(1);
+    const address = new URL(/http:\S+/.exec(failed.stdout)![0]);
+    expect(`${address.origin}${address.pathname}`).toMatch(`${root}/fundamentals/`);
+    const [run, check] = ['run', 'check'].map((name) => address.searchParams.get(name));
+    const recorded = JSON.parse(await text(`${root}/panel/runs/${run}?check=${check}`));
+    expect(recorded.steps.length).toBeGreaterThan(2);
+    expect(json(await dsc(['replay', '--json'], workspace)).steps).toEqual(recorded.steps);
+  } finally {
+    expect((await dsc(['stop'], workspace)).exitCode).toBe(0);
+  }
+  await expect.poll(processes, { timeout: 20_000 }).toBe('');
+});
+
+test("if mdBook can't be installed, the pages stay plain and say why", async () => {
+  await rm(join(clone, 'dist'), { recursive: true, force: true });
+  const cwd = await temporaryFolder();
+  const env = { PATH: '/nowhere', DSC_PYTHON: '/nowhere/python3', XDG_CACHE_HOME: cwd };
+  const reader = execa(process.execPath, [join(clone, 'bin', 'dsc.js'), 'book', '2', '--no-open'], {
+    cwd,
+    env,
+  });
+  try {
+    const [line = ''] = (await once(reader.stdout, 'data')).toString().split('\n');
+    const page = () => text(line.replace('The book: ', ''));
+    expect(await page()).toContain('Two pizzas');
+    await expect
+      .poll(page, { timeout: 20_000 })
+      .toMatch(/These pages are plain, .* mdBook .* couldn't be installed/);
+  } finally {
+    reader.kill('SIGINT');
+  }
+  expect((await reader).exitCode).toBe(0);
+});
+
+test("with --no-book, dsc start doesn't serve the book", async () => {
+  const workspace = join(await temporaryFolder(), 'course');
+  const words = ['start', 'session-1', '--runtime', 'process', '--yes', '--no-book', '--dir', workspace];
+  expect((await dscIn(clone, words, '/tmp')).stdout).toContain('Read:  npx dsc book 1');
+  expect(existsSync(join(workspace, '.dsc', 'book.json'))).toBe(false);
+  await dsc(['stop'], workspace);
+});

@@ -1,0 +1,152 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import type { Language } from '../../../src/course/lessons/languages.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import { Workers } from '../../../src/verify/pool/workers.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
+
+const workers = new Workers(1);
+afterAll(() => workers.close());
+
+interface Change {
+  file: string;
+  by: (source: string) => string;
+}
+
+/** Judges all functions of our solution for session 1, with a change. */
+async function judge(language: Language, change?: Change) {
+  const code = await writtenSolution(1, { languages: [language], ...(change && { change }) });
+  return judgeFunctions(code, await loadFunctions(1, language), workers);
+}
+
+const replace = (file: string, text: string, by: string): Change => ({
+  file,
+  by: (source) => source.replace(text, by),
+});
+
+test.each([
+  ['typescript', ['backoffMs', 'sendWithRetry', 'receive']],
+  ['python', ['backoff_ms', 'send_with_retry', 'receive']],
+] as const)('functions have their names in %s, and ours are right', async (language, names) => {
+  const { results } = await judge(language);
+  expect(results.map(({ id, verdict }) => [id, verdict])).toEqual(names.map((name) => [name, 'pass']));
+});
+
+test.each([
+  [
+    'typescript',
+    replace('messaging/retry.ts', 'return { reply, attempts };', 'return { reply, attempts: 1 };'),
+  ],
+  ['python', replace('messaging/retry.py', 'return reply, attempts', 'return reply, 1')],
+] as const)('a wrong result in %s is shown with the smallest input', async (language, change) => {
+  const { results } = await judge(language, change);
+  const wrong = results.filter(({ verdict }) => verdict !== 'pass');
+  expect(wrong).toHaveLength(1);
+  const { expected, seen, place } = wrong[0]!.failure!;
+  const name = language === 'python' ? 'send_with_retry' : 'sendWithRetry';
+  expect([expected, seen]).toEqual([
+    `${name} should return {"reply":"","attempts":2}`,
+    'yours returns {"reply":"","attempts":1}',
+  ]);
+  expect(place).toMatch(new RegExp(`${change.file}:\\d+$`));
+});
+
+test.each([
+  ['an early input', replace('messaging/inbox.ts', 'this.#replies.delete(message.id);', '')],
+  ['only the last input', replace('messaging/inbox.ts', '= 10_000', '= 9_000')],
+])('a mistake that shows in %s is the same when two workers share the inputs', async (_, change) => {
+  const code = await writtenSolution(1, { languages: ['typescript'], change });
+  const functions = await loadFunctions(1, 'typescript');
+  const judgeReceive = async (order: typeof functions) => {
+    const { results } = await judgeFunctions(code, order, workers);
+    const { verdict, failure } = results.find(({ id }) => id === 'receive')!;
+    return { verdict, expected: failure?.expected, seen: failure?.seen };
+  };
+  // Only the first and the last function are shared.
+  const [backoff, retry, receive] = functions;
+  const whole = await judgeReceive([backoff!, receive!, retry!]);
+  expect(whole.verdict).toBe('fail');
+  expect(await judgeReceive(functions)).toEqual(whole);
+});
+
+test.each([
+  ['typescript', replace('messaging/inbox.ts', 'const known =', 'for (;;);\n    const known =')],
+  ['python', replace('messaging/inbox.py', 'known =', 'while True: pass\n        known =')],
+] as const)('a function in %s that never ends is found, with its line', async (language, change) => {
+  const { results } = await judge(language, change);
+  expect(results.find(({ id }) => id === 'receive')!.failure!.seen).toMatch(
+    /^yours is stuck in a loop \(messaging\/inbox\.(ts|py):\d+\)$/,
+  );
+});
+
+test("if Node can't parse a function's file, the verdict names the line", async () => {
+  const { results } = await judge('typescript', replace('messaging/retry.ts', 'const deadline', 'const = ;'));
+  expect(results).toHaveLength(1);
+  expect(results[0]!.failure!.notStarted![0]!.error).toMatchObject({ place: { line: expect.any(Number) } });
+});
+
+const inPython = (...body: string[]) =>
+  replace('messaging/retry.py', 'attempts = 1', ['while True:', ...body].join('\n        '));
+
+test.each([
+  ['python', 'catches every error', inPython('try: await asyncio.sleep(0.05)', 'except: pass')],
+  ['python', 'blocks', inPython('time.sleep(0.05)')],
+  [
+    'typescript',
+    'yields',
+    replace(
+      'messaging/retry.ts',
+      'const deadline',
+      'for (;;) await new Promise(setImmediate); const deadline',
+    ),
+  ],
+] as const)("an endless loop in %s that %s doesn't keep dsc from going on", async (language, _, change) => {
+  const [backoff, retry] = await loadFunctions(1, language);
+  const code = await writtenSolution(1, { languages: [language], change });
+  const { results } = await judgeFunctions(code, [backoff!, retry!, backoff!], workers);
+  expect(results.map(({ verdict }) => verdict === 'pass')).toEqual([true, false, true]);
+});
+
+test.each([
+  ['typescript', replace('messaging/retry.ts', 'export function backoffMs', 'function backoffMs')],
+  ['typescript', replace('messaging/retry.ts', 'import', "throw new Error('no'); import")],
+  ['python', replace('messaging/retry.py', 'def backoff_ms(', 'def pause_ms(')],
+  ['python', replace('messaging/retry.py', 'timing: Timing) -> float', 'timing)')],
+] as const)(
+  'a function in %s that the learner has changed too much is left to the checks',
+  async (language, change) => {
+    const { results } = await judge(language, change);
+    expect(results[0]).toMatchObject({ verdict: 'inconclusive', problem: { code: 'not-callable' } });
+  },
+);
+
+test.each([
+  [
+    'typescript',
+    'messaging/retry.ts',
+    'return ceiling / 2 + (Math.random() * ceiling) / 2;',
+    'return ceiling;',
+  ],
+  ['python', 'messaging/retry.py', 'return random.uniform(ceiling / 2, ceiling)', 'return ceiling'],
+] as const)(
+  'dsc verify begins with functions in %s, and judges one by its name',
+  async (language, file, text, by) => {
+    const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), [language]);
+    await writeSolution(workspace, 1);
+    const path = join(workspace, language, file);
+    await writeFile(path, (await readFile(path, 'utf8')).replace(text, by));
+    const whole = json(await dsc(['verify', '1', '--json'], workspace));
+    const id = language === 'python' ? 'backoff_ms' : 'backoffMs';
+    expect(whole.results.map((result: any) => [result.id, result.verdict])).toEqual([[id, 'fail']]);
+    const shown = await dsc(['verify', 'backoff'], workspace);
+    expect(shown.stdout).toMatch(new RegExp(`✖ ${id}\\(\\d+\\) should return a random value from`));
+    expect(shown.exitCode).toBe(1);
+    const hint = await dsc(['hint'], workspace);
+    expect(hint.stdout).toContain('wait');
+  },
+);

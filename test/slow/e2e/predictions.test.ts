@@ -1,0 +1,59 @@
+import { mkdtemp, realpath, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { availableSessions } from '../../../src/course/lessons/sessions.ts';
+import { until } from '../../../src/machine/wait.ts';
+import { dsc, json } from '../../support/dsc.ts';
+
+/** For each session, faults, and what dsc has to measure while they last. */
+const FAULTS: Readonly<Record<number, { fault: string; right: RegExp[] }[]>> = {
+  1: [
+    { fault: 'pause node2', right: [/^none/, /^2 or 3/, /^all/] },
+    { fault: 'isolate node2', right: [/^none/, /^2 or 3/, /^none/] },
+  ],
+  2: [
+    { fault: 'kill worker1 --for 7s', right: [/some|all/, /^one/, /^no time/] },
+    { fault: 'kill broker', right: [/^none/, /./, /^until/] },
+  ],
+  3: [{ fault: 'partition node1|node2,node3', right: [/^2/, /^1/, /^1/] }],
+  4: [{ fault: 'kill-leader', right: [/node/, /^(less|longer)/, /^2/] }],
+  5: [{ fault: 'delay 1500ms', right: [/nobody/, /^until/, /^none/] }],
+  6: [{ fault: 'pause chat1', right: [/^until/, /^yes/, /^all/] }],
+  7: [{ fault: 'isolate chat1 --for 12s', right: [/^until/, /^no/, /^all/] }],
+  8: [{ fault: 'kill-leader', right: [/node/, /^(less|longer)/, /^by/] }],
+  9: [{ fault: 'kill-leader', right: [/node/, /^(less|longer)/, /^2/] }],
+  10: [{ fault: 'partition node1|node2|node3', right: [/nobody/, /^until/, /^none/] }],
+};
+
+test.each(await availableSessions())(
+  'session %d measures what a fault does, and undoes it',
+  async (session) => {
+    const folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-predictions-')));
+    const workspace = join(folder, 'course');
+    onTestFinished(async () => {
+      await dsc(['stop'], workspace);
+      await rm(folder, { recursive: true, force: true });
+    });
+    const lang = session % 2 === 0 ? 'ts' : 'py';
+    const start = `start ${session} --solution --runtime process --yes --lang ${lang} --dir ${workspace}`;
+    expect(await dsc(start.split(' '), folder)).toMatchObject({ exitCode: 0 });
+    for (const { fault, right } of FAULTS[session]!) {
+      const predict = () => dsc(['chaos', ...fault.split(' '), '--predict', '--json'], workspace);
+      // Before the first election, there's nothing to measure.
+      const measured = await until(
+        async () => {
+          const run = await predict();
+          return run.exitCode === 0 && json(run);
+        },
+        { withinMs: 60_000, what: fault },
+      );
+      expect(measured.questions.map((question: any) => question.right)).toEqual(
+        right.map((pattern) => expect.stringMatching(pattern)),
+      );
+      const { nodes, faults } = json(await dsc(['status', '--json'], workspace));
+      expect(faults).toEqual([]);
+      expect(nodes.map(({ state }: any) => state.status)).not.toContain('exited');
+    }
+  },
+);

@@ -1,0 +1,99 @@
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import type { VerifyResult } from '../../../src/verify/verdict.ts';
+import { replaceIn } from '../../support/checkout.ts';
+import { json } from '../../support/dsc.ts';
+import { promisesKept, promisesKeptHere, SESSION, VERIFY } from '../../support/promises-kept.ts';
+import { installWine, type Wine } from '../../support/wine.ts';
+
+let wine: Wine;
+
+beforeAll(async () => {
+  wine = await installWine();
+  return wine.remove;
+}, 600_000);
+
+/** Starts the session in a new folder, whose name has a space. @returns a function that runs dsc there */
+async function start(language: string) {
+  const course = join(wine.drive, `My ${language} course`);
+  await mkdir(course);
+  const dsc = (...words: string[]) => wine.dsc(words, course);
+  const started = await dsc('start', String(SESSION), '--lang', language, '--yes', '--no-book');
+  expect(started.exitCode, started.stderr).toBe(0);
+  return { course, dsc };
+}
+
+describe('on Windows, a course in TypeScript', () => {
+  let course: string;
+  let dsc: Awaited<ReturnType<typeof start>>['dsc'];
+  beforeAll(async () => {
+    ({ course, dsc } = await start('ts'));
+  });
+
+  test('fails before anything is written', async () => {
+    const { verdict, results } = json(await dsc(...VERIFY)) as VerifyResult;
+    expect([verdict, results.at(-1)?.failure?.unwritten?.exercise]).toEqual(['fail', 'enqueue']);
+  });
+
+  test('keeps as many promises as on Linux once it is', async () => {
+    await writeSolution(course, SESSION);
+    expect(promisesKept(await dsc(...VERIFY))).toEqual(await promisesKeptHere());
+  });
+
+  test('has nodes that can be paused, slowed down, killed, and healed', async () => {
+    const broker = async () => json(await dsc('status', '--json')).nodes[0];
+    await dsc('chaos', 'pause', 'broker');
+    expect((await broker()).state).toEqual({ status: 'paused' });
+    const asked = fetch(`${(await broker()).url}/health`, { signal: AbortSignal.timeout(1_000) });
+    await expect(asked).rejects.toThrow('timeout');
+    await dsc('chaos', 'heal');
+    await dsc('chaos', 'slow', 'broker', '50%');
+    expect((await broker()).state).toEqual({ status: 'running' });
+    await dsc('chaos', 'heal');
+    expect((await broker()).health).toBeDefined();
+    await dsc('chaos', 'kill-leader');
+    expect((await broker()).state.status).toBe('exited');
+    await dsc('chaos', 'restart', 'broker');
+    expect((await broker()).health).toBeDefined();
+  });
+
+  test('is shown the line of a syntax error', async () => {
+    await replaceIn(join(course, 'typescript/workqueue/broker.ts'), /^/, 'const = 1;\n');
+    const { results } = json(await dsc(...VERIFY)) as VerifyResult;
+    const [first] = results[0]!.failure!.notStarted!;
+    expect(first?.error?.place).toMatchObject({ name: 'typescript/workqueue/broker.ts', line: 1 });
+  });
+
+  test('stops while the book follows its logs, and leaves no process behind', async () => {
+    await writeSolution(course, SESSION);
+    const [book] = /http:\/\/127\.0\.0\.1:\d+\/[\w-]{16}/.exec((await dsc('start', String(SESSION))).stdout)!;
+    const events = (await fetch(`${book}/panel/events`)).body!.pipeThrough(new TextDecoderStream());
+    for await (const text of events.values({ preventCancel: true })) if (text.includes('"type":"log"')) break;
+    expect(await wine.programs()).toContain('node.exe');
+    expect(await dsc('stop')).toMatchObject({ exitCode: 0 });
+    await expect.poll(wine.programs, { timeout: 30_000 }).not.toContain('node.exe');
+  });
+});
+
+test("on Windows, Python's functions and live nodes are judged, and the report says what isn't", async () => {
+  const { course, dsc } = await start('py');
+  await writeSolution(course, SESSION);
+  const functions = (await loadFunctions(SESSION, 'python')).map(({ id }) => id);
+  const judged = [...functions, 'torn-record', 'stops-politely'];
+  const result = json(await dsc(...VERIFY, '--only', [...judged, 'bad-day'].join())) as VerifyResult;
+  expect(result.results.map(({ id, verdict }) => [id, verdict])).toEqual(judged.map((id) => [id, 'pass']));
+  expect(result.notJudged).toMatchObject([{ id: 'bad-day', why: expect.stringContaining('Windows') }]);
+
+  await replaceIn(
+    join(course, 'python/workqueue/broker.py'),
+    /( +)entry = known or/,
+    '$1while True: pass\n$&',
+  );
+  const [endless] = (json(await dsc(...VERIFY, '--only', 'enqueue')) as VerifyResult).results;
+  expect(endless?.failure?.seen).toMatch(/workqueue\/broker\.py:\d+/);
+  await dsc('stop');
+  expect(await wine.programs()).not.toContain('pythonw.exe');
+});

@@ -1,0 +1,118 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { copyCheckout, replaceIn } from '../../support/checkout.ts';
+
+/** Ways to break the course, and how `npm run check:course` describes each one. */
+const BREAKS = [
+  {
+    what: 'an exercise without a stub',
+    file: 'solutions/messaging/retry.ts',
+    from: '  // @exercise 1 backoff\n',
+    to: '',
+    problem:
+      /^solutions\/messaging\/retry.ts:\d+: the starter has no stub for "backoff": put "\/\/ @exercise 1 backoff" /,
+  },
+  {
+    what: 'an exercise that is only in TypeScript',
+    file: 'python/solutions/workqueue/broker.py',
+    from: /^ +# @exercise 2 enqueue\n/m,
+    to: '',
+    problem:
+      /^python\/solutions\/workqueue\/broker.py:\d+: the starter has no stub for "enqueue": put "# @exercise 2 enqueue" /,
+  },
+  {
+    what: "a stub that doesn't type-check",
+    file: 'solutions/workqueue/broker.ts',
+    from: /^( +\/\/ )@exercise 2 enqueue\n/m,
+    to: "$&$1~ throw new Error('not implemented: enqueue', nobody);\n",
+    problem: /^solutions\/workqueue\/broker.ts:\d+: .* type-check: .*'nobody'.* npm run derive$/,
+  },
+  {
+    what: 'a check with a link to a heading that does not exist',
+    file: 'lessons/session-01/checks/one-id.ts',
+    from: '#one-id-for-all-attempts',
+    to: '#nowhere',
+    problem: /^lessons\/session-01\/checks\/one-id.ts:\d+: .*#nowhere: .* correct "chapter" here/,
+  },
+  {
+    what: "a hint that names code which doesn't exist",
+    file: 'lessons/session-01/checks/paused-peer.ts',
+    from: 'catch NoAnswer',
+    to: 'catch NoReply',
+    problem: /^lessons\/session-01\/checks\/paused-peer.ts:\d+: .*"NoReply": correct the hint$/,
+  },
+  {
+    what: 'a session with core exercises for more than 25 minutes',
+    file: 'book/src/real-time/08-websockets.md',
+    from: '`sweep`** (7 minutes)',
+    to: '`sweep`** (10 minutes)',
+    problem: /^book\/src\/real-time\/08-websockets.md:1: session 6 has core exercises for 27 minutes/,
+  },
+  {
+    what: 'a core exercise that does not say how long it takes',
+    file: 'book/src/fundamentals/03-queue-system.md',
+    from: '`lease`** (6 minutes)',
+    to: '`lease`**',
+    problem: /^book\/src\/fundamentals\/03-queue-system.md:\d+: say on this line how long/,
+  },
+  {
+    what: 'a term that is never explained',
+    file: 'book/src/consensus/13-raft-leader-election.md',
+    from: '**split vote**',
+    to: 'split vote',
+    problem:
+      /^book\/src\/consensus\/13-raft-leader-election.md:\d+: the first "split vote" in the book: .*glossary.md$/,
+  },
+  {
+    what: 'a demand that no wrong solution ignores',
+    file: 'accuracy/mutants/session-02.ts',
+    from: "    ignores: 'Look the id up in #tasks.',\n",
+    to: '',
+    problem:
+      /^lessons\/session-02\/exercises.md:\d+: no mutant ignores "Look the id up in #tasks.": quote it in "ignores"/,
+  },
+  {
+    what: "a wrong solution that ignores something that isn't demanded",
+    file: 'accuracy/mutants/session-02.ts',
+    from: "mistake: 'keeps a second task with the same id',\n",
+    to: "$&    ignores: 'Keep one task.',\n",
+    problem:
+      /^accuracy\/mutants\/session-02.ts:\d+: lessons\/session-02\/exercises.md doesn't demand "Keep one task.": correct "ignores"/,
+  },
+  {
+    what: 'a check without a mutant',
+    file: 'lessons/session-01/checks/stops-politely.ts',
+    from: /^ +stands:\s+.*\n/m,
+    to: '',
+    problem:
+      /^lessons\/session-01\/checks\/stops-politely.ts:\d+: no mutant .* npm run mutants -- --session 1 /,
+  },
+];
+
+let checkout: string;
+let problems: string[];
+
+beforeAll(async () => {
+  checkout = await copyCheckout(['scripts', 'accuracy', 'python/pyproject.toml']);
+  for (const { file, from, to } of BREAKS) await replaceIn(join(checkout, file), from, to);
+  const { stderr, exitCode } = await execa(process.execPath, ['scripts/check-course.ts'], {
+    cwd: checkout,
+    reject: false,
+    // CI checks in another step that mypy is installed.
+    env: { DSC_REQUIRE_ALL: '' },
+  });
+  expect(exitCode).toBe(1);
+  problems = stderr.split('\n');
+});
+
+afterAll(() => rm(checkout, { recursive: true }));
+
+test.each(BREAKS)('$what is reported with its place and how to fix it', ({ problem }) => {
+  expect(problems).toContainEqual(expect.stringMatching(problem));
+});
+
+test('nothing else in the course is incomplete', () => {
+  expect(problems.filter((line) => !BREAKS.some(({ problem }) => problem.test(line)))).toEqual([]);
+});

@@ -1,0 +1,59 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { beforeAll, expect, test } from 'vitest';
+import type { Stack } from '../../../src/stack/stack.ts';
+import type { Check, Trial } from '../../../src/verify/check.ts';
+import { smallStack, verifyOne } from '../../support/verify-one.ts';
+
+let stack: Stack;
+
+beforeAll(async () => {
+  const small = await smallStack();
+  stack = small.stack;
+  return small.remove;
+});
+
+const verdictOf = (run: Check['run']) => verifyOne(stack, 'node1', run);
+
+/** Suspends this process for 0.7 s, like Ctrl-Z and fg. The nodes keep running. */
+const stopHere = () => promisify(execFile)('sh', ['-c', 'kill -STOP $PPID; sleep 0.7; kill -CONT $PPID']);
+
+/** Waits for something that dsc misses because it's suspended. */
+async function missIt(trial: Trial): Promise<never> {
+  await stopHere();
+  trial.broken({ expected: 'it is seen', seen: 'nothing' });
+}
+
+test('a check that fails after dsc was suspended is repeated', async () => {
+  let attempts = 0;
+  const result = await verdictOf(async (trial) => {
+    if (++attempts === 1) await missIt(trial);
+  });
+  expect(result).toMatchObject({ verdict: 'pass', attempts: 2 });
+});
+
+test('if dsc is suspended each time, the check is inconclusive and says why', async () => {
+  const { verdict, problem } = await verdictOf(missIt);
+  expect(verdict).toBe('inconclusive');
+  expect(problem?.why).toMatch(
+    /^dsc itself was stopped for 0\.[6-9] s during this check, so it might have missed something\.$/,
+  );
+});
+
+test('a failure that no delay can explain stays a failure', async () => {
+  const result = await verdictOf(async (trial) => {
+    await stopHere();
+    trial.broken({ expected: 'one leader in term 3', seen: 'two', conclusive: true });
+  });
+  expect(result).toMatchObject({ verdict: 'fail', attempts: 1, failure: { seen: 'two' } });
+});
+
+test("a response that arrives while dsc is suspended doesn't time out", async () => {
+  const result = await verdictOf(async (trial) => {
+    const asking = trial.node('node1').try('GET', '/health', undefined, { timeoutMs: 200 });
+    await stopHere();
+    const { response } = await asking;
+    trial.fact(`${response?.status}`);
+  });
+  expect(result).toMatchObject({ verdict: 'pass', facts: ['200'] });
+});

@@ -1,0 +1,87 @@
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { WorkspaceBackend } from '../../../src/cli/session/panel-backend.ts';
+import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { ExitCode } from '../../../src/machine/user-error.ts';
+import { systemNamed } from '../../../src/systems/systems.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+/** Starts a session in a new course folder. @returns a way to run commands there, and the folder */
+async function start(session: number, ...options: string[]) {
+  const folder = await temporaryFolder();
+  const workspace = join(folder, 'course');
+  const run = (command: string) => dsc(command.split(' '), workspace);
+  onTestFinished(async () => void (await run('stop')));
+  const words = ['start', `session-${session}`, '--runtime', 'process', '--yes', '--dir', workspace];
+  expect(await dsc([...words, ...options], folder)).toMatchObject({ exitCode: 0 });
+  const killLeader = async () => {
+    const killed = await run('chaos kill-leader --json');
+    expect(killed).toMatchObject({ exitCode: 0 });
+    return json(killed).did;
+  };
+  const dead = async () => json(await run('status --json')).faults.map(({ node }: any) => node);
+  return { run, killLeader, dead, workspace };
+}
+
+test('every session either elects a leader, or says which node matters most', async () => {
+  for (const session of await availableSessions()) {
+    const lesson = await loadLesson(session);
+    const elects = ['RaftProbe', 'ReplicasProbe'].includes(
+      systemNamed(lesson.system).probe(session).constructor.name,
+    );
+    expect([session, lesson.withoutLeader === undefined]).toEqual([session, elects]);
+  }
+});
+
+test('on the starter of session 3, start, verify, and kill-leader work one after another', async () => {
+  const { run, killLeader, dead } = await start(3);
+  expect((await run('verify')).exitCode).toBe(ExitCode.checksFailed);
+  expect(await killLeader()).toMatch(
+    /^node1 was killed\. This session has no leader, .*first.* Now run .*dsc status.* restart node1$/,
+  );
+  expect(await killLeader()).toMatch(/^node2 was killed/);
+  expect(await killLeader()).toMatch(/^node3 was killed/);
+  expect((await run('chaos pause node1')).stderr).toContain("node1 isn't running");
+  expect(await dead()).toEqual(['node1', 'node2', 'node3']);
+  expect(await run('chaos kill-leader')).toMatchObject({
+    exitCode: ExitCode.inconclusive,
+    stderr: expect.stringContaining('dsc chaos restart node1'),
+  });
+});
+
+test('in session 2, it kills the broker, from the panel, too', async () => {
+  const { killLeader, dead, workspace } = await start(2);
+  const said = await new WorkspaceBackend(workspace).act({ do: 'kill-leader', args: [] });
+  expect(said).toMatch(/^broker was killed\. .*every task/);
+  expect(await dead()).toEqual(['broker']);
+  expect(await killLeader()).toMatch(/^worker1 was killed\. .*broker is already down/);
+});
+
+test('in session 7, it kills the server that numbers the messages of a room', async () => {
+  const { run, killLeader, dead } = await start(7, '--solution');
+  // This leaves messages in a room whose sequencer is chat2.
+  const predicted = await run('chaos kill-leader --predict --for 100ms --json');
+  expect(json(predicted).did).toMatch(/^chat1 was killed\. .*no room/);
+  expect(await killLeader()).toMatch(/^chat2 was killed\. .*sequencer.*"dsc-attic"/);
+  expect(await dead()).toEqual(['chat2']);
+});
+
+test("if nobody is elected, it kills nobody, and doesn't blame the machine", async () => {
+  const { run, dead } = await start(8);
+  for (const command of ['chaos kill-leader --json', 'chaos kill-leader --predict --json']) {
+    const { exitCode, stderr } = await run(command);
+    expect(exitCode).toBe(ExitCode.inconclusive);
+    expect(JSON.parse(stderr).error).toMatchObject({ fix: expect.stringContaining('session-8 --solution') });
+  }
+  expect(await dead()).toEqual([]);
+});
+
+test("it waits for an election that's under way, but not for one without a majority", async () => {
+  const { run, killLeader } = await start(8, '--solution');
+  expect(await killLeader()).toMatch(/^node\d, the leader of term \d+, was killed/);
+  expect(await killLeader()).toMatch(/^node\d, the leader of term \d+, was killed/);
+  const { exitCode, stderr } = await run('chaos kill-leader --json');
+  expect(exitCode).toBe(ExitCode.inconclusive);
+  expect(JSON.parse(stderr).error.why).toContain('1 of 3');
+});

@@ -1,0 +1,78 @@
+import { beforeAll, expect, test } from 'vitest';
+import type { Stack } from '../../../src/stack/stack.ts';
+import type { NodeDidNotStart } from '../../../src/stack/startup/node-did-not-start.ts';
+import type { Trial } from '../../../src/verify/check.ts';
+import { smallStack, verifyOne } from '../../support/verify-one.ts';
+
+let stack: Stack;
+
+beforeAll(async () => {
+  const small = await smallStack();
+  stack = small.stack;
+  return small.remove;
+});
+
+test('a node that responds incorrectly or listens elsewhere is reported within seconds', async () => {
+  const failureOf = async (node: string, MOOD: string) => {
+    const error: unknown = await stack.start(node, { MOOD }).catch((thrown: unknown) => thrown);
+    return (error as NodeDidNotStart).failures[0]!;
+  };
+  const began = performance.now();
+  const [ill, lost] = await Promise.all([failureOf('node1', 'ill'), failureOf('node2', 'lost')]);
+  expect(performance.now() - began).toBeLessThan(15_000); // Without a response, dsc waits 20 s.
+  expect(ill.healthCheck).toEqual({
+    request: `GET ${stack.url('node1')}/health`,
+    came: '500 {"error":"boom"}',
+  });
+  const { port } = new URL(stack.url('node2'));
+  expect(lost.healthCheck!.came).toBe('connection refused');
+  expect(lost.detail).toContain(`was told to use HOST=127.0.0.1 and PORT=${port}`);
+  if (process.platform === 'linux') expect(lost.detail).toMatch(/is listening on 127\.0\.0\.1:\d+\.$/);
+});
+
+test("a node that doesn't come back during a check breaks the promise, and the timeline shows why", async () => {
+  const { failure } = await verifyOne(stack, 'node1', async (trial) => {
+    await trial.node('node1').call('GET', '/health');
+    await trial.faults.restart('node1', { settings: { MOOD: 'ends at once' } });
+  });
+  expect(failure!.notStarted).toBeUndefined();
+  expect(failure!.seen).toBe('node1 exited right after it started (exit code 7). the disk is on fire');
+  expect(failure!.timeline.rows.map(({ label }) => label)).toContain('GET /health');
+});
+
+test('if a node is killed from outside, the failed check says that the node ended', async () => {
+  const { failure } = await verifyOne(stack, 'node1', async (trial) => {
+    const { pid } = (await trial.node('node1').call('GET', '/health')).body as { pid: number };
+    process.kill(pid, 'SIGKILL');
+    await expect.poll(async () => (await stack.state('node1')).status).toBe('exited');
+    trial.broken({ expected: 'a response', seen: 'none' });
+  });
+  expect(failure!.evidence.join()).toBe('node1 exited on its own (SIGKILL)');
+});
+
+test('a check that fails while a node prints endlessly says so, and ends', async () => {
+  const check = async (trial: Trial) => {
+    await trial.elapse(500);
+    trial.broken({ expected: 'silence', seen: 'none' });
+  };
+  const { verdict, failure } = await verifyOne(stack, 'node1', check, { MOOD: 'chatty' });
+  expect(verdict).toBe('fail');
+  expect(failure!.evidence.join()).toMatch(/node1 is printing nonstop \(about [\d,]+ (lines|MB) a second\)/);
+  expect(failure!.output).toHaveLength(12);
+});
+
+test("a check that fails while a node is stuck in a loop says that the node doesn't respond at all", async () => {
+  const { failure } = await verifyOne(stack, 'node1', async (trial) => {
+    await trial.node('node1').call('GET', '/loop', undefined, { timeoutMs: 200 });
+  });
+  expect(failure!.evidence.join()).toContain("node1 is running, but isn't even responding to GET /health");
+});
+
+test("if a node can't start because the disk is full, the code isn't at fault", async () => {
+  const settings = { MOOD: 'ends at once', NODE_ID: 'ENOSPC: no space left on device, write' };
+  await expect(stack.start('node1', settings)).rejects.toMatchObject({
+    message: "node1 couldn't continue.",
+    why: 'The disk is full.',
+    exitCode: 3,
+  });
+});

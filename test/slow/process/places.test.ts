@@ -1,0 +1,69 @@
+import { existsSync } from 'node:fs';
+import { cp, readFile, rename, rm, stat, truncate } from 'node:fs/promises';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { until } from '../../../src/machine/wait.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { filesBelow } from '../../support/files-below.ts';
+import { processesBelow } from '../../support/processes-below.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const START = ['start', 'session-1', '--runtime', 'process', '--yes'];
+
+let environment: Record<string, string>;
+
+beforeEach(async () => {
+  environment = { XDG_CACHE_HOME: await temporaryFolder(), DOCKER_HOST: 'unix:///nonexistent' };
+});
+
+async function startedCourse(): Promise<{ folder: string; workspace: string }> {
+  const folder = await temporaryFolder();
+  const workspace = join(folder, 'course');
+  expect((await run([...START, '--dir', workspace], folder)).exitCode).toBe(0);
+  return { folder, workspace };
+}
+
+function run(words: readonly string[], cwd: string) {
+  return dsc(words, cwd, environment);
+}
+
+test('a renamed course folder keeps its nodes, a copy gets its own, and deleting the folder ends them', async () => {
+  const { folder, workspace } = await startedCourse();
+  const moved = join(folder, 'moved here');
+  await rename(workspace, moved);
+  expect((await run(['chaos', 'restart', 'node1'], moved)).exitCode).toBe(0);
+  expect((await run(['verify', 'says-it-is-there'], moved)).exitCode).toBe(0);
+  const { nodes } = json(await run(['status', '--json'], moved));
+  expect(nodes.map((node: any) => node.state.status)).toEqual(['running', 'running', 'running']);
+
+  const original = processesBelow(moved);
+  expect(original).toHaveLength(4);
+  const copy = join(folder, 'copy');
+  await cp(moved, copy, { recursive: true });
+  expect((await run(['stop'], copy)).stdout).toBe('Nothing was running.');
+  expect((await run(['verify', '--runtime', 'process', 'says-it-is-there'], copy)).exitCode).toBe(0);
+  expect(processesBelow(moved)).toEqual(original);
+  const env = (course: string) => readFile(join(course, 'compose/00-messages/.env'), 'utf8');
+  expect(await env(copy)).not.toBe(await env(moved));
+
+  await rm(moved, { recursive: true });
+  await until(() => processesBelow(moved).length === 0, { withinMs: 20_000, what: 'the nodes to end' });
+  expect(existsSync(moved)).toBe(false);
+});
+
+test("if all of dsc's records are damaged, its commands say so, and can still stop the nodes", async () => {
+  const { workspace } = await startedCourse();
+  await run(['chaos', 'pause', 'node2'], workspace);
+  for (const folder of [join(workspace, '.dsc'), join(environment.XDG_CACHE_HOME!, 'dsc', 'stacks')]) {
+    const files = await filesBelow(folder);
+    expect(files).not.toEqual([]);
+    for (const file of files) await truncate(file, Math.floor((await stat(file)).size / 2));
+  }
+  expect(await run(['status'], workspace)).toMatchObject({
+    exitCode: 3,
+    stderr: expect.stringMatching(/can't tell how your nodes were started[\s\S]*stack\.json[\s\S]*dsc start/),
+  });
+  const doctor = await run(['doctor'], workspace);
+  expect(doctor.stdout).toMatch(/stopped dsc-\w+-messaging, because .* damaged/);
+  expect(processesBelow(workspace)).toEqual([]);
+});

@@ -1,0 +1,89 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { execa } from 'execa';
+import { afterAll, expect, test } from 'vitest';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import { pythonEnvironment } from '../../../src/machine/python.ts';
+import { Workers } from '../../../src/verify/pool/workers.ts';
+import { simulatedSolution } from '../../support/virtual-time.ts';
+
+/** In session 1, every message to another node passes through here. */
+const FILE = 'messaging/retry.py';
+const ATTEMPT = '            reply = await attempt(';
+
+const workers = new Workers(1);
+
+afterAll(() => workers.close());
+
+test('programs in Python run in virtual time', async () => {
+  const python = await pythonEnvironment(() => {});
+  const tests = await execa(python, ['-m', 'unittest', 'discover', '-s', packagePath('python', 'tests')], {
+    all: true,
+    reject: false,
+    env: { PYTHONDONTWRITEBYTECODE: '1' },
+  });
+  expect(tests.all).toMatch(/\nOK$/);
+});
+
+test.each(['time.sleep(0.01)', 'await asyncio.to_thread(time.sleep, 0.01)'])(
+  '%s takes virtual time',
+  async (code) => {
+    expect(await judgeWith(code)).toMatchObject({ verdict: 'pass' });
+  },
+);
+
+test.each([
+  { what: 'a thread', code: '__import__("threading").Thread(target=print).start()' },
+  { what: 'a child process', code: '__import__("subprocess").run(["true"])' },
+  {
+    what: 'a socket of its own',
+    code: '__import__("urllib.request").request.urlopen("http://127.0.0.1:1")',
+  },
+])('$what can only be judged live', async ({ what, code }) => {
+  const { verdict, unsimulated } = await judgeWith(code);
+  const place = { file: FILE, line: expect.any(Number) };
+  expect({ verdict, unsimulated }).toEqual({
+    verdict: 'inconclusive',
+    unsimulated: { node: 'node1', what, place },
+  });
+});
+
+test.runIf(process.platform === 'linux')(
+  'nodes share a CPU with their thread, until the check is over',
+  async () => {
+    const code = 'assert len(__import__("os").sched_getaffinity(0)) == 1';
+    expect(await judgeWith(code)).toMatchObject({ verdict: 'pass' });
+    const allowed = readdirSync('/proc/self/task').map(
+      (thread) => /^Cpus_allowed:.*/m.exec(readFileSync(`/proc/self/task/${thread}/status`, 'utf8'))![0],
+    );
+    expect(new Set(allowed).size).toBe(1);
+  },
+);
+
+test('an endless loop is a failure that names its line', async () => {
+  const { verdict, failure } = await judgeWith('while True: pass');
+  expect(verdict).toBe('fail');
+  expect(failure!.evidence.join('\n')).toContain(FILE);
+});
+
+test('a loop that yields without end fails', async () => {
+  expect(await judgeWith('while True: await asyncio.sleep(0)')).toMatchObject({ verdict: 'fail' });
+});
+
+test('each run gets its own code, even if the one before it was replaced before it began', async () => {
+  const [replaced, own] = [await simulatedSolution(2), await simulatedSolution(1, { languages: ['python'] })];
+  const task = { id: 'echo-comes-back', seed: 1 };
+  workers.setUp(own);
+  const running = workers.judge(task);
+  // It takes longer to load this session, because it wasn't needed before.
+  workers.setUp(replaced);
+  workers.setUp(own);
+  for (const judged of [await running, await workers.judge(task), await workers.judge(task)])
+    expect(judged).toMatchObject({ verdict: 'pass' });
+});
+
+/** Judges our solution for session 1 in Python, with this code before each attempt to send a message. */
+async function judgeWith(code: string) {
+  const by = (source: string) => source.replace(ATTEMPT, `            ${code}\n${ATTEMPT}`);
+  workers.setUp(await simulatedSolution(1, { languages: ['python'], change: { file: FILE, by } }));
+  return workers.judge({ id: 'echo-comes-back', seed: 1 });
+}

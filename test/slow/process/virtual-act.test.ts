@@ -1,0 +1,143 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, expect, test, vi } from 'vitest';
+import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { composeFile } from '../../../src/course/workspace/compose-folder.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { writeTree } from '../../../src/machine/files/files.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import { loadChecks } from '../../../src/verify/load-checks.ts';
+import { type Job, type JobResult, LIVE_ONLY } from '../../../src/verify/pool/jobs.ts';
+import { Workers } from '../../../src/verify/pool/workers.ts';
+import { type SimulatedOptions, verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const lesson = await loadLesson(1);
+const checks = await loadChecks(1);
+const workers = new Workers(1);
+afterAll(() => workers.close());
+
+/** Runs these checks on our solution for session 1, with a change in `inbox.ts`. */
+async function judge(
+  ids: string[],
+  change: (source: string) => string = (source) => source,
+  more: Partial<SimulatedOptions> = {},
+) {
+  const folder = await temporaryFolder();
+  await writeSolution(folder, 1);
+  const file = join(folder, 'typescript/messaging/inbox.ts');
+  await writeFile(file, change(await readFile(file, 'utf8')));
+  return verifySimulated({
+    lesson,
+    checks: checks.filter(({ id }) => ids.includes(id)),
+    languages: ['typescript'],
+    code: { typescript: join(folder, 'typescript'), python: join(folder, 'python') },
+    composeFile: composeFile(packagePath(), lesson),
+    seed: 1,
+    all: false,
+    onEvent: () => {},
+    signal: new AbortController().signal,
+    workers,
+    ...more,
+  });
+}
+
+const forgetful = (source: string) => source.replace(/\.get\((\w+(?:\.\w+)?)\)/, ".get('other')");
+
+test('a failure counts only if our own solution passes in the same world', async () => {
+  const asked: unknown[] = [];
+  const passes = (passed: boolean) => async (task: unknown) => {
+    asked.push(task);
+    return passed;
+  };
+  const failed = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
+    reference: { passes: passes(true) },
+  });
+  expect(failed.results.map(({ verdict }) => verdict)).toEqual(['pass', 'fail']);
+  const unclear = await judge(['paused-peer'], forgetful, { reference: { passes: passes(false) } });
+  expect(unclear.verdict).toBe('inconclusive');
+  expect(unclear.results[0]!.problem!.why).toContain('bug in dsc');
+  expect(asked).toEqual([
+    { id: 'paused-peer', seed: 1 },
+    { id: 'paused-peer', seed: 1 },
+  ]);
+});
+
+test('a check that can only be judged live keeps no other check from failing', async () => {
+  const problem = { code: LIVE_ONLY, why: 'too many messages', next: 'dsc verify --live' };
+  const undecided: JobResult = {
+    verdict: 'inconclusive',
+    problem,
+    facts: [],
+    ms: 0,
+    virtualMs: 0,
+    events: [],
+  };
+  const judgeTask = (task: Job) =>
+    task.id === 'echo-comes-back' ? Promise.resolve(undecided) : workers.judge(task);
+  const { verdict, results } = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
+    workers: {
+      setUp: workers.setUp.bind(workers),
+      addCluster: workers.addCluster.bind(workers),
+      judge: judgeTask,
+    } as Workers,
+  });
+  expect(verdict).toBe('fail');
+  expect(results.map((result) => result.verdict)).toEqual(['inconclusive', 'fail']);
+});
+
+test("once a run has its verdict, it doesn't keep the workers busy", async () => {
+  const one = new Workers(1);
+  const judging = vi.spyOn(one, 'judge');
+  await judge(['paused-peer', 'lost-response', 'handled-once'], forgetful, { workers: one });
+  const tasks = await Promise.allSettled(judging.mock.results.map(({ value }) => value));
+  await one.close();
+  // The second task had already begun.
+  expect(tasks.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected']);
+});
+
+test('code that Node cannot read fails with file and line, without any node', async () => {
+  const { results, notRun } = await judge(
+    ['says-it-is-there', 'echo-comes-back'],
+    (source) => `const x = ;\n${source}`,
+  );
+  const [failure] = results[0]!.failure!.notStarted!;
+  expect(failure!.error).toMatchObject({
+    message: 'SyntaxError: Expression expected',
+    place: { line: 1, column: 11 },
+  });
+  expect(notRun.map(({ id }) => id)).toEqual(['echo-comes-back']);
+});
+
+test('of several seeds, the first one that fails is reported', async () => {
+  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
+  await dsc(['start', 'session-1', '--runtime', 'process', '--no-book', '--yes'], workspace);
+  const run = await dsc(['verify', '--simulated', '--seed', '7', '--seeds', '3', '--json'], workspace);
+  await dsc(['stop'], workspace);
+  expect(json(run)).toMatchObject({ verdict: 'fail', seed: 7 });
+});
+
+test('functions of earlier sessions are judged again, but only once everything is written', async () => {
+  const later = await loadLesson(9);
+  const firstFailure = async (kind: 'starter' | 'snapshot') => {
+    const folder = await temporaryFolder();
+    const tree = await deriveTree('typescript', { session: 9, kind });
+    const election = tree.get('consensus/election.ts')!;
+    tree.set('consensus/election.ts', election.replace('  if (!data.voteGranted) return;\n', ''));
+    await writeTree(folder, tree);
+    const { results } = await judge([], undefined, {
+      lesson: later,
+      functions: await loadFunctions(9, 'typescript'),
+      checks: await loadChecks(9),
+      code: { typescript: folder, python: folder },
+      composeFile: composeFile(packagePath(), later),
+    });
+    return results.find(({ verdict }) => verdict === 'fail');
+  };
+  expect(await firstFailure('starter')).toMatchObject({ failure: { unwritten: expect.anything() } });
+  expect(await firstFailure('snapshot')).toMatchObject({ id: 'onRequestVoteResponse' });
+});
