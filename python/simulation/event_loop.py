@@ -59,11 +59,11 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
     def time(self) -> float:
         return self._clock.now
 
-    def forget(self, connection: int) -> None:
+    def _forget(self, connection: int) -> None:
         """Called by a transport whose connection is gone."""
         self._transports.pop(connection, None)
 
-    def stop_listening(self, port: int) -> None:
+    def _stop_listening(self, port: int) -> None:
         """Called by a server that's closing."""
         del self._servers[port]
         self._channel.do("unlisten", port)
@@ -141,7 +141,7 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
     ) -> Server:
         if port in self._servers:
             raise network_error("EADDRINUSE")
-        server = self._servers[port] = Server(self, port, protocol_factory)
+        server = self._servers[port] = Server(self, port, protocol_factory, self._stop_listening)
         self._listening[port] = self.create_future()
         self._channel.do("listen", port)
         try:
@@ -212,7 +212,8 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
             raise
 
     def _open_transport(self, protocol: Any, number: int, ports: tuple[int, int], room: int) -> Transport:
-        transport = self._transports[number] = Transport(self, self._channel, number, ports, room)
+        transport = Transport(self, self._channel, number, ports, room, self._forget)
+        self._transports[number] = transport
         transport.set_protocol(protocol)
         self.call_soon(protocol.connection_made, transport)
         return transport

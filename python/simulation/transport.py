@@ -5,12 +5,9 @@ import errno
 import os
 import socket
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.channel import Channel
-
-if TYPE_CHECKING:
-    from simulation.event_loop import VirtualEventLoop
 
 HOST = "127.0.0.1"
 # How many bytes a transport buffers before it tells its protocol to wait, as in asyncio.
@@ -27,12 +24,19 @@ class Transport(asyncio.Transport):
     """One end of a connection. It buffers what the network can't take yet."""
 
     def __init__(
-        self, loop: "VirtualEventLoop", channel: Channel, number: int, ports: tuple[int, int], room: int
+        self,
+        loop: asyncio.AbstractEventLoop,
+        channel: Channel,
+        number: int,
+        ports: tuple[int, int],
+        room: int,
+        on_lost: Callable[[int], None],
     ) -> None:
         """
         Args:
             ports: This end's port, and the other end's.
             room: How many bytes the network can take before it has delivered any.
+            on_lost: Called with the connection's number once it's gone.
         """
         own, other = ports
         super().__init__({"sockname": (HOST, own), "peername": (HOST, other), "socket": Socket(own, other)})
@@ -40,6 +44,7 @@ class Transport(asyncio.Transport):
         self._channel = channel
         self._number = number
         self._room = room
+        self._on_lost = on_lost
         self._protocol: Any = None
         self._unsent = bytearray()
         self._limits = 0, 0
@@ -157,7 +162,7 @@ class Transport(asyncio.Transport):
         if self._lost:
             return
         self._lost = self._closing = True
-        self._loop.forget(self._number)
+        self._on_lost(self._number)
         self._protocol.connection_lost(None if error is None else network_error(error))
 
     def _send(self, data: bytes) -> int:
@@ -194,14 +199,20 @@ class Server(asyncio.AbstractServer):
     """A listening port."""
 
     def __init__(
-        self, loop: "VirtualEventLoop", port: int, factory: Callable[[], asyncio.BaseProtocol]
+        self,
+        loop: asyncio.AbstractEventLoop,
+        port: int,
+        factory: Callable[[], asyncio.BaseProtocol],
+        on_close: Callable[[int], None],
     ) -> None:
         """
         Args:
             factory: Creates the protocol for each client.
+            on_close: Called with the port when the server stops listening.
         """
         self._loop = loop
         self._port = port
+        self._on_close = on_close
         self.factory = factory
         self.sockets: tuple[Socket, ...] = (Socket(port, 0),)
 
@@ -223,7 +234,7 @@ class Server(asyncio.AbstractServer):
     def close(self) -> None:
         if self.sockets:
             self.sockets = ()
-            self._loop.stop_listening(self._port)
+            self._on_close(self._port)
 
     async def wait_closed(self) -> None:
         await asyncio.sleep(0)
