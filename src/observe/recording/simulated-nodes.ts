@@ -1,4 +1,4 @@
-import type { StateChange } from '../../simulator/runtime.ts';
+import type { StateChange } from '../../simulator/index.ts';
 import { parseTrace, type TraceLine, traceWords } from '../../stack/trace-line.ts';
 import type { Cluster, LogEvent, NodesEvent } from '../model/events.ts';
 import type { NodeView } from '../model/node-view.ts';

@@ -1,6 +1,6 @@
 import { type Language, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { Recording } from '../../simulator/runtime.ts';
+import type { Recording } from '../../simulator/index.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { messageEvent } from '../message-event.ts';

@@ -49,6 +49,8 @@ export function afterMessages(count: number): Promise<void> {
  * and random numbers are simulated. The thread can't leave again, but it can enter another world.
  */
 export function enter(world: World): SimulatedProcess {
+  // Node creates these on first use, and needs the real `net` for a terminal or a pipe.
+  void [process.stdout, process.stderr];
   current = world;
   awaited = undefined;
   host = new SimulatedProcess(world.scheduler, 'dsc', world.randomFor('dsc'));

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import type { Language } from '../../course/lessons/languages.ts';
-import { realNow } from '../../simulator/node/host.ts';
-import { LeftSimulation } from '../../simulator/world/world.ts';
+import { LeftSimulation, realNow } from '../../simulator/index.ts';
 import type { Half } from '../pool/jobs.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
 import { findFault } from './compare.ts';

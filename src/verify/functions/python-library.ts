@@ -1,5 +1,4 @@
-import type { Callable, Caller } from '../../simulator/python/interpreter.ts';
-import type { Place } from '../../simulator/world/world.ts';
+import type { Callable, Caller, Place } from '../../simulator/index.ts';
 import { mapFields } from './map-fields.ts';
 import { type CallResults, isSpecial, type Library, NotCallable, type Scenario } from './scenario.ts';
 

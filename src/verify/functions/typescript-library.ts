@@ -1,8 +1,5 @@
-import { drive } from '../../simulator/node/host.ts';
-import { compile, NodeProcess } from '../../simulator/node/node-process.ts';
-import type { Program } from '../../simulator/node/program.ts';
-import type { CompiledProgram } from '../../simulator/world/program-process.ts';
-import { type Place, World } from '../../simulator/world/world.ts';
+import type { CompiledProgram, Program } from '../../simulator/index.ts';
+import { compile, drive, NodeProcess, type Place, World } from '../../simulator/index.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
 import { mapFields } from './map-fields.ts';
 import { plain } from './plain.ts';

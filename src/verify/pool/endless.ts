@@ -1,9 +1,8 @@
 import { type Debugger, type Profiler, Session } from 'node:inspector';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
-import type { Program } from '../../simulator/node/program.ts';
+import type { Place, Program } from '../../simulator/index.ts';
 import { placeIn } from '../../simulator/node/stack-traces.ts';
-import type { Place } from '../../simulator/world/world.ts';
 
 /** An event that never ends, so its node does nothing else from then on. */
 export interface Endless {

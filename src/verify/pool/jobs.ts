@@ -1,8 +1,6 @@
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { Program } from '../../simulator/node/program.ts';
-import type { Recording } from '../../simulator/runtime.ts';
-import type { Unsimulated } from '../../simulator/world/world.ts';
+import type { Program, Recording, Unsimulated } from '../../simulator/index.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
 import type { VerifyEvent } from '../run.ts';
 import type { AttemptResult } from '../trial/attempt.ts';

@@ -1,12 +1,14 @@
 import { workerData } from 'node:worker_threads';
-import { afterMessages, drive, enter, realNow, transportOf } from '../../simulator/node/host.ts';
-import { type MakeNode, SimulatedRuntime } from '../../simulator/runtime.ts';
-import { LeftSimulation, World } from '../../simulator/world/world.ts';
+import {
+  afterMessages,
+  LeftSimulation,
+  type MakeNode,
+  realNow,
+  SimulatedCluster,
+  World,
+} from '../../simulator/index.ts';
 import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
-import { useTransport } from '../../stack/http.ts';
-import { findLinks } from '../../stack/links.ts';
-import { Stack } from '../../stack/stack.ts';
-import { createControl } from '../../stack/wire/control.ts';
+import type { Stack } from '../../stack/stack.ts';
 import type { Check } from '../check.ts';
 import type { VerifyEvent } from '../run.ts';
 import { type AttemptResult, attemptCheck } from '../trial/attempt.ts';
@@ -25,21 +27,18 @@ export async function judgeCheck(
   const began = realNow();
   const world = new World(seed, workerData, check.seeds !== undefined);
   for (const { event } of endless) world.endless.set(event, undefined);
-  useTransport(transportOf(world, enter(world)));
-  const runtime = new SimulatedRuntime(world, makeNode, { createControl });
+  const cluster = new SimulatedCluster(world, model, makeNode);
   const events: VerifyEvent[] = [];
   const steps: string[] = [];
   const leavesOut = (step: string) => {
     steps.push(step);
     return only !== undefined && !only.includes(step);
   };
-  const attempt = async () => {
-    const placement = await runtime.place(model, findLinks(model));
-    await runtime.startWire(model, placement);
+  const attempt = (stack: Stack) => {
     const run = {
       ...setup,
       checks: [check],
-      stack: Stack.passing(model, placement, runtime),
+      stack,
       patience: VIRTUAL_PATIENCE,
       seed,
       all: true,
@@ -49,12 +48,10 @@ export async function judgeCheck(
     };
     return attemptCheck(check, run, true);
   };
-  const outcome = await drive(world, attempt()).catch((error) => liveOnly(error, check));
-  // Nodes can outlive a run that had to be broken off.
-  await runtime.remove();
+  const outcome = await cluster.run(attempt).catch((error) => liveOnly(error, check));
   // The best explanation comes first.
   outcome.failure?.evidence.unshift(...describeEndless(world, endless));
-  const recording = (record || outcome.verdict === 'fail') && { recording: runtime.recording() };
+  const recording = (record || outcome.verdict === 'fail') && { recording: cluster.recording() };
   const ms = realNow() - began;
   return { ...outcome, ms, virtualMs: world.scheduler.now, events, steps, ...recording };
 }

@@ -3,12 +3,18 @@ import { flushCompileCache } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import { languageOf } from '../../course/lessons/languages.ts';
 import { canFork } from '../../machine/system.ts';
-import { runningNode, stopClockForFiles } from '../../simulator/node/host.ts';
-import { compile, NodeProcess } from '../../simulator/node/node-process.ts';
-import { type Callable, PythonInterpreter, PythonProgram } from '../../simulator/python/interpreter.ts';
-import { PythonProcess } from '../../simulator/python/process.ts';
-import { SpawnedProgram } from '../../simulator/python/spawned-program.ts';
-import type { MakeNode } from '../../simulator/runtime.ts';
+import type { MakeNode } from '../../simulator/index.ts';
+import {
+  type Callable,
+  compile,
+  NodeProcess,
+  PythonInterpreter,
+  PythonProcess,
+  PythonProgram,
+  runningNode,
+  SpawnedProgram,
+  stopClockForFiles,
+} from '../../simulator/index.ts';
 import type { Check, Property } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { judgeFunctionJob } from '../functions/judge-job.ts';

@@ -1,0 +1,47 @@
+import type { ComposeModel } from '../stack/compose/model.ts';
+import { useTransport } from '../stack/http.ts';
+import { findLinks } from '../stack/links.ts';
+import { Stack } from '../stack/stack.ts';
+import { createControl } from '../stack/wire/control.ts';
+import { drive, enter, transportOf } from './node/host.ts';
+import { type MakeNode, type Recording, SimulatedRuntime } from './runtime.ts';
+import type { World } from './world/world.ts';
+
+/** The services of a Compose file in a simulated world, with the wire between them. It's for one run. */
+export class SimulatedCluster {
+  readonly #world: World;
+  readonly #model: ComposeModel;
+  readonly #runtime: SimulatedRuntime;
+
+  constructor(world: World, model: ComposeModel, makeNode: MakeNode) {
+    this.#world = world;
+    this.#model = model;
+    this.#runtime = new SimulatedRuntime(world, makeNode, { createControl });
+  }
+
+  /**
+   * Lets virtual time pass until the work is done, and then kills the nodes. The calling thread moves into the world,
+   * and never gets its real timers back, so it should be a worker, with one run at a time.
+   * @param work gets a stack whose nodes haven't started yet. If it uses real files, call `stopClockForFiles` first.
+   * @throws LeftSimulation if a node does something that isn't simulated, and whatever the work throws
+   */
+  async run<T>(work: (stack: Stack) => Promise<T>): Promise<T> {
+    useTransport(transportOf(this.#world, enter(this.#world)));
+    try {
+      return await drive(this.#world, this.#createStack().then(work));
+    } finally {
+      await this.#runtime.remove();
+    }
+  }
+
+  /** What has happened so far. */
+  recording(): Recording {
+    return this.#runtime.recording();
+  }
+
+  async #createStack(): Promise<Stack> {
+    const placement = await this.#runtime.place(this.#model, findLinks(this.#model));
+    await this.#runtime.startWire(this.#model, placement);
+    return Stack.passing(this.#model, placement, this.#runtime);
+  }
+}
