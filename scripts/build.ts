@@ -13,7 +13,7 @@ await execa('tsc', ['-p', 'tsconfig.build.json'], {
   stdio: 'inherit',
 });
 for (const session of await availableSessions()) {
-  for (const part of ['chapters', 'exercises.md']) {
+  for (const part of ['chapters', 'exercises.md', 'hints.md']) {
     const path = `lessons/${sessionFolder(session)}/${part}`;
     await cp(packagePath(path), packagePath('dist', path), { recursive: true });
   }

@@ -11,7 +11,7 @@ import { checkDemands } from './course/demands.ts';
 import { checkExerciseLabels } from './course/exercise-labels.ts';
 import { checkExercises } from './course/exercises.ts';
 import { checkExperiments } from './course/experiments.ts';
-import { checkHints } from './course/hints.ts';
+import { checkHintKeys, checkHints } from './course/hints.ts';
 import { checkMinutes } from './course/minutes.ts';
 import { checkMutants } from './course/mutants.ts';
 import { deriveStarters } from './course/starters.ts';
@@ -33,6 +33,7 @@ for (const session of sessions) {
   report(await checkFunctions(session));
   report(await checkExperiments(session));
   report(await checkHints(session));
+  report(await checkHintKeys(session));
   report(await checkMutants(session, catches));
   report(await checkDemands(session));
 }

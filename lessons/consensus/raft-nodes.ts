@@ -1,5 +1,4 @@
 import * as fc from 'fast-check';
-import type { Hints } from '../../src/verify/check.ts';
 import { type CallResults, data, given, type Scenario } from '../../src/verify/functions/scenario.ts';
 import { int, mostly } from '../shared/inputs.ts';
 
@@ -178,12 +177,6 @@ export const viewOfCalls = ({ calls }: CallResults): unknown =>
       return [effectsOfCall(index), { send: sent, resetElectionTimer }];
     }),
   );
-
-/** Hints for a node that changes something without setting `effects.persist`. */
-export const notOnDisk: Hints = [
-  'The node is killed right after this step, and starts again. What does it still know?',
-  'Set effects.persist whenever currentTerm, votedFor, or log changes. Never set it back to false, because the same step may have changed something before.',
-];
 
 /** Messages leave at the same time, so their order doesn't matter. */
 function inAnyOrder(send: any[]): any[] {

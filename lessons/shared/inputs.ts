@@ -74,7 +74,7 @@ export const marked = ['', ...':;,.-_/|#@+=~ \t\n\0'].flatMap((mark): [string, s
 
 /**
  * Usual values, and now and then one that's far from usual. The example that learners see has a usual one, if
- * that shows the fault, too.
+ * that shows the mistake, too.
  */
 export const mostly = <T>(usual: fc.Arbitrary<T>, unusual: fc.Arbitrary<T>) =>
   fc.oneof({ withCrossShrink: true }, { arbitrary: usual, weight: 3 }, { arbitrary: unusual, weight: 1 });

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { mutantsOf, nameOf } from '../../accuracy/alteration.ts';
 import type { Catches } from '../../accuracy/catches.ts';
@@ -39,7 +40,7 @@ export async function checkChecks(session: number, catches: Catches): Promise<Pr
 /** Every exercise must have functions that are judged on their own and link to a heading in the book. */
 export async function checkFunctions(session: number): Promise<Problem[]> {
   const anchors = await anchorsOfBook();
-  const file = `lessons/${sessionFolder(session)}/functions.ts`;
+  const file = `lessons/${sessionFolder(session)}/functions/order.ts`;
   const functions = await loadFunctions(session, 'typescript');
   const { exercises } = await loadLesson(session);
   const missing = exercises.filter(({ id }) => functions.every(({ exercise }) => exercise !== id));
@@ -47,12 +48,17 @@ export async function checkFunctions(session: number): Promise<Problem[]> {
     ...missing.map(({ id }) => ({
       file,
       line: 1,
-      message: `the exercise ${id} has no function: describe one here`,
+      message: `the exercise ${id} has no function: describe one in this folder, and list it here`,
     })),
     ...functions.flatMap(({ id, chapter }) => {
       const broken = checkLink({ target: chapter, line: 0 }, '', anchors);
-      return broken
-        ? [problemAt(file, `id: '${id}'`, `${broken}: correct "chapter" here, or the page in book/src`)]
+      const own = file.replace(
+        'order',
+        id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
+      );
+      // A function of an earlier session is reported there.
+      return broken && existsSync(packagePath(own))
+        ? [problemAt(own, chapter, `${broken}: correct "chapter" here, or the page in book/src`)]
         : [];
     }),
   ];

@@ -13,7 +13,7 @@ const READS: Readonly<Record<string, string>> = {
   'accuracy/generated/statements.ts': 'source code',
   'accuracy/mutants/': 'anything, because these programs are wrong on purpose',
   'accuracy/mutants-page.ts': 'rows of a table that is also the record',
-  'lessons/session-02/functions.ts': "errors that the learner's code keeps with its tasks",
+  'lessons/session-02/functions/broker.ts': "errors that the learner's code keeps with its tasks",
   'src/book/pages/callouts.ts': "headings of the book's pages",
   'src/book/directives/diagram': 'Mermaid',
   'src/book/mdbook/finish-page.ts': "the book's pages",

@@ -1,6 +1,5 @@
 import { inLanguage } from '../../course/derive/stub.ts';
-import type { Hints } from '../check.ts';
-import type { FunctionCheck, Violation } from './function-check.ts';
+import { type FunctionDescription, firstViolation, type Hint, type Violation } from './function-check.ts';
 import { type CallResults, type Ended, resultsOf, type Scenario } from './scenario.ts';
 import { type Spelling, sameName, spellCall, spellName, spellValue } from './spell.ts';
 
@@ -31,33 +30,36 @@ export interface Pair {
 }
 
 /** Says what's wrong with a result, in the learner's language. @returns undefined if nothing is */
-export function findFault(check: FunctionCheck, pair: Pair, spelling: Spelling): Violation | undefined {
+export function findViolation(
+  check: FunctionDescription,
+  pair: Pair,
+  spelling: Spelling,
+): Violation | undefined {
   const { scenario, expected, seen } = pair;
   const crash = seen.calls.findIndex(({ crashed }) => crashed);
   // If our solution passes on an error of the operating system, others can throw one of their own.
   const ours = expected.calls[crash]?.threw;
   if (crash >= 0 && !(ours && ours.error in globalThis)) return describeCall(crash, pair, spelling);
-  const view =
-    check.view ?? (check.violation ? () => undefined : (outcome) => ({ calls: resultsOf(outcome) }));
+  const view = check.view ?? (check.rules ? () => undefined : (outcome) => ({ calls: resultsOf(outcome) }));
   const right = view(expected, scenario);
   let difference: Difference | undefined;
-  let hints: Hints | undefined;
+  let hint: Hint | undefined;
   try {
-    const fault = check.violation?.(seen, scenario);
-    if (fault)
+    const violation = firstViolation(check.rules ?? {}, seen, scenario);
+    if (violation)
       return {
-        expected: inLanguage(fault.expected, spelling.language),
-        seen: inLanguage(fault.seen, spelling.language),
-        ...(fault.hints && { hints: fault.hints }),
+        ...violation,
+        expected: inLanguage(violation.expected, spelling.language),
+        seen: inLanguage(violation.seen, spelling.language),
       };
     difference = findDifference(right, view(seen, scenario));
-    hints = difference && check.hintsFor?.(seen, expected, scenario, difference.path);
+    hint = difference && check.hintFor?.(seen, expected, scenario, difference.path);
   } catch (error) {
     // Something that every solution has is missing, such as a field of a message, so the check can't go on.
     difference = findDifference(everythingIn(expected), everythingIn(seen));
     if (!difference) throw error;
   }
-  return difference && { ...describe(difference, check, pair, spelling), ...(hints && { hints }) };
+  return difference && { ...describe(difference, check, pair, spelling), hint };
 }
 
 /** What the calls returned, the fields of the last one's arguments, which it may have changed, and what it called. */
@@ -90,7 +92,7 @@ function findDifference(expected: any, seen: any): Difference | undefined {
 
 function describe(
   { path, expected, seen }: Difference,
-  { id }: FunctionCheck,
+  { id }: FunctionDescription,
   pair: Pair,
   { language, fields }: Spelling,
 ): Violation {

@@ -1,13 +1,14 @@
 import type { Arbitrary } from 'fast-check';
-import type { Broken, Hints, Property } from '../check.ts';
+import type { Hints, Property } from '../check.ts';
 import type { CallResults, Scenario } from './scenario.ts';
 
 /**
  * One of the functions that learners write, and how to find out whether it does what its docstring says. It's
- * called with generated inputs, and its outcomes are compared with those of the course's own solution.
+ * called with generated inputs, and its outcomes are compared with those of the course's own solution. Its hints are
+ * in the session's `hints.md`, under its id.
  */
-export interface FunctionCheck extends Property {
-  /** The function's name, as it's spelled in the learner's language. */
+export interface FunctionDescription extends Omit<Property, 'hints'> {
+  /** The function's name, as it's spelled in TypeScript. */
   id: string;
   /**
    * The id of the exercise in which it's written. Absent if the course provides the function, which learners
@@ -20,30 +21,81 @@ export interface FunctionCheck extends Property {
   scenarios: Arbitrary<Scenario>;
   /** The largest input that the contract allows. It's tried once, because only it reveals slow algorithms. */
   largest?: Scenario;
-  /**
-   * What's wrong with an outcome, if anything. It's for what a comparison can't judge, such as random
-   * results.
-   */
-  violation?: (outcome: CallResults, scenario: Scenario) => Violation | undefined;
-  /**
-   * Help that fits what went wrong better than `hints`, if a comparison found it.
-   *
-   * @param path where the first difference is: `['effects', 'persist']`
-   */
-  hintsFor?: (
-    seen: CallResults,
-    expected: CallResults,
-    scenario: Scenario,
-    path: readonly string[],
-  ) => Hints | undefined;
+  /** For what a comparison can't judge, such as random results. They come before the comparison. */
+  rules?: Rules;
   /**
    * The parts of an outcome to compare, without anything that the contract, the task, and the docstring leave
-   * open. By default, what each call returns or throws, or nothing if there's a `fault`.
+   * open. By default, what each call returns or throws, or nothing if there are `rules`.
    */
   view?: (outcome: CallResults, scenario: Scenario) => unknown;
+  hintFor?: HintFor;
+}
+
+/** A function's description with its hints. Its id and promise are spelled in the learner's language. */
+export interface FunctionCheck extends FunctionDescription, Property {
+  /** All hints that its rules and its `hintFor` can refer to. */
+  hintTexts: HintTexts;
+}
+
+/** What's wrong, as a sentence in two parts. */
+export interface Violation {
+  /** "majorityIndex([3, 1]) should return 1" */
+  expected: string;
+  /** "yours returns 3" */
+  seen: string;
+  /** By default, learners get the function's own hints. */
+  hint?: Hint | undefined;
 }
 
 /**
- * What's wrong, as a sentence in two parts: "majorityIndex([3, 1]) should return 1", and "yours returns 3".
+ * Refers to a heading in `hints.md`: `#out-of-time`. If its text has gaps, such as `${term}`, `values` fills
+ * them.
  */
-export type Violation = Pick<Broken, 'expected' | 'seen' | 'hints'>;
+export type Hint = `#${string}` | { key: `#${string}`; values: Record<string, string | number> };
+
+/** The texts in `hints.md`, by their heading, with a `#` in front. */
+export type HintTexts = ReadonlyMap<string, Hints>;
+
+/**
+ * Chooses the hint for a difference that the comparison has found.
+ * @param path where the first difference is: `['effects', 'persist']`
+ * @returns undefined if none fits better than the function's own
+ */
+export type HintFor = (
+  seen: CallResults,
+  expected: CallResults,
+  scenario: Scenario,
+  path: readonly string[],
+) => Hint | undefined;
+
+/** Says what's wrong with its subject, if anything. By default, that's a scenario's outcome. */
+export type Rule<Subject extends unknown[] = [outcome: CallResults, scenario: Scenario]> = (
+  ...subject: Subject
+) => Violation | false | undefined;
+
+/**
+ * Rules by name, such as "waits for the disk". They're tried in order, so each can assume that the earlier ones
+ * hold.
+ */
+export type Rules<Subject extends unknown[] = Parameters<Rule>> = Readonly<Record<string, Rule<Subject>>>;
+
+/** @returns undefined if the subject follows all rules */
+export function firstViolation<Subject extends unknown[]>(
+  rules: Rules<Subject>,
+  ...subject: Subject
+): Violation | undefined {
+  for (const rule of Object.values(rules)) {
+    const violation = rule(...subject);
+    if (violation) return violation;
+  }
+  return undefined;
+}
+
+/** Tries all rules on the first subject, then on the second, and so on. @returns undefined if all follow them */
+export function firstViolationAmong<T>(rules: Rules<[T]>, subjects: readonly T[]): Violation | undefined {
+  for (const subject of subjects) {
+    const violation = firstViolation(rules, subject);
+    if (violation) return violation;
+  }
+  return undefined;
+}

@@ -3,8 +3,8 @@ import type { Language } from '../../course/lessons/languages.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
 import type { Half } from '../pool/jobs.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
-import { findFault } from './compare.ts';
-import type { FunctionCheck, Violation } from './function-check.ts';
+import { findViolation } from './compare.ts';
+import type { FunctionDescription, Violation } from './function-check.ts';
 import { type CallResults, type Library, NotCallable, ownCalls, type Scenario } from './scenario.ts';
 import { spellCall } from './spell.ts';
 import type { TypeScriptLibrary } from './typescript-library.ts';
@@ -15,7 +15,7 @@ import type { TypeScriptLibrary } from './typescript-library.ts';
  */
 const AT_ONCE = 25;
 
-/** How many times to look for a smaller input that still shows a fault. */
+/** How many times to look for a smaller input that still shows a violation. */
 const MAX_ROUNDS = 40;
 
 /** When to stop looking for a smaller input, in real ms. Only very slow functions take this long. */
@@ -34,8 +34,8 @@ export interface Judging {
   half?: Half;
 }
 
-/** What's wrong with a function. */
-export interface FunctionFault extends Violation {
+/** An input for which a function does something wrong, and what that is. */
+export interface Counterexample extends Violation {
   scenario: Scenario;
   outcome: CallResults;
   /** The exercise's id, if it isn't written yet. */
@@ -43,32 +43,32 @@ export interface FunctionFault extends Violation {
 }
 
 /**
- * Calls a function with generated inputs until one of them reveals a fault, and then looks for a smaller
+ * Calls a function with generated inputs until one of them reveals a violation, and then looks for a smaller
  * input that does, too.
  * @returns undefined if nothing is wrong
  * @throws NotCallable if the function isn't where the course put it
  */
 export async function judgeFunction(
-  check: FunctionCheck,
+  check: FunctionDescription,
   judging: Judging,
-): Promise<FunctionFault | undefined> {
+): Promise<Counterexample | undefined> {
   let found: Found | undefined;
   for await (const inputs of generateInputs(check, judging)) {
-    found = await firstFault(check, inputs, judging);
+    found = await firstFailing(check, inputs, judging);
     if (found) break;
   }
   if (found && !found.isFinal) found = await simplest(check, found, judging);
-  return found && { ...found.fault, scenario: found.input.value };
+  return found?.counterexample;
 }
 
-/** Looks for a smaller input that reveals a fault, too, and leaves out the fields that don't matter. */
-async function simplest(check: FunctionCheck, first: Found, judging: Judging): Promise<Found> {
-  const tryAfresh = (inputs: fc.Value<Scenario>[], fields?: ReadonlySet<string>) => {
+/** Looks for a smaller input that reveals a violation, too, and leaves out the fields that don't matter. */
+async function simplest(check: FunctionDescription, first: Found, judging: Judging): Promise<Found> {
+  const tryInNewProcess = (inputs: fc.Value<Scenario>[], fields?: ReadonlySet<string>) => {
     // What earlier scenarios have left in the learner's modules must not affect the example.
     judging.library.reset();
     judging.reference.reset();
-    return firstFault(check, inputs, { ...judging, ...(fields && { fields }) }).catch((error) => {
-      // A fault has been found already, so it doesn't matter if other inputs can't be tried.
+    return firstFailing(check, inputs, { ...judging, ...(fields && { fields }) }).catch((error) => {
+      // A violation has been found already, so it doesn't matter if other inputs can't be tried.
       if (error instanceof NotCallable || error instanceof LeftSimulation) return undefined;
       throw error;
     });
@@ -77,17 +77,19 @@ async function simplest(check: FunctionCheck, first: Found, judging: Judging): P
   let found = first;
   for (let round = 0; round < MAX_ROUNDS && realNow() < deadline; round++) {
     const { value_: scenario, context } = found.input;
-    const next = await tryAfresh(take(AT_ONCE, check.scenarios.shrink(scenario, context)));
+    const next = await tryInNewProcess(take(AT_ONCE, check.scenarios.shrink(scenario, context)));
     if (!next) break;
     if (next.isFinal) return next;
     found = next;
   }
-  return (await tryAfresh([found.input], await judging.reference.fieldsRead(found.input.value))) ?? found;
+  return (
+    (await tryInNewProcess([found.input], await judging.reference.fieldsRead(found.input.value))) ?? found
+  );
 }
 
-/** Generates a few inputs at a time. Together, the two halves get the same ones as a single task would. */
+/** Generates a few inputs at a time. Together, the two halves get the same ones as a single job would. */
 async function* generateInputs(
-  { scenarios, largest }: FunctionCheck,
+  { scenarios, largest }: FunctionDescription,
   { seed, inputs, half }: Judging,
 ): AsyncGenerator<fc.Value<Scenario>[]> {
   // The largest input comes last, and takes about as long as half of the others.
@@ -103,13 +105,13 @@ async function* generateInputs(
 
 interface Found {
   input: fc.Value<Scenario>;
-  fault: Omit<FunctionFault, 'scenario'>;
+  counterexample: Counterexample;
   /** Whether there's no point in trying smaller inputs. */
   isFinal: boolean;
 }
 
-async function firstFault(
-  check: FunctionCheck,
+async function firstFailing(
+  check: FunctionDescription,
   inputs: fc.Value<Scenario>[],
   { library, reference, ...spelling }: Judging,
 ): Promise<Found | undefined> {
@@ -119,20 +121,20 @@ async function firstFault(
   for (const [index, seen] of all.entries()) {
     const input = inputs[index]!;
     const scenario = input.value;
-    const final = (fault: Omit<Found['fault'], 'outcome'>) => {
-      return { input, fault: { ...fault, outcome: seen }, isFinal: true };
+    const found = (violation: Omit<Counterexample, 'scenario' | 'outcome'>, isFinal: boolean): Found => {
+      return { input, counterexample: { ...violation, scenario, outcome: seen }, isFinal };
     };
     const unwritten = unwrittenIn(seen);
-    if (unwritten) return final({ expected: '', seen: '', unwritten });
+    if (unwritten) return found({ expected: '', seen: '', unwritten }, true);
     const endless = seen.calls.find((call) => call.endless)?.endless;
     if (endless) {
       const where = endless === true ? '' : ` (${endless.file}:${endless.line})`;
       const call = spellCall(ownCalls(scenario).at(-1)!, spelling);
       const what = scenario === check.largest ? 'takes too long' : 'is stuck in a loop';
-      return final({ expected: `${call} should finish`, seen: `yours ${what}${where}` });
+      return found({ expected: `${call} should finish`, seen: `yours ${what}${where}` }, true);
     }
-    const fault = findFault(check, { scenario, expected: expected[index]!, seen }, spelling);
-    if (fault) return { input, fault: { ...fault, outcome: seen }, isFinal: false };
+    const violation = findViolation(check, { scenario, expected: expected[index]!, seen }, spelling);
+    if (violation) return found(violation, false);
   }
   return undefined;
 }

@@ -10,7 +10,8 @@ import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
 import { callLogOf } from './call-log.ts';
 import type { FunctionCheck } from './function-check.ts';
-import { type FunctionFault, judgeFunction } from './judge-function.ts';
+import { lookUpHint } from './hints.ts';
+import { type Counterexample, judgeFunction } from './judge-function.ts';
 import { PythonLibrary } from './python-library.ts';
 import { type Library, NotCallable } from './scenario.ts';
 import { definitionLine, sameName, spellName } from './spell.ts';
@@ -47,8 +48,8 @@ export async function judgeFunctionJob(
         reference: new TypeScriptLibrary(reference),
         language,
       };
-      const fault = await judgeFunction(check, judging).finally(() => library.reset());
-      if (fault) return judged({ verdict: 'fail', failure: await explain(check, fault, language, setup) });
+      const found = await judgeFunction(check, judging).finally(() => library.reset());
+      if (found) return judged({ verdict: 'fail', failure: await explain(check, found, language, setup) });
     }
     return judged({ verdict: 'pass' });
   } catch (error) {
@@ -60,8 +61,8 @@ export async function judgeFunctionJob(
 }
 
 async function explain(
-  { id, file }: FunctionCheck,
-  { expected, seen, hints, scenario, outcome, unwritten }: FunctionFault,
+  { id, file, hintTexts }: FunctionCheck,
+  { expected, seen, hint, scenario, outcome, unwritten }: Counterexample,
   language: Language,
   { lesson, code }: Setup,
 ): Promise<Failure> {
@@ -74,7 +75,7 @@ async function explain(
     expected: found ? `${id} is written` : expected,
     seen: found ? 'it throws "not implemented"' : seen,
     // In a mixed cluster, only the function's own language counts.
-    ...(hints && { hints: helpWith({ hints }, undefined, [language]) }),
+    ...(hint && { hints: helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]) }),
     evidence: callLogOf(scenario, outcome, { language }),
     place: `${path}:${definitionLine(lines, spellName(name, language))}`,
     began: Date.now(),

@@ -1,28 +1,41 @@
 import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import { sessionFolder } from '../../course/lessons/sessions.ts';
 import { lessonsPath, moduleExtension } from '../../machine/package-root.ts';
-import type { FunctionCheck } from './function-check.ts';
+import type { FunctionCheck, FunctionDescription, HintTexts } from './function-check.ts';
+import { lookUpHint, parseHints } from './hints.ts';
 import { sameName, spellName } from './spell.ts';
 
 /**
  * The functions that learners have written by the end of a session, in the order in which dsc judges them.
- * They're in `functions.ts` in the session's folder.
+ * `functions/order.ts` in the session's folder lists them.
  * @param language how to spell names in their ids and texts
+ * @throws Error if a function has no hints
  */
 export async function loadFunctions(session: number, language: Language): Promise<FunctionCheck[]> {
-  const file = join(lessonsPath(), sessionFolder(session), `functions${moduleExtension}`);
+  const file = join(lessonsPath(), sessionFolder(session), 'functions', `order${moduleExtension}`);
   if (!existsSync(file)) return [];
-  const { functions } = (await import(pathToFileURL(file).href)) as { functions: FunctionCheck[] };
-  return functions.map((check) => ({
-    ...check,
-    id: spellName(check.id, language),
-    promise: inLanguage(check.promise, language),
-    hints: check.hints.map((hint) => inLanguage(hint, language)) as [string, string],
+  const { functions } = (await import(pathToFileURL(file).href)) as { functions: FunctionDescription[] };
+  const hintTexts = await loadHints(session, functions);
+  return functions.map((each) => ({
+    ...each,
+    id: spellName(each.id, language),
+    promise: inLanguage(each.promise, language),
+    hints: lookUpHint(hintTexts, `#${each.id}`).map((text) => inLanguage(text, language)) as [string, string],
+    hintTexts,
   }));
+}
+
+/** A session's hints, and those of the sessions before it, as far back as its functions come from. */
+async function loadHints(session: number, functions: readonly FunctionDescription[]): Promise<HintTexts> {
+  const own = parseHints(await readFile(join(lessonsPath(), sessionFolder(session), 'hints.md'), 'utf8'));
+  const earlier = functions.filter(({ id }) => !own.has(`#${id}`));
+  if (earlier.length === 0 || session === 1) return own;
+  return new Map([...(await loadHints(session - 1, earlier)), ...own]);
 }
 
 /** Whether this name refers to the function: its own name in either language, or the name of its exercise. */

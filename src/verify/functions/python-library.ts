@@ -1,8 +1,14 @@
 import type { Callable, Caller, Place } from '../../simulator/index.ts';
-import { mapFields } from './map-fields.ts';
-import { type CallResults, isSpecial, type Library, NotCallable, type Scenario } from './scenario.ts';
+import {
+  type CallResults,
+  isSpecial,
+  type Library,
+  mapFields,
+  NotCallable,
+  type Scenario,
+} from './scenario.ts';
 
-interface Answer {
+interface Response {
   outcomes: CallResults[];
   /** Where the last scenario hangs. */
   endless?: [file: string, line: number] | [null, null];
@@ -20,9 +26,9 @@ export class PythonLibrary implements Library {
 
   async perform(scenarios: readonly Scenario[]): Promise<CallResults[]> {
     this.#caller ??= this.#program.startCaller();
-    const answer = (await this.#caller.exchange(scenarios.map(withoutMaps))) as Answer | undefined;
-    if (!answer) throw new NotCallable('Python exited');
-    const { outcomes, endless, notCallable } = answer;
+    const response = (await this.#caller.exchange(scenarios.map(withoutMaps))) as Response | undefined;
+    if (!response) throw new NotCallable('Python exited');
+    const { outcomes, endless, notCallable } = response;
     if (notCallable !== undefined) throw new NotCallable(notCallable);
     if (endless) outcomes.at(-1)!.calls[0]!.endless = placeOf(endless);
     return outcomes;
@@ -34,7 +40,7 @@ export class PythonLibrary implements Library {
   }
 }
 
-function placeOf([file, line]: NonNullable<Answer['endless']>): Place | true {
+function placeOf([file, line]: NonNullable<Response['endless']>): Place | true {
   return file === null ? true : { file, line };
 }
 

@@ -134,6 +134,16 @@ export function isSpecial(value: unknown): value is Special {
   return typeof value === 'object' && value !== null && '$' in value;
 }
 
+/**
+ * Copies an object, and converts the value of each field. Scenarios have so many objects that
+ * `Object.fromEntries` would noticeably delay the verdict.
+ */
+export function mapFields(object: object, convert: (value: unknown) => unknown): Record<string, unknown> {
+  const copy: Record<string, unknown> = { ...object };
+  for (const key of Object.keys(copy)) copy[key] = convert(copy[key]);
+  return copy;
+}
+
 /** The calls of the learner's functions. Fakes are called, too, to see whether other code gets its turn. */
 export function ownCalls({ given = {}, calls }: Scenario): Call[] {
   return calls.filter(({ of, name }) => {

@@ -1,8 +1,6 @@
 import type { CompiledProgram, Program } from '../../simulator/index.ts';
 import { compile, drive, NodeProcess, type Place, World } from '../../simulator/index.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
-import { mapFields } from './map-fields.ts';
-import { plain } from './plain.ts';
 import {
   type Answer,
   type Call,
@@ -11,6 +9,7 @@ import {
   type FakeCall,
   isSpecial,
   type Library,
+  mapFields,
   NotCallable,
   type Scenario,
   type Special,
@@ -305,8 +304,24 @@ class Performance {
     };
   }
 
+  /**
+   * A value as it would be in JSON. Sets become sorted lists, Maps become objects, given objects become their names,
+   * and functions are left out.
+   */
   #plain(value: unknown): unknown {
-    return plain(value, (object) => this.#names.get(object));
+    if (typeof value === 'function') return undefined;
+    if (typeof value !== 'object' || value === null) return value;
+    const name = this.#names.get(value);
+    if (name !== undefined) return name;
+    if (Array.isArray(value)) return value.map((item) => this.#plain(item));
+    if (value instanceof Promise) return 'a promise that was never awaited';
+    if (value instanceof Set) return [...value].map((item) => this.#plain(item)).sort();
+    const fields: Record<string, unknown> = {};
+    for (const [key, item] of value instanceof Map ? value : Object.entries(value)) {
+      const shown = this.#plain(item);
+      if (shown !== undefined) fields[key] = shown;
+    }
+    return fields;
   }
 }
 

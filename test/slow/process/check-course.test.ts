@@ -44,6 +44,35 @@ const BREAKS = [
     problem: /^lessons\/session-01\/checks\/paused-peer.ts:\d+: .*"NoReply": correct the hint$/,
   },
   {
+    what: "a function's hint that names code which doesn't exist",
+    file: 'lessons/session-01/hints.md',
+    from: 'Call backoffMs first',
+    to: 'Call pauseFor first',
+    problem: /^lessons\/session-01\/hints.md:\d+: .*"pauseFor": correct the hint$/,
+  },
+  {
+    what: "a rule that refers to a hint which doesn't exist",
+    file: 'lessons/session-01/functions/backoff-ms.ts',
+    from: "'#in-step'",
+    to: "'#out-of-step'",
+    problem:
+      /^lessons\/session-01\/functions\/backoff-ms.ts:\d+: .* add "### out-of-step" to lessons\/session-01\/hints.md$/,
+  },
+  {
+    what: 'a hint that no function uses',
+    file: 'lessons/session-02/hints.md',
+    from: '## lease\n',
+    to: '### spare\n\n1. Why?\n2. Look.\n\n$&',
+    problem: /^lessons\/session-02\/hints.md:\d\d+: no function uses this hint: refer to it as '#spare'/,
+  },
+  {
+    what: 'a hint that hides one of an earlier session',
+    file: 'lessons/session-09/hints.md',
+    from: '## becomeLeader\n',
+    to: '### not-on-disk\n\n1. Why?\n2. Look.\n\n$&',
+    problem: /^lessons\/session-09\/hints.md:\d\d+: this hint hides one of an earlier session/,
+  },
+  {
     what: 'a session with core exercises for more than 25 minutes',
     file: 'book/src/real-time/08-websockets.md',
     from: '`sweep`** (7 minutes)',

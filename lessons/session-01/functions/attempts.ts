@@ -1,0 +1,217 @@
+/** The rules that `sendWithRetry` has to follow, from its first attempt to its end. */
+
+import { firstViolation, type Rule, type Rules } from '../../../src/verify/functions/function-check.ts';
+import type { Answer, Call, CallResults, Ended, Scenario } from '../../../src/verify/functions/scenario.ts';
+import { named } from '../../shared/inputs.ts';
+import { GRAIN_MS } from './messages.ts';
+import { ceilingOf, type Timing } from './timing.ts';
+
+/** A call of `sendWithRetry`. Times are in ms since it began. */
+interface Sending {
+  message: unknown;
+  timing: Timing;
+  deadlineMs: number;
+  /** Whether the wall clock was set back meanwhile. */
+  isClockSetBack: boolean;
+  attempts: Attempt[];
+  ended: Ended;
+  /** How long the node's other work had to wait, ms. */
+  blockedMs: number;
+}
+
+/** A call of `attempt`. Times are in ms since `sendWithRetry` began. */
+interface Attempt {
+  /** From 1. */
+  number: number;
+  isLast: boolean;
+  message: unknown;
+  timeoutMs: number;
+  /** How long after the previous attempt failed it began, ms. */
+  pauseMs: number;
+  beganAt: number;
+  endedAt: number;
+  answer: Answer;
+}
+
+/** In every scenario, the last two calls are the one that's judged, and the node's other work. */
+function sendingOf({ calls, fakes }: CallResults, scenario: Scenario): Sending {
+  const [ended, worked] = calls.slice(-2) as [Ended, Ended];
+  const [send, work] = scenario.calls.slice(-2) as [Required<Call>, Required<Call>];
+  const [message, { answers }, timing, deadlineMs] = send.args as [
+    unknown,
+    { answers: Answer[] },
+    Timing,
+    number,
+  ];
+  let endedAt = 0;
+  const attempts = fakes
+    .filter(({ name }) => name === 'attempt')
+    .map(({ at, args: [message, timeoutMs] }, index, all): Attempt => {
+      const answer = answers[Math.min(index, answers.length - 1)]!;
+      const beganAt = at - send.at;
+      const pauseMs = beganAt - endedAt;
+      endedAt = beganAt + (answer.after === 'timeout' ? timeoutMs : answer.after);
+      const isLast = index === all.length - 1;
+      return { number: index + 1, isLast, message, timeoutMs, pauseMs, beganAt, endedAt, answer };
+    });
+  return {
+    message,
+    timing,
+    deadlineMs,
+    isClockSetBack: Boolean(scenario.setBackMs),
+    attempts,
+    ended: ended.at === undefined ? ended : { ...ended, at: ended.at - send.at },
+    blockedMs: worked.at! - work.at,
+  };
+}
+
+/** @returns the status with which the peer refuses the message, or undefined if it doesn't */
+function refusedWith({ throws }: Answer): number | undefined {
+  return throws?.$ === 'new' && throws.class.endsWith('#HttpError') ? (throws.args[0] as number) : undefined;
+}
+
+/** Says what the call threw, if anything. */
+const thrownBy = ({ threw }: Ended) => threw && `yours throws ${threw.error}: ${threw.message}`;
+
+const ALWAYS: Rules<[Sending]> = {
+  'makes an attempt': ({ attempts, ended }) =>
+    attempts.length === 0 && {
+      expected: 'sendWithRetry should call attempt',
+      seen: thrownBy(ended) ?? 'yours never does',
+      hint: '#never-attempts',
+    },
+  "doesn't block the node": ({ blockedMs }) =>
+    blockedMs > GRAIN_MS && {
+      expected: 'while sendWithRetry waits, the node should be able to do other things',
+      seen: `yours blocks it for ${Math.round(blockedMs)} ms`,
+      hint: '#blocks',
+    },
+};
+
+const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
+  'is still running': ({ beganAt }, { ended }) =>
+    beganAt > ended.at! && {
+      expected: 'once sendWithRetry has ended, it should not call attempt again',
+      seen: `yours does, ${Math.round(beganAt - ended.at!)} ms later`,
+      hint: '#still-running',
+    },
+  'has time left': ({ beganAt }, { deadlineMs, isClockSetBack }) =>
+    beganAt > deadlineMs + GRAIN_MS && {
+      expected: `no attempt should begin after the deadline, which is ${deadlineMs} ms`,
+      seen: `yours begins one after ${Math.round(beganAt)} ms`,
+      hint: isClockSetBack ? '#wrong-clock' : '#out-of-time',
+    },
+  'sends the same message': ({ number, message }, sending) =>
+    JSON.stringify(message) !== JSON.stringify(sending.message) && {
+      expected: `attempt ${number} should send the same message, with the same id`,
+      seen: "yours doesn't",
+      hint: '#changed-message',
+    },
+  'has paused for as long as backoffMs says': ({ number, pauseMs }, { timing }) => {
+    const isFirst = number === 1;
+    const ceiling = isFirst ? 0 : ceilingOf(number - 2, timing);
+    const when = isFirst ? 'at once' : `${ceiling / 2} to ${ceiling} ms after the previous one failed`;
+    if (!(pauseMs < ceiling / 2 - GRAIN_MS || pauseMs > ceiling + GRAIN_MS)) return undefined;
+    return {
+      expected: `attempt ${number} should begin ${when}`,
+      seen: `yours begins after ${Math.round(pauseMs)} ms`,
+      hint: isFirst ? '#waits-first' : '#wrong-pause',
+    };
+  },
+  'waits as long as it may': ({ number, beganAt, timeoutMs }, { timing, deadlineMs }) => {
+    const rightMs = Math.min(timing.attemptTimeoutMs, deadlineMs - beganAt);
+    const why = `the deadline is ${deadlineMs} ms, and ${Math.round(beganAt)} ms have passed`;
+    if (!(Math.abs(timeoutMs - rightMs) > GRAIN_MS)) return undefined;
+    return {
+      expected: `attempt ${number} should wait up to ${Math.round(rightMs)} ms for a response (${why})`,
+      seen: `yours waits ${Math.round(timeoutMs)} ms`,
+      hint: '#wrong-timeout',
+    };
+  },
+};
+
+const WHEN_AN_ATTEMPT_ENDS: Rules<[Attempt, Sending]> = {
+  'passes on a refusal': ({ number, isLast, answer }, { ended }) => {
+    const status = refusedWith(answer);
+    const isPassedOn = isLast && ended.threw?.error === 'HttpError' && ended.threw.status === status;
+    if (status === undefined || isPassedOn) return undefined;
+    return {
+      expected: `attempt ${number} was refused with a ${status}, so sendWithRetry should throw that error`,
+      seen: isLast
+        ? (thrownBy(ended) ?? `yours returns ${JSON.stringify(ended.returned)}`)
+        : 'yours tries again',
+      hint: '#retries-refusal',
+    };
+  },
+  'stops after a reply': ({ number, isLast, answer }) =>
+    !answer.throws &&
+    !isLast && {
+      expected: `attempt ${number} got a reply, so it should be the last`,
+      seen: 'yours tries again',
+      hint: '#replied',
+    },
+  'returns the reply': ({ number, answer }, { ended }) => {
+    const result = named(ended.returned, 'reply', 'attempts');
+    const isRight =
+      JSON.stringify([result?.reply, result?.attempts]) === JSON.stringify([answer.returns, number]);
+    if (answer.throws || isRight) return undefined;
+    return {
+      expected: `sendWithRetry should return ${JSON.stringify({ reply: answer.returns, attempts: number })}`,
+      seen: thrownBy(ended) ?? `yours returns ${JSON.stringify(result)}`,
+      hint: '#replied',
+    };
+  },
+};
+
+/** These are about the last attempt. */
+const WITHOUT_A_REPLY: Rules<[Attempt, Sending]> = {
+  'throws DeadlinePassed': ({ number }, { ended: { threw, at } }) => {
+    if (threw?.error === 'DeadlinePassed' && threw.attempts === number) return undefined;
+    const expected = `without a reply, sendWithRetry should throw DeadlinePassed(${number})`;
+    if (threw)
+      return {
+        expected,
+        seen: `yours throws ${threw.error}(${threw.attempts ?? threw.message})`,
+        hint: '#wrong-error',
+      };
+    if (at === undefined) return { expected, seen: 'yours waits forever', hint: '#wrong-error' };
+    return { expected, seen: 'yours returns', hint: '#made-up-reply' };
+  },
+  'ends by the deadline': (_, { ended, deadlineMs }) =>
+    ended.at! > deadlineMs + 2 * GRAIN_MS && {
+      expected: `it should end within ${deadlineMs} ms`,
+      seen: `yours ends after ${Math.round(ended.at!)} ms`,
+      hint: '#out-of-time',
+    },
+  'makes no pointless pause': ({ number, endedAt }, { ended, timing, deadlineMs }) =>
+    endedAt + ceilingOf(number - 1, timing) / 2 > deadlineMs &&
+    ended.at! > endedAt + 2 * GRAIN_MS && {
+      expected: `after attempt ${number}, any pause would end past the deadline, so it should give up at once`,
+      seen: `yours waits for another ${Math.round(ended.at! - endedAt)} ms`,
+      hint: '#out-of-time',
+    },
+  'uses the time that it has': ({ number, endedAt }, { timing, deadlineMs }) =>
+    endedAt + ceilingOf(number - 1, timing) < deadlineMs - GRAIN_MS && {
+      expected: `there should be time for attempt ${number + 1}`,
+      seen: 'yours gives up before the deadline',
+      hint: '#gives-up-early',
+    },
+};
+
+/** The real `attempt` doesn't wait past its timeout, so it wouldn't have gotten this answer. */
+const isTooLate = ({ answer: { after }, timeoutMs }: Attempt) =>
+  after !== 'timeout' && timeoutMs < Number(after) + GRAIN_MS;
+
+/** Goes through the attempts in order, up to the first one that breaks a rule. */
+export const followsTheRules: Rule = (outcome, scenario) => {
+  const sending = sendingOf(outcome, scenario);
+  let violation = firstViolation(ALWAYS, sending);
+  for (const attempt of sending.attempts) {
+    violation ??= firstViolation(WHEN_AN_ATTEMPT_BEGINS, attempt, sending);
+    if (isTooLate(attempt)) return violation;
+    violation ??= firstViolation(WHEN_AN_ATTEMPT_ENDS, attempt, sending);
+  }
+  const last = sending.attempts.at(-1);
+  if (violation || !last?.answer.throws || sending.ended.threw?.error === 'HttpError') return violation;
+  return firstViolation(WITHOUT_A_REPLY, last, sending);
+};

@@ -1,0 +1,16 @@
+/** Messages and refusals, for the functions of both the sender and the receiver. */
+
+import { type Answer, create } from '../../../src/verify/functions/scenario.ts';
+import { refusalStatus } from '../../shared/inputs.ts';
+
+/** Clocks and timers count in whole ms. */
+export const GRAIN_MS = 2;
+
+export const message = (id: string, type = 'echo') => ({ id, type, from: 'node1', to: 'node2', data: id });
+
+/** The error with which a node refuses a message. */
+export const unknownType = create('shared/http-error#HttpError', 400, 'unknown_type', 'no');
+
+export const refusal = refusalStatus.map(
+  (status): Answer => ({ throws: create('shared/http-error#HttpError', status, 'refused', 'no'), after: 1 }),
+);

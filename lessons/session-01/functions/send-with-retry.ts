@@ -1,0 +1,132 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import {
+  type Answer,
+  type Call,
+  create,
+  fake,
+  type Scenario,
+  type Special,
+} from '../../../src/verify/functions/scenario.ts';
+import { int, json, mostly } from '../../shared/inputs.ts';
+import { followsTheRules } from './attempts.ts';
+import { message, refusal, unknownType } from './messages.ts';
+import { leavesTimingAlone, RETRY, type Timing, timing } from './timing.ts';
+
+const silence = (after: NonNullable<Answer['after']>, why: string): Answer => ({
+  throws: create('shared/rpc-client#NoAnswer', why),
+  after,
+});
+
+/** An attempt can fail for any of these reasons, and they all count the same. */
+const silences = [
+  silence('timeout', 'no response'),
+  silence(3, 'connect ECONNREFUSED'),
+  silence(3, 'node2 responded with 500'),
+  silence(3, 'node2 responded with 503'),
+  silence(3, "the response was cut off or isn't JSON: aborted"),
+];
+
+function sending(message: unknown, attempt: Special, timing: Timing, deadlineMs: number, at = 0): Call {
+  return { of: RETRY, name: 'sendWithRetry', args: [message, attempt, timing, deadlineMs], at };
+}
+
+/** What the node can do in the meantime, and when. */
+const others = { work: fake('work') };
+const working = (at: number): Call => ({ of: 'others', name: 'work', args: [], at });
+
+const USUAL: Timing = { attemptTimeoutMs: 200, backoffBaseMs: 50, backoffMaxMs: 1_000 };
+
+/** This many messages to a silent peer are on their way, and none of them can hold up a message to another peer. */
+const IN_VAIN = 300;
+
+/**
+ * After the first failure, these messages have 900 ms left, and the pause is between 500 and 1,000 ms. So most of them
+ * get a second attempt.
+ */
+const IN_A_HURRY = 50;
+const HURRIED = 'in a hurry';
+
+const amongMany: Scenario = {
+  given: { others },
+  calls: [
+    ...Array.from({ length: IN_VAIN }, (_, n) => {
+      const timing = { attemptTimeoutMs: 5_000, backoffBaseMs: 50, backoffMaxMs: 1_000 };
+      return sending({ ...message(`v${n}`), to: 'node3' }, fake('silent', silences[0]!), timing, 10_000);
+    }),
+    ...Array.from({ length: IN_A_HURRY }, (_, n) => {
+      const timing = { attemptTimeoutMs: 500, backoffBaseMs: 1_000, backoffMaxMs: 1_000 };
+      return sending({ ...message(`h${n}`), to: 'node4' }, fake(HURRIED, silences[1]!), timing, 900);
+    }),
+    sending(message('m1'), fake('attempt', { returns: 'm1', after: 2 }), USUAL, 1_000),
+    working(100),
+  ],
+};
+
+/** A message is sent while the node does other work, and perhaps while an identical one is on its way. */
+const scenarios = fc
+  .record({
+    timing,
+    deadlineMs: mostly(int(20, 1_500), int(5_000, 25_000)),
+    /** Some clients wait for hours. */
+    unitMs: mostly(fc.constant(1), fc.constant(1_000)),
+    failures: mostly(
+      fc.array(fc.constantFrom(...silences), { maxLength: 7 }),
+      fc.constantFrom(...silences).map((silence): Answer[] => Array(10).fill(silence)),
+    ),
+    last: fc.oneof(
+      json.map((returns): Answer => ({ returns, after: 2 })),
+      refusal,
+      fc.constant(silences[0]!),
+    ),
+    meanwhile: int(1, 500),
+    /** When another client's identical message gets its reply. At 0, it was refused before this one is sent. */
+    twinMs: fc.option(fc.oneof(int(2, 500), fc.constant(0)), { freq: 2 }),
+    setBackMs: mostly(fc.constant(0), fc.constant(3_600_000)),
+  })
+  .map(({ timing: inUnits, deadlineMs: units, unitMs, failures, last, meanwhile, twinMs, setBackMs }) => {
+    const deadlineMs = units * unitMs;
+    const timing = {
+      attemptTimeoutMs: inUnits.attemptTimeoutMs * unitMs,
+      backoffBaseMs: inUnits.backoffBaseMs * unitMs,
+      backoffMaxMs: inUnits.backoffMaxMs * unitMs,
+    };
+    // The first response can take almost as long as the node is willing to wait.
+    const longest = Math.floor(0.9 * Math.min(timing.attemptTimeoutMs, deadlineMs));
+    const isSlow = failures.length === 0 && last.after !== 'timeout';
+    const end = isSlow ? { ...last, after: longest } : last;
+    const twin = { ...message('m1'), id: 'm0' };
+    const answered = { returns: 'for m0', after: Math.min(twinMs! * unitMs, longest) };
+    const ofTwin = fake('twin', twinMs === 0 ? { throws: unknownType, after: 1 } : answered);
+    const sentAt = twinMs === 0 ? 5 : 0;
+    return {
+      setBackMs,
+      given: { others },
+      calls: [
+        ...(twinMs === null ? [] : [sending(twin, ofTwin, timing, deadlineMs)]),
+        sending(message('m1'), fake('attempt', ...failures, end), timing, deadlineMs, sentAt),
+        // A call counts as stuck some time after the last one has begun.
+        working(sentAt + (unitMs === 1 ? meanwhile : deadlineMs)),
+      ],
+    };
+  });
+
+export const sendWithRetry: FunctionDescription = {
+  id: 'sendWithRetry',
+  exercise: 'send',
+  file: RETRY,
+  promise: '`sendWithRetry` tries again after silence, and never past the deadline',
+  chapter: 'fundamentals/02-message-passing.md#deadlines',
+  scenarios,
+  largest: amongMany,
+  rules: {
+    'makes the right attempts, and ends in the right way': followsTheRules,
+    'decides by the pause that it drew': ({ fakes }) =>
+      fakes.filter(({ name }) => name === HURRIED).length === IN_A_HURRY && {
+        expected: 'if the pause ends before the deadline, sendWithRetry should try again',
+        seen: "yours gives up if there's no time for the longest possible pause",
+        hint: '#longest-pause',
+      },
+    'leaves the timing as it is': leavesTimingAlone,
+  },
+};

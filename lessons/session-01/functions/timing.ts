@@ -1,0 +1,39 @@
+/** The settings that `backoffMs` and `sendWithRetry` share. */
+
+import * as fc from 'fast-check';
+import type { Rule } from '../../../src/verify/functions/function-check.ts';
+import { int, mostly } from '../../shared/inputs.ts';
+
+export const RETRY = 'messaging/retry';
+
+export interface Timing {
+  attemptTimeoutMs: number;
+  backoffBaseMs: number;
+  backoffMaxMs: number;
+}
+
+export const timing: fc.Arbitrary<Timing> = fc.record({
+  attemptTimeoutMs: mostly(int(50, 300), int(5_000, 20_000)),
+  backoffBaseMs: mostly(int(10, 100), int(1, 3)),
+  backoffMaxMs: mostly(int(100, 2_000), int(20_000, 600_000)),
+});
+
+/** The longest pause after this many failures, ms. */
+export function ceilingOf(failures: number, { backoffBaseMs, backoffMaxMs }: Timing): number {
+  return Math.min(backoffBaseMs * 2 ** failures, backoffMaxMs);
+}
+
+/** All messages of a node share its timing. */
+export const leavesTimingAlone: Rule = ({ calls }, scenario) => {
+  const index = scenario.calls.findLastIndex(({ of }) => of === RETRY);
+  const given = scenario.calls[index]!.args.find((arg: any) => arg?.backoffBaseMs) as Timing;
+  const now: Timing | undefined = calls[index]!.args.find((arg) => arg?.backoffBaseMs !== undefined);
+  const changed = now && (Object.keys(given) as (keyof Timing)[]).find((name) => now[name] !== given[name]);
+  return (
+    changed && {
+      expected: `timing.${changed} should still be ${given[changed]} afterward`,
+      seen: `yours changes it to ${Math.round(now[changed])}`,
+      hint: '#changed-timing',
+    }
+  );
+};

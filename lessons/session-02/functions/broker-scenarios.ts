@@ -1,0 +1,143 @@
+/** A broker with a fake disk, and fixed lists of requests to it. */
+
+import {
+  type Answer,
+  type Call,
+  create,
+  fake,
+  given,
+  method,
+  type Scenario,
+} from '../../../src/verify/functions/scenario.ts';
+import { LONGEST_WAIT_MS } from '../../shared/inputs.ts';
+
+export const NOW = 1_700_000_000_000;
+
+/**
+ * How long the disk takes, and how long a step does, in ms. Requests arrive at multiples of a step. Leases and
+ * pauses end in between, so nothing happens at the same moment by chance.
+ */
+interface Pace {
+  syncMs: number;
+  stepMs: number;
+}
+
+export const BRISK: Pace = { syncMs: 1, stepMs: 20 };
+/** Days can pass between two requests. */
+export const SLOW: Pace = { syncMs: LONGEST_WAIT_MS, stepMs: 900_000 };
+
+/** In steps. */
+export const LEASE = 5.5;
+export const LONG_LEASE = 1_000;
+/**
+ * In steps. With a chance of 0.5, pauses end shortly after a step, even if they're rounded. If they begin after a disk
+ * write, no lease ends at about the same time.
+ */
+const PAUSES = { base: 1.5, max: 5.5 };
+
+/** Longer than what fits in a log line or a database column. */
+export const LONG = Array.from({ length: 500 }, (_, n) => n).join(' ');
+
+export type Method = 'enqueue' | 'lease' | 'extend' | 'complete' | 'fail';
+
+/** A pending task, as a restarted broker knows it. */
+export function remembered(
+  id: string,
+  payload: unknown,
+  { leases, availableAt }: { leases: number; availableAt: number },
+  { retries, createdAt }: { retries: number; createdAt: number },
+) {
+  return {
+    task: { id, payload, status: 'pending', createdAt, retries, availableAt },
+    leases,
+  };
+}
+
+/** A broker, and what it needs. */
+export function brokerWith(
+  entries: [id: string, entry: unknown][],
+  settings: { leaseMs: number; maxRetries: number; stepMs: number },
+  sync: Answer[],
+): Record<string, unknown> {
+  const { leaseMs, maxRetries, stepMs } = settings;
+  return {
+    storage: { append: fake('append'), sync: fake('sync', ...sync) },
+    journal: create('workqueue/journal#Journal', given('storage')),
+    tasks: create(
+      'workqueue/task-table#TaskTable',
+      given('journal'),
+      new Map(entries),
+      method('broker', 'expireDue'),
+    ),
+    broker: create(
+      'workqueue/broker#Broker',
+      { leaseMs, maxRetries, backoffBaseMs: PAUSES.base * stepMs, backoffMaxMs: PAUSES.max * stepMs },
+      given('tasks'),
+      fake('wallClock', { returns: NOW }),
+    ),
+  };
+}
+
+/** How long each write takes in a scenario, and when writes start to fail, ms. */
+export function diskOf({ given }: Scenario): { syncMs: number; fullAt: number } {
+  const [answer] = (given!.storage as { sync: { answers: Answer[] } }).sync.answers;
+  return { syncMs: answer!.after as number, fullAt: answer!.until ?? Number.POSITIVE_INFINITY };
+}
+
+/** A broker keeps every task that was ever completed. */
+const COMPLETED = 2_000;
+
+/** A payload and a result can be almost as long as a request, 1 MiB. */
+const LONGEST = LONG.repeat(250);
+
+/** A single task with a long payload, in a broker that has completed many others. More can be waiting before it. */
+export function amongMany(methods: Method[], { leaseMs = 10_000, waiting = 0 } = {}): Scenario {
+  const done = Array.from({ length: COMPLETED }, (_, n): [string, unknown] => {
+    const task = { id: `done${n}`, payload: n, status: 'completed', createdAt: 1_000, retries: 0 };
+    return [task.id, { task, leases: 1, completedBy: `${task.id}:1` }];
+  });
+  const backlog = Array.from({ length: waiting }, (_, n): [string, unknown] => {
+    const id = `waiting${n}`;
+    const times = { retries: 0, createdAt: 1_000 + n };
+    return [id, remembered(id, n, { leases: 0, availableAt: 1_000 + n }, times)];
+  });
+  const requests: [Method, unknown[]][] = [
+    ['enqueue', ['long', LONGEST]],
+    // A worker can hold any number of tasks.
+    ...Array.from({ length: waiting > 0 ? 40 : 1 }, (): [Method, unknown[]] => ['lease', ['w1']]),
+    ['complete', ['long', 'long:1', LONGEST]],
+    ['enqueue', ['long', LONGEST]],
+    ['enqueue', ['done0', 0]],
+  ];
+  return {
+    given: brokerWith([...done, ...backlog], { leaseMs, maxRetries: 3, stepMs: BRISK.stepMs }, [
+      { after: BRISK.syncMs },
+    ]),
+    calls: [
+      ...requests
+        .filter(([name]) => methods.includes(name))
+        .map(([name, args], index): Call => ({ of: 'broker', name, args, at: index * BRISK.stepMs })),
+      { of: 'tasks', name: 'list', args: ['pending', 100], at: 100 * BRISK.stepMs },
+    ],
+  };
+}
+
+/** The requests of a scenario, one step after the other, and a broker that holds a task that was set aside long ago. */
+export function inSteps(
+  requests: [step: number, name: Method, ...args: unknown[]][],
+  syncMs = BRISK.syncMs,
+): Scenario {
+  const settings = { leaseMs: LEASE * BRISK.stepMs, maxRetries: 9, stepMs: BRISK.stepMs };
+  const task = { id: 'dead', payload: 1, status: 'failed', createdAt: 1_000, retries: 10, error: 'no' };
+  const calls = requests.map(([step, name, ...args]): Call => {
+    return { of: 'broker', name, args, at: step * BRISK.stepMs };
+  });
+  return {
+    chance: 0.5,
+    given: brokerWith([['dead', { task, leases: 10 }]], settings, [{ after: syncMs }]),
+    calls: [
+      ...calls,
+      { of: 'tasks', name: 'list', args: [undefined, 100], at: calls.at(-1)!.at! + BRISK.stepMs },
+    ],
+  };
+}

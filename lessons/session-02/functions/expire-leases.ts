@@ -1,0 +1,67 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { broker } from './broker.ts';
+import { amongMany, BRISK, inSteps, LEASE } from './broker-scenarios.ts';
+import { requests } from './random-requests.ts';
+
+/** A task fails, its next lease runs out, and it fails twice more, the second time much later. All four failures count. */
+const failsAgainAndAgain = inSteps([
+  [0, 'enqueue', 'a', 1],
+  [1, 'lease', 'w1'],
+  [2, 'fail', 'a', 'a:1', 'no'],
+  [4, 'lease', 'w1'],
+  [10, 'lease', 'w1'],
+  [11, 'fail', 'a', 'a:3', 'no'],
+  [900, 'lease', 'w1'],
+  [901, 'fail', 'a', 'a:4', 'no'],
+]);
+
+/** A worker asks for more time, again and again, and then dies. Its lease ends like any other. */
+const extended = inSteps([
+  [0, 'enqueue', 'a', 1],
+  [1, 'lease', 'w1'],
+  [2, 'extend', 'a', 'a:1'],
+  [3, 'extend', 'a', 'a:1'],
+  [4, 'extend', 'a', 'a:1'],
+  [10, 'lease', 'w2'],
+]);
+
+/** A lease runs out before the disk has written it. */
+const overtaken = inSteps(
+  [
+    [0, 'enqueue', 'a', 1],
+    [10, 'lease', 'w1'],
+    [15.7, 'lease', 'w2'],
+  ],
+  (LEASE + 0.5) * BRISK.stepMs,
+);
+
+export const expireLeases: FunctionDescription = {
+  ...broker,
+  id: 'expireLeases',
+  exercise: 'expire-leases',
+  promise: '`expireLeases` takes tasks back from silent workers',
+  chapter: 'fundamentals/03-queue-system.md#when-the-timer-rings',
+  scenarios: fc.oneof(
+    {
+      arbitrary: requests(['enqueue', 'lease', 'lease', 'lease', 'fail', 'fail', 'complete'], LEASE),
+      weight: 20,
+    },
+    { arbitrary: fc.constantFrom(failsAgainAndAgain, extended, overtaken), weight: 2 },
+  ),
+  largest: amongMany(['enqueue', 'lease'], { leaseMs: LEASE * BRISK.stepMs }),
+  rules: {
+    ...broker.rules,
+    'gives each worker its own lease': ({ calls }, scenario) => {
+      const first = calls[1]?.returned?.leaseId;
+      if (scenario !== overtaken || !first || first === 'a:1') return undefined;
+      return {
+        expected: 'lease should return the lease that the worker got, which is a:1',
+        seen: `yours returns ${first}, which belongs to another worker by then`,
+        hint: '#overtaken-lease',
+      };
+    },
+  },
+  // The contract doesn't say whether a lease begins before or after the disk write.
+  view: (outcome, scenario) => (scenario === overtaken ? {} : broker.view(outcome, scenario)),
+};

@@ -1,0 +1,27 @@
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { broker } from './broker.ts';
+import { inSteps, type Method } from './broker-scenarios.ts';
+import { requests } from './random-requests.ts';
+
+/**
+ * Seven tasks fail, one after the other. That doesn't hold up the eighth, and it doesn't matter that all have the same
+ * payload as the one that was set aside.
+ */
+const manyFailures = inSteps([
+  ...Array.from({ length: 8 }, (_, n): [number, Method, ...unknown[]] => [n, 'enqueue', `t${n}`, 1]),
+  ...Array.from({ length: 7 }, (_, n): [number, Method, ...unknown[]][] => [
+    [8 + 2 * n, 'lease', 'w1'],
+    [9 + 2 * n, 'fail', `t${n}`, `t${n}:1`, 'no'],
+  ]).flat(),
+  [22, 'lease', 'w2'],
+]);
+
+export const fail: FunctionDescription = {
+  ...broker,
+  id: 'fail',
+  exercise: 'settle',
+  promise: '`fail` lets a task be tried again after a pause, or sets it aside',
+  chapter: 'fundamentals/03-queue-system.md#failure-and-backoff',
+  scenarios: requests(['enqueue', 'lease', 'complete', 'fail']),
+  largest: manyFailures,
+};

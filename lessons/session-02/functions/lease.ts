@@ -1,0 +1,17 @@
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { broker } from './broker.ts';
+import { amongMany } from './broker-scenarios.ts';
+import { requests } from './random-requests.ts';
+
+/** Even with a long backlog, a worker gets the task that has been available the longest. */
+const WAITING = 1_000;
+
+export const lease: FunctionDescription = {
+  ...broker,
+  id: 'lease',
+  exercise: 'lease',
+  promise: '`lease` gives the oldest ready task to one worker',
+  chapter: 'fundamentals/03-queue-system.md#leases',
+  scenarios: requests(['enqueue', 'lease']),
+  largest: amongMany(['enqueue', 'lease'], { waiting: WAITING }),
+};

@@ -1,0 +1,61 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { int } from '../../shared/inputs.ts';
+import { NOW } from './broker-scenarios.ts';
+
+/** A task's leases only get more, and once it's completed or set aside, it stays that way. */
+function possible<T extends { task: { id: string; status: string }; leases: number }>(
+  records: readonly T[],
+): T[] {
+  const last = new Map<string, T>();
+  return records.flatMap((record) => {
+    const before = last.get(record.task.id);
+    if (before && ['completed', 'failed'].includes(before.task.status)) return [];
+    const next = { ...record, leases: Math.max(before?.leases ?? 0, record.leases) };
+    last.set(record.task.id, next);
+    return [next];
+  });
+}
+
+const RESTARTED_AT = NOW + 100_000;
+
+/** What a journal can contain: several records for each of a few tasks. */
+const records = fc.array(
+  fc
+    .record({
+      id: fc.constantFrom('t9', 't10', 'a', 'b'),
+      status: fc.constantFrom('pending', 'processing', 'completed', 'failed'),
+      retries: int(0, 3),
+      leases: int(0, 11),
+      isOver: fc.boolean(),
+    })
+    .map(({ leases, isOver, ...task }) => ({
+      task: {
+        ...task,
+        payload: null,
+        createdAt: NOW,
+        ...(task.status === 'pending' && { availableAt: isOver ? NOW + 5_000 : RESTARTED_AT + 500 }),
+      },
+      leases,
+    })),
+  { maxLength: 8 },
+);
+
+export const replay: FunctionDescription = {
+  id: 'replay',
+  file: 'workqueue/journal',
+  promise: '`replay` rebuilds the tasks as they were, in their order of arrival',
+  chapter: 'fundamentals/03-queue-system.md#after-a-crash',
+  scenarios: records.map((all) => ({
+    calls: [{ of: 'workqueue/journal', name: 'replay', args: [possible(all), RESTARTED_AT] }],
+  })),
+  hintFor: (_seen, _expected, _scenario, path) => {
+    if (path.at(-1) === 'leases') return '#every-lease-counts';
+    return path.at(-1) === 'retries' ? '#crash-is-no-failure' : undefined;
+  },
+  view: (outcome) => ({
+    calls: resultsOf(outcome),
+    order: Object.keys(outcome.calls[0]!.returned ?? {}),
+  }),
+};

@@ -1,0 +1,20 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { int } from '../../shared/inputs.ts';
+import { COORDINATOR } from './inputs.ts';
+
+export const canServe: FunctionDescription = {
+  id: 'canServe',
+  exercise: 'can-serve',
+  file: COORDINATOR,
+  promise: '`canServe` needs more than half of the owners, or just one in mode ap',
+  chapter: 'data-store/05-cap-theorem.md#refuse',
+  scenarios: fc
+    .tuple(int(1, 7), int(0, 7), fc.constantFrom('cp', 'ap'))
+    // The node that asks is one of the owners, so in mode ap, it never has to count to 0.
+    .filter(([owners, reachable, mode]) => reachable <= owners && (reachable > 0 || mode === 'cp'))
+    .map(([owners, reachable, mode]) => ({
+      calls: [{ of: COORDINATOR, name: 'canServe', args: [reachable, owners, mode] }],
+    })),
+  hintFor: (_seen, _expected, { calls }) => (calls[0]!.args[2] === 'ap' ? '#one-is-enough' : undefined),
+};

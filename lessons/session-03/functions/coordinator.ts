@@ -1,0 +1,121 @@
+import * as fc from 'fast-check';
+import { type Answer, create, fake, given } from '../../../src/verify/functions/scenario.ts';
+import { counter, int } from '../../shared/inputs.ts';
+import { DISK_MS, journal, trace, value } from '../../store/scenes.ts';
+import { COORDINATOR } from './inputs.ts';
+
+const NODES = ['node1', 'node2', 'node3', 'node4', 'node5'];
+
+/** How long it takes the coordinator to find out that a node won't respond. */
+const SILENCE_MS = 8;
+const silence: Answer = { throws: create('shared/rpc-client#NoAnswer', 'no response'), after: SILENCE_MS };
+
+/**
+ * What three to five owners hold: all but one have the latest entry, or none has any. The remaining owner may
+ * have an older entry, or none. The older entry can have the later timestamp, because the clocks of two nodes
+ * differ.
+ */
+const held = fc
+  .record({
+    owners: int(3, 5),
+    value,
+    version: counter,
+    exists: int(0, 2),
+    deleted: int(0, 2).map((chance) => chance === 0),
+    behind: int(0, 4),
+    isOlder: fc.boolean(),
+    isAhead: fc.boolean(),
+  })
+  .map(({ owners, value, version, exists, deleted, behind, isOlder, isAhead }) => {
+    const write = (writer: string, version: number, timestamp: number, change: object) => {
+      return { key: 'x', ...change, version, timestamp, writer, seen: { [writer]: version } };
+    };
+    const change = deleted ? { value: null, deleted } : { value, deleted };
+    const latest = exists > 0 ? write('node2', version + 2, 2_000, change) : null;
+    const old = write('node3', version + 1, isAhead ? 9_000 : 1_000, { value: 'old', deleted: false });
+    return NODES.slice(0, owners).map((_, index) => {
+      if (index !== behind % owners) return latest;
+      return latest && isOlder ? old : null;
+    });
+  });
+
+/** A node that isn't on the ring yet. It responds to everything, but it doesn't own any keys. */
+export const NEWCOMER = 'node9';
+const welcome: Answer = { when: [NEWCOMER], returns: {}, after: 1 };
+
+const othersRespond = fc.oneof(
+  { withCrossShrink: true },
+  fc.constant([true, true, true, true]),
+  fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }),
+);
+
+/**
+ * A coordinator on node1. The other owners might not respond to a read, or to a write. Once they've been asked
+ * for what they hold, they might all fall silent. REPLICAS can be higher than the number of nodes.
+ */
+export const coordinator = fc
+  .record({
+    held,
+    mode: fc.constantFrom('cp', 'cp', 'ap'),
+    reads: othersRespond,
+    writes: othersRespond,
+    paceMs: fc.constantFrom(1, 1, 180),
+    fallSilent: fc.boolean(),
+    spare: fc.constantFrom(0, 0, 2),
+  })
+  .map(({ held, mode, reads, writes, paceMs, fallSilent, spare }) => {
+    const nodes = NODES.slice(0, held.length);
+    // The write itself begins after that, because it goes to this node's own disk first.
+    const until = Math.max(SILENCE_MS, paceMs * nodes.length) + DISK_MS - 1;
+    const answers = nodes.flatMap((node, index): Answer[] => {
+      const answer = (type: string, responds: boolean | undefined, returns: unknown): Answer => ({
+        when: [node, { type }],
+        // In cp, the first majority to respond decides, so it has to be the same for every solution.
+        ...(index === 0 || responds ? { returns, after: paceMs * (1 + index) } : silence),
+      });
+      const read = answer('read', reads[index - 1], { entry: held[index] });
+      const reading =
+        index > 0 && fallSilent
+          ? [
+              { ...read, until },
+              { ...read, ...silence },
+            ]
+          : [read];
+      // Before a read returns an entry, it can copy it to other owners.
+      return [...reading, answer('write', writes[index - 1], {}), answer('copy', true, {})];
+    });
+    const settings = {
+      mode,
+      vnodes: 2,
+      replicas: nodes.length + spare,
+      replicaTimeoutMs: 1_000,
+      reconcileMs: 1_000,
+      ringTimeoutMs: 1_000,
+    };
+    const remembered = { entries: new Map(held[0] ? [['x', held[0]]] : []), conflicts: [], ring: null };
+    return {
+      membership: create(
+        'store/partitioned/membership#Membership',
+        journal,
+        { epoch: 1, nodes },
+        2,
+        settings.replicas,
+      ),
+      replica: create('store/partitioned/replica#Replica', journal, remembered, mode, trace),
+      coordinator: create(
+        `${COORDINATOR}#Coordinator`,
+        { nodeId: 'node1', peers: [...nodes.slice(1), NEWCOMER], send: fake('send', ...answers, welcome) },
+        settings,
+        given('membership'),
+        given('replica'),
+        fake('timestamp', { returns: 5_000 }),
+      ),
+    };
+  });
+
+/** While the ring is changing, keys can be read, but not written. No client waits until that's over. */
+export const changeRing = {
+  of: 'membership',
+  name: 'prepare',
+  args: [{ epoch: 2, nodes: ['node1', 'node6'] }, 15_000],
+};

@@ -1,0 +1,49 @@
+/** The store's files, names of nodes, and entries that conflict. */
+
+import * as fc from 'fast-check';
+import { counter, int, json } from '../../shared/inputs.ts';
+
+export const RING = 'store/partitioned/ring';
+export const MERGE = 'store/partitioned/merge';
+export const COORDINATOR = 'store/partitioned/coordinator';
+
+export const node = int(1, 11).map((number) => `node${number}`);
+export const nodes = fc.uniqueArray(node, { minLength: 1, maxLength: 6 });
+
+const entry = fc.record({
+  key: fc.constant('x'),
+  value: json,
+  deleted: fc.boolean(),
+  version: counter,
+  timestamp: fc.oneof(
+    fc.constantFrom(9, 10, 11),
+    // Epoch ms: a moment, a second, or a day later.
+    fc.constantFrom(0, 1, 40, 900, 86_400_000).map((later) => 1_700_000_000_000 + later),
+    // By a clock that's a century fast.
+    fc.constant(5_000_000_000_000),
+  ),
+  // Alphabetically, "a" comes before "B", but in character codes, it comes after.
+  writer: fc.oneof({ weight: 3, arbitrary: node }, fc.constantFrom('B', 'a')),
+});
+
+/**
+ * Two entries, often with the same timestamp or version. They always have different writers, because a node
+ * never writes twice at the same time. The writer of the one with the higher version may have known about the
+ * other one.
+ */
+export const entries = fc
+  .record({ a: entry, b: entry, sameTime: fc.boolean(), sameVersion: fc.boolean(), knows: fc.boolean() })
+  .map(({ a, b, sameTime, sameVersion, knows }) => {
+    const other = {
+      ...b,
+      ...(sameTime && { timestamp: a.timestamp }),
+      ...(sameVersion && { version: a.version }),
+    };
+    return [a, other].map((entry, index, both) => {
+      const before = both[1 - index]!;
+      const seen = { [entry.writer]: entry.version };
+      if (knows && entry.version > before.version) seen[before.writer] = before.version;
+      return { ...entry, seen };
+    });
+  })
+  .filter(([a, b]) => a!.writer !== b!.writer);

@@ -1,0 +1,10 @@
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { entries, MERGE } from './inputs.ts';
+
+export const newer: FunctionDescription = {
+  id: 'newer',
+  file: MERGE,
+  promise: '`newer` keeps the higher version',
+  chapter: 'data-store/05-cap-theorem.md#copies',
+  scenarios: entries.map((args) => ({ calls: [{ of: MERGE, name: 'newer', args }] })),
+};

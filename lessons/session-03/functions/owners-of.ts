@@ -1,0 +1,55 @@
+import { createHash } from 'node:crypto';
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { int } from '../../shared/inputs.ts';
+import { node, nodes, RING } from './inputs.ts';
+
+function hash32(text: string): number {
+  return Number.parseInt(createHash('sha256').update(text).digest('hex').slice(0, 8), 16);
+}
+
+const ring = fc.tuple(nodes, int(1, 6)).map(([nodes, vnodes]) => {
+  const points = nodes.flatMap((node) =>
+    Array.from({ length: vnodes }, (_, index) => ({ hash: hash32(`${node}#${index}`), node })),
+  );
+  return points.sort((a, b) => a.hash - b.hash);
+});
+
+/**
+ * Some keys are exactly on a point of the ring, some are after the last point, and some aren't ASCII. An ë can
+ * be one character or two, which makes two different keys, and so does a space at the end.
+ */
+const key = fc.oneof(
+  fc.constantFrom('a', 'a ', 'Zo\u00eb', 'Zoe\u0308', '鍵', 'node10', '{user7}.cart', 'user:7'),
+  fc.tuple(node, int(0, 5)).map(([node, index]) => `${node}#${index}`),
+  int(0, 99).map((number) => `key-${number}`),
+);
+
+export const ownersOf: FunctionDescription = {
+  id: 'ownersOf',
+  exercise: 'build-ring',
+  file: RING,
+  promise: '`ownersOf` finds the next different nodes, clockwise',
+  chapter: 'data-store/04-data-partitioning.md#the-ring',
+  scenarios: fc
+    .tuple(ring, key, int(1, 4))
+    .map((args) => ({ calls: [{ of: RING, name: 'ownersOf', args }] })),
+  rules: {
+    'leaves the ring as it is': ({ calls: [ended] }, { calls }) => {
+      const before = (calls[0]!.args[0] as unknown[]).length;
+      const after = ended!.args[0].length;
+      if (after === before) return undefined;
+      return {
+        expected: 'ownersOf should leave the ring as it is, because its caller still needs it',
+        seen: `yours changes the number of its points from ${before} to ${after}`,
+        hint: '#changed-ring',
+      };
+    },
+  },
+  hintFor: ({ calls }) => {
+    const owners = [calls[0]!.returned].flat();
+    return new Set(owners).size < owners.length ? '#same-owner-twice' : undefined;
+  },
+  view: (outcome) => ({ calls: resultsOf(outcome) }),
+};

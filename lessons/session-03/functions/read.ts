@@ -1,0 +1,56 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { DISK_MS, isBefore } from '../../store/scenes.ts';
+import { changeRing, coordinator } from './coordinator.ts';
+import { COORDINATOR } from './inputs.ts';
+
+const UNSYNCED = 'not on disk yet';
+const storeUnsynced = {
+  of: 'replica',
+  name: 'store',
+  args: [
+    {
+      key: 'x',
+      value: UNSYNCED,
+      deleted: false,
+      version: 1_000,
+      timestamp: 10_000,
+      writer: 'node1',
+      seen: { node1: 1_000 },
+    },
+  ],
+};
+
+export const read: FunctionDescription = {
+  id: 'read',
+  exercise: 'can-serve',
+  file: COORDINATOR,
+  promise: '`read` returns the best entry it gets, once enough owners have responded',
+  chapter: 'data-store/05-cap-theorem.md#refuse',
+  scenarios: fc
+    .tuple(coordinator, fc.constantFrom([], [], [changeRing], [changeRing], [storeUnsynced]))
+    .map(([given, before]) => ({
+      given,
+      calls: [...before, { of: 'coordinator', name: 'read', args: ['x'] }],
+    })),
+  rules: {
+    'returns only what is on disk': ({ calls }, scenario) => {
+      if (scenario.calls[0] !== storeUnsynced) return undefined;
+      const { returned, at } = calls[1]!;
+      // It's fine to wait for the disk and then return it.
+      if (returned?.value !== UNSYNCED || !isBefore(at!, DISK_MS)) return undefined;
+      return {
+        expected: "read shouldn't return a write that isn't on disk yet, because a crash can still undo it",
+        seen: 'yours does',
+        hint: '#unsynced-read',
+      };
+    },
+  },
+  hintFor: (seen, expected, { calls }) => {
+    if (expected.calls.at(-1)!.threw) return undefined;
+    if (!seen.calls.at(-1)!.threw) return '#not-the-best';
+    return calls[0] === changeRing ? '#read-writes' : undefined;
+  },
+  view: (outcome, { calls }) => (calls[0] === storeUnsynced ? {} : { calls: resultsOf(outcome) }),
+};

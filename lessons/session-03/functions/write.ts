@@ -1,0 +1,177 @@
+import { isDeepStrictEqual } from 'node:util';
+import * as fc from 'fast-check';
+import {
+  type FunctionDescription,
+  firstViolation,
+  type Rules,
+} from '../../../src/verify/functions/function-check.ts';
+import {
+  type Answer,
+  type CallResults,
+  type Ended,
+  resultsOf,
+  type Scenario,
+} from '../../../src/verify/functions/scenario.ts';
+import { int } from '../../shared/inputs.ts';
+import { change, isBefore } from '../../store/scenes.ts';
+import { changeRing, coordinator, NEWCOMER } from './coordinator.ts';
+import { COORDINATOR } from './inputs.ts';
+
+const writing = (change: object, at?: number) => {
+  const call = { of: 'coordinator', name: 'write', args: ['x', change] };
+  return at === undefined ? call : { ...call, at };
+};
+
+/** Whether there's only one write. A look at what node1 holds comes after it. */
+const isAlone = ({ calls }: Scenario) => calls.at(-1)!.of === 'replica';
+
+/** Whether a write in mode ap ended before all owners that respond had confirmed it. */
+function isHasty({ calls, fakes }: CallResults, { given }: Scenario): boolean {
+  const write = calls.at(-2);
+  const [{ peers, send }, { mode }] = (given!.coordinator as any).args;
+  if (mode !== 'ap' || !write!.returned) return false;
+  const answerOf = (node: string, type: string): Answer =>
+    send.answers.find(({ when }: any) => when[0] === node && when[1]?.type === type);
+  const owners: string[] = peers.filter((node: string) => node !== NEWCOMER);
+  const responding = owners.filter((node) => ['read', 'write'].every((type) => !answerOf(node, type).throws));
+  const confirmations = fakes.filter(({ args: [node, message], at }) => {
+    if (message?.type !== 'write' || node === NEWCOMER) return false;
+    const { throws, after } = answerOf(node, 'write');
+    return !throws && !isBefore(write!.at!, at + Number(after));
+  });
+  return confirmations.length < responding.length;
+}
+
+/** A single write, and what came of it. */
+interface Write {
+  /** 200 if it returned. */
+  status: number;
+  /** Whether it was sent to any owner. */
+  isSent: boolean;
+  /** See `isHasty`. */
+  isHasty: boolean;
+  /** Whether node1 now holds the new write. */
+  holdsNew: boolean;
+  /** Whether node1 now holds what it or another owner held before. */
+  holdsOld: boolean;
+  /** What node1 now holds, if anything. */
+  held: unknown;
+}
+
+function writeOf(outcome: CallResults, scenario: Scenario): Write {
+  const [ended, { returned: held }] = outcome.calls.slice(-2) as [Ended, Ended];
+  const { value, deleted } = scenario.calls.at(-2)!.args[1] as any;
+  const [{ send }] = (scenario.given!.coordinator as any).args;
+  return {
+    status: ended.threw?.status ?? 200,
+    isSent: outcome.fakes.some(({ name, args }) => name === 'send' && args[1]?.type === 'write'),
+    isHasty: isHasty(outcome, scenario),
+    holdsNew: held?.deleted === deleted && isDeepStrictEqual(held?.value, value),
+    holdsOld: send.answers.some(({ returns }: Answer) => {
+      const entry = (returns as any)?.entry;
+      return entry?.timestamp === held?.timestamp && entry?.writer === held?.writer;
+    }),
+    held,
+  };
+}
+
+const describeHeld = ({ held, holdsNew }: Write) =>
+  held ? `yours has written ${holdsNew ? 'the new value' : 'something else'}` : 'yours holds nothing';
+
+/**
+ * A 503 promises that nothing happened. After a 504, the write may or may not have happened, but there must be no
+ * write that no client asked for.
+ */
+const FOR_A_SINGLE_WRITE: Rules<[Write]> = {
+  'sends nothing before a 503': ({ status, isSent }) =>
+    status === 503 &&
+    isSent && {
+      expected:
+        'write should throw a 503 only before it tells any owner, because a 503 promises that nothing happened',
+      seen: 'yours has already told one',
+      hint: '#which-status',
+    },
+  'waits for the owners that respond': ({ isHasty }) =>
+    isHasty && {
+      expected: 'write should return once every owner that responds has confirmed it, even in mode ap',
+      seen: 'yours returns earlier',
+      hint: '#hasty-write',
+    },
+  'keeps the write after a 200': (write) =>
+    write.status === 200 &&
+    !(write.held && (write.holdsOld || write.holdsNew)) && {
+      expected: "after a 200, node1 should hold the new write, even if it's a deletion",
+      seen: describeHeld(write),
+      hint: '#write-not-held',
+    },
+  'changes nothing after a 503': (write) =>
+    write.status === 503 &&
+    !write.holdsOld && {
+      expected: 'after a 503, node1 should hold what it held before',
+      seen: describeHeld(write),
+      hint: '#refused-but-stored',
+    },
+  'makes up no other write': (write) =>
+    !write.holdsOld &&
+    !write.holdsNew && {
+      expected: `after a ${write.status}, node1 should hold either the new write or what it held before`,
+      seen: describeHeld(write),
+      hint: '#undone-write',
+    },
+};
+
+function withoutSeen({ returned, ...rest }: any): unknown {
+  return { ...rest, returned: returned && { ...returned, seen: undefined } };
+}
+
+export const write: FunctionDescription = {
+  id: 'write',
+  exercise: 'can-serve',
+  file: COORDINATOR,
+  promise: '`write` refuses before anything happens, or admits that it does not know',
+  chapter: 'data-store/05-cap-theorem.md#refuse',
+  scenarios: fc
+    .tuple(coordinator, change, fc.option(int(0, 3), { freq: 2 }), int(0, 4))
+    .map(([given, change, later, chance]) => ({
+      given,
+      calls:
+        later === null
+          ? [
+              ...(chance === 0 ? [changeRing] : []),
+              writing(change),
+              { of: 'replica', name: 'get', args: ['x'] },
+            ]
+          : [writing(change, 0), writing({ value: 'other', deleted: false }, later)],
+    })),
+  rules: {
+    'tells the truth about a write': (outcome, scenario) =>
+      isAlone(scenario) &&
+      outcome.calls.at(-2)!.at !== undefined &&
+      firstViolation(FOR_A_SINGLE_WRITE, writeOf(outcome, scenario)),
+    'gives each write a version of its own': ({ calls }, scenario) => {
+      if (isAlone(scenario)) return undefined;
+      const versions = calls.flatMap(({ returned }) => returned?.version ?? []);
+      if (new Set(versions).size === versions.length) return undefined;
+      return {
+        expected: 'two writes at the same time should get different versions',
+        seen: `both of yours get version ${versions[0]}`,
+        hint: '#same-version',
+      };
+    },
+  },
+  hintFor: (seen, expected, { calls }) => {
+    const [yours, ours] = [seen, expected].map(({ calls }) => calls.at(-2)!.threw);
+    if (yours && calls[0] === changeRing) return '#ring-is-changing';
+    if (yours && ours) return '#which-status';
+    return yours || ours ? undefined : '#wrong-version';
+  },
+  view: (outcome, scenario) => {
+    // Either of two writes can come first.
+    if (!isAlone(scenario)) return { calls: [] };
+    // An entry's `seen` depends on how many owners a solution waits for.
+    const results = resultsOf(outcome);
+    return {
+      calls: results.map((result, index) => (index === results.length - 2 ? withoutSeen(result) : {})),
+    };
+  },
+};

@@ -1,0 +1,15 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { counter } from '../../shared/inputs.ts';
+import { WRITE } from './inputs.ts';
+
+export const majorityIndex: FunctionDescription = {
+  id: 'majorityIndex',
+  exercise: 'write',
+  file: WRITE,
+  promise: '`majorityIndex` finds the last entry that a majority has',
+  chapter: 'data-store/06-replication.md#when-may-i-say-done',
+  scenarios: fc
+    .array(counter, { minLength: 3, maxLength: 7 })
+    .map((stored) => ({ calls: [{ of: WRITE, name: 'majorityIndex', args: [stored] }] })),
+};

@@ -1,0 +1,112 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { type Call, create, fake, given, resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { counter, int } from '../../shared/inputs.ts';
+import { journal, trace } from '../../store/scenes.ts';
+import { node, settings } from './inputs.ts';
+
+/** The random number that makes a follower wait for almost `electionMaxMs`. */
+const LONG_WAIT = 0.9;
+
+/** By this time, a follower has started an election, unless something has restarted its timer, ms. */
+const ELECTION_BY_MS = settings.electionMaxMs + 1;
+
+/** At this time, the node is a candidate, and nobody has responded, ms. */
+const CANDIDATE_AT_MS = 1_100;
+
+/** By this time, that candidate must have started another election, ms. */
+const NEXT_ELECTION_BY_MS = CANDIDATE_AT_MS + settings.electionMaxMs + 1;
+
+/** A node hears of a term. Then either its state is read, or it goes on waiting for a leader. */
+const scenarios = fc
+  .record({
+    term: counter,
+    later: int(-1, 2),
+    votedFor: fc.option(node, { freq: 2 }),
+    role: fc.constantFrom('leader', 'follower', 'candidate'),
+    waitedMs: fc.option(fc.oneof(int(300, 490), fc.constant(CANDIDATE_AT_MS)), { freq: 2 }),
+  })
+  .map(({ term, later, votedFor, role, waitedMs }) => {
+    const remembered = {
+      entries: [],
+      term,
+      votedFor: role === 'follower' ? votedFor : 'node1',
+      commitIndex: 0,
+    };
+    const leader = role === 'leader' ? 'node1' : role === 'follower' ? 'node2' : null;
+    const state = create('store/replicated/node-state#NodeState', 'node1', journal, remembered);
+    const listener = { elected: fake('elected'), deposed: fake('deposed') };
+    const silence = { throws: create('shared/rpc-client#NoAnswer', 'no response'), after: 500 };
+    const peers = { names: ['node2', 'node3'], majority: 2, call: fake('call', silence) };
+    // Nothing waits for observeTerm, so the state has to be right as soon as it's called.
+    const read = (name: string): Call => ({ of: 'state', name, args: [], at: 1 });
+    const observe = { of: 'election', name: 'observeTerm', args: [term + later], at: 0 };
+    const waits: Call[] = [
+      { of: 'election', name: 'start', args: [], at: 0 },
+      { ...observe, at: waitedMs ?? 0 },
+      { ...read('role'), at: waitedMs === CANDIDATE_AT_MS ? NEXT_ELECTION_BY_MS : ELECTION_BY_MS },
+    ];
+    return {
+      chance: LONG_WAIT,
+      given: {
+        state: { ...state, set: { role, leader } },
+        log: create('store/replicated/replication-log#ReplicationLog', journal, []),
+        election: create(
+          'store/replicated/election#Election',
+          given('state'),
+          given('log'),
+          peers,
+          settings,
+          listener,
+          trace,
+        ),
+      },
+      calls:
+        role === 'follower' && waitedMs !== null
+          ? waits
+          : [observe, ...['term', 'votedFor', 'role', 'leader'].map(read)],
+    };
+  });
+
+export const observeTerm: FunctionDescription = {
+  id: 'observeTerm',
+  exercise: 'step-down',
+  file: 'store/replicated/election',
+  promise: '`observeTerm` moves a node to a later term as soon as it hears of one',
+  chapter: 'data-store/06-replication.md#who-next',
+  scenarios,
+  rules: {
+    'leaves the election timer running': ({ fakes }, { calls }) => {
+      if (calls[0]!.name !== 'start') return undefined;
+      const [, { at: observedAt }, { at: endsAt }] = calls as [Call, Call, Call];
+      if (fakes.some(({ name, at }) => name === 'call' && at > observedAt! && at < endsAt!)) return undefined;
+      if (observedAt === CANDIDATE_AT_MS)
+        return {
+          expected: `a candidate that hears of term ${calls[1]!.args[0]} should start another election if there's still no leader`,
+          seen: 'yours never does',
+          hint: '#election-timer',
+        };
+      return {
+        expected: `a follower that has waited ${calls[1]!.at} ms for a leader should go on waiting when it hears of term ${calls[1]!.args[0]}`,
+        seen: 'yours starts over',
+        hint: '#election-timer',
+      };
+    },
+  },
+  hintFor: (_seen, { fakes }) => (fakes.some(({ name }) => name === 'append') ? undefined : '#known-term'),
+  view: (outcome, { calls }) => {
+    if (calls[0]!.name === 'start') return undefined;
+    const [, term, votedFor, role, leader] = outcome.calls.map(({ returned }) => returned);
+    const deposed = outcome.fakes.some(({ name }) => name === 'deposed');
+    const saved = outcome.fakes.findLast(({ name }) => name === 'append')?.args[0];
+    return {
+      calls: resultsOf(outcome).slice(0, 1),
+      term,
+      votedFor,
+      role,
+      leader,
+      deposed,
+      'what it wrote to disk': saved,
+    };
+  },
+};

@@ -1,0 +1,48 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { counter, int, mostly } from '../../shared/inputs.ts';
+import { node } from './inputs.ts';
+
+const VOTE = 'store/replicated/vote';
+
+/** The last entry of a log. An empty one has none. */
+const lastEntry = (lastLogTerm: number, lastLogIndex: number) =>
+  lastLogTerm > 0 && lastLogIndex > 0 ? { lastLogTerm, lastLogIndex } : { lastLogTerm: 0, lastLogIndex: 0 };
+
+/** How much longer one log can be than another. */
+const MANY_ENTRIES = 5_000_000;
+
+export const shouldGrantVote: FunctionDescription = {
+  id: 'shouldGrantVote',
+  exercise: 'grant-vote',
+  file: VOTE,
+  promise: '`shouldGrantVote` grants one vote per term, and only to a candidate with an up-to-date log',
+  chapter: 'data-store/06-replication.md#who-may-not',
+  scenarios: fc
+    .record({
+      term: counter,
+      isOver: int(0, 4),
+      votedFor: fc.option(node, { freq: 2 }),
+      candidate: node,
+      last: fc.tuple(counter, counter),
+      terms: int(-1, 1),
+      indexes: mostly(int(-1, 1), fc.constantFrom(-MANY_ENTRIES, MANY_ENTRIES)),
+    })
+    .map(({ term: least, isOver, votedFor, candidate, last: [lastTerm, index], terms, indexes }) => {
+      // Nobody gets a vote whose log is behind, so a candidate that already has this one isn't.
+      const [later, longer] =
+        votedFor === candidate ? [Math.abs(terms), Math.abs(indexes)] : [terms, indexes];
+      const voters = lastEntry(lastTerm, index + Math.max(0, -longer));
+      const candidates = lastEntry(lastTerm + later, index + Math.max(0, longer));
+      // A candidate has just entered its term, so there are no entries from it yet.
+      const term = 1 + Math.max(least, voters.lastLogTerm, candidates.lastLogTerm);
+      const voter = { term: isOver === 0 ? term + 1 : term, votedFor, ...voters };
+      const request = { term, candidate, ...candidates };
+      return { calls: [{ of: VOTE, name: 'shouldGrantVote', args: [voter, request] }] };
+    }),
+  hintFor: (_seen, _expected, { calls }) => {
+    const [voter, request] = calls[0]!.args as any[];
+    if (request.term < voter.term) return '#old-candidate';
+    return voter.votedFor === null ? undefined : '#already-voted';
+  },
+};

@@ -1,0 +1,171 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
+import {
+  type Answer,
+  type Call,
+  create,
+  fake,
+  given,
+  resultsOf,
+  type Scenario,
+  systemError,
+} from '../../../src/verify/functions/scenario.ts';
+import { int } from '../../shared/inputs.ts';
+import { DISK_MS, isBefore } from '../../store/scenes.ts';
+import { log, MANY } from './inputs.ts';
+
+const TAKE_OVER = 'store/replicated/take-over';
+
+/** A node's log, and part of the leader's log. Both logs begin with the same entries. */
+const logs = log(6).chain((own) =>
+  fc
+    .record({
+      common: int(0, own.length),
+      steps: fc.array(int(0, 1), { maxLength: 3 }),
+      previous: int(0, 9),
+      count: int(0, 4),
+      isOver: int(0, 5),
+    })
+    .map(({ common, steps, previous, count, isOver }) => {
+      const leaders = own.slice(0, common);
+      for (const step of steps) {
+        const index = leaders.length + 1;
+        let term = (leaders.at(-1)?.term ?? 1) + step;
+        // An index and a term identify the same entry in all logs.
+        while (own[index - 1]?.term === term) term += 1;
+        // A deletion has to be on disk, too.
+        const deleted = index % 2 === 0;
+        leaders.push({ index, term, key: 'y', value: deleted ? null : 7, deleted });
+      }
+      const prevIndex = Math.min(previous, leaders.length);
+      // Entries from the leader's own term can't be missing in its log.
+      const isMissing = own.some(({ term }, at) => leaders[at]?.term !== term);
+      const term = Math.max(1, leaders.at(-1)?.term ?? 0, isMissing ? own.at(-1)!.term + 1 : 0);
+      const part = {
+        term,
+        prevIndex,
+        prevTerm: leaders[prevIndex - 1]?.term ?? 0,
+        entries: leaders.slice(prevIndex, prevIndex + count),
+      };
+      return { own, currentTerm: isOver === 0 ? term + 1 : term, part };
+    }),
+);
+
+/** How long a very slow disk takes, ms. */
+const SLOW_DISK_MS = 6_000;
+
+/** A follower's log, what the leader sends it, and how long its disk takes. */
+function copying(own: unknown[], currentTerm: number, part: any, write: Answer): Scenario {
+  const last = part.entries.at(-1);
+  const nothingNew = last && { ...part, prevIndex: last.index, prevTerm: last.term, entries: [] };
+  // The disk is still busy with the first part when the others arrive.
+  const parts = [part, part, nothingNew ?? part];
+  return {
+    given: {
+      log: create(
+        'store/replicated/replication-log#ReplicationLog',
+        { append: fake('append'), sync: fake('sync', write) },
+        own,
+      ),
+    },
+    calls: [
+      ...parts.map((each, index): Call => {
+        return { of: TAKE_OVER, name: 'takeOver', args: [given('log'), currentTerm, each], at: 2 * index };
+      }),
+      { of: 'log', name: 'entriesFrom', args: [1] },
+    ],
+  };
+}
+
+/** How a write to the disk ends: soon, late, or with an error, because the disk is full. */
+const diskWrite = fc.constantFrom<Answer>(
+  { after: DISK_MS },
+  { after: DISK_MS },
+  { after: SLOW_DISK_MS },
+  { after: DISK_MS, throws: systemError('ENOSPC') },
+);
+
+const diskWriteOf = ({ given }: Scenario): Answer => (given!.log as any).args[0].sync.answers[0];
+
+/** The entries in the first part that the leader sends. */
+const entriesOf = ({ calls }: Scenario): { index: number }[] => (calls[0]!.args[2] as any).entries;
+
+const rules: Rules = {
+  'leaves the part as it is': ({ calls }, scenario) => {
+    const [sent, left] = [entriesOf(scenario), calls[0]!.args[2].entries.length];
+    if (left === sent.length) return undefined;
+    return {
+      expected: 'takeOver should leave part as it is, because its caller still needs it',
+      seen: `in yours, ${left} of ${sent.length} entries are left`,
+      hint: '#changed-part',
+    };
+  },
+  'accepts all entries or none': ({ calls }, scenario) => {
+    const [sent, kept] = [entriesOf(scenario), calls.at(-1)!.returned?.length];
+    const isIncomplete = kept < (sent.at(-1)?.index ?? 0);
+    if (calls[0]!.returned !== true || !isIncomplete) return undefined;
+    return {
+      expected: `takeOver should return true only if all ${sent.length} entries are in the log`,
+      seen: `in yours, the log ends at entry ${kept}`,
+      hint: '#missing-entries',
+    };
+  },
+  'confirms only what is on disk': ({ calls, fakes }, scenario) => {
+    const { after, throws } = diskWriteOf(scenario);
+    const early = calls.findIndex(({ returned, at }, index) => {
+      const began = scenario.calls[index]!.at!;
+      const last = fakes.findLast((fake) => fake.name === 'append' && fake.at < began + 1);
+      return returned === true && last && (throws || isBefore(at!, last.at + Number(after)));
+    });
+    if (early < 0) return undefined;
+    if (throws)
+      return {
+        expected: "takeOver shouldn't return true if the disk is full",
+        seen: 'yours does',
+        hint: '#not-on-disk',
+      };
+    const whose = early === 0 ? 'the entries' : 'entries that arrived just before';
+    return {
+      expected: `takeOver should return true once ${whose} are on disk`,
+      seen: 'yours returns earlier',
+      hint: '#not-on-disk',
+    };
+  },
+};
+
+export const takeOver: FunctionDescription = {
+  id: 'takeOver',
+  exercise: 'take-over',
+  file: TAKE_OVER,
+  promise: "`takeOver` accepts only entries that fit its log, and only from this term's leader",
+  chapter: 'data-store/06-replication.md#catching-up',
+  scenarios: fc
+    .tuple(logs, diskWrite)
+    .map(([{ own, currentTerm, part }, write]) => copying(own, currentTerm, part, write)),
+  largest: copying(
+    [],
+    1,
+    {
+      term: 1,
+      prevIndex: 0,
+      prevTerm: 0,
+      entries: Array.from({ length: MANY }, (_, at) => {
+        return { index: at + 1, term: 1, key: 'x', value: at, deleted: false };
+      }),
+    },
+    { after: DISK_MS },
+  ),
+  rules,
+  hintFor: (_seen, _expected, { calls }, path) => {
+    const [, currentTerm, part] = calls[0]!.args as any[];
+    if (part.term < currentTerm)
+      return { key: '#old-leader', values: { sender: part.term, receiver: currentTerm } };
+    return path[0] === 'log' ? '#late-part' : undefined;
+  },
+  // If the disk is slow or full, it can also give up.
+  view: (outcome, scenario) => {
+    const { after, throws } = diskWriteOf(scenario);
+    if (throws || after !== DISK_MS) return {};
+    return { calls: resultsOf(outcome).slice(0, -1), log: outcome.calls.at(-1)!.returned };
+  },
+};

@@ -1,0 +1,173 @@
+import { inspect } from 'node:util';
+import * as fc from 'fast-check';
+import {
+  type FunctionDescription,
+  firstViolationAmong,
+  type Rules,
+} from '../../../src/verify/functions/function-check.ts';
+import {
+  type Answer,
+  type CallResults,
+  data,
+  type Ended,
+  type FakeCall,
+  fake,
+  given,
+  resultsOf,
+  type Scenario,
+} from '../../../src/verify/functions/scenario.ts';
+import { int, mostly } from '../../shared/inputs.ts';
+import { change, isBefore } from '../../store/scenes.ts';
+import { GRACE_MS, MANY, WRITE } from './inputs.ts';
+
+/** A value as text. The order of its fields makes no difference. */
+const inFull = (value: unknown) =>
+  inspect(value, { sorted: true, depth: null, maxStringLength: null, maxArrayLength: null });
+
+/** How long it takes until an entry is on the leader's disk, and after that, until it's safe elsewhere, ms. */
+interface Pace {
+  storeMs: number;
+  safeMs: number;
+}
+
+/** Together, they take less than REQUEST_TIMEOUT_MS. */
+const pace = mostly<Pace>(
+  fc.record({ storeMs: int(1, 20), safeMs: int(1, 20) }),
+  fc.constantFrom({ storeMs: 900, safeMs: 900 }, { storeMs: 1, safeMs: 1_900 }),
+);
+
+/**
+ * Each of these writes arrives 1 ms after the one before, which is still waiting. Two clients can write the same value
+ * to the same key.
+ */
+function writes(
+  changes: readonly { key: string; value: unknown; deleted: boolean }[],
+  isSafe: boolean,
+  { storeMs, safeMs }: Pace,
+): Scenario {
+  const entries = changes.map((change, at): Answer => {
+    const entry = { index: 9 + at, term: 2, ...change };
+    return { returns: data('store/replicated/entry#ReplicationLogEntry', entry) };
+  });
+  return {
+    given: {
+      leadership: {
+        append: fake('append', ...entries),
+        sendToFollowers: fake('sendToFollowers'),
+        store: fake('store', { after: storeMs }),
+      },
+    },
+    calls: changes.map(({ key, ...change }, at) => {
+      const args = [given('leadership'), key, change, fake('isSafe', { returns: isSafe, after: safeMs })];
+      return { of: WRITE, name: 'write', args, at };
+    }),
+  };
+}
+
+/** A value can be almost as long as a request. */
+const LONG = 'word '.repeat(100_000);
+
+/** How long each of the steps that a write waits for takes in a scenario, ms. */
+function durationsOf({ given, calls }: Scenario): { store: number; isSafe: number } {
+  const [{ store }, isSafe] = [given!.leadership, calls[0]!.args[3]] as any[];
+  return { store: store.answers[0].after, isSafe: isSafe.answers[0].after };
+}
+
+/** One of a scenario's writes. */
+interface Write extends Ended {
+  /** From 0. Writes arrive 1 ms apart, so this is its time of arrival, too. */
+  index: number;
+  /** How many writes the scenario has. */
+  count: number;
+  takes: ReturnType<typeof durationsOf>;
+  /** The calls that all writes made, by name. */
+  called: ReadonlyMap<string, FakeCall[]>;
+}
+
+function writesOf({ calls, fakes }: CallResults, scenario: Scenario): Write[] {
+  const shared = {
+    count: calls.length,
+    takes: durationsOf(scenario),
+    called: Map.groupBy(fakes, ({ name }) => name),
+  };
+  return calls.map((ended, index) => ({ ...ended, ...shared, index }));
+}
+
+const FOR_EACH_WRITE: Rules<[Write]> = {
+  "doesn't wait for other writes": ({ at, index, count, takes }) =>
+    // Writes can take turns on the disk.
+    at! - index > count * takes.store + takes.isSafe + GRACE_MS && {
+      expected: 'write should return once its own entry is safe, even if other writes are waiting',
+      seen: `yours returns ${Math.round(at! - index - takes.store - takes.isSafe)} ms later`,
+      hint: '#writes-wait',
+    },
+  'waits for the disk and the followers': ({ returned, at, index, takes, called }) => {
+    const [skipped] =
+      Object.entries(takes).find(([name, ms]) => {
+        const call = called.get(name)?.[index];
+        return !call || isBefore(at!, call.at + ms);
+      }) ?? [];
+    if (!returned || !skipped) return undefined;
+    return { expected: `write should wait for ${skipped} before it returns`, seen: "yours doesn't" };
+  },
+};
+
+const rules: Rules = {
+  'appends an entry for each write': ({ calls, fakes }) => {
+    const appended = fakes.filter(({ name }) => name === 'append').length;
+    if (appended === calls.length) return undefined;
+    return {
+      expected: 'each write should append an entry of its own',
+      seen: `yours appends ${appended} for ${calls.length} writes`,
+      hint: '#shared-entry',
+    };
+  },
+  'returns at the right time': (outcome, scenario) =>
+    firstViolationAmong(FOR_EACH_WRITE, writesOf(outcome, scenario)),
+  'leaves out no step': ({ fakes }) => {
+    const lastAt = (step: string) => fakes.findLast(({ name }) => name === step)?.at ?? -1;
+    const missing = ['sendToFollowers', 'store', 'isSafe'].find((step) => lastAt(step) < lastAt('append'));
+    return missing ? { expected: `write should call ${missing}`, seen: "yours doesn't" } : undefined;
+  },
+};
+
+export const write: FunctionDescription = {
+  id: 'write',
+  exercise: 'write',
+  file: WRITE,
+  promise: "`write` returns once the entry is on the leader's disk and safe elsewhere",
+  chapter: 'data-store/06-replication.md#when-may-i-say-done',
+  scenarios: fc
+    .record({
+      changes: fc
+        .array(
+          fc.tuple(fc.constantFrom('x', 'Zoe\u0308'), change).map(([key, change]) => ({ key, ...change })),
+          { minLength: 1, maxLength: 2 },
+        )
+        .chain((all) => fc.constantFrom(all, all, [all[0]!, all[0]!])),
+      isSafe: int(0, 2),
+      pace,
+    })
+    .map(({ changes, isSafe, pace }) => writes(changes, isSafe > 0, pace)),
+  largest: writes(
+    Array.from({ length: MANY }, (_, index) => ({
+      key: `x${index}`,
+      value: index === 0 ? LONG : index,
+      deleted: false,
+    })),
+    true,
+    { storeMs: 1, safeMs: 900 },
+  ),
+  rules,
+  hintFor: (seen, expected, _scenario, [part]) => {
+    const fails = ({ calls }: CallResults) => calls.some(({ threw }) => threw);
+    if (part === 'calls' && fails(expected)) return '#may-be-lost';
+    if (part === 'calls' && fails(seen)) return '#own-time-limit';
+    return '#wrong-entry';
+  },
+  view: (outcome) => ({
+    calls: resultsOf(outcome),
+    // They can be called in any order, and more than once.
+    called: [...new Set(outcome.fakes.map(({ name, args }) => `${name} ${inFull(args)}`))].sort(),
+  }),
+};

@@ -1,0 +1,31 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { Call } from '../../../src/verify/functions/scenario.ts';
+import { log } from '../../session-04/functions/inputs.ts';
+import { int, MONTH_MS } from '../../shared/inputs.ts';
+import { commit, READS, readingWeakly, viewOfReads } from './reads.ts';
+
+export const eventual: FunctionDescription = {
+  id: 'eventual',
+  exercise: 'weak-reads',
+  file: READS,
+  promise: '`eventual` returns what this node has applied',
+  chapter: 'data-store/07-consistency.md#the-ladder',
+  // The second read comes later. The node may have heard nothing new for a month.
+  scenarios: fc
+    .tuple(log(5), int(0, 5), fc.boolean(), fc.constantFrom(2, 2, MONTH_MS))
+    .map(([entries, index, leads, later]) => ({
+      given: readingWeakly(entries, leads),
+      calls: [
+        commit(Math.min(index, entries.length)),
+        ...[1, later].map((at): Call => ({ of: 'reads', name: 'eventual', args: ['x'], at })),
+      ],
+    })),
+  rules: {
+    'asks no other node': ({ fakes }) => {
+      const call = fakes.find(({ name }) => ['lastLogIndex', 'isReady', 'confirm'].includes(name));
+      return call && { expected: "eventual shouldn't ask any other node", seen: `yours calls ${call.name}` };
+    },
+  },
+  view: viewOfReads,
+};

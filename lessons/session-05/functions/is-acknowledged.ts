@@ -1,0 +1,61 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
+import { fake, resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { GRACE_MS } from '../../session-04/functions/inputs.ts';
+import { int, mostly } from '../../shared/inputs.ts';
+
+const ACKNOWLEDGE = 'store/replicated/acknowledge';
+
+const rules: Rules = {
+  'asks about the right entry': ({ fakes }, { calls }) => {
+    const [, index] = calls[0]!.args;
+    const other = fakes.find(({ args }) => args[0] !== index);
+    if (!other) return undefined;
+    return {
+      expected: `isAcknowledged should ask about entry ${index}`,
+      seen: `yours asks about ${other.args[0]}`,
+      hint: '#wrong-index',
+    };
+  },
+  'waits only for a majority': ({ calls: [ended] }, { calls }) => {
+    const [leadership, , ack] = calls[0]!.args as any[];
+    const isLate = ended!.at! > leadership.isOnMajority.answers[0].after + GRACE_MS;
+    if (ack !== 'majority' || !isLate) return undefined;
+    return {
+      expected: 'for "majority", isAcknowledged should return as soon as isOnMajority does',
+      seen: 'yours waits longer',
+    };
+  },
+  'waits for no other node if one is enough': ({ calls: [ended] }, { calls }) => {
+    if (calls[0]!.args[2] !== 'one' || ended!.at! < 1) return undefined;
+    return {
+      expected: 'for "one", isAcknowledged should return at once',
+      seen: 'yours waits for other nodes',
+    };
+  },
+};
+
+export const isAcknowledged: FunctionDescription = {
+  id: 'isAcknowledged',
+  exercise: 'acknowledge',
+  file: ACKNOWLEDGE,
+  promise: '`isAcknowledged` waits for as many nodes as the client asked for',
+  chapter: 'data-store/07-consistency.md#acknowledged-by-whom',
+  scenarios: fc
+    .record({
+      ack: fc.constantFrom('one', 'majority', 'all'),
+      onMajority: fc.boolean(),
+      onAll: fc.boolean(),
+      index: int(1, 12),
+      waitMs: mostly(fc.constant(30), fc.constant(1_900)),
+    })
+    .map(({ ack, onMajority, onAll, index, waitMs }) => {
+      const leadership = {
+        isOnMajority: fake('isOnMajority', { returns: onMajority || onAll, after: waitMs * 0.6 }),
+        isOnAll: fake('isOnAll', { returns: onAll, after: waitMs }),
+      };
+      return { calls: [{ of: ACKNOWLEDGE, name: 'isAcknowledged', args: [leadership, index, ack] }] };
+    }),
+  rules,
+  view: (outcome) => ({ calls: resultsOf(outcome) }),
+};

@@ -1,0 +1,76 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
+import type { Call } from '../../../src/verify/functions/scenario.ts';
+import { GRACE_MS, log, settings } from '../../session-04/functions/inputs.ts';
+import { int } from '../../shared/inputs.ts';
+import { commit, READS, readingWeakly, viewOfReads } from './reads.ts';
+
+const rules: Rules = {
+  'returns once the node has caught up': ({ calls }, scenario) => {
+    const tardy = scenario.calls.find((call, index) => {
+      const [, token] = call.args as [string, number];
+      const caughtUp = scenario.calls.find(({ of, args }) => of === 'keyValues' && Number(args[0]) >= token);
+      return (
+        call.of === 'reads' &&
+        caughtUp &&
+        Number(calls[index]!.at) > Math.max(call.at!, caughtUp.at!) + GRACE_MS
+      );
+    });
+    if (!tardy) return undefined;
+    return {
+      expected: 'session should return as soon as this node has caught up',
+      seen: 'yours waits longer',
+      hint: '#wrong-token',
+    };
+  },
+  'gives up in time': ({ calls }, scenario) => {
+    const waited = scenario.calls.map((call, index) =>
+      call.of === 'reads' ? Number(calls[index]!.at) - call.at! : 0,
+    );
+    const longest = Math.max(...waited);
+    if (!(longest > settings.sessionWaitMs + GRACE_MS)) return undefined;
+    return {
+      expected: `session should leave a read to the leader after SESSION_WAIT_MS, which is ${settings.sessionWaitMs} ms`,
+      seen: `yours waits for ${Math.round(longest)} ms`,
+    };
+  },
+};
+
+export const session: FunctionDescription = {
+  id: 'session',
+  exercise: 'weak-reads',
+  file: READS,
+  promise: '`session` never shows a client anything older than what it has seen',
+  chapter: 'data-store/07-consistency.md#a-slip-of-paper',
+  scenarios: fc
+    .record({
+      entries: log(5),
+      before: int(0, 5),
+      later: int(0, 5),
+      tokens: fc.tuple(int(0, 5), int(0, 5)),
+      at: int(1, 8),
+      gap: fc.constantFrom(1, 200),
+      leads: fc.boolean(),
+    })
+    .map(({ entries, before, later, tokens, at, gap, leads }) => {
+      const known = (index: number) => Math.min(index, entries.length);
+      return {
+        given: readingWeakly(entries, leads),
+        calls: [
+          { ...commit(known(before)), at: 1 },
+          // The second read arrives while the first one may be waiting.
+          ...tokens.map((token, index): Call => {
+            return { of: 'reads', name: 'session', args: ['x', known(token)], at: 2 + index * gap };
+          }),
+          { ...commit(known(Math.max(before, later))), at: at * 50 + 5 },
+        ].sort((a, b) => a.at! - b.at!),
+      };
+    }),
+  rules,
+  hintFor: (seen, expected) => {
+    const givesUp = seen.calls.some(({ returned }, index) => !returned && expected.calls[index]!.returned);
+    return givesUp ? '#gives-up-early' : undefined;
+  },
+  // No other node leads, so a leader that can't catch up can refuse right away.
+  view: (outcome, scenario) => viewOfReads(outcome, scenario, 'cutOff' in scenario.given!),
+};

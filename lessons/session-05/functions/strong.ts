@@ -1,0 +1,101 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { type Answer, fake, given, type Scenario } from '../../../src/verify/functions/scenario.ts';
+import { log, settings } from '../../session-04/functions/inputs.ts';
+import { int, mostly } from '../../shared/inputs.ts';
+import { commit, READS, reading, viewOfReads } from './reads.ts';
+
+/** How long a leader waits for the other nodes, ms. */
+interface Pace {
+  /** Until its own first entry is committed. */
+  readyMs: number;
+  /** Until they confirm that it still leads. */
+  confirmMs: number;
+  /** Until two reads are over. From then on, it might not lead anymore. */
+  changeMs: number;
+}
+
+const QUICK: Pace = { readyMs: 1, confirmMs: 5, changeMs: 50 };
+/** Together, almost as long as REQUEST_TIMEOUT_MS allows. */
+const SLOW: Pace = { readyMs: 1_400, confirmMs: 490, changeMs: 5_000 };
+
+const mostlyTrue = int(0, 3).map((each) => each > 0);
+
+/** Two reads at a node that may lead, and may be replaced and elected again between them. */
+const scenarios = fc
+  .record({
+    entries: log(5),
+    committed: int(0, 5),
+    leads: int(0, 4),
+    isElectedAgain: fc.boolean(),
+    isReady: fc.tuple(mostlyTrue, mostlyTrue),
+    confirms: fc.tuple(mostlyTrue, mostlyTrue),
+    pace: mostly(fc.constant(QUICK), fc.constant(SLOW)),
+    /** The second read arrives while the first one is waiting to be confirmed, or after the change. */
+    isLate: fc.boolean(),
+  })
+  .map(({ entries, committed, leads, isElectedAgain, isReady, confirms, pace, isLate }) => {
+    const { readyMs, confirmMs, changeMs } = pace;
+    // A node that no longer leads waits before it stands for election again.
+    const electedMs = isElectedAgain ? changeMs + settings.electionMinMs : changeMs;
+    const secondAt = isLate ? electedMs + 1 : readyMs + 3;
+    const ready = isReady.map((returns) => ({ returns, after: readyMs }));
+    const confirmed = confirms.map((returns) => ({ returns, after: confirmMs }));
+    const first = { ...confirmed[0], until: changeMs };
+    // It's fine to ask again, so in the same term, the answer never gets better.
+    const later = confirms[0] ? confirmed[1]! : confirmed[0]!;
+    const terms = {
+      term1: { isReady: fake('isReady', ready[0]!), confirm: fake('confirm', first, later) },
+      term2: { isReady: fake('isReady', ready[1]!), confirm: fake('confirm', confirmed[1]!) },
+    };
+    const leadership = [
+      { returns: given('term1'), until: changeMs },
+      ...(isElectedAgain ? [{ returns: undefined, until: electedMs }] : []),
+      { returns: given(isElectedAgain ? 'term2' : 'term1') },
+    ];
+    const read = { of: 'reads', name: 'strong', args: ['x'] };
+    return {
+      given: { ...terms, ...reading(entries, leads === 0 ? [] : leadership) },
+      calls: [commit(Math.min(committed, entries.length)), { ...read, at: 1 }, { ...read, at: secondAt }],
+    };
+  });
+
+/** How the node's leadership changes in a scenario. It's empty if the node never leads. */
+const leadershipOf = ({ given }: Scenario): Answer[] => (given!.reads as any).args[3].answers;
+
+export const strong: FunctionDescription = {
+  id: 'strong',
+  exercise: 'strong-read',
+  file: READS,
+  promise: '`strong` makes sure that this node still leads',
+  chapter: 'data-store/07-consistency.md#as-if-there-were-one',
+  scenarios,
+  rules: {
+    'confirms that it leads, for each read': ({ calls, fakes }, scenario) => {
+      const confirmed = fakes.filter(({ name }) => name === 'confirm');
+      const confirmMs: number = (scenario.given!.term1 as any).confirm.answers[0].after;
+      const isUnsure = calls.some(({ returned, at }, index) => {
+        const call = scenario.calls[index]!;
+        const isOwn = (began: number) => began > call.at! - 0.1 && began + confirmMs < at! + 0.1;
+        return call.of === 'reads' && returned && !confirmed.some(({ at }) => isOwn(at));
+      });
+      if (!isUnsure) return undefined;
+      if (leadershipOf(scenario).length === 0)
+        return {
+          expected: "strong should return undefined on a node that doesn't lead",
+          seen: 'yours returns a value',
+          hint: '#not-the-leader',
+        };
+      return {
+        expected: 'strong should call confirm after the read has arrived, and wait for the answer',
+        seen: 'yours returns a value without that',
+      };
+    },
+  },
+  hintFor: (seen, expected) => {
+    const fails = seen.calls.some(({ threw }, index) => threw && expected.calls[index]!.returned);
+    return fails ? '#fails-needlessly' : undefined;
+  },
+  // If the node is replaced, a read that asks again may find that out.
+  view: (outcome, scenario) => viewOfReads(outcome, scenario, leadershipOf(scenario).length > 2),
+};

@@ -1,0 +1,17 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { afterSilence, casts, comparableResults } from '../../chat/connections.ts';
+import { hintForLook, moves, possible, scenarioOf } from './moves.ts';
+
+export const leave: FunctionDescription = {
+  id: 'leave',
+  exercise: 'join-leave',
+  file: 'chat/rooms',
+  promise: '`leave` removes a connection, and says whether the user has left the room',
+  chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',
+  scenarios: afterSilence(
+    fc.tuple(casts, moves('join', 'join', 'leave')).map(([cast, moves]) => scenarioOf(cast, possible(moves))),
+  ),
+  view: (outcome) => ({ calls: comparableResults(outcome) }),
+  hintFor: hintForLook,
+};

@@ -1,0 +1,15 @@
+export const NOW = 1_700_000_000_000;
+const IN_A_CENTURY = 5_000_000_000_000;
+
+/**
+ * A room's message. Some have an earlier time than the one before, or one that's far in the future, because servers
+ * have different clocks. Some are long, so that a thousand of them are more than a client's buffer holds.
+ */
+export const message = (sequenceNumber: number, roomId = 'r1') => ({
+  id: `id${sequenceNumber}`,
+  roomId,
+  userId: 'alice',
+  content: 'ha'.repeat(sequenceNumber % 8 === 3 ? 5_000 : 1),
+  timestamp: [NOW + 1_000, NOW, IN_A_CENTURY][sequenceNumber % 3]!,
+  sequenceNumber,
+});

@@ -1,0 +1,187 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
+import {
+  type Answer,
+  type Call,
+  type CallResults,
+  create,
+  fake,
+  given,
+  resultsOf,
+  type Scenario,
+  systemError,
+} from '../../../src/verify/functions/scenario.ts';
+import { int, LONGEST_WAIT_MS, MONTH_MS, marked, similarNames } from '../../shared/inputs.ts';
+import { message, NOW } from './messages.ts';
+
+/** How long a write takes, in ms. It isn't a whole number, so that nothing else happens at the same moment. */
+const DISK_MS = 10.3;
+
+const disk = fc.constantFrom<'fast' | 'slow' | 'full'>('fast', 'fast', 'slow', 'full');
+
+/** A user can say the same thing twice, and messages keep their spaces. */
+const CONTENTS = ['Ha', 'Ha', ' \tZoe\u0308  & co.\n', ' '];
+
+/** Users, rooms, and the ids that clients give their messages. */
+const castOf = (users: readonly string[], rooms: readonly string[], ids: readonly string[]) => ({
+  users,
+  rooms,
+  ids,
+});
+
+/** Each client counts its own messages, so two of them can use the same id. */
+const casts = fc.oneof(
+  { withCrossShrink: true },
+  fc.constant(castOf(['alice', 'bob'], ['r1', 'r2'], ['m1', 'm2', 'm3'])),
+  fc.constantFrom(...similarNames.map((names) => castOf(names, names, names))),
+);
+
+/** A draft, with the numbers of its user, room, and id in the cast. It comes some time after the one before. */
+const draft = fc.record({
+  user: int(0, 1),
+  room: fc.constantFrom<number>(0, 0, 1),
+  id: int(0, 2),
+  gap: fc.constantFrom(0, 0, 0, 3, 8, 8, 25, 61_000, MONTH_MS),
+  /** How far somebody has set the clock back, ms. */
+  setBack: fc.constantFrom(0, 0, 0, 3_600_000),
+});
+
+/** @param earlier the id of a message that alice sent before the server was restarted, as a number in the cast */
+function sequencing(
+  { users, rooms, ids }: ReturnType<typeof castOf>,
+  write: Answer,
+  drafts: readonly (typeof draft extends fc.Arbitrary<infer T> ? T : never)[],
+  earlier?: number,
+): Scenario {
+  let at = 1;
+  const calls = drafts.map(({ user, room, id, gap, setBack }): Call => {
+    at += gap;
+    const content = CONTENTS[id % CONTENTS.length];
+    const draft = { roomId: rooms[room], userId: users[user], content, clientMessageId: ids[id] };
+    return {
+      of: 'chat/sequence',
+      name: 'sequence',
+      args: [given(`room${room + 1}`), draft, NOW + at - setBack],
+      at,
+    };
+  });
+  const record = earlier !== undefined && {
+    message: {
+      ...message(1, rooms[0]),
+      userId: users[0],
+      content: CONTENTS[earlier % CONTENTS.length],
+      timestamp: NOW,
+    },
+    clientMessageId: ids[earlier],
+  };
+  const restart: Call = { of: 'room1', name: 'remember', args: [record] };
+  const room = create('chat/numbered-room#NumberedRoom', given('journal'));
+  return {
+    given: { journal: { append: fake('append'), sync: fake('sync', write) }, room1: room, room2: room },
+    calls: record ? [restart, ...calls] : calls,
+  };
+}
+
+/** Alice sends many messages. Then come users and ids that look the same once they're joined by a mark. */
+const manyMessages = ((): Scenario => {
+  const names = [...new Set(marked.flat())];
+  const own = Array.from({ length: 1_100 }, (_, n) => `m${n}`);
+  const drafts = [
+    ...own.map((_, id) => [0, id]),
+    ...marked.map(([user, id]) => [1 + names.indexOf(user), own.length + names.indexOf(id)]),
+    // In the end, Alice repeats her first one.
+    [0, 0],
+  ] as [user: number, id: number][];
+  return sequencing(
+    castOf(['alice', ...names], ['r1'], [...own, ...names]),
+    { after: 1.3 },
+    drafts.map(([user, id]) => ({ user, id, room: 0, gap: 0, setBack: 0 })),
+  );
+})();
+
+/** How each write ends in a scenario. */
+const writeOf = ({ given }: Scenario): Answer => (given!.journal as any).sync.answers[0];
+
+/** Ids are random, so this compares only which results are the same message. */
+function viewOfSequence(outcome: CallResults, scenario: Scenario): { calls?: any[]; appended?: number } {
+  // The rules say enough about a full disk.
+  if (writeOf(scenario).throws) return {};
+  const ids = new Set(outcome.calls.map(({ returned }) => returned?.id));
+  const names = new Map([...ids].map((id, index) => [id, `id${index + 1}`]));
+  const calls = resultsOf(outcome).map((result: any) => {
+    const { returned } = result;
+    return returned ? { returned: { ...returned, id: names.get(returned.id) } } : result;
+  });
+  return { calls, appended: outcome.fakes.filter(({ name }) => name === 'append').length };
+}
+
+/** When each message was on disk, by its id: once it has been appended and a later sync has ended, ms. */
+function timesOnDisk({ fakes }: CallResults, syncMs: number): Map<string, number> {
+  const written = new Map<string, number>();
+  let unwritten: string[] = [];
+  for (const { name, at, args } of fakes) {
+    if (name === 'append') unwritten.push(args[0].message.id);
+    if (name !== 'sync') continue;
+    for (const id of unwritten) written.set(id, at + syncMs);
+    unwritten = [];
+  }
+  for (const id of unwritten) written.set(id, Number.POSITIVE_INFINITY);
+  return written;
+}
+
+const rules: Rules = {
+  "doesn't blame the client for a full disk": ({ calls }, scenario) => {
+    const refusal = calls.find(
+      ({ threw }) => threw?.error === 'FrameError' && threw.code !== 'internal',
+    )?.threw;
+    if (!writeOf(scenario).throws || !refusal) return undefined;
+    return {
+      expected: 'if the disk is full, sequence should throw an error that clients see as "internal"',
+      seen: `yours throws "${refusal.code}"`,
+      hint: '#not-on-disk',
+    };
+  },
+  'throws if the disk is full': ({ calls }, scenario) => {
+    if (!writeOf(scenario).throws || calls.every(({ threw }) => threw)) return undefined;
+    const seen = calls.some(({ at }) => at === undefined) ? 'yours waits forever' : 'yours returns';
+    return { expected: 'sequence should throw if the disk is full', seen, hint: '#not-on-disk' };
+  },
+  'returns only what is on disk': (outcome, scenario) => {
+    const syncMs = Number(writeOf(scenario).after);
+    const written = timesOnDisk(outcome, syncMs);
+    // A message that wasn't written now was on disk before the restart.
+    const isEarly = outcome.calls.some(
+      ({ returned, at }) => returned && (written.get(returned.id) ?? 0) > at! + 0.1,
+    );
+    if (!isEarly) return undefined;
+    return {
+      expected: `sequence should return once the message is on disk, which takes ${Math.round(syncMs)} ms`,
+      seen: 'yours returns earlier',
+      hint: '#not-on-disk',
+    };
+  },
+};
+
+export const sequence: FunctionDescription = {
+  id: 'sequence',
+  exercise: 'sequence',
+  file: 'chat/sequence',
+  promise: '`sequence` gives each message one number, and returns when it is on disk',
+  chapter: 'real-time/10-chat-system.md#on-disk',
+  scenarios: fc
+    .tuple(disk, casts, fc.constantFrom(undefined, 0, 1), fc.array(draft, { minLength: 1, maxLength: 8 }))
+    .map(([disk, cast, earlier, drafts]) => {
+      // Even if they're written one at a time, all messages must be on disk in the end.
+      const slowMs = Math.floor(LONGEST_WAIT_MS / drafts.length) + DISK_MS;
+      const after = disk === 'slow' ? slowMs : DISK_MS;
+      const answer: Answer = disk === 'full' ? { after, throws: systemError('ENOSPC') } : { after };
+      // Before the restart, the disk wasn't full yet, so it would be fine to return that message.
+      const known = disk === 'full' ? undefined : earlier;
+      return sequencing(cast, answer, drafts, known);
+    }),
+  largest: manyMessages,
+  rules,
+  view: viewOfSequence,
+  hintFor: (_seen, _expected, _scenario, path) =>
+    path.at(-1) === 'sequenceNumber' ? '#wrong-number' : undefined,
+};

@@ -1,0 +1,58 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription, Hint } from '../../../src/verify/functions/function-check.ts';
+import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import {
+  alsoInNewTerm,
+  laterTerms,
+  type noEffects,
+  type RaftNode,
+  raftCall,
+  raftView,
+} from '../../consensus/raft-nodes.ts';
+import { file, voter } from './election.ts';
+
+type Effects = typeof noEffects;
+
+/**
+ * Makes the call in a step that has already asked for a new election timer, which must stay that way. That only happens
+ * to a leader that steps down without having heard of a later term.
+ */
+function afterReset(scenario: Scenario): Scenario {
+  const [call] = scenario.calls;
+  const [node, term] = call!.args as [RaftNode, number];
+  if (node.state !== 'leader' || term !== node.currentTerm) return scenario;
+  const effects = { ...(call!.args.at(-1) as Effects), resetElectionTimer: true };
+  return { calls: [{ ...call!, args: [...call!.args.slice(0, -1), effects] }] };
+}
+
+/** By the first field that differs. */
+const HINTS: Record<string, Hint> = {
+  persist: '#not-on-disk',
+  currentTerm: '#wrong-term',
+  state: '#not-a-follower',
+  leader: '#leader-unknown',
+  resetElectionTimer: '#timer-changed',
+};
+
+export const becomeFollower: FunctionDescription = {
+  id: 'becomeFollower',
+  exercise: 'become-follower',
+  file,
+  promise: '`becomeFollower` enters a later term with no vote and no leader',
+  chapter: 'consensus/12-raft-algorithm.md#terms',
+  scenarios: alsoInNewTerm(
+    fc
+      .tuple(voter, laterTerms(0, 2))
+      .map(([node, later]) => raftCall('election', 'becomeFollower', node, node.currentTerm + later)),
+  ).chain((scenario) => fc.constantFrom(scenario, scenario, afterReset(scenario))),
+  view: (outcome, scenario) => {
+    const view = raftView(outcome, scenario);
+    const [node, , { resetElectionTimer }] = scenario.calls[0]!.args as [RaftNode, number, Effects];
+    // Nodes in other roles can restart their election timer when they become followers, but they don't have
+    // to.
+    if (node.state !== 'follower' && !resetElectionTimer) delete view.effects.resetElectionTimer;
+    return view;
+  },
+  hintFor: (_seen, { calls: [right] }, _scenario, [, field]) =>
+    field === 'votedFor' && right!.args[0].votedFor ? '#forgotten-vote' : HINTS[field!],
+};

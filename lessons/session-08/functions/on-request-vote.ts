@@ -1,0 +1,65 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { alsoInNewTerm, laterTerms, type RaftNode, raftCall, raftView } from '../../consensus/raft-nodes.ts';
+import { int, mostly } from '../../shared/inputs.ts';
+import { file, message, voter } from './election.ts';
+
+/** A candidate asks for a vote. Its log can be ahead of the voter's, or behind it. */
+const requests = fc
+  .record({
+    node: voter,
+    from: fc.record({ peer: int(0, 5), isOver: int(0, 5).map((chance) => chance === 0) }),
+    terms: laterTerms(-1, 1),
+    // The response may have been lost.
+    asksAgain: int(0, 2).map((chance) => chance === 0),
+    // The candidate's log can be much longer.
+    indexes: mostly(int(-2, 2), fc.constant(5_000_000)),
+  })
+  .map(({ node, from, asksAgain, terms: later, indexes: longer }) => {
+    const last = node.log.at(-1) ?? { index: 0, term: 0 };
+    const peer = asksAgain ? node.peers.indexOf(node.votedFor!) : -1;
+    const sender = peer < 0 ? from : { ...from, peer };
+    const request = message(node, sender, { lastLogIndex: 0, lastLogTerm: 0 });
+    // A candidate that already has this vote isn't behind.
+    const isAgain = node.votedFor === request.from;
+    const [terms, indexes] = isAgain ? [Math.abs(later), Math.abs(longer)] : [later, longer];
+    // A log that ends in a later term has everything that was committed before.
+    const least = terms > 0 ? node.commitIndex : 0;
+    const lastLogIndex = Math.max(least, last.index + indexes);
+    // A candidate has just entered its term, so its log can't have an entry from it.
+    const lastLogTerm = Math.min(request.term - 1, Math.max(1, last.term + terms));
+    if (lastLogIndex > 0 && lastLogTerm > 0) request.data = { lastLogIndex, lastLogTerm };
+    return raftCall('election', 'onRequestVote', node, request);
+  });
+
+export const onRequestVote: FunctionDescription = {
+  id: 'onRequestVote',
+  exercise: 'request-vote',
+  file,
+  promise: '`onRequestVote` votes once per term, and only for a candidate whose log is up to date',
+  chapter: 'consensus/13-raft-leader-election.md#who-may-not-lead',
+  scenarios: alsoInNewTerm(requests),
+  view: (outcome, scenario) => {
+    const view = raftView(outcome, scenario);
+    const [node, { from, term }] = scenario.calls[0]!.args as [RaftNode, { from: string; term: number }];
+    // A node can reset its timer when a candidate asks again, but it doesn't have to.
+    if (node.votedFor === from) delete view.effects.resetElectionTimer;
+    view.returned = { voteGranted: view.returned?.voteGranted };
+    // By now, that candidate leads, and has written to this log. Its old request can get either response.
+    const isLate = term === node.currentTerm && node.log.at(-1)?.term === term;
+    if (node.votedFor === from && isLate) delete view.returned;
+    return view;
+  },
+  hintFor: (_seen, _expected, { calls: [call] }, [, field]) => {
+    const [node, { from, term, data }] = call!.args as [RaftNode, any];
+    if (field === 'persist') return '#not-on-disk';
+    if (field === 'resetElectionTimer') return '#timer-after-vote';
+    if (term < node.currentTerm) return '#old-candidate';
+    if (field === 'votedFor') return '#vote-not-noted';
+    if (node.votedFor && node.votedFor !== from) return '#second-vote';
+    const last = node.log.at(-1) ?? { index: 0, term: 0 };
+    if (node.votedFor && data.lastLogTerm >= last.term && data.lastLogIndex >= last.index)
+      return '#asks-again';
+    return undefined;
+  },
+};

@@ -1,0 +1,19 @@
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { raftCall, raftNode, raftView } from '../../consensus/raft-nodes.ts';
+
+export const becomeLeader: FunctionDescription = {
+  id: 'becomeLeader',
+  file: 'consensus/leader',
+  promise: '`becomeLeader` assumes nothing about the logs of its peers',
+  chapter: 'consensus/14-log-replication.md#one-log',
+  scenarios: raftNode('candidate').map((node) => raftCall('leader', 'becomeLeader', node)),
+  view: (outcome, scenario) => {
+    const { node, effects } = raftView(outcome, scenario);
+    const { state, leader, matchIndex, log } = node;
+    return { state, leader, matchIndex, log, persist: effects.persist };
+  },
+  hintFor: (_seen, _expected, _scenario, [field]) => {
+    if (field === 'persist') return '#not-on-disk';
+    return field === 'log' ? '#first-entry' : undefined;
+  },
+};

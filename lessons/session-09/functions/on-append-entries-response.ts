@@ -1,0 +1,161 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription, HintFor, Rule } from '../../../src/verify/functions/function-check.ts';
+import type { CallResults, Scenario } from '../../../src/verify/functions/scenario.ts';
+import {
+  afterCommitting,
+  type RaftNode,
+  type Role,
+  raftCall,
+  raftNode,
+  raftView,
+} from '../../consensus/raft-nodes.ts';
+import { int } from '../../shared/inputs.ts';
+import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
+
+/**
+ * A peer's possible responses to a leader: it accepts the entries of the latest request or of an old one, or
+ * refuses them.
+ */
+const responses = fc
+  .record({
+    node: raftNode('leader'),
+    peer: int(0, 5),
+    kind: fc.constantFrom('takes', 'takes', 'took before', 'refuses', 'refused before'),
+    count: int(0, 11),
+    // 0 stands for a refusal without a conflictIndex.
+    conflict: fc.oneof(fc.constant(0), int(0, 12)),
+    isOver: fromAnEarlierTerm,
+    /** It may have been replaced, and may even be a candidate again. */
+    role: fc.constantFrom<Role>('leader', 'leader', 'leader', 'leader', 'leader', 'follower', 'candidate'),
+  })
+  .map(({ node: leader, peer, kind, count, conflict, isOver, role }) => {
+    const node = afterCommitting(leader);
+    const from = node.peers[peer % node.peers.length]!;
+    const [match, next, last] = [node.matchIndex.get(from)!, node.nextIndex.get(from)!, node.log.length];
+    // A peer never refuses the first entry of a log, or entries that are known to match.
+    const canRefuse = kind === 'refuses' ? match === 0 && next > 1 : next <= last;
+    const isRefusal = kind.startsWith('refuse') && canRefuse;
+    let prevLogIndex = next - 1;
+    const tookBefore = kind === 'took before' && match > 0;
+    if (tookBefore) prevLogIndex = Math.min(count, match);
+    if (kind === 'refused before' && canRefuse) prevLogIndex = Math.min(last, next + (count % 3));
+    const most = tookBefore ? match - prevLogIndex : last;
+    // A leader always has an entry, so it never sends none of a log from the beginning.
+    const least = prevLogIndex === 0 ? 1 : 0;
+    const sent = {
+      prevLogIndex,
+      prevLogTerm: node.log[prevLogIndex - 1]?.term ?? 0,
+      entries: isRefusal
+        ? []
+        : node.log.slice(prevLogIndex, prevLogIndex + Math.max(least, Math.min(most, count))),
+      // If the peer had the whole log, the request was a heartbeat with the latest commitIndex and round.
+      ...(prevLogIndex === last
+        ? { leaderCommit: node.commitIndex, round: node.round }
+        : { leaderCommit: 0, round: 0 }),
+    };
+    const conflictIndex = conflict > 0 ? Math.max(1, Math.min(conflict, prevLogIndex)) : undefined;
+    const data = isRefusal
+      ? { success: false, matchIndex: 0, ...(conflictIndex && { conflictIndex }) }
+      : { success: true, matchIndex: prevLogIndex + sent.entries.length };
+    const term = isOver ? node.currentTerm - 1 : node.currentTerm;
+    const own: RaftNode = {
+      ...node,
+      ...(role !== 'leader' && { state: role, leader: null }),
+      inFlight: new Set([...node.inFlight].filter((each) => each !== from)),
+      ...(role === 'leader' && { heardFrom: new Set([...node.heardFrom, from]) }),
+    };
+    return raftCall(
+      'replication',
+      'onAppendEntriesResponse',
+      own,
+      { term, from: node.id, to: from, data: sent },
+      { term, from, to: node.id, data },
+    );
+  });
+
+/** A heartbeat does no harm, unless every response triggers another one. That never ends. */
+const sendsNoEcho: Rule = ({ calls: [ended] }, { calls: [call] }) => {
+  const [node, { data: sent }, { from, term, data }] = call!.args as [RaftNode, any, any];
+  const [after, effects] = [ended!.args[0], ended!.args.at(-1)];
+  const isCurrent = node.state === 'leader' && term === node.currentTerm && data.success;
+  const hasNoNews = sent.prevLogIndex === node.log.length && sent.leaderCommit === after.commitIndex;
+  if (!isCurrent || !hasNoNews || !effects.send.some(({ to }: any) => to === from)) return undefined;
+  return {
+    expected: `onAppendEntriesResponse should send nothing to ${from}, which already has every entry`,
+    seen: 'yours sends another heartbeat',
+    hint: '#endless-heartbeats',
+  };
+};
+
+/** Leaves out heartbeats, and what was sent to other peers, because a leader can do that at any time. */
+function onlyFor(peer: string, view: any): any {
+  const { node, effects } = view;
+  // The leader can send several messages at once.
+  effects.send = effects.send
+    .filter(({ to, data }: any) => to === peer && data.entries?.length > 0)
+    .slice(0, 1);
+  if (node.inFlight)
+    node.inFlight = node.inFlight.filter((to: string) => to === peer && effects.send.length > 0);
+  return view;
+}
+
+function viewOfResponse(outcome: CallResults, scenario: Scenario): unknown {
+  const [node, { data: sent }, { from, term, data }] = scenario.calls[0]!.args as [RaftNode, any, any];
+  const view = onlyFor(from, raftView(outcome, scenario));
+  // A message that leaves before the new entries are committed is fine. The next one says that they are.
+  for (const message of view.effects.send) {
+    const [before, after] = [node.commitIndex, view.node.commitIndex];
+    message.data = {
+      ...message.data,
+      leaderCommit: anyIn([before, after], message.data.leaderCommit, after),
+    };
+  }
+  if (data.success || node.state !== 'leader' || term !== node.currentTerm) {
+    // inFlight comes last, because a missing message is easier to understand.
+    const { inFlight, ...rest } = view.node;
+    return { ...view, node: rest, inFlight };
+  }
+  // Sending again does no harm.
+  view.effects.send = [];
+  delete view.node.inFlight;
+  // The leader can go back by one entry, to conflictIndex, or to the beginning, but not at all after an old refusal.
+  const [match, next] = [node.matchIndex.get(from)!, node.nextIndex.get(from)!];
+  const { prevLogIndex } = sent;
+  const conflict = prevLogIndex < next ? 0 : (data.conflictIndex ?? prevLogIndex);
+  const earliest = Math.max(match + 1, Math.min(prevLogIndex, conflict));
+  view.node.nextIndex[from] = anyIn(
+    [earliest, Math.min(prevLogIndex, next)],
+    view.node.nextIndex[from],
+    earliest,
+  );
+  return view;
+}
+
+const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [, field, inside]) => {
+  const [node, { data: sent }, { from, term, data }] = call!.args as [RaftNode, any, any];
+  if (node.state !== 'leader' || term !== node.currentTerm) return '#late-response';
+  const { matchIndex, nextIndex } = ended!.args[0];
+  if (!data.success && field !== 'nextIndex') return '#refusal-changes-more';
+  const isTooLow = nextIndex[from] <= node.matchIndex.get(from)!;
+  if (!data.success && sent.prevLogIndex >= node.nextIndex.get(from)! && !isTooLow) return '#old-refusal';
+  if (!data.success) return '#going-back';
+  const [match, should] = [matchIndex[from], right!.args[0].matchIndex[from]];
+  if (match > should) return '#match-too-high';
+  if (match === should && field === 'commitIndex') return '#not-committed';
+  if (match === should && field === 'nextIndex') return '#wrong-next-index';
+  if (inside && field === 'send') return '#wrong-message';
+  if (field === 'send') return '#nothing-sent';
+  return undefined;
+};
+
+export const onAppendEntriesResponse: FunctionDescription = {
+  id: 'onAppendEntriesResponse',
+  exercise: 'append-entries-response',
+  file,
+  promise: "`onAppendEntriesResponse` remembers how far each peer's log matches, and never goes back",
+  chapter: 'consensus/14-log-replication.md#old-messages',
+  scenarios: responses,
+  rules: { 'sends nothing to a peer that has everything': sendsNoEcho },
+  view: viewOfResponse,
+  hintFor,
+};

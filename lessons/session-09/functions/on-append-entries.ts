@@ -1,0 +1,212 @@
+import * as fc from 'fast-check';
+import type {
+  FunctionDescription,
+  Hint,
+  HintFor,
+  Rule,
+} from '../../../src/verify/functions/function-check.ts';
+import { type CallResults, data, given, type Scenario } from '../../../src/verify/functions/scenario.ts';
+import {
+  alsoInNewTerm,
+  type Entry,
+  largeNode,
+  newcomer,
+  type RaftNode,
+  raftCall,
+  raftNode,
+  raftView,
+} from '../../consensus/raft-nodes.ts';
+import { int, json, mostly } from '../../shared/inputs.ts';
+import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
+
+/**
+ * A follower, and the log of its leader: the two logs are the same up to some entry, which includes
+ * everything that's committed. After that, they have no entry in common.
+ */
+const followerAndLeader = fc
+  .record({
+    node: fc.oneof(raftNode('follower', 'candidate'), newcomer),
+    common: int(0, 11),
+    steps: fc.array(fc.tuple(int(0, 2), json), { maxLength: 4 }),
+  })
+  .map(({ node, common, steps }) => {
+    // Entries from the current term can only come from this leader, which still has them.
+    const isAhead = node.log.at(-1)?.term === node.currentTerm;
+    const shared = isAhead ? node.log.length : common;
+    const log = node.log.slice(0, shared);
+    for (const [step, value] of steps) {
+      const index = log.length + 1;
+      const before = log.at(-1)?.term ?? 0;
+      let term = Math.max(1, before) + step;
+      while (node.log[index - 1]?.term === term) term += 1;
+      if (term > node.currentTerm) break;
+      // Each leader begins with an entry that has no command.
+      log.push({ index, term, command: term > before ? null : { key: 'y', value } });
+    }
+    const commitIndex = Math.min(node.commitIndex, shared, node.log.length);
+    return { node: { ...node, commitIndex, lastApplied: commitIndex }, log };
+  });
+
+const appendEntries = fc
+  .record({
+    both: followerAndLeader,
+    previous: int(0, 12),
+    count: int(0, 5),
+    leaderCommit: int(0, 12),
+    isOver: fromAnEarlierTerm,
+  })
+  .map(({ both: { node, log }, previous, count, leaderCommit, isOver }) => {
+    const from = node.leader ?? node.peers[0]!;
+    const prevLogIndex = Math.min(previous, log.length);
+    const data = {
+      prevLogIndex,
+      prevLogTerm: log[prevLogIndex - 1]?.term ?? 0,
+      entries: log.slice(prevLogIndex, prevLogIndex + count),
+      leaderCommit: Math.min(leaderCommit, log.length),
+      round: 1,
+    };
+    const term = isOver ? node.currentTerm - 1 : node.currentTerm;
+    return raftCall('replication', 'onAppendEntries', node, { term, from, to: node.id, data });
+  });
+
+/**
+ * The leader's entries replace the end of a follower's log, which then has as many entries as before, one more, or one
+ * fewer. So its length doesn't show whether it has changed.
+ */
+const replacing = fc.tuple(raftNode('follower'), int(1, 3), int(-1, 1)).map(([follower, wrong, more]) => {
+  const term = follower.currentTerm + 1;
+  const kept = Math.max(follower.commitIndex, follower.log.length - wrong);
+  const entries = Array.from({ length: Math.max(1, follower.log.length - kept + more) }, (_, n) => {
+    return { index: kept + 1 + n, term, command: n === 0 ? null : { key: 'y', value: n } };
+  });
+  const from = follower.peers[0]!;
+  const node = { ...follower, currentTerm: term, votedFor: null, leader: from };
+  const prevLogTerm = node.log[kept - 1]?.term ?? 0;
+  const data = { prevLogIndex: kept, prevLogTerm, entries, leaderCommit: node.commitIndex, round: 1 };
+  return raftCall('replication', 'onAppendEntries', node, { term, from, to: node.id, data });
+});
+
+/** A leader can send a whole log at once. */
+const allEntries = (() => {
+  const node = largeNode('follower', 0);
+  const entries = largeNode('leader', 5_000).log;
+  const data = { prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: entries.length, round: 1 };
+  const message = { term: node.currentTerm, from: node.leader, to: node.id, data };
+  return raftCall('replication', 'onAppendEntries', node, message);
+})();
+
+/**
+ * The leader sends its whole log again. The entries that the node already has are named, which shows whether it keeps
+ * them or replaces them with equal ones.
+ */
+const sentAgain = followerAndLeader.map(({ node, log }): Scenario => {
+  const names = node.log.map(({ index, term }) => `entry ${index} of term ${term}`);
+  const entries = node.log.map((entry) => data('consensus/messages#LogEntry', { ...entry }));
+  const message = { prevLogIndex: 0, prevLogTerm: 0, entries: log, leaderCommit: 0, round: 1 };
+  const from = node.leader ?? node.peers[0]!;
+  return {
+    given: Object.fromEntries(names.map((name, n) => [name, entries[n]])),
+    ...raftCall(
+      'replication',
+      'onAppendEntries',
+      { ...node, log: names.map(given) },
+      { term: node.currentTerm, from, to: node.id, data: message },
+    ),
+  };
+});
+
+/** Entries that the node has confirmed must never be gone from its disk, not even for a moment. */
+const keepsWhatMatches: Rule = ({ calls: [ended] }, { given }) => {
+  if (!given) return undefined;
+  const again = ended!.args[0].log.find((entry: string | Entry) => {
+    return typeof entry !== 'string' && `entry ${entry.index} of term ${entry.term}` in given;
+  });
+  return (
+    again && {
+      expected: `entry ${again.index} of term ${again.term}, which is already in node.log, should stay there`,
+      seen: 'yours removes it and adds it again, so a crash in between could lose it',
+      hint: '#removes-too-much',
+    }
+  );
+};
+
+interface Message {
+  term: number;
+  data: { prevLogIndex: number; entries: Entry[]; leaderCommit: number };
+}
+
+/**
+ * The two logs match up to the last entry of the message. But a node also knows that they match up to the last entry that
+ * was committed, and the last one that this leader wrote. It can report either.
+ */
+function agreedOn(
+  view: any,
+  { currentTerm, commitIndex }: RaftNode,
+  { prevLogIndex, entries, leaderCommit }: Message['data'],
+): unknown {
+  const { node, returned } = view;
+  const end = prevLogIndex + entries.length;
+  const written = node.log.findLast(({ term }: Entry) => term === currentTerm)?.index ?? 0;
+  const matched = Math.max(end, commitIndex, written);
+  const committed = Math.max(commitIndex, Math.min(leaderCommit, end));
+  node.commitIndex = anyIn(
+    [committed, Math.min(leaderCommit, returned.matchIndex)],
+    node.commitIndex,
+    committed,
+  );
+  returned.matchIndex = anyIn([end, matched], returned.matchIndex, end);
+  return view;
+}
+
+function viewOfAppend(outcome: CallResults, scenario: Scenario): unknown {
+  if (scenario.given) return undefined;
+  const view = raftView(outcome, scenario);
+  const [before, { term, data }] = scenario.calls[0]!.args as [RaftNode, Message];
+  const { success, matchIndex, conflictIndex } = view.returned ?? {};
+  view.returned = { success, matchIndex };
+  if (success) return agreedOn(view, before, data);
+  // A leader from an earlier term steps down when it gets the response, and doesn't need a conflictIndex.
+  if (term < before.currentTerm) return view;
+  // conflictIndex can be any earlier index. Without it, the leader goes back one entry at a time.
+  const latest = Math.max(1, data.prevLogIndex);
+  view.returned.conflictIndex = anyIn([1, latest], conflictIndex ?? 1, latest);
+  // A node that has a different entry at that index can remove it now, or later, when the leader's entry
+  // arrives.
+  if (view.node.log.length === data.prevLogIndex - 1 && before.log.length >= data.prevLogIndex) {
+    view.node.log = before.log;
+    const { persist: isNewTerm } = scenario.calls[0]!.args.at(-1) as { persist: boolean };
+    if (!isNewTerm) view.effects.persist = 'as you like';
+  }
+  return view;
+}
+
+/** By the first field that differs. */
+const HINTS: Record<string, Hint> = {
+  success: '#logs-match',
+  commitIndex: '#wrong-commit-index',
+  matchIndex: '#wrong-match-index',
+  conflictIndex: '#wrong-conflict-index',
+};
+
+const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [, field]) => {
+  const [before, { term }] = call!.args as [RaftNode, { term: number }];
+  if (term < before.currentTerm) return '#old-leader';
+  if (field === 'persist') return '#not-on-disk';
+  if (['state', 'leader', 'resetElectionTimer'].includes(field!)) return '#leader-not-followed';
+  if (!right!.returned.success && field !== 'conflictIndex') return '#logs-differ';
+  const [length, should] = [ended, right].map((each) => each!.args[0].log.length);
+  return HINTS[field!] ?? (length < Math.min(should, before.log.length) ? '#removes-too-much' : undefined);
+};
+
+export const onAppendEntries: FunctionDescription = {
+  id: 'onAppendEntries',
+  exercise: 'append-entries',
+  file,
+  promise: "`onAppendEntries` makes the log match the leader's, and removes only what differs",
+  chapter: 'consensus/14-log-replication.md#repairing-a-log',
+  scenarios: mostly(alsoInNewTerm(appendEntries), fc.oneof(sentAgain, replacing)),
+  largest: allEntries,
+  rules: { 'keeps the entries that match': keepsWhatMatches },
+  view: viewOfAppend,
+  hintFor,
+};

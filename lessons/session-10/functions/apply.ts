@@ -1,0 +1,105 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import { int } from '../../shared/inputs.ts';
+import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
+
+/** A client's request numbers go up, with gaps and repeats. A client that uses the time as its number skips many. */
+const request = fc.record({
+  clientId: fc.constantFrom('c1', 'c1', 'c1', 'c1', 'c2', 'c2', 'C1', 'constructor'),
+  requestId: fc.oneof(
+    { weight: 9, arbitrary: int(0, 4) },
+    { weight: 1, arbitrary: fc.constant(3_000_000_000) },
+  ),
+});
+
+/** The first number that the clients use. Python has one object per number only up to 256. */
+const firstRequest = fc.constantFrom(8, 0, 255);
+
+const retry = [
+  { op: 'append', key: 'x', value: 'a' },
+  { clientId: 'c1', requestId: 8 },
+] as const;
+const retryAfterCrowd = [retry, ...crowd, retry];
+
+type Numbered = readonly [command: object, from: { clientId: string; requestId: number } | null];
+
+/** @param first is added to all request numbers */
+function applications(commands: readonly Numbered[], first: number): Scenario {
+  const entries = commands.map(([each, from], index) => {
+    const client = from && { ...from, requestId: first + from.requestId };
+    // Between two entries, there may have been many elections.
+    return { index: index + 1, term: 10 * index + 1, command: { ...each, ...client } };
+  });
+  return {
+    given: machine,
+    calls: [
+      ...entries.map((entry) => ({ of: 'machine', name: 'apply', args: [entry] })),
+      ...lookUpAll(commands.map(([each]) => each as { key: string })),
+    ],
+  };
+}
+
+/** A client uses a number only for one command. If the number comes again, so does the command. */
+function oneCommandEach(commands: readonly Numbered[]): Numbered[] {
+  const known = new Map<string, Numbered>();
+  return commands.map((numbered) => {
+    const [, from] = numbered;
+    if (!from) return numbered;
+    const request = `${from.clientId} ${from.requestId}`;
+    const first = known.get(request) ?? numbered;
+    known.set(request, first);
+    return first;
+  });
+}
+
+/** The last request of each client, which it can repeat at any time. */
+function lastOfEach(commands: readonly Numbered[]): Numbered[] {
+  return [...new Map(commands.map((numbered) => [numbered[1]?.clientId, numbered])).values()];
+}
+
+export const apply: FunctionDescription = {
+  id: 'apply',
+  exercise: 'apply-once',
+  file: MACHINE,
+  promise: '`apply` lets a request take effect only once, no matter how many times it arrives',
+  chapter: 'consensus/15-consensus-system.md#did-it-count',
+  scenarios: fc
+    .tuple(
+      fc.array(fc.tuple(command, fc.option(request, { freq: 5 })), { minLength: 1, maxLength: 8 }),
+      firstRequest,
+      fc.boolean(),
+    )
+    .map(([drawn, first, areRepeated]) => {
+      const commands = oneCommandEach(drawn);
+      return applications(areRepeated ? [...commands, ...lastOfEach(commands)] : commands, first);
+    }),
+  largest: applications(retryAfterCrowd, 0),
+  rules: {
+    'remembers every client': ({ calls }) => {
+      const [first, last] = [calls[0]!, calls.at(-3)!].map(({ returned }) => [
+        returned?.result,
+        returned?.held,
+      ]);
+      if (calls.length < crowd.length || JSON.stringify(first) === JSON.stringify(last)) return undefined;
+      return {
+        expected: `a client that repeats its request after those of ${crowd.length} other clients should get the same outcome again`,
+        seen: "yours doesn't return it",
+        hint: '#forgotten-client',
+      };
+    },
+  },
+  view: (outcome) => viewOfMachine(outcome),
+  hintFor: (_seen, expected, { calls }, [, index]) => {
+    const commands = calls.map(({ args }) => (args[0] as { command?: Partial<Numbered[1]> }).command);
+    const command = commands[Number(index)];
+    if (!command) return undefined;
+    if (!('clientId' in command)) return '#no-request-number';
+    if (expected.calls[Number(index)]!.returned.result === 'stale_request') return '#stale-request';
+    const { clientId, requestId } = command;
+    const isRepeated = commands
+      .slice(0, Number(index))
+      .some((each) => each?.clientId === clientId && each?.requestId === requestId);
+    return isRepeated ? undefined : '#new-request';
+  },
+};

@@ -1,0 +1,36 @@
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import type { RaftNode } from '../../consensus/raft-nodes.ts';
+import { becomeFollower as before } from '../../session-08/functions/become-follower.ts';
+
+/** A read that waits while its leader steps down. Either `becomeFollower` or `confirmReads` refuses it. */
+const waitingRead = { id: 5, readIndex: 0, round: 0 };
+
+function whileReading({ calls: [call] }: Scenario): Scenario {
+  const [node, ...others] = call!.args as [RaftNode];
+  const reads = node.state === 'leader' ? [waitingRead] : [];
+  return { calls: [{ ...call!, args: [{ ...node, reads }, ...others] }] };
+}
+
+export const becomeFollower: FunctionDescription = {
+  ...before,
+  scenarios: before.scenarios.map(whileReading),
+  rules: {
+    'keeps the waiting reads': ({ calls: [ended] }, { calls: [call] }) => {
+      const [node, effects] = [ended!.args[0], ended!.args.at(-1)];
+      const known = [...node.reads, ...effects.reads];
+      if (known.length >= (call!.args[0] as RaftNode).reads.length) return undefined;
+      return {
+        expected: 'becomeFollower should keep the reads in node.reads, so that confirmReads can refuse them',
+        seen: 'yours drops them, so nobody tells the clients',
+        hint: '#reads-dropped',
+      };
+    },
+  },
+  view: (outcome, scenario) => {
+    const view: any = before.view!(outcome, scenario);
+    delete view.node.reads;
+    delete view.effects.reads;
+    return view;
+  },
+};

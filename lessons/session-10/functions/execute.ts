@@ -1,0 +1,79 @@
+import * as fc from 'fast-check';
+import type { FunctionDescription, Hint } from '../../../src/verify/functions/function-check.ts';
+import { type CallResults, float, type Scenario } from '../../../src/verify/functions/scenario.ts';
+import { lookalikes } from '../../shared/inputs.ts';
+import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
+
+/** Values that differ only deep inside. */
+const nested = [{ a: { b: 0 } }, { a: { b: false } }, { a: { b: null } }, { a: { c: 0 } }, { a: {} }];
+
+/** Python reads 1.0 as a float, and TypeScript as 1, but all copies must agree. */
+const numbers = [1, float(1), true, [1], [float(1)], { a: 1 }, { a: float(1) }];
+
+/** Each value is compared with itself and with those that look almost the same. */
+const comparisons = [nested, numbers, ...lookalikes].flatMap((few) =>
+  few.flatMap((held) =>
+    few.map((expected) => [
+      { op: 'put', key: 'x', value: held },
+      { op: 'cas', key: 'x', value: 'new', expected },
+    ]),
+  ),
+);
+
+const commands = fc.oneof(
+  { weight: 9, arbitrary: fc.array(command, { minLength: 1, maxLength: 6 }) },
+  { weight: 1, arbitrary: fc.subarray(comparisons, { minLength: 1 }).map((some) => some.flat()) },
+);
+
+/** More keys, and a longer text, than a node that saves memory would keep. A single request can have up to 1 MiB. */
+const muchToKeep = [
+  { op: 'put', key: 'x', value: 'a' },
+  { op: 'append', key: 'x', value: 'b'.repeat(700_000) },
+  { op: 'append', key: 'x', value: 'c'.repeat(700_000) },
+  ...crowd.map((_, index) => ({ op: 'put', key: `key${index}`, value: index })),
+];
+
+const executions = (all: readonly { key: string }[]): Scenario => ({
+  given: machine,
+  calls: [
+    ...all.map((each, index) => ({ of: 'machine', name: 'execute', args: [each, index + 1] })),
+    ...lookUpAll(all),
+  ],
+});
+
+/** The calls of `execute` that deleted a key. If there was no such key, nothing was deleted. */
+function deletions({ calls }: CallResults, scenario: Scenario): number[] {
+  const keys = new Set<unknown>();
+  return scenario.calls.flatMap(({ args: [command] }, index) => {
+    const { result, held } = calls[index]!.returned ?? {};
+    const { key } = command as { key?: string };
+    if (result !== 'done') return [];
+    if (held?.exists) keys.add(key);
+    return !held?.exists && keys.delete(key) ? [index] : [];
+  });
+}
+
+/** By the `op` of the first command whose result differs. */
+const HINTS: Record<string, Hint> = {
+  put: '#always-fits',
+  delete: '#always-fits',
+  cas: '#compare-and-set',
+  append: '#append',
+};
+
+export const execute: FunctionDescription = {
+  id: 'execute',
+  exercise: 'execute',
+  file: MACHINE,
+  promise: '`execute` changes a key only if the command fits what it holds',
+  chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
+  scenarios: commands.map((all) => executions(all as { key: string }[])),
+  largest: executions(muchToKeep),
+  view: (outcome, scenario) => viewOfMachine(outcome, deletions(outcome, scenario)),
+  hintFor: (seen, expected, { calls }, [, index]) => {
+    const [result, right] = [seen, expected].map((outcome) => outcome.calls[Number(index)]!.returned?.result);
+    if (result === 'mismatch' && right === 'mismatch') return '#mismatch';
+    const { name, args } = calls[Number(index)]!;
+    return name === 'execute' ? HINTS[(args[0] as { op?: string }).op ?? 'put'] : undefined;
+  },
+};

@@ -1,0 +1,108 @@
+import * as fc from 'fast-check';
+import {
+  type FunctionDescription,
+  firstViolation,
+  type Rules,
+} from '../../../src/verify/functions/function-check.ts';
+import type { CallResults, Scenario } from '../../../src/verify/functions/scenario.ts';
+import { type RaftNode, raftCall } from '../../consensus/raft-nodes.ts';
+import { int } from '../../shared/inputs.ts';
+import { busyReader, READS, reading } from './readers.ts';
+
+/** A new read, and what a node did with it. */
+interface Read {
+  /** The node when the read arrived. */
+  before: RaftNode;
+  /** The node afterward. Its Maps and Sets have become objects and lists. */
+  after: Pick<RaftNode, 'reads' | 'round'>;
+  effects: { send: { to: string }[]; reads: { id: number; confirmed: boolean }[] };
+  isRefused: boolean;
+  /** The read in `node.reads`, if it's there. */
+  waiting: RaftNode['reads'][number] | undefined;
+}
+
+function readOf({ calls: [ended] }: CallResults, { calls: [call] }: Scenario): Read {
+  const [before, id] = call!.args as [RaftNode, number];
+  const [after, effects]: [Read['after'], Read['effects']] = [ended!.args[0], ended!.args.at(-1)];
+  const isRefused = effects.reads.some((read) => read.id === id && !read.confirmed);
+  return { before, after, effects, isRefused, waiting: after.reads.find((read) => read.id === id) };
+}
+
+const ON_A_FOLLOWER: Rules<[Read]> = {
+  'refuses the read': ({ isRefused }) =>
+    !isRefused && {
+      expected: 'a node that does not lead should respond to a read with "confirmed": false',
+      seen: "yours doesn't",
+      hint: '#read-not-refused',
+    },
+};
+
+const ON_A_LEADER: Rules<[Read]> = {
+  'asks all peers, if any': ({ before, effects }) => {
+    const receivers = new Set(effects.send.map(({ to }) => to));
+    const left = before.peers.find((peer) => !receivers.has(peer) && !before.inFlight.has(peer));
+    if (receivers.size === 0 || !left) return undefined;
+    return {
+      expected: 'linearizableRead should ask all peers, because some of them may be down',
+      seen: `yours leaves out ${left}`,
+      hint: '#peer-left-out',
+    };
+  },
+};
+
+/** A read can wait for more than it has to, but not for less. */
+const FOR_AN_ACCEPTED_READ: Rules<[Read]> = {
+  'lets it wait': ({ waiting }) =>
+    !waiting && {
+      expected: 'the read should wait in node.reads',
+      seen: "yours doesn't",
+      hint: '#read-not-waiting',
+    },
+  'keeps the other reads': ({ before, after, effects }) => {
+    const known = [...after.reads, ...effects.reads];
+    const dropped = before.reads.find(({ id }) => !known.some((read) => read.id === id));
+    if (!dropped) return undefined;
+    return {
+      expected: `read ${dropped.id}, which already waits, should stay in node.reads`,
+      seen: "yours doesn't",
+      hint: '#other-read-dropped',
+    };
+  },
+  'waits for everything that may be committed': ({ before: { commitIndex, firstIndexOfTerm }, waiting }) =>
+    waiting!.readIndex < Math.max(commitIndex, firstIndexOfTerm - 1) && {
+      expected: `with the commitIndex ${commitIndex} and the first entry ${firstIndexOfTerm} of its term, readIndex should be ${Math.max(commitIndex, firstIndexOfTerm)}`,
+      seen: `yours is ${waiting!.readIndex}`,
+      hint: '#wrong-read-index',
+    },
+  'waits for a new round': ({ before, after, waiting }) =>
+    !(waiting!.round > before.round && after.round >= waiting!.round) && {
+      expected: `the read should wait for round ${before.round + 1}, which is new`,
+      seen: `yours waits for ${waiting!.round}`,
+      hint: '#old-round',
+    },
+};
+
+function rulesFor({ before, isRefused }: Read): Rules<[Read]> {
+  if (before.state !== 'leader') return ON_A_FOLLOWER;
+  // A leader that doesn't know yet what's committed can also refuse.
+  if (isRefused && before.commitIndex < before.firstIndexOfTerm) return ON_A_LEADER;
+  return { ...ON_A_LEADER, ...FOR_AN_ACCEPTED_READ };
+}
+
+export const linearizableRead: FunctionDescription = {
+  id: 'linearizableRead',
+  exercise: 'linearizable-read',
+  file: READS,
+  promise: '`linearizableRead` makes each read wait for everything that was acknowledged before it',
+  chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
+  scenarios: fc
+    .tuple(reading, int(7, 9))
+    .map(([node, id]) => raftCall('reads', 'linearizableRead', node, id)),
+  largest: raftCall('reads', 'linearizableRead', busyReader, 7),
+  rules: {
+    'refuses the read, or lets it wait long enough': (outcome, scenario) => {
+      const read = readOf(outcome, scenario);
+      return firstViolation(rulesFor(read), read);
+    },
+  },
+};

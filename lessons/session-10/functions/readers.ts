@@ -1,0 +1,34 @@
+/** Nodes with reads that are waiting. */
+
+import * as fc from 'fast-check';
+import { afterCommitting, largeNode, type RaftNode, raftNode } from '../../consensus/raft-nodes.ts';
+import { int } from '../../shared/inputs.ts';
+
+export const READS = 'consensus/reads';
+
+/** A node with reads that wait for different rounds. Each one began after the one before. */
+export const reading = fc
+  .record({
+    node: raftNode('leader', 'leader', 'leader', 'follower').map(afterCommitting),
+    rounds: fc.uniqueArray(int(1, 11), { maxLength: 3 }),
+    // How many entries have been committed since the last read began, and since the one before.
+    since: fc.tuple(int(0, 2), int(0, 2), int(0, 2)),
+  })
+  .map(({ node, rounds, since }): RaftNode => {
+    const possible = rounds.filter((round) => round <= node.round).sort((a, b) => a - b);
+    let readIndex = node.commitIndex;
+    const reads = possible.toReversed().map((round, index) => {
+      readIndex -= since[index]!;
+      return { id: possible.length - index, readIndex: Math.max(node.firstIndexOfTerm, readIndex), round };
+    });
+    return { ...node, reads: reads.toReversed() };
+  })
+  .chain((node) => fc.constantFrom(node, node, { ...node, round: node.round + 100 }));
+
+/** A leader with so many waiting reads that a node that saves memory would drop some. */
+export const busy = largeNode('leader', 0);
+export const busyReader: RaftNode = {
+  ...busy,
+  round: 1,
+  reads: Array.from({ length: 1_100 }, (_, index) => ({ id: index + 10, readIndex: 1, round: 1 })),
+};

@@ -1,0 +1,57 @@
+/** Commands for the state machine, and how their results are compared. */
+
+import * as fc from 'fast-check';
+import { type Call, type CallResults, create, resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { json, mostly } from '../../shared/inputs.ts';
+
+export const MACHINE = 'consensus/state-machine';
+
+/** Keys that are all different, even though they look alike. */
+const similarKeys = ['x', 'X', ' x', 'x\n', 'Zo\u00eb', 'Zoe\u0308', 'constructor', '__proto__'];
+
+const key = mostly(fc.constantFrom('x', 'x', 'y'), fc.constantFrom(...similarKeys));
+
+/** Few values, so that a compare-and-set often finds what it expects. */
+const value = fc.oneof(json, fc.constantFrom<unknown>('a', 1, null, { a: 1, b: 2 }, { b: 2, a: 1 }));
+
+export const command = fc.oneof(
+  fc.record({ key, value }),
+  fc.record({ op: fc.constant('put'), key, value }),
+  fc.record({ op: fc.constant('delete'), key }),
+  fc.record({ op: fc.constant('cas'), key, value, expected: value }),
+  fc.record({ op: fc.constant('append'), key, value: fc.constantFrom('a', 'b', '1', ' ', '') }),
+);
+
+/** Requests of so many clients that a node that remembers only some of them forgets the first one. */
+export const crowd = Array.from({ length: 1_100 }, (_, index) => {
+  return [
+    { op: 'put', key: 'y', value: index },
+    { clientId: `client${index}`, requestId: 1 },
+  ] as const;
+});
+
+export const machine = { machine: create(`${MACHINE}#StateMachine`) };
+const lookUp = (key: string): Call => ({ of: 'machine', name: 'get', args: [key] });
+
+/** Looks up all keys that the commands may have changed. */
+export function lookUpAll(commands: readonly { key: string }[]): Call[] {
+  const isUsual = commands.every(({ key }) => ['x', 'y'].includes(key));
+  return [...(isUsual ? ['x'] : similarKeys), 'y'].map(lookUp);
+}
+
+/**
+ * Leaves out the version of keys that don't exist, because it doesn't matter.
+ *
+ * @param deleted the calls that return the version of a key that they deleted
+ */
+export function viewOfMachine(outcome: CallResults, deleted: readonly number[] = []): { calls: unknown[] } {
+  const calls = resultsOf(outcome).map((result: any, index) => {
+    const { returned } = result;
+    const held = returned?.held ?? returned;
+    if (held && !held.exists && !deleted.includes(index)) delete held.version;
+    // The response to a stale request doesn't have to say what the key holds.
+    if (returned?.result === 'stale_request') return { returned: { result: 'stale_request' } };
+    return returned?.result ? { returned: { result: returned.result, held } } : result;
+  });
+  return { calls };
+}
