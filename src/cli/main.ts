@@ -1,10 +1,10 @@
 import { CommanderError } from 'commander';
 import { cacheNotice } from '../machine/files/cache-folder.ts';
-import { moduleExtension } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
+import type { CommandName } from '../observe/model/with-npx.ts';
 import { type Context, processContext } from './context.ts';
 import { BrokenPipe } from './program/interruption.ts';
-import { buildProgram } from './program/program.ts';
+import { buildProgram, type Dispatch, type OptionsOf } from './program/program.ts';
 import { mentionOtherVersion } from './session/upgrade.ts';
 
 /**
@@ -14,12 +14,50 @@ import { mentionOtherVersion } from './session/upgrade.ts';
 const INTERRUPTED = new Set(['ExitPromptError', 'AbortError', BrokenPipe.name]);
 
 /** These commands ask about an upgrade themselves, or don't use the course folder. */
-const SAYS_NO_VERSION = new Set(['start', 'next', 'reset', 'completion']);
+const SAYS_NO_VERSION = new Set<CommandName>(['start', 'next', 'reset', 'completion']);
 
-/** What every file in `commands/` exports. */
-interface CommandModule {
-  run(options: Record<string, unknown>, context: Context): Promise<ExitCode>;
-}
+/** A command's code is imported only when it runs, which keeps startup fast. */
+const MODULES = {
+  book: () => import('./commands/book.ts'),
+  call: () => import('./commands/call.ts'),
+  chaos: () => import('./commands/chaos.ts'),
+  chat: () => import('./commands/chat.ts'),
+  completion: () => import('./commands/completion.ts'),
+  doctor: () => import('./commands/doctor.ts'),
+  exercise: () => import('./commands/exercise.ts'),
+  hint: () => import('./commands/hint.ts'),
+  list: () => import('./commands/list.ts'),
+  logs: () => import('./commands/logs.ts'),
+  next: () => import('./commands/next.ts'),
+  progress: () => import('./commands/progress.ts'),
+  quiz: () => import('./commands/quiz.ts'),
+  replay: () => import('./commands/replay.ts'),
+  reset: () => import('./commands/reset.ts'),
+  simulate: () => import('./commands/simulate.ts'),
+  solution: () => import('./commands/solution.ts'),
+  start: () => import('./commands/start.ts'),
+  status: () => import('./commands/status.ts'),
+  stop: () => import('./commands/stop.ts'),
+  verify: () => import('./commands/verify.ts'),
+  watch: () => import('./commands/watch.ts'),
+};
+
+type Run<Name extends CommandName> = (options: OptionsOf<Name>, context: Context) => Promise<ExitCode>;
+
+const COMMANDS: { [Name in CommandName]: () => Promise<{ run: Run<Name> }> } = MODULES;
+
+/** The options that a command's `run` takes, but that aren't declared, and the other way around. */
+type Mismatch<
+  Name extends CommandName,
+  Taken = Parameters<Awaited<ReturnType<(typeof MODULES)[Name]>>['run']>[0],
+> = Exclude<keyof Taken, keyof OptionsOf<Name>> | Exclude<keyof OptionsOf<Name>, keyof Taken>;
+
+// TypeScript lets optional properties differ, so a type written by hand could have a flag that never does anything.
+MODULES satisfies {
+  [Name in CommandName]: [Mismatch<Name>] extends [never]
+    ? unknown
+    : `run must take OptionsOf<'${Name}'>, but differs in: ${Mismatch<Name> & string}`;
+};
 
 /**
  * Runs the command that was typed.
@@ -30,15 +68,18 @@ export async function main(argv: readonly string[]): Promise<ExitCode> {
   const context = processContext({ verbose: argv.includes('--verbose') });
   const words = argv.filter((word) => word !== '--verbose');
   let exitCode: ExitCode = ExitCode.ok;
-  const dispatch = async (command: string, options: Record<string, unknown>) => {
-    if (process.versions.pnp) throw underYarn();
-    if (!SAYS_NO_VERSION.has(command) && !options.json) await mentionOtherVersion(context);
-    const { run } = await loadCommand(command);
+  const dispatch: Dispatch = async (command, options) => {
+    const isJson = 'json' in options && options.json;
+    await beforeCommand(context, { saysVersion: !SAYS_NO_VERSION.has(command) && !isJson });
+    const { run } = await COMMANDS[command]();
     exitCode = await run(options, context);
   };
   try {
-    if (words.length === 0) await dispatch('menu', {});
-    else await buildProgram(dispatch).parseAsync(words, { from: 'user' });
+    if (words.length > 0) await buildProgram(dispatch).parseAsync(words, { from: 'user' });
+    else {
+      await beforeCommand(context, { saysVersion: true });
+      exitCode = await (await import('./commands/menu.ts')).run(context);
+    }
     await context.written().catch(forgiveReader);
     return exitCode;
   } catch (thrown) {
@@ -47,6 +88,11 @@ export async function main(argv: readonly string[]): Promise<ExitCode> {
     const notice = cacheNotice();
     if (notice !== undefined) context.stderr.write(`${notice}\n`);
   }
+}
+
+async function beforeCommand(context: Context, { saysVersion }: { saysVersion: boolean }): Promise<void> {
+  if (process.versions.pnp) throw underYarn();
+  if (saysVersion) await mentionOtherVersion(context);
 }
 
 function underYarn(): UserError {
@@ -60,12 +106,6 @@ function underYarn(): UserError {
 /** With `dsc logs -f | head -1`, the reader closes the pipe, which isn't an error. */
 function forgiveReader(error: unknown): void {
   if (!(error instanceof BrokenPipe)) throw error;
-}
-
-function loadCommand(name: string): Promise<CommandModule> {
-  return import(
-    new URL(`./commands/${name}${moduleExtension}`, import.meta.url).href
-  ) as Promise<CommandModule>;
 }
 
 /** The only place where errors are shown. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { commandsOn, findInCode, learnersPages, problemOf } from '../../scripts/check-commands.ts';
 import { parseItems } from '../../src/cli/call/request-items.ts';
-import { buildProgram } from '../../src/cli/program/program.ts';
+import { buildProgram, type OptionsOf } from '../../src/cli/program/program.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 test.each([
@@ -75,7 +75,9 @@ test("dsc understands every command in the book's blocks and transcripts", async
   expect(typed.length).toBeGreaterThan(300);
   for (const text of new Set(typed.map(({ text }) => text))) {
     const words = text.match(/(?:"[^"]*"|\S)+/g)!.map((word) => word.replaceAll('"', '').replace('{n}', '1'));
-    const program = buildProgram(async (_, { items = [] }) => void parseItems(items as string[]));
+    const program = buildProgram(
+      async (_, options) => void parseItems((options as Partial<OptionsOf<'call'>>).items ?? []),
+    );
     await expect(program.parseAsync(words.slice(2), { from: 'user' }), text).resolves.toBe(program);
   }
 });

@@ -1,8 +1,10 @@
-import { expect, test } from 'vitest';
-import { buildProgram } from '../../src/cli/program/program.ts';
+import { expect, expectTypeOf, test } from 'vitest';
+import { buildProgram, commandLine, commandWords, type OptionsOf } from '../../src/cli/program/program.ts';
+import { loadLessons } from '../../src/course/lessons/sessions.ts';
+import type { CommandName } from '../../src/observe/model/with-npx.ts';
 
-async function typed(line: string): Promise<[string, Record<string, unknown>] | undefined> {
-  let called: [string, Record<string, unknown>] | undefined;
+async function typed(line: string): Promise<[string, object] | undefined> {
+  let called: [string, object] | undefined;
   const program = buildProgram(async (command, options) => {
     called = [command, options];
   });
@@ -10,7 +12,10 @@ async function typed(line: string): Promise<[string, Record<string, unknown>] | 
   return called;
 }
 
-test.each<[string, string, Record<string, unknown>]>([
+/** What's typed, and the command and options that it stands for. */
+type Example = { [Name in CommandName]: [string, Name, OptionsOf<Name>] }[CommandName];
+
+test.each<Example>([
   ['list', 'list', {}],
   ['list --json', 'list', { json: true }],
   ['start session-3', 'start', { session: 'session-3', book: true }],
@@ -69,6 +74,12 @@ test.each<[string, string, Record<string, unknown>]>([
   ['chaos restart node1 --wipe', 'chaos', { fault: 'restart', args: ['node1'], wipe: true }],
   ['chaos kill-leader --predict', 'chaos', { fault: 'kill-leader', args: [], predict: true }],
   ['chaos random --seed 3', 'chaos', { fault: 'random', args: [], seed: 3 }],
+  [
+    'chaos restart node1 --set A=1 --set B=2',
+    'chaos',
+    { fault: 'restart', args: ['node1'], set: ['A=1', 'B=2'] },
+  ],
+  ['book --no-open --until-stop', 'book', { open: false, untilStop: true }],
   ['stop --all', 'stop', { all: true }],
   ['doctor --json', 'doctor', { json: true }],
   ['exercise', 'exercise', {}],
@@ -86,6 +97,31 @@ test.each<[string, string, Record<string, unknown>]>([
   ['completion zsh', 'completion', { shell: 'zsh' }],
 ])('dsc %s', async (line, command, options) => {
   expect(await typed(line)).toEqual([command, options]);
+  expect(await typed(commandWords(command, options).join(' '))).toEqual([command, options]);
+});
+
+// If one of these is wrong, `npm run lint` fails.
+test("a command's options have the names and types of their declaration", () => {
+  expectTypeOf<keyof OptionsOf<'logs'>>().toEqualTypeOf<'node' | 'follow'>();
+  expectTypeOf<OptionsOf<'verify'>['seed']>().toEqualTypeOf<number | undefined>();
+  expectTypeOf<OptionsOf<'start'>['runtime']>().toEqualTypeOf<'docker' | 'process' | undefined>();
+  expectTypeOf<OptionsOf<'call'>['items']>().toEqualTypeOf<string[]>();
+  // @ts-expect-error There's no --tail.
+  expect(commandLine('logs', { node: 'node1', tail: 5 })).toBe('dsc logs node1');
+});
+
+test('options conflict only with options that exist', () => {
+  for (const command of buildProgram(async () => {}).commands) {
+    const names = command.options.map((option) => option.attributeName());
+    const conflicts: string[] = command.options.flatMap((option) => Reflect.get(option, 'conflictsWith'));
+    expect(names, command.name()).toEqual(expect.arrayContaining(conflicts));
+  }
+});
+
+test('the commands that lessons put in the menu can be typed', async () => {
+  for (const { command } of (await loadLessons()).flatMap(({ tryNext }) => tryNext)) {
+    expect(await typed(command.replace(/^dsc /, '')), command).toBeDefined();
+  }
 });
 
 test.each([

@@ -16,21 +16,8 @@ import type { Context } from '../context.ts';
 import { printInPages } from '../output/pager.ts';
 import { unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
+import type { OptionsOf } from '../program/program.ts';
 import type { WorkspaceBackend } from '../session/panel-backend.ts';
-
-export interface BookOptions {
-  chapter?: string;
-  build?: boolean;
-  terminal?: boolean;
-  lang?: string;
-  /** In the terminal, also show the code that learners write. */
-  withSolution?: boolean;
-  port?: number;
-  /** False with --no-open. */
-  open: boolean;
-  /** Serve until `dsc stop`. `dsc start` uses this. */
-  untilStop?: boolean;
-}
 
 /** How often the server checks for a `dsc stop`, ms. */
 const LOOK_EVERY_MS = 1_000;
@@ -49,7 +36,7 @@ interface Place {
  * `dsc book`: shows the book in the browser until Ctrl-C, or in the terminal. By default, opens the learner's
  * current chapter.
  */
-export async function run(options: BookOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'book'>, context: Context): Promise<ExitCode> {
   const workspace = await findWorkspace(context.cwd);
   const progress = workspace === undefined ? undefined : await readProgress(workspace);
   const { path, anchor } = options.chapter
@@ -97,7 +84,7 @@ async function read(place: Place, reader: TerminalReader, context: Context): Pro
 async function serve(
   { path, anchor }: Place,
   workspace: string | undefined,
-  options: BookOptions,
+  options: OptionsOf<'book'>,
   context: Context,
 ): Promise<ExitCode> {
   const { findServer, pageAddress } = await import('../../book/server/served-book.ts');
@@ -150,7 +137,7 @@ async function buildMeanwhile(plain: PlainBook, signal: AbortSignal, { stderr }:
 async function serveWorkspace(
   workspace: string,
   url: string,
-  options: BookOptions,
+  options: OptionsOf<'book'>,
   context: Context,
 ): Promise<void> {
   const { forgetServer, recordedServer, recordServer } = await import('../../book/server/served-book.ts');
@@ -175,7 +162,7 @@ async function serveWorkspace(
 async function openBrowser(
   url: string,
   workspace: string | undefined,
-  options: BookOptions,
+  options: OptionsOf<'book'>,
   context: Context,
 ): Promise<void> {
   if (!options.open || !context.isTTY) return;

@@ -8,20 +8,8 @@ import { parseItems } from '../call/request-items.ts';
 import { onlyFields, showJson } from '../call/show-json.ts';
 import type { Context } from '../context.ts';
 import { exitCodeOf, showError } from '../output/error.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { requireStack } from '../session/session-target.ts';
-
-export interface CallOptions {
-  node: string;
-  method: string;
-  path: string;
-  /** See `parseItems`. */
-  items?: string[];
-  data?: string;
-  only?: string[];
-  repeat?: number;
-  every?: string;
-  json?: boolean;
-}
 
 /** Longer than any deadline or long poll of the course's nodes, ms. */
 const PATIENCE_MS = 60_000;
@@ -33,7 +21,7 @@ const MAX_COLUMNS = 120;
  * Like HTTPie, but it knows the nodes' addresses. The body goes to stdout, and the status to stderr. With
  * `--json`, both go to stdout. With `--repeat`, a request without a response doesn't stop the others.
  */
-export async function run(options: CallOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'call'>, context: Context): Promise<ExitCode> {
   if (options.every !== undefined && options.repeat === undefined)
     throw misused('--every needs --repeat.', 'Add --repeat 100.');
   const everyMs = options.every === undefined ? undefined : parseDuration(options.every);
@@ -62,7 +50,7 @@ export async function run(options: CallOptions, context: Context): Promise<ExitC
 type Request = ReturnType<typeof requestOf>;
 
 /** @param n the request's number, from 1, which replaces `{n}` with `--repeat` */
-function requestOf({ method, path, items = [], data, repeat }: CallOptions, n: number) {
+function requestOf({ method, path, items, data, repeat }: OptionsOf<'call'>, n: number) {
   const numbered = (text: string) => (repeat === undefined ? text : text.replaceAll('{n}', String(n)));
   const { body: fields, headers, query } = parseItems(items.map(numbered));
   if (fields && data !== undefined)
@@ -79,7 +67,12 @@ function requestOf({ method, path, items = [], data, repeat }: CallOptions, n: n
 }
 
 /** Sends a request, and prints the response. @throws UserError if there's none */
-async function send(origin: string, request: Request, options: CallOptions, context: Context): Promise<void> {
+async function send(
+  origin: string,
+  request: Request,
+  options: OptionsOf<'call'>,
+  context: Context,
+): Promise<void> {
   const { method, path } = request;
   const { node, only } = options;
   const began = performance.now();

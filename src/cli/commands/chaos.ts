@@ -6,30 +6,20 @@ import { seededRandom } from '../../stack/wire/random.ts';
 import type { Context } from '../context.ts';
 import { injectFault } from '../faults/inject-fault.ts';
 import { randomFaults } from '../faults/random-faults.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { requireStack } from '../session/session-target.ts';
-
-export interface ChaosOptions {
-  fault: string;
-  args?: string[];
-  seed?: number;
-  for?: string;
-  wipe?: boolean;
-  set?: string[];
-  predict?: boolean;
-  json?: boolean;
-}
 
 /**
  * Breaks something in the running stack, or heals it. With `--for`, the command undoes what it broke, no
  * matter how it ends.
  */
-export async function run(options: ChaosOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'chaos'>, context: Context): Promise<ExitCode> {
   const lasts = options.for ?? (options.fault === 'random' ? '30s' : undefined);
   const lastsMs = lasts === undefined ? undefined : parseDuration(lasts);
   const { stack, target } = await requireStack(context.cwd);
   if (options.predict) {
     const { askAndMeasure } = await import('../faults/ask-and-measure.ts');
-    const { fault, args = [] } = options;
+    const { fault, args } = options;
     await askAndMeasure({ stack, lesson: target.lesson, fault, args, lastsMs }, options, context);
     return ExitCode.ok;
   }
@@ -37,7 +27,7 @@ export async function run(options: ChaosOptions, context: Context): Promise<Exit
     if (options.json) context.print(JSON.stringify({ fault: options.fault, did: text }));
     else context.say(text);
   };
-  const inject = () => injectFault(stack, target.lesson, options.fault, options.args ?? [], options);
+  const inject = () => injectFault(stack, target.lesson, options.fault, options.args, options);
   if (lastsMs === undefined) {
     const { did, tryNow, undo } = await inject();
     say([did, tryNow, undo].filter(Boolean).join(' '));

@@ -3,14 +3,8 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { chatClient } from '../../verify/experiments/chat-client.ts';
 import type { ChatClient } from '../../verify/experiments/prediction.ts';
 import type { Context } from '../context.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { requireStack } from '../session/session-target.ts';
-
-export interface ChatOptions {
-  user: string;
-  room: string;
-  node?: string;
-  json?: boolean;
-}
 
 interface Person {
   userId: string;
@@ -22,7 +16,7 @@ interface Person {
  * to stdout, and everything else to stderr. Stops at Ctrl-C, or once the input has ended and every line has
  * been acknowledged.
  */
-export async function run(options: ChatOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'chat'>, context: Context): Promise<ExitCode> {
   const { target, stack } = await requireStack(context.cwd);
   if (target.lesson.system !== 'chat') {
     throw new UserError('This session has no chat.', {
@@ -106,12 +100,12 @@ function refused(reason: string): UserError {
 
 /** Prints events for a person, or as JSON for a program. */
 class Screen {
-  readonly #options: ChatOptions;
+  readonly #options: OptionsOf<'chat'>;
   readonly #context: Context;
   readonly #lines: Interface;
   #people = new Map<string, Person['status']>();
 
-  constructor(options: ChatOptions, context: Context, lines: Interface) {
+  constructor(options: OptionsOf<'chat'>, context: Context, lines: Interface) {
     this.#options = options;
     this.#context = context;
     this.#lines = lines;

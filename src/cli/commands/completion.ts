@@ -1,8 +1,9 @@
-import type { Command } from 'commander';
+import type { CommandUnknownOpts } from 'commander';
 import { availableSessions, sessionFolder } from '../../course/lessons/sessions.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { CHAOS_USAGE } from '../faults/chaos-usage.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { buildProgram } from '../program/program.ts';
 
 /** The words that can follow a command. */
@@ -17,7 +18,7 @@ const SHELLS: Readonly<Record<string, (completions: readonly Completion[]) => st
 const FAULTS = Object.keys(CHAOS_USAGE);
 
 /** `dsc completion`: prints a shell script, generated from the definitions of the commands. */
-export async function run(options: { shell: string }, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'completion'>, context: Context): Promise<ExitCode> {
   const script = SHELLS[options.shell];
   if (!script) {
     throw new UserError(`There's no completion for ${options.shell}.`, {
@@ -40,14 +41,14 @@ export async function run(options: { shell: string }, context: Context): Promise
   return ExitCode.ok;
 }
 
-function argumentWords(command: Command, sessions: readonly string[]): readonly string[] {
+function argumentWords(command: CommandUnknownOpts, sessions: readonly string[]): readonly string[] {
   const first = command.registeredArguments[0]?.name();
   if (first === 'session') return sessions;
   if (first === 'fault') return FAULTS;
   return first === 'shell' ? Object.keys(SHELLS) : [];
 }
 
-function optionWords(command: Command): string[] {
+function optionWords(command: CommandUnknownOpts): string[] {
   const shown = command.options.filter(({ hidden }) => !hidden);
   return [...shown.map(({ long }) => long ?? ''), '--help'].filter((word) => word !== '');
 }

@@ -10,6 +10,7 @@ import { isInPlace, registeredStacks } from '../../stack/registry.ts';
 import { labeledProjects, removeRemains } from '../../stack/remove-stacks.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { findStack, findTarget, openStack } from '../session/session-target.ts';
 
 interface Finding {
@@ -26,7 +27,7 @@ const ENOUGH_DISK_MB = 2_000;
 /**
  * `dsc doctor`: shows what this machine has and what's missing, and undoes faults that a crash left behind.
  */
-export async function run(options: { json?: boolean }, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'doctor'>, context: Context): Promise<ExitCode> {
   const findings = [
     good('Node', `${process.version} at ${process.execPath}`),
     ...(await docker()),

@@ -10,14 +10,8 @@ import { loadExperiments } from '../../verify/load-checks.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { paragraph } from '../output/paragraph.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { findTarget, requireStack, type SessionTarget } from '../session/session-target.ts';
-
-export interface ExerciseOptions {
-  /** The chapter's number and the exercise's: `6.6`. */
-  number?: string;
-  watch?: boolean;
-  json?: boolean;
-}
 
 /** With --watch, how often to look, ms. */
 const LOOK_AGAIN_MS = 1_000;
@@ -25,7 +19,7 @@ const LOOK_AGAIN_MS = 1_000;
 /**
  * `dsc exercise 6.6`: looks for the exercise's outcome in the cluster. Without a number, lists the exercises.
  */
-export async function run(options: ExerciseOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'exercise'>, context: Context): Promise<ExitCode> {
   const target = await findTarget(context.cwd);
   if (options.number === undefined) {
     await list(target, options, context);
@@ -49,7 +43,7 @@ export async function run(options: ExerciseOptions, context: Context): Promise<E
 
 async function list(
   { workspace, lesson }: SessionTarget,
-  { json }: ExerciseOptions,
+  { json }: OptionsOf<'exercise'>,
   context: Context,
 ): Promise<void> {
   const experiments = await loadExperiments(lesson.number);
@@ -106,7 +100,7 @@ async function findExperiment(typed: string, { lesson }: SessionTarget): Promise
 async function observe(
   experiment: Experiment,
   { workspace }: SessionTarget,
-  { watch, json }: ExerciseOptions,
+  { watch, json }: OptionsOf<'exercise'>,
   context: Context,
 ): Promise<Finding> {
   const { signal } = context;

@@ -7,6 +7,7 @@ import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { findCheck } from '../verify/find-check.ts';
 import { readResults } from '../verify/saved-results.ts';
 
@@ -14,7 +15,7 @@ import { readResults } from '../verify/saved-results.ts';
  * `dsc hint`: gives a nudge, and the second time, says where to look. If the check has just failed, its report has
  * already given the nudge.
  */
-export async function run(options: { check?: string }, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'hint'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const wanted = options.check
     ? { session: (await readProgress(workspace)).session, id: options.check }

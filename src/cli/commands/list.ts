@@ -10,14 +10,10 @@ import { asTyped } from '../output/as-typed.ts';
 import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { renderTable } from '../output/table.ts';
-
-export interface ListOptions {
-  session?: string;
-  json?: boolean;
-}
+import type { OptionsOf } from '../program/program.ts';
 
 /** `dsc list`: the sessions, and how far the learner has gotten; with a session, its chapters and checks. */
-export async function run(options: ListOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'list'>, context: Context): Promise<ExitCode> {
   const entries = await courseEntries(context.cwd);
   if (options.session !== undefined) return showSession(options, entries, context);
   if (options.json) context.print(JSON.stringify({ sessions: entries }, null, 2));
@@ -49,7 +45,7 @@ function chaptersOf({ chapters }: CourseEntry): string {
 }
 
 async function showSession(
-  { session, json }: ListOptions,
+  { session, json }: OptionsOf<'list'>,
   entries: readonly CourseEntry[],
   context: Context,
 ): Promise<ExitCode> {

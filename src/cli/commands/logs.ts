@@ -4,15 +4,11 @@ import type { ChalkInstance } from 'chalk';
 import { ExitCode } from '../../machine/user-error.ts';
 import { parseTrace, traceWords } from '../../stack/trace-line.ts';
 import type { Context } from '../context.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { requireStack } from '../session/session-target.ts';
 
-export interface LogsOptions {
-  node?: string;
-  follow?: boolean;
-}
-
 /** `dsc logs`: shows the nodes' output, with each node's name in front. Trace lines become sentences. */
-export async function run(options: LogsOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'logs'>, context: Context): Promise<ExitCode> {
   const { stack } = await requireStack(context.cwd);
   const nodes = options.node === undefined ? stack.services : [options.node];
   for (const node of nodes) stack.url(node);

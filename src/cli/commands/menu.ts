@@ -8,7 +8,7 @@ import { renderEntries } from './list.ts';
  * `dsc` without a command: a menu in a terminal. Elsewhere, shows what's running, the sessions, and what to
  * type next.
  */
-export async function run(_options: object, context: Context): Promise<ExitCode> {
+export async function run(context: Context): Promise<ExitCode> {
   if (context.isTTY) return (await import('../menu/menu.ts')).showMenu(context);
   const situation = await findSituation(context.cwd);
   if (situation) context.print(...describeSituation(situation, context), '');

@@ -1,16 +1,17 @@
 import { ExitCode } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { courseEntries, courseFinished, nextEntry } from '../menu/course-entries.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { mayReplaceNodes } from '../session/replace-nodes.ts';
 
 /** `dsc next`: starts the next session. */
-export async function run(options: { yes?: boolean }, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'next'>, context: Context): Promise<ExitCode> {
   const entries = await courseEntries(context.cwd);
   const next = nextEntry(entries);
   if (next) {
     if (!options.yes && !(await mayReplaceNodes(next, context))) return ExitCode.ok;
     const { run: start } = await import('./start.ts');
-    return start({ ...options, session: String(next.number) }, context);
+    return start({ session: String(next.number), yes: options.yes, book: true }, context);
   }
   const current = entries.find((entry) => entry.current);
   if (current?.state === 'passed') context.print(...(await courseFinished(context)));

@@ -6,13 +6,14 @@ import { ExitCode } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
 import { renderTable } from '../output/table.ts';
+import type { OptionsOf } from '../program/program.ts';
 
 /** The width of the table without the titles, and the minimum width of the titles. */
 const OTHER_COLUMNS = 62;
 const LEAST_TITLE = 16;
 
 /** `dsc progress`: what was started, verified, and passed, for the learner and for a teacher's tools. */
-export async function run(options: { json?: boolean }, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'progress'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const progress = await readProgress(workspace);
   const lessons = await loadLessons();

@@ -14,15 +14,10 @@ import type { Context } from '../context.ts';
 import { besideMarks, choose } from '../output/choose.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
-
-export interface QuizOptions {
-  chapter?: string;
-  answers?: string;
-  json?: boolean;
-}
+import type { OptionsOf } from '../program/program.ts';
 
 /** `dsc quiz`: asks a chapter's questions, or grades the answers in --answers. */
-export async function run(options: QuizOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'quiz'>, context: Context): Promise<ExitCode> {
   const workspace = await findWorkspace(context.cwd);
   const chapter = await chooseChapter(options.chapter, workspace);
   if (options.answers !== undefined) {
@@ -68,7 +63,7 @@ function lettersOf(text: string, { name, quiz }: Chapter): string[] {
 }
 
 /** Prints just the questions, for output that isn't a terminal. */
-function show(chapter: Chapter, { json }: QuizOptions, context: Context): void {
+function show(chapter: Chapter, { json }: OptionsOf<'quiz'>, context: Context): void {
   if (json) {
     const questions = chapter.quiz.map(({ id, ask, options }) => ({
       id,
@@ -105,7 +100,7 @@ async function finish(
   chapter: Chapter,
   answers: string[],
   workspace: string | undefined,
-  options: QuizOptions,
+  options: OptionsOf<'quiz'>,
   context: Context,
 ): Promise<void> {
   const result = score(chapter, answers);
@@ -118,7 +113,7 @@ function mark(
   chapter: Chapter,
   answers: readonly string[],
   result: Score,
-  { json, answers: given }: QuizOptions,
+  { json, answers: given }: OptionsOf<'quiz'>,
   context: Context,
 ): void {
   if (json) {

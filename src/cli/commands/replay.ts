@@ -18,19 +18,13 @@ import { block, row, section } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { renderTable } from '../output/table.ts';
 import { renderTimeline } from '../output/timeline.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { startFailures } from '../session/start-failures.ts';
 import { MARKS } from '../verify/verdict-text.ts';
 import { ReplayScreen } from '../watch/replay-screen.ts';
 
-export interface ReplayOptions {
-  run?: string;
-  check?: string;
-  list?: boolean;
-  json?: boolean;
-}
-
 /** `dsc replay`: shows a check from a recorded run, step by step in a terminal and all at once elsewhere. */
-export async function run(options: ReplayOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'replay'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   if (options.list) return list(workspace, options, context);
   const { id, events } = await findRun(workspace, options);
@@ -49,7 +43,7 @@ export async function run(options: ReplayOptions, context: Context): Promise<Exi
 /** The named run, or the latest one in which a check didn't pass. */
 async function findRun(
   workspace: string,
-  { run: wanted, check }: ReplayOptions,
+  { run: wanted, check }: OptionsOf<'replay'>,
 ): Promise<{ id: string; events: ClusterEvent[] }> {
   if (wanted === undefined) {
     const newest = await newestFailed(workspace, check);
@@ -90,7 +84,7 @@ function nothingToReplay(id: string, events: readonly ClusterEvent[], check: str
   });
 }
 
-async function list(workspace: string, options: ReplayOptions, context: Context): Promise<ExitCode> {
+async function list(workspace: string, options: OptionsOf<'replay'>, context: Context): Promise<ExitCode> {
   const runs = await listRuns(workspace);
   if (options.json) {
     context.print(JSON.stringify({ runs }));

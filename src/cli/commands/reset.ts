@@ -5,10 +5,11 @@ import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { unbroken } from '../output/paragraph.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
 
 /** `dsc reset`: moves the learner's code for a session to a dated backup, and restores its starter. */
-export async function run(options: { session?: string; yes?: boolean }, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'reset'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const { session, languages } = await readProgress(workspace);
   const number = chooseSession(options.session, session);

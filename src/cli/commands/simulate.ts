@@ -13,19 +13,11 @@ import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { seconds, section } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
+import { commandLine, type OptionsOf } from '../program/program.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
 import { requireCode } from '../verify/plan.ts';
 import { EXIT_CODES } from '../verify/present.ts';
 import { verifySummary } from '../verify/verdict-text.ts';
-
-export interface SimulateOptions {
-  session?: string;
-  seed?: number;
-  seeds?: number;
-  lang?: string;
-  solution?: boolean;
-  json?: boolean;
-}
 
 const SEEDS = 100;
 /** Without a terminal, reports progress after this many runs. */
@@ -35,7 +27,7 @@ const REPORT_EVERY = 250;
  * `dsc simulate`: puts simulated nodes through random operations and faults, which are different for each
  * seed.
  */
-export async function run(options: SimulateOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'simulate'>, context: Context): Promise<ExitCode> {
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
   const find = options.solution ? solutionTarget : findTarget;
   const target = await find(context.cwd, options.session);
@@ -56,7 +48,7 @@ export async function run(options: SimulateOptions, context: Context): Promise<E
 
 async function watched(
   { lesson, languages, code }: SessionTarget,
-  options: SimulateOptions,
+  options: OptionsOf<'simulate'>,
   context: Context,
 ): Promise<Simulation> {
   // With --seed alone, the learner wants a closer look at that run.
@@ -92,7 +84,7 @@ async function watched(
 function report(
   { result, runs }: Simulation,
   lesson: Lesson,
-  { solution, lang }: SimulateOptions,
+  { solution, lang }: OptionsOf<'simulate'>,
   context: Context,
 ): string[] {
   const { paint, width, cwd, stdout } = context;
@@ -104,13 +96,12 @@ function report(
       ...section(`What happened with seed ${result.seed}`, result.results[0]!.facts, context),
     ];
   }
-  const typed = [`dsc simulate ${lesson.number}`, solution && '--solution', lang && `--lang ${lang}`];
   return verifySummary(result, lesson, {
     paint,
     width,
     height: (stdout as NodeJS.WriteStream).rows || Infinity,
     shownPath: (path) => shownPath(cwd, path),
-    command: typed.filter(Boolean).join(' '),
+    command: commandLine('simulate', { session: String(lesson.number), solution, lang }),
     again: `--seed ${result.seed}`,
     own: false,
     whole: true,

@@ -12,19 +12,13 @@ import { renderDifference } from '../output/difference.ts';
 import { printInPages } from '../output/pager.ts';
 import { unbroken } from '../output/paragraph.ts';
 import { shownPath } from '../output/shown-path.ts';
-
-export interface SolutionOptions {
-  session?: string;
-  diff?: boolean;
-  lang?: string;
-  out?: string;
-}
+import type { OptionsOf } from '../program/program.ts';
 
 /**
  * `dsc solution`: writes a session's complete solution to a separate folder. Never touches the learner's
  * files.
  */
-export async function run(options: SolutionOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'solution'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const progress = await readProgress(workspace);
   const lesson = await loadLesson(chooseSession(options.session, progress.session));

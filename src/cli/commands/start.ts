@@ -13,7 +13,6 @@ import {
 } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import type { RuntimeName } from '../../stack/runtime.ts';
 import { createSessionStack } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
@@ -21,6 +20,7 @@ import type { Context } from '../context.ts';
 import { type BookBeside, nextSteps, welcome } from '../menu/welcome.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { chosenRuntime, rememberRuntime } from '../session/chosen-runtime.ts';
 import { linkPython } from '../session/link-python.ts';
 import { removeEarlier } from '../session/replace-nodes.ts';
@@ -29,24 +29,8 @@ import { parseSettings } from '../session/settings.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
 import { ignoredByStart } from '../verify/learners-compose.ts';
 
-export interface StartOptions {
-  session: string;
-  lang?: string;
-  runtime?: RuntimeName;
-  dir?: string;
-  yes?: boolean;
-  fresh?: boolean;
-  /** Run the course's solution on the nodes. The learner's files are still set up. */
-  solution?: boolean;
-  /** Variables of the Compose file: `MODE=ap`. */
-  set?: string[];
-  /** False with --no-book. */
-  book?: boolean;
-  json?: boolean;
-}
-
 /** Sets up the session's files and starts its nodes. Ctrl-C leaves nothing running. */
-export async function run(options: StartOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'start'>, context: Context): Promise<ExitCode> {
   const lesson = await loadLesson(parseSession(options.session));
   const found = await findWorkspace(options.dir ? resolve(context.cwd, options.dir) : context.cwd);
   if (found && !(await mayWriteFiles(found, options.yes, context))) return ExitCode.ok;
@@ -69,7 +53,7 @@ export async function run(options: StartOptions, context: Context): Promise<Exit
 async function startInWorkspace(
   target: SessionTarget,
   before: readonly Language[],
-  options: StartOptions,
+  options: OptionsOf<'start'>,
   context: Context,
   progress: ProgressLine,
 ): Promise<ExitCode> {
@@ -123,7 +107,7 @@ async function startInWorkspace(
         context,
       )),
     );
-  const book = options.book === false ? undefined : await serveBeside(target, progress);
+  const book = options.book ? await serveBeside(target, progress) : undefined;
   progress.stop();
   if (options.json) context.print(JSON.stringify({ ...describe(target, stack), book: book?.url }));
   else context.print(...nextSteps(lesson, here, book, context));
@@ -143,7 +127,7 @@ async function solutionCode({ workspace, lesson }: SessionTarget): Promise<Sessi
   return codeFolders(folder);
 }
 
-async function chooseDirectory(options: StartOptions, context: Context): Promise<string> {
+async function chooseDirectory(options: OptionsOf<'start'>, context: Context): Promise<string> {
   if (options.dir) return resolve(context.cwd, options.dir);
   const empty = (await readdir(context.cwd)).length === 0;
   const proposal = empty ? context.cwd : join(context.cwd, DEFAULT_FOLDER);
@@ -164,7 +148,7 @@ async function chooseDirectory(options: StartOptions, context: Context): Promise
 }
 
 async function chooseLanguages(
-  options: StartOptions,
+  options: OptionsOf<'start'>,
   workspace: string | undefined,
   context: Context,
 ): Promise<Language[]> {

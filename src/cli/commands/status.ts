@@ -4,10 +4,11 @@ import type { NodeState } from '../../stack/runtime.ts';
 import type { NodeStatus } from '../../stack/stack.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { requireStack } from '../session/session-target.ts';
 
 /** `dsc status`: shows the state of each node, and the faults in force. */
-export async function run(options: { json?: boolean }, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'status'>, context: Context): Promise<ExitCode> {
   const { target, stack } = await requireStack(context.cwd);
   const [nodes, faults, wired] = await Promise.all([
     stack.status(),

@@ -9,18 +9,14 @@ import { registeredStacks } from '../../stack/registry.ts';
 import { removeAllStacks, removeRemains } from '../../stack/remove-stacks.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { findContainers, findTarget, openStack } from '../session/session-target.ts';
-
-export interface StopOptions {
-  all?: boolean;
-  json?: boolean;
-}
 
 /**
  * `dsc stop`: removes the running nodes, or with `--all`, everything that dsc left running on this machine.
  * Keeps all files.
  */
-export async function run(options: StopOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'stop'>, context: Context): Promise<ExitCode> {
   const progress = await ProgressLine.create(context, options.json);
   try {
     const stopped = options.all ? await stopAll(progress) : await stopHere(context, progress);

@@ -6,18 +6,15 @@ import { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { Context } from '../context.ts';
 import { injectFault } from '../faults/inject-fault.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { findObserved, requireStack } from '../session/session-target.ts';
 import { renderFrame } from '../watch/frame.ts';
 import { validKeys } from '../watch/node-keys.ts';
 import { PlainLines } from '../watch/plain.ts';
 import { Screen } from '../watch/screen.ts';
 
-export interface WatchOptions {
-  json?: boolean;
-}
-
 /** Shows what happens in the cluster until Ctrl-C: drawn in place in a terminal, and as lines elsewhere. */
-export async function run(options: WatchOptions, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'watch'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const { signal } = context;
   const ended = new AbortController();

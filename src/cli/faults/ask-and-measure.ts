@@ -3,6 +3,7 @@ import type { Context } from '../context.ts';
 import { besideMarks, choose } from '../output/choose.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { type FaultToPredict, predictFault } from './predict-fault.ts';
 
 /**
@@ -11,7 +12,7 @@ import { type FaultToPredict, predictFault } from './predict-fault.ts';
  */
 export async function askAndMeasure(
   fault: FaultToPredict,
-  { json = false }: { json?: boolean },
+  { json }: OptionsOf<'chaos'>,
   context: Context,
 ): Promise<void> {
   const progress = await ProgressLine.create(context, json);

@@ -5,6 +5,7 @@ import { definitionOf, type Fault, isFaultKind, parseFault } from '../../stack/f
 import { FaultArguments } from '../../stack/faults/fault-arguments.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { Stack } from '../../stack/stack.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { parseSettings } from '../session/settings.ts';
 import { CHAOS_USAGE, type ChaosAction } from './chaos-usage.ts';
 import { chooseVictim } from './choose-victim.ts';
@@ -20,12 +21,7 @@ export interface Injected {
   fault?: InjectedFault;
 }
 
-interface RestartOptions {
-  /** Deletes the node's data first. */
-  wipe?: boolean | undefined;
-  /** Variables of the Compose file: `MODE=ap`. */
-  set?: string[] | undefined;
-}
+type RestartOptions = Pick<OptionsOf<'chaos'>, 'wipe' | 'set'>;
 
 type Act = (stack: Stack, args: string[], options: RestartOptions) => Promise<Injected>;
 

@@ -11,6 +11,7 @@ import { asTyped } from '../output/as-typed.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { renderTable } from '../output/table.ts';
 import { runInForeground } from '../program/interruption.ts';
+import { commandLine } from '../program/program.ts';
 import { mayReplaceNodes } from '../session/replace-nodes.ts';
 import { type CourseEntry, courseEntries, courseFinished, entryAfter } from './course-entries.ts';
 import { describeSituation, findSituation, type Situation } from './situation.ts';
@@ -65,11 +66,15 @@ async function choicesFor(
   context: Context,
 ): Promise<Choice[]> {
   const choices: Choice[] = [
-    { name: 'Verify', does: 'find out which promises your code keeps', command: 'dsc verify' },
-    { name: 'Watch', does: 'verify again after every save', command: 'dsc verify --watch' },
+    { name: 'Verify', does: 'find out which promises your code keeps', command: commandLine('verify') },
+    { name: 'Watch', does: 'verify again after every save', command: commandLine('verify', { watch: true }) },
   ];
   if (verdicts.includes('fail')) {
-    choices.push({ name: 'Hint', does: 'help with the first check that failed', command: 'dsc hint' });
+    choices.push({
+      name: 'Hint',
+      does: 'help with the first check that failed',
+      command: commandLine('hint'),
+    });
   }
   choices.push(
     await chapterChoice('Read', 'book', current, context),
@@ -77,19 +82,33 @@ async function choicesFor(
   );
   if (nodes) {
     const act = () => pick('Break what?', faultChoices(lesson), 'Back', context);
-    choices.push({ name: 'Break something', does: 'and see what your nodes do', command: 'dsc chaos', act });
+    choices.push({
+      name: 'Break something',
+      does: 'and see what your nodes do',
+      command: commandLine('chaos'),
+      act,
+    });
   } else {
-    const command = `dsc start session-${lesson.number}`;
+    const command = startCommand(lesson.number);
     choices.push({ name: 'Start the nodes', does: `for session ${lesson.number}`, command });
   }
   const next = entryAfter(entries, lesson.number);
   if (next) {
     const act = () => startSession(next, context);
-    choices.push({ name: 'Next', does: `session ${next.number}: ${next.title}`, command: 'dsc next', act });
+    choices.push({
+      name: 'Next',
+      does: `session ${next.number}: ${next.title}`,
+      command: commandLine('next'),
+      act,
+    });
   }
-  if (nodes) choices.push({ name: 'Stop', does: 'the nodes, and keep your files', command: 'dsc stop' });
+  if (nodes)
+    choices.push({ name: 'Stop', does: 'the nodes, and keep your files', command: commandLine('stop') });
   const act = () => pickSession(entries, 'Back', context);
-  return [...choices, { name: 'Other sessions', does: 'and your progress', command: 'dsc list', act }];
+  return [
+    ...choices,
+    { name: 'Other sessions', does: 'and your progress', command: commandLine('list'), act },
+  ];
 }
 
 /** Opens the session's chapter, or a menu if it has several. */
@@ -102,22 +121,26 @@ async function chapterChoice(
   const choices = (await chapterPages(chapters)).map(({ number, title }) => ({
     name: `Chapter ${number}`,
     does: title,
-    command: `dsc ${command} ${number}`,
+    command: commandLine(command, { chapter: String(number) }),
   }));
   const [only, ...others] = choices;
   if (only && others.length === 0) return { ...only, name, does: `chapter ${chapters[0]}, ${only.does}` };
   return {
     name,
     does: `chapters ${new Intl.ListFormat('en').format(chapters.map(String))}`,
-    command: `dsc ${command}`,
+    command: commandLine(command),
     act: () => pick('Which chapter?', choices, 'Back', context),
   };
 }
 
 function faultChoices({ tryNext, withoutLeader }: Lesson): Choice[] {
   return [
-    { name: 'Live view', does: 'see your nodes; keys kill, pause, and cut them off', command: 'dsc watch' },
-    { name: 'Exercises', does: 'what the book asks you to break', command: 'dsc exercise' },
+    {
+      name: 'Live view',
+      does: 'see your nodes; keys kill, pause, and cut them off',
+      command: commandLine('watch'),
+    },
+    { name: 'Exercises', does: 'what the book asks you to break', command: commandLine('exercise') },
     ...tryNext.map(({ command, watch }) => ({
       name: command.replace(/^dsc (chaos )?/, ''),
       does: '',
@@ -125,9 +148,15 @@ function faultChoices({ tryNext, withoutLeader }: Lesson): Choice[] {
       watch,
     })),
     ...(withoutLeader
-      ? [{ name: 'kill-leader', does: 'kill the node that matters most', command: 'dsc chaos kill-leader' }]
+      ? [
+          {
+            name: 'kill-leader',
+            does: 'kill the node that matters most',
+            command: commandLine('chaos', { fault: 'kill-leader' }),
+          },
+        ]
       : []),
-    { name: 'heal', does: 'undo everything except kills', command: 'dsc chaos heal' },
+    { name: 'heal', does: 'undo everything except kills', command: commandLine('chaos', { fault: 'heal' }) },
   ];
 }
 
@@ -140,7 +169,7 @@ async function pickSession(
   const choices = entries.map((entry, index) => ({
     name: rows[index]!,
     does: '',
-    command: `dsc start session-${entry.number}`,
+    command: startCommand(entry.number),
     act: () => startSession(entry, context),
   }));
   const current = entries.find((entry) => entry.current);
@@ -148,8 +177,12 @@ async function pickSession(
   return pick('Which session?', choices, leave, context, rows[entries.indexOf(next ?? entries[0]!)]);
 }
 
+function startCommand(session: number): string {
+  return commandLine('start', { session: `session-${session}` });
+}
+
 async function startSession(entry: CourseEntry, context: Context): Promise<void> {
-  if (await mayReplaceNodes(entry, context)) await runCommand(`dsc start session-${entry.number}`, context);
+  if (await mayReplaceNodes(entry, context)) await runCommand(startCommand(entry.number), context);
 }
 
 /**

@@ -1,32 +1,15 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
-import { CHAOS_USAGE } from '../faults/chaos-usage.ts';
+import type { CommandName } from '../../observe/model/with-npx.ts';
 import { asTyped } from '../output/as-typed.ts';
-import { helpItems, helpWidth, WRAPPED_HELP } from './help.ts';
+import { AFTER_COMMANDS, faultHelp, helpWidth, itemHelp, WRAPPED_HELP } from './help.ts';
 
-/** Called for the command that was typed: its name, and its arguments and options by name. */
-export type Dispatch = (command: string, options: Record<string, unknown>) => Promise<void>;
+/** A command's arguments and options by name, as this file declares them. */
+export type OptionsOf<Name extends CommandName> = MayBeUndefined<
+  Omit<Extract<Declared, { command: Name }>, 'command'>
+>;
 
-const EXIT_CODES = `
-Exit codes:
-  0  success
-  1  checks failed
-  2  usage error
-  3  the machine's fault: Docker, ports, disk
-  4  a bug in dsc
-  5  inconclusive: run it again
-130  interrupted
-
-Type "dsc" for a menu, or start with:
-  dsc start session-1`;
-
-const REQUEST_ITEMS = [
-  ['to=node2', 'a field of the JSON body, with a string'],
-  ['count:=3', 'a field with a number, true, null, or other JSON'],
-  ['data.n:=1', 'a field inside another'],
-  ['nodes.0=node1', 'an element of a list'],
-  ['limit==5', 'a parameter of the query'],
-  ['X-Client-Id:ann', 'a header'],
-] as const;
+/** Called for the command that was typed. */
+export type Dispatch = <Name extends CommandName>(command: Name, options: OptionsOf<Name>) => Promise<void>;
 
 /** Defines the command line. The commands' own code is imported only when they run. */
 export function buildProgram(dispatch: Dispatch): Command {
@@ -39,10 +22,9 @@ export function buildProgram(dispatch: Dispatch): Command {
     .exitOverride()
     .showSuggestionAfterError(true)
     .configureOutput({ outputError: () => {}, getOutHelpWidth: helpWidth })
-    .configureHelp({ ...WRAPPED_HELP, subcommandTerm: termOf })
-    .addHelpText('after', asTyped(EXIT_CODES));
-  const add = (usage: string, description: string, example: string) =>
-    define(program, dispatch, usage, description, example);
+    .configureHelp(WRAPPED_HELP)
+    .addHelpText('after', asTyped(AFTER_COMMANDS));
+  const add = adderFor(program, dispatch);
   program.commandsGroup('The course:');
   addCourseCommands(add);
   program.commandsGroup('Your nodes:');
@@ -53,174 +35,222 @@ export function buildProgram(dispatch: Dispatch): Command {
   return program;
 }
 
-/** A command with its arguments. Its own help shows options and aliases. */
-function termOf(command: Command): string {
-  return `${command.name()} ${command.usage().replace('[options]', '')}`.replace(/ +/g, ' ').trim();
+function addCourseCommands(add: Add) {
+  return [
+    add('list [session]', "your progress, or one session's checks", 'dsc list 3').option(
+      '--json',
+      'print JSON',
+    ),
+    add('start <session>', "set up a session's files and start its nodes", 'dsc start session-1 --lang py')
+      .addOption(languageOption())
+      .addOption(runtimeOption())
+      .option('--dir <folder>', 'your course folder, or where to create it (default: ./dsc-course)')
+      .option('--yes', 'skip all questions')
+      .option('--fresh', 'move your code for this system to a backup and start over')
+      .option('--solution', "run our solution, to try things before you've written your code")
+      .addOption(settingOption('change a setting of the nodes, such as MODE=ap'))
+      .option('--no-book', "don't serve the book beside your nodes")
+      .option('--json', 'print JSON'),
+    add('next', 'start the next session', 'dsc next').option('--yes', 'skip all questions'),
+    add('verify [session] [check...]', 'check your nodes while faults hit them', 'dsc verify --watch')
+      .aliases(['test', 'run', 'check'])
+      .addOption(new Option('--watch', 'verify again after every save').conflicts(['solution', 'repeat']))
+      .option('--only <check...>', 'run only these checks; commas work too')
+      .option('--all', 'continue after a check that fails')
+      .option('--json', 'print JSON')
+      .addOption(new Option('--reporter <format>', 'a report for other tools').choices(['junit']))
+      .option('--output <file>', 'where to write the report (default: stdout)')
+      .option('--solution', "verify the course's solution instead of your code")
+      .addOption(languageOption())
+      .addOption(runtimeOption())
+      .addOption(new Option('--simulated', 'only in virtual time').conflicts('live'))
+      .option('--live', 'only on live nodes')
+      .option('--seed <n>', 'repeat the random choices of an earlier run', wholeNumber)
+      .option('--seeds <n>', 'try this many seeds in virtual time', wholeNumber)
+      .option('--repeat <n>', 'run this many times and print the pass rate', wholeNumber),
+    add('hint [check]', 'where to look after a failure', 'dsc hint'),
+    add('book [chapter]', 'read the book in the browser, or here', 'dsc book 1 --terminal')
+      .option('--terminal', 'read it here')
+      .option('--with-solution', 'in the terminal, also show the code that you write')
+      .addOption(languageOption())
+      .option('--build', 'build it from source (in a checkout)')
+      .option('--port <n>', 'where to serve it (default: the same as last time)', portNumber)
+      .option('--no-open', 'only print the address')
+      .addOption(new Option('--until-stop', 'end with dsc stop').hideHelp()),
+    add('quiz [chapter]', "a chapter's questions, with answers explained", 'dsc quiz 1')
+      .option('--answers <letters>', 'grade these answers, one letter per question')
+      .option('--json', 'print JSON'),
+    add('exercise [number]', 'check an exercise where you break something', 'dsc exercise 6.6')
+      .option('--watch', "keep looking until it's done")
+      .option('--json', 'print JSON'),
+    add('solution [session]', 'write the complete solution to a folder', 'dsc solution --diff')
+      .option('--diff', 'show how it differs from your files')
+      .addOption(languageOption())
+      .option('--out <folder>', 'where to write it (default: .dsc/solution)'),
+    add('reset [session]', 'back up your code and start a session over', 'dsc reset session-1').option(
+      '--yes',
+      'skip all questions',
+    ),
+    add('progress', 'what you started, verified, and passed', 'dsc progress --json')
+      .alias('report')
+      .option('--json', 'print JSON'),
+  ] as const;
 }
 
-type Add = (usage: string, description: string, example: string) => Command;
-
-function addCourseCommands(add: Add): void {
-  add('list [session]', "your progress, or one session's checks", 'dsc list 3').option(
-    '--json',
-    'print JSON',
-  );
-  add('start <session>', "set up a session's files and start its nodes", 'dsc start session-1 --lang py')
-    .addOption(languageOption())
-    .addOption(runtimeOption())
-    .option('--dir <folder>', 'your course folder, or where to create it (default: ./dsc-course)')
-    .option('--yes', 'skip all questions')
-    .option('--fresh', 'move your code for this system to a backup and start over')
-    .option('--solution', "run our solution, to try things before you've written your code")
-    .addOption(settingOption('change a setting of the nodes, such as MODE=ap'))
-    .option('--no-book', "don't serve the book beside your nodes")
-    .option('--json', 'print JSON');
-  add('next', 'start the next session', 'dsc next').option('--yes', 'skip all questions');
-  add('verify [session] [check...]', 'check your nodes while faults hit them', 'dsc verify --watch')
-    .aliases(['test', 'run', 'check'])
-    .addOption(new Option('--watch', 'verify again after every save').conflicts(['solution', 'repeat']))
-    .option('--only <check...>', 'run only these checks; commas work too')
-    .option('--all', 'continue after a check that fails')
-    .option('--json', 'print JSON')
-    .addOption(new Option('--reporter <format>', 'a report for other tools').choices(['junit']))
-    .option('--output <file>', 'where to write the report (default: stdout)')
-    .option('--solution', "verify the course's solution instead of your code")
-    .addOption(languageOption())
-    .addOption(runtimeOption())
-    .addOption(new Option('--simulated', 'only in virtual time').conflicts('live'))
-    .option('--live', 'only on live nodes')
-    .option('--seed <n>', 'repeat the random choices of an earlier run', wholeNumber)
-    .option('--seeds <n>', 'try this many seeds in virtual time', wholeNumber)
-    .option('--repeat <n>', 'run this many times and print the pass rate', wholeNumber);
-  add('hint [check]', 'where to look after a failure', 'dsc hint');
-  add('book [chapter]', 'read the book in the browser, or here', 'dsc book 1 --terminal')
-    .option('--terminal', 'read it here')
-    .option('--with-solution', 'in the terminal, also show the code that you write')
-    .addOption(languageOption())
-    .option('--build', 'build it from source (in a checkout)')
-    .option('--port <n>', 'where to serve it (default: the same as last time)', portNumber)
-    .option('--no-open', 'only print the address')
-    .addOption(new Option('--until-stop', 'end with dsc stop').hideHelp());
-  add('quiz [chapter]', "a chapter's questions, with answers explained", 'dsc quiz 1')
-    .option('--answers <letters>', 'grade these answers, one letter per question')
-    .option('--json', 'print JSON');
-  add('exercise [number]', 'check an exercise where you break something', 'dsc exercise 6.6')
-    .option('--watch', "keep looking until it's done")
-    .option('--json', 'print JSON');
-  add('solution [session]', 'write the complete solution to a folder', 'dsc solution --diff')
-    .option('--diff', 'show how it differs from your files')
-    .addOption(languageOption())
-    .option('--out <folder>', 'where to write it (default: .dsc/solution)');
-  add('reset [session]', 'back up your code and start a session over', 'dsc reset session-1').option(
-    '--yes',
-    'skip all questions',
-  );
-  add('progress', 'what you started, verified, and passed', 'dsc progress --json')
-    .alias('report')
-    .option('--json', 'print JSON');
-}
-
-function addClusterCommands(add: Add): void {
-  add('status', 'which nodes are running, and what they report', 'dsc status').option('--json', 'print JSON');
-  add('watch', 'see your cluster live, and break it with a key', 'dsc watch').option(
-    '--json',
-    'print a line of JSON per event',
-  );
-  add('logs [node]', 'what the nodes print', 'dsc logs node1 -f').option(
-    '-f, --follow',
-    'continue until Ctrl-C',
-  );
-  add(
-    'call <node> <method> <path> [items...]',
-    'send a request to a node',
-    'dsc call node1 POST /send to=node2 type=add data.n:=1',
-  )
-    .addHelpText('after', ({ command }) => `\nItems:\n${helpItems(command, REQUEST_ITEMS)}`)
-    .option('-d, --data <body>', 'send exactly this body')
-    .option('--only <field...>', 'show only these fields of the response')
-    .option('--repeat <n>', 'send it n times; "{n}" in it becomes 1, 2, 3, ...', wholeNumber)
-    .option('--every <time>', 'with --repeat: at this pace, without waiting for responses')
-    .option('--json', 'print JSON');
-  add('chat', 'talk in one of your chat rooms', 'dsc chat --user alice --room general --node chat2')
-    .requiredOption('--user <name>', 'who you are')
-    .requiredOption('--room <name>', 'the room to join')
-    .option('--node <server>', 'the server to connect to (default: the first one)')
-    .option('--json', 'print JSON');
-  add('chaos <fault> [args...]', 'break something, or heal it', 'dsc chaos kill node2')
-    .addHelpText('after', faultHelp)
-    .option('--seed <n>', 'repeat the random choices of an earlier run', wholeNumber)
-    .option('--for <time>', 'undo it after this time: 5s, 500ms')
-    .addOption(
-      new Option('--predict', 'say what will happen, and see if it does').conflicts(['seed', 'wipe']),
+function addClusterCommands(add: Add) {
+  return [
+    add('status', 'which nodes are running, and what they report', 'dsc status').option(
+      '--json',
+      'print JSON',
+    ),
+    add('watch', 'see your cluster live, and break it with a key', 'dsc watch').option(
+      '--json',
+      'print a line of JSON per event',
+    ),
+    add('logs [node]', 'what the nodes print', 'dsc logs node1 -f').option(
+      '-f, --follow',
+      'continue until Ctrl-C',
+    ),
+    add(
+      'call <node> <method> <path> [items...]',
+      'send a request to a node',
+      'dsc call node1 POST /send to=node2 type=add data.n:=1',
     )
-    .option('--wipe', "with restart: delete the node's data first")
-    .addOption(settingOption('with restart: change a setting, such as MODE=ap').conflicts('predict'))
-    .option('--json', 'print JSON');
-  add('replay [run]', 'go through a failed check again, step by step', 'dsc replay')
-    .option('--check <id>', 'this check (default: the first that failed)')
-    .option('--list', 'list the recorded runs')
-    .option('--json', 'print JSON');
-  add('stop', 'stop the nodes', 'dsc stop')
-    .option('--all', 'your nodes in every course folder on this machine')
-    .option('--json', 'print JSON');
+      .addHelpText('after', itemHelp)
+      .option('-d, --data <body>', 'send exactly this body')
+      .option('--only <field...>', 'show only these fields of the response')
+      .option('--repeat <n>', 'send it n times; "{n}" in it becomes 1, 2, 3, ...', wholeNumber)
+      .option('--every <time>', 'with --repeat: at this pace, without waiting for responses')
+      .option('--json', 'print JSON'),
+    add('chat', 'talk in one of your chat rooms', 'dsc chat --user alice --room general --node chat2')
+      .requiredOption('--user <name>', 'who you are')
+      .requiredOption('--room <name>', 'the room to join')
+      .option('--node <server>', 'the server to connect to (default: the first one)')
+      .option('--json', 'print JSON'),
+    add('chaos <fault> [args...]', 'break something, or heal it', 'dsc chaos kill node2')
+      .addHelpText('after', faultHelp)
+      .option('--seed <n>', 'repeat the random choices of an earlier run', wholeNumber)
+      .option('--for <time>', 'undo it after this time: 5s, 500ms')
+      .addOption(
+        new Option('--predict', 'say what will happen, and see if it does').conflicts(['seed', 'wipe']),
+      )
+      .option('--wipe', "with restart: delete the node's data first")
+      .addOption(settingOption('with restart: change a setting, such as MODE=ap').conflicts('predict'))
+      .option('--json', 'print JSON'),
+    add('replay [run]', 'go through a failed check again, step by step', 'dsc replay')
+      .option('--check <id>', 'this check (default: the first that failed)')
+      .option('--list', 'list the recorded runs')
+      .option('--json', 'print JSON'),
+    add('stop', 'stop the nodes', 'dsc stop')
+      .option('--all', 'your nodes in every course folder on this machine')
+      .option('--json', 'print JSON'),
+  ] as const;
 }
 
-function faultHelp({ command }: { command: Command }): string {
-  const faults = Object.entries(CHAOS_USAGE);
-  const items = faults.map(([name, { args, does }]) => [`${name} ${args}`, does] as const);
-  return `\nFaults:\n${helpItems(command, items)}`;
+function addOtherCommands(add: Add) {
+  return [
+    add(
+      'simulate [session]',
+      'give your nodes a hundred bad days, in virtual time',
+      'dsc simulate 2 --seeds 1000',
+    )
+      .option('--seeds <n>', 'how many bad days (default: 100)', wholeNumber)
+      .option('--seed <n>', 'the first seed; without --seeds, only this one', wholeNumber)
+      .addOption(languageOption())
+      .option('--solution', "simulate the course's solution instead of your code")
+      .option('--json', 'print JSON'),
+    add('doctor', 'check this machine, and clean up after a crash', 'dsc doctor').option(
+      '--json',
+      'print JSON',
+    ),
+    add(
+      'completion <shell>',
+      'a script that completes commands: bash, zsh, fish',
+      'dsc completion bash >> ~/.bashrc',
+    ),
+  ] as const;
 }
 
-function addOtherCommands(add: Add): void {
-  add(
-    'simulate [session]',
-    'give your nodes a hundred bad days, in virtual time',
-    'dsc simulate 2 --seeds 1000',
-  )
-    .option('--seeds <n>', 'how many bad days (default: 100)', wholeNumber)
-    .option('--seed <n>', 'the first seed; without --seeds, only this one', wholeNumber)
-    .addOption(languageOption())
-    .option('--solution', "simulate the course's solution instead of your code")
-    .option('--json', 'print JSON');
-  add('doctor', 'check this machine, and clean up after a crash', 'dsc doctor').option(
-    '--json',
-    'print JSON',
-  );
-  add(
-    'completion <shell>',
-    'a script that completes commands: bash, zsh, fish',
-    'dsc completion bash >> ~/.bashrc',
-  );
+/**
+ * The words after `dsc` that run a command with these arguments and options, for one command that starts another.
+ * Options keep their order.
+ */
+export function commandWords<Name extends CommandName>(
+  name: Name,
+  options: Partial<OptionsOf<Name>> = {},
+): string[] {
+  const command = buildProgram(async () => {}).commands.find((each) => each.name() === name)!;
+  const given = new Map(Object.entries(options).filter(([, value]) => value !== undefined && value !== ''));
+  const args = command.registeredArguments.flatMap((argument) => given.get(argument.name()) ?? []);
+  const flags = [...given].flatMap(([key, value]) => {
+    const option = command.options.find((each) => each.attributeName() === key);
+    if (!option) return [];
+    if (typeof value === 'boolean') return value === option.negate ? [] : [option.long];
+    return [value].flat().flatMap((each) => [option.long, each]);
+  });
+  return [name, ...args, ...flags].map(String);
 }
 
-/** Defines a command. It gets its arguments by name, like its options. */
-function define(
-  program: Command,
-  dispatch: Dispatch,
-  usage: string,
+/** The same as a line to show: `dsc verify 3 --lang py`. */
+export function commandLine<Name extends CommandName>(
+  name: Name,
+  options?: Partial<OptionsOf<Name>>,
+): string {
+  return ['dsc', ...commandWords(name, options)].join(' ');
+}
+
+/** For each command, its name in `command`, and what commander infers from the calls that declare its options. */
+type Declared = ReturnType<
+  ReturnType<typeof addCourseCommands | typeof addClusterCommands | typeof addOtherCommands>[number]['opts']
+>;
+
+/** Lets a caller pass on an option that might be missing. */
+type MayBeUndefined<Options> = {
+  [Key in keyof Options]: undefined extends Options[Key] ? Options[Key] | undefined : Options[Key];
+};
+
+/** What the words of `logs [node]` declare: `{ command: 'logs'; node?: string }`. */
+type WordsOf<Usage extends string> = Usage extends `${infer First} ${infer Rest}`
+  ? WordsOf<First> & WordsOf<Rest>
+  : Usage extends `[${infer Name}...]`
+    ? Record<Name, string[]>
+    : Usage extends `[${infer Name}]`
+      ? Partial<Record<Name, string>>
+      : Usage extends `<${infer Name}>`
+        ? Record<Name, string>
+        : { command: Usage };
+
+type Add = <Usage extends CommandName | `${CommandName} ${string}`>(
+  usage: Usage,
   description: string,
   example: string,
-): Command {
-  const command = program.command(usage).description(description);
-  return command.addHelpText('after', `\nExample:\n  ${asTyped(example)}`).action(async () => {
-    const options: Record<string, unknown> = { ...command.opts() };
-    for (const [index, argument] of command.registeredArguments.entries()) {
-      const value: unknown = command.processedArgs[index];
-      if (value !== undefined) options[argument.name()] = value;
-    }
-    await dispatch(command.name(), options);
-  });
+) => Command<[], WordsOf<Usage>>;
+
+/** The commands that it adds get their arguments by name, like their options. */
+function adderFor(program: Command, dispatch: Dispatch): Add {
+  return <Usage extends string>(usage: Usage, description: string, example: string) => {
+    const command = program.command(usage as string).description(description);
+    command.addHelpText('after', `\nExample:\n  ${asTyped(example)}`).action(async () => {
+      const options: Record<string, unknown> = { ...command.opts() };
+      for (const [index, argument] of command.registeredArguments.entries()) {
+        const value: unknown = (command.processedArgs as unknown[])[index];
+        if (value !== undefined) options[argument.name()] = value;
+      }
+      await dispatch(command.name() as CommandName, options as OptionsOf<CommandName>);
+    });
+    return command as Command<[], WordsOf<Usage>>;
+  };
 }
 
-function languageOption(): Option {
+function languageOption() {
   return new Option('--lang <languages>', 'ts, py, mixed, or one per node: ts,ts,py');
 }
 
-function runtimeOption(): Option {
+function runtimeOption() {
   return new Option('--runtime <name>', 'containers, or local processes').choices(['docker', 'process']);
 }
 
-function settingOption(description: string): Option {
+function settingOption(description: string) {
   const option = new Option('--set <NAME=value>', `${description}; can be repeated`);
   return option.argParser((setting, earlier: string[] = []) => [...earlier, setting]);
 }

@@ -5,6 +5,7 @@ import { findServer, type ServedBook } from '../../book/server/served-book.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { until } from '../../machine/wait.ts';
+import { commandWords } from '../program/program.ts';
 
 /** How long to wait for the server, ms. */
 const READY_WITHIN_MS = 15_000;
@@ -20,7 +21,7 @@ export async function serveInBackground(workspace: string): Promise<ServedBook> 
   await mkdir(stateFolder(workspace), { recursive: true });
   const log = join(stateFolder(workspace), 'book.log');
   const output = await open(log, 'w');
-  const args = [packagePath('bin', 'dsc.js'), 'book', '--no-open', '--until-stop'];
+  const args = [packagePath('bin', 'dsc.js'), ...commandWords('book', { open: false, untilStop: true })];
   const stdio = ['ignore', 'ignore', output.fd] as const;
   const child = spawn(process.execPath, args, { cwd: workspace, detached: true, stdio: [...stdio] });
   child.on('error', () => {});

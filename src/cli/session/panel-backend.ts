@@ -18,6 +18,7 @@ import { prepareCluster } from '../../verify/pool/prepare.ts';
 import type { LearnersCode, PanelAction, PanelBackend, RecordedCheck } from '../../web/panel/backend.ts';
 import { injectFault } from '../faults/inject-fault.ts';
 import { predictFault } from '../faults/predict-fault.ts';
+import { commandWords } from '../program/program.ts';
 import { findObserved, findTarget, requireStack } from './session-target.ts';
 
 /** How long to keep observing after the last page disconnects, ms. Opening another page takes a moment. */
@@ -166,7 +167,7 @@ export class WorkspaceBackend implements PanelBackend {
         fix: "Wait until it's done.",
       });
     }
-    const command = [packagePath('bin', 'dsc.js'), 'verify'];
+    const command = [packagePath('bin', 'dsc.js'), ...commandWords('verify')];
     const env = stoppable({ ...process.env, NO_COLOR: '1' });
     const verify = spawn(process.execPath, command, {
       cwd: this.#workspace,

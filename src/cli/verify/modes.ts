@@ -8,10 +8,11 @@ import type { VerifyResult } from '../../verify/verdict.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
+import { commandLine, type OptionsOf } from '../program/program.ts';
 import { openStack, type SessionTarget } from '../session/session-target.ts';
 import type { CheckedNodes } from './checked-nodes.ts';
 import { Edits } from './edits.ts';
-import { type Plan, planVerify, type VerifyOptions } from './plan.ts';
+import { type Plan, planVerify } from './plan.ts';
 import { EXIT_CODES, prepareReport } from './present.ts';
 import { type Threads, verifyOnce } from './two-acts.ts';
 
@@ -26,7 +27,7 @@ const WAIT_FOR_OTHERS_MS = 120_000;
  * @param workers undefined to use only live nodes
  */
 export async function verifyInMode(
-  options: VerifyOptions,
+  options: OptionsOf<'verify'>,
   context: Context,
   workers: Workers | undefined,
 ): Promise<ExitCode> {
@@ -68,7 +69,7 @@ async function repeat(
   );
   context.stderr.write(`${runs - notPassed.length} of ${runs} runs passed.\n`);
   for (const { verdict, seed } of notPassed) {
-    const again = `dsc verify ${plan.target.lesson.number} --seed ${seed}`;
+    const again = commandLine('verify', { session: String(plan.target.lesson.number), seed });
     context.stderr.write(`${paragraph(`  ${verdict}: `, again, context.widthOfErrors)}\n`);
   }
   return worst;
@@ -80,7 +81,7 @@ async function repeat(
  */
 async function watch(
   target: SessionTarget,
-  options: VerifyOptions,
+  options: OptionsOf<'verify'>,
   context: Context,
   threads: Threads | undefined,
 ): Promise<ExitCode> {

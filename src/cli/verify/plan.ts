@@ -11,34 +11,9 @@ import { canBeLive, type Wanted } from '../../verify/decide.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { isCalled, loadFunctions } from '../../verify/functions/load-functions.ts';
 import { loadChecks } from '../../verify/load-checks.ts';
+import { commandLine, type OptionsOf } from '../program/program.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
 import { findCheck, unknownCheck } from './find-check.ts';
-
-/** What was typed after `dsc verify`. */
-export interface VerifyOptions {
-  /** A session, a check, or a function. By default, the current session. */
-  session?: string;
-  /** The names of checks and functions. Each string can have several, separated by commas. */
-  check?: string[];
-  only?: string[];
-  lang?: string;
-  runtime?: RuntimeName;
-  /** Only in virtual time. */
-  simulated?: boolean;
-  /** Only on live nodes. */
-  live?: boolean;
-  /** Checks the course's solution instead of the learner's code. */
-  solution?: boolean;
-  watch?: boolean;
-  all?: boolean;
-  seed?: number;
-  /** How many seeds to try in virtual time, starting with `seed`. Default: 1. */
-  seeds?: number;
-  repeat?: number;
-  json?: boolean;
-  reporter?: 'junit';
-  output?: string;
-}
 
 /** What the options of a `dsc verify` mean in this workspace. */
 export interface Plan extends Wanted {
@@ -69,11 +44,11 @@ export interface Plan extends Wanted {
 
 /**
  * Finds the session, the functions, and the checks. The name of a check or function is enough to find its
- * session.
+ * session, so it can come first. Each word can have several names, separated by commas.
  * @throws UserError if there's no such session or check, or its code is missing
  */
-export async function planVerify(options: VerifyOptions, cwd: string): Promise<Plan> {
-  const { session: first, check = [], only = [] } = options;
+export async function planVerify(options: OptionsOf<'verify'>, cwd: string): Promise<Plan> {
+  const { session: first, check, only = [] } = options;
   const named = first !== undefined && sessionNumber(first) !== undefined;
   const ids = [...(first === undefined || named ? [] : [first]), ...check, ...only]
     .flatMap((text) => text.split(','))
@@ -99,7 +74,7 @@ export async function planVerify(options: VerifyOptions, cwd: string): Promise<P
   const checks = allChecks.filter(({ id }) => whole || ids.includes(id));
   const functions = allFunctions.filter((each) => whole || ids.some((name) => isCalled(each, name)));
   if (options.live && !checks.some(canBeLive)) throw needsVirtualTime(ids[0]!);
-  const { solution, runtime, output } = options;
+  const { solution, lang, runtime, output } = options;
   return {
     target,
     solution: solution === true,
@@ -113,13 +88,8 @@ export async function planVerify(options: VerifyOptions, cwd: string): Promise<P
     runtime,
     json: options.json === true,
     junit: options.reporter && (output ? { file: resolve(cwd, output) } : 'stdout'),
-    command: spellCommand(number, options),
+    command: commandLine('verify', { session: String(number), solution, lang, runtime }),
   };
-}
-
-function spellCommand(session: number, { solution, lang, runtime }: VerifyOptions): string {
-  const options = [solution && '--solution', lang && `--lang ${lang}`, runtime && `--runtime ${runtime}`];
-  return [`dsc verify ${session}`, ...options].filter(Boolean).join(' ');
 }
 
 function needsVirtualTime(check: string): UserError {

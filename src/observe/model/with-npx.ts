@@ -1,22 +1,37 @@
+/**
+ * dsc's commands. They're named here because the book and the panel need them, too. The compiler makes sure that the
+ * CLI declares and runs exactly these.
+ */
+const COMMANDS = [
+  'book',
+  'call',
+  'chaos',
+  'chat',
+  'completion',
+  'doctor',
+  'exercise',
+  'hint',
+  'list',
+  'logs',
+  'next',
+  'progress',
+  'quiz',
+  'replay',
+  'reset',
+  'simulate',
+  'solution',
+  'start',
+  'status',
+  'stop',
+  'verify',
+  'watch',
+] as const;
+
+export type CommandName = (typeof COMMANDS)[number];
+
 /** Matches commands, such as "dsc verify", but not prose, such as "dsc couldn't tell". */
 const SUGGESTION = new RegExp(
-  String.raw`(?<=^|[\s"'(\`]|\x1b\[\d+m)(?<!npx\s)dsc(?="|\s(?:--help|${[
-    ...['book', 'call', 'chaos', 'chat', 'completion', 'doctor', 'exercise', 'help', 'hint', 'list', 'logs'],
-    ...[
-      'next',
-      'progress',
-      'quiz',
-      'replay',
-      'reset',
-      'simulate',
-      'solution',
-      'start',
-      'status',
-      'stop',
-      'verify',
-    ],
-    'watch',
-  ].join('|')})(?![\w-]))`,
+  String.raw`(?<=^|[\s"'(\`]|\x1b\[\d+m)(?<!npx\s)dsc(?="|\s(?:--help|help|${COMMANDS.join('|')})(?![\w-]))`,
   'gm',
 );
 
