@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { commandsOn, findInCode, learnersPages, problemOf } from '../../scripts/check-commands.ts';
-import { parseItems } from '../../src/cli/call/request-items.ts';
 import { buildProgram, type OptionsOf } from '../../src/cli/program/program.ts';
+import { parseItems } from '../../src/cli/program/request-items.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 test.each([

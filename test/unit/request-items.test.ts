@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseItems } from '../../src/cli/call/request-items.ts';
-import { onlyFields, showJson } from '../../src/cli/call/show-json.ts';
+import { onlyFields, showJson } from '../../src/cli/commands/call.ts';
+import { parseItems } from '../../src/cli/program/request-items.ts';
 
 test.each([
   [

@@ -4,11 +4,10 @@ import { sleep } from '../../machine/wait.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
 import { parseBody } from '../../systems/message.ts';
-import { parseItems } from '../call/request-items.ts';
-import { onlyFields, showJson } from '../call/show-json.ts';
 import type { Context } from '../context.ts';
 import { exitCodeOf, showError } from '../output/error.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { parseItems } from '../program/request-items.ts';
 import { requireStack } from '../session/session-target.ts';
 
 /** Longer than any deadline or long poll of the course's nodes, ms. */
@@ -112,4 +111,33 @@ async function send(
 
 function misused(what: string, fix: string): UserError {
   return new UserError(what, { code: 'call-usage', fix, exitCode: ExitCode.usage });
+}
+
+/**
+ * JSON for people. An object or list stays on one line if it fits.
+ * @param width columns
+ * @param name what goes before the value on its first line
+ */
+export function showJson(value: unknown, width: number, name = ''): string {
+  const line = name + JSON.stringify(value, null, 1).replace(/\n */g, ' ');
+  if (line.length < width || typeof value !== 'object' || value === null) return line;
+  const isList = Array.isArray(value);
+  const parts = Object.entries(value).map(([key, inner]) =>
+    showJson(inner, width - 2, isList ? '' : `${JSON.stringify(key)}: `),
+  );
+  const inside = parts.join(',\n').replaceAll('\n', '\n  ');
+  return isList ? `${name}[\n  ${inside}\n]` : `${name}{\n  ${inside}\n}`;
+}
+
+/**
+ * The fields with these names, at any depth, in the objects and lists that contain them.
+ * @returns undefined if there are none
+ */
+export function onlyFields(value: unknown, names: readonly string[]): unknown {
+  if (typeof value !== 'object' || value === null) return undefined;
+  const kept = Object.entries(value)
+    .map(([key, inner]) => [key, names.includes(key) ? inner : onlyFields(inner, names)])
+    .filter(([, inner]) => inner !== undefined);
+  if (kept.length === 0) return undefined;
+  return Array.isArray(value) ? kept.map(([, inner]) => inner) : Object.fromEntries(kept);
 }

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import type { ChalkInstance } from 'chalk';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { type Language, parseLanguages } from '../../course/lessons/languages.ts';
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
@@ -8,7 +9,6 @@ import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspac
 import { removeFolder, writeTree } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
-import { renderDifference } from '../output/difference.ts';
 import { printInPages } from '../output/pager.ts';
 import { unbroken } from '../output/paragraph.ts';
 import { shownPath } from '../output/shown-path.ts';
@@ -66,4 +66,32 @@ async function emptyFolder(folder: string): Promise<string> {
     fix: 'Choose a new folder with --out.',
     exitCode: ExitCode.usage,
   });
+}
+
+/**
+ * A unified diff between a learner's file and the solution's.
+ * @returns no lines if they're the same
+ */
+async function renderDifference(
+  path: string,
+  theirs: string,
+  solution: string,
+  paint: ChalkInstance,
+): Promise<string[]> {
+  // On Windows, editors and Git can change the line endings.
+  const yours = theirs.replaceAll('\r\n', '\n');
+  if (yours === solution) return [];
+  const { structuredPatch } = await import('diff');
+  const { hunks } = structuredPatch(path, path, yours, solution);
+  const lines = [paint.bold(`--- ${path} (yours)`), paint.bold(`+++ ${path} (solution)`)];
+  for (const hunk of hunks) {
+    lines.push(paint.cyan(`@@ -${hunk.oldStart},${hunk.oldLines} +${hunk.newStart},${hunk.newLines} @@`));
+    for (const line of hunk.lines) lines.push(color(line, paint));
+  }
+  return [...lines, ''];
+}
+
+function color(line: string, paint: ChalkInstance): string {
+  if (line.startsWith('+')) return paint.green(line);
+  return line.startsWith('-') ? paint.red(line) : line;
 }

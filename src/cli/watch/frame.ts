@@ -14,7 +14,6 @@ import { asTyped } from '../output/as-typed.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
 import { MARKS } from '../verify/verdict-text.ts';
-import { clock } from './clock.ts';
 import type { NodeKey } from './node-keys.ts';
 import type { Size } from './screen.ts';
 import { systemLines } from './system-lines.ts';
@@ -169,4 +168,10 @@ export function happeningWords(happening: Happening): string {
   if (happening.type === 'mark') return markWords(happening);
   const { from, to } = happening;
   return `${from} -> ${to}  ${fateWords(happening).padEnd(3)}  ${messageWords(happening)}`;
+}
+
+/** `12:00:03.123`, local time, from epoch ms. */
+export function clock(at: number): string {
+  const date = new Date(at);
+  return `${date.toTimeString().slice(0, 8)}.${String(date.getMilliseconds()).padStart(3, '0')}`;
 }

@@ -3,8 +3,7 @@ import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
 import { inline } from '../output/inline.ts';
 import { MARKS } from '../verify/verdict-text.ts';
-import { clock } from './clock.ts';
-import { happeningWords } from './frame.ts';
+import { clock, happeningWords } from './frame.ts';
 import { systemSummary } from './system-lines.ts';
 
 /** The minimum time between two summaries of the system, in ms. */
