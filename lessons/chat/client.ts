@@ -1,7 +1,7 @@
+import { describeFrame, runs } from '../../src/systems/chat/frames.ts';
 import type { ClientSocket, Frame, Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
 import { tooBusy } from '../shared/too-busy.ts';
-import { label, runs } from './label.ts';
 import { type ChatMessage, readMessage } from './message.ts';
 import { type Presence, type RoomView, Views } from './room-view.ts';
 
@@ -58,7 +58,7 @@ export class ChatClient {
     options: ConnectOptions = {},
   ): Promise<ChatClient> {
     const { name = user } = options;
-    return ChatClient.#begin(trial, user, options, await trial.connect(node, pathFor(user), { name, label }));
+    return ChatClient.#begin(trial, user, options, await trial.connect(node, pathFor(user), name));
   }
 
   /** Connects, and joins a room. */
@@ -82,7 +82,7 @@ export class ChatClient {
     options: ConnectOptions = {},
   ): Promise<ChatClient | undefined> {
     const { name = user } = options;
-    const line = await trial.tryConnect(node, pathFor(user), { name, label });
+    const line = await trial.tryConnect(node, pathFor(user), name);
     return line && ChatClient.#begin(trial, user, options, line);
   }
 
@@ -253,6 +253,7 @@ export class ChatClient {
     this.#trial.broken({
       expected: `${this.who} gets the messages of ${roomId} in order from ${before + 1} on, each once: the next is ${before + 1 + wrong}`,
       seen: wrong > 0 ? `${numbers[wrong]} came after ${numbers[wrong - 1]}` : `${numbers[wrong]} came first`,
+      about: { nodes: [this.line.name], fields: { roomId, sequenceNumber: numbers[wrong] } },
       evidence: [`${this.who} got ${runs(numbers)}`],
       conclusive: true,
     });
@@ -276,6 +277,7 @@ export class ChatClient {
       {
         withinMs,
         seen: () => `it got ${runs(this.view(roomId).messages.map(({ sequenceNumber }) => sequenceNumber))}`,
+        about: { nodes: [this.line.name], values: [roomId] },
       },
     );
   }
@@ -293,6 +295,7 @@ export class ChatClient {
       {
         withinMs: WITHIN_MS,
         seen: () => `it was told: ${this.view(roomId).statusesOf(userId).join(', ') || 'nothing'}`,
+        about: { nodes: [this.line.name, userId], values: [roomId] },
       },
     );
   }
@@ -315,7 +318,7 @@ export class ChatClient {
           if (isIt(frame.body)) return frame;
           if (frame.body?.type !== 'error' || !isOwn(frame.body)) continue;
           if (again === undefined || frame.body.code !== 'room_unavailable')
-            this.#trial.broken({ expected, seen: label(frame.body) });
+            this.#trial.broken({ expected, seen: describeFrame(frame.body) });
           unavailableAt = performance.now();
         }
         this.expectOpen(expected);
@@ -324,7 +327,7 @@ export class ChatClient {
         again?.();
         return undefined;
       },
-      { withinMs: WITHIN_MS, seen: () => this.#seenSince(from) },
+      { withinMs: WITHIN_MS, seen: () => this.#seenSince(from), about: { nodes: [this.line.name] } },
     );
   }
 
@@ -344,7 +347,9 @@ export class ChatClient {
   #seenSince(from: number): string {
     const others = this.line.frames.slice(from).filter(({ body }) => body?.type !== 'pong');
     const last = others.at(-1);
-    return last ? `${others.length} other frames, the last one: ${label(last.body)}` : 'nothing arrived';
+    return last
+      ? `${others.length} other frames, the last one: ${describeFrame(last.body)}`
+      : 'nothing arrived';
   }
 }
 

@@ -1,6 +1,6 @@
+import { runs } from '../../src/systems/chat/frames.ts';
 import type { Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
-import { runs } from './label.ts';
 import { type ChatMessage, readMessage } from './message.ts';
 import { SERVERS } from './servers.ts';
 
@@ -19,6 +19,7 @@ export async function history(trial: Trial, server: string, room: string): Promi
       {
         expected: `${server} lists the messages of ${room} in order, starting with number 1`,
         seen: `it lists ${runs(numbers)}`,
+        about: { nodes: [server], values: [room] },
         conclusive: true,
       },
     );
@@ -63,11 +64,12 @@ export async function sameHistory(trial: Trial, room: string, atLeast: number): 
       trial.expect(first < 0, () => ({
         expected: `number ${first + 1} of ${room} is the same message at both servers`,
         seen: `chat1: "${one![first]!.content}", chat2: "${two![first]!.content}"`,
+        about: { values: [one![first]!.content, two![first]!.content] },
         conclusive: true,
       }));
       seen = `chat1 has ${one!.length}, chat2 has ${two!.length}`;
       return one!.length === two!.length && one!.length >= atLeast && one;
     },
-    { seen: () => `${seen}; at least ${atLeast} were expected` },
+    { seen: () => `${seen}; at least ${atLeast} were expected`, about: { values: [room] } },
   );
 }

@@ -1,6 +1,6 @@
+import { runs } from '../../src/systems/chat/frames.ts';
 import type { Trial } from '../../src/verify/check.ts';
 import { ChatClient } from './client.ts';
-import { runs } from './label.ts';
 import type { ChatMessage } from './message.ts';
 
 /** How long a talker waits before it tries again, ms. */
@@ -76,7 +76,11 @@ export class Talker {
         this.#take();
         return this.last >= last;
       },
-      { withinMs: 15_000, seen: () => `it got ${this.#shownNumbers()}` },
+      {
+        withinMs: 15_000,
+        seen: () => `it got ${this.#shownNumbers()}`,
+        about: { nodes: [this.user], values: [this.room] },
+      },
     );
   }
 
@@ -129,6 +133,7 @@ export class Talker {
       this.#trial.expect(message.sequenceNumber === this.last + 1, {
         expected: `${this.#client!.who} gets number ${this.last + 1} of ${this.room} next, over whichever connection`,
         seen: `number ${message.sequenceNumber}`,
+        about: { nodes: [this.#client!.line.name], values: [message.content] },
         evidence: [`over all its connections, it got ${this.#shownNumbers()}`],
       });
       this.shown.push(message);
@@ -154,6 +159,7 @@ export function expectOneTruth(
       trial.expect(message.id === history[index]?.id, () => ({
         expected: `number ${index + 1} of ${talker.room} is the same for ${talker.user} as in the history`,
         seen: `${talker.user} got: "${message.content}", history: "${history[index]?.content}"`,
+        about: { nodes: [talker.user], values: [message.content, history[index]?.content] },
       }));
     }
     for (const { sequenceNumber, id, content } of talker.acknowledged) {
@@ -161,6 +167,7 @@ export function expectOneTruth(
       trial.expect(kept?.id === id, {
         expected: `"${content}", acknowledged as number ${sequenceNumber}, is number ${sequenceNumber} of ${talker.room}`,
         seen: kept ? `"${kept.content}" is` : `the history ends at ${history.length}`,
+        about: { values: [content, kept?.content] },
       });
     }
   }
@@ -171,6 +178,7 @@ export function expectOneTruth(
     trial.expect(first === message, {
       expected: 'a message that was sent again with the same clientMessageId exists once',
       seen: `"${message.content}" is in the history as #${first.sequenceNumber} and as #${message.sequenceNumber}`,
+      about: { values: [message.content] },
     });
   }
 }

@@ -75,6 +75,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
         this.trial.expect(known === undefined || isDeepStrictEqual(known.entry, entry), () => ({
           expected: `entry ${entry.index}, which is committed, stays the same on every node`,
           seen: `${known!.node} had ${brief(known!.entry)}, ${node} has ${brief(entry)}`,
+          about: { nodes: [known!.node, node], fields: { index: entry.index } },
           conclusive: true,
         }));
         this.#committed.set(entry.index, known ?? { entry, node });
@@ -97,7 +98,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
           .join('; ');
         return all.every(({ lastApplied }) => lastApplied >= index);
       },
-      { withinMs: COMMITTED_WITHIN_MS, seen: () => seen },
+      { withinMs: COMMITTED_WITHIN_MS, seen: () => seen, about: { nodes, fields: { index } } },
     );
   }
 }

@@ -64,7 +64,10 @@ export class KeyValues extends StoreClient<RequestOptions> {
         seen = await Promise.all(nodes.map((node) => this.local(node, key)));
         return seen.every((local) => isDeepStrictEqual(local, value));
       },
-      { seen: () => nodes.map((node, n) => `${node}: ${JSON.stringify(seen[n]) ?? 404}`).join(', ') },
+      {
+        seen: () => nodes.map((node, n) => `${node}: ${JSON.stringify(seen[n]) ?? 404}`).join(', '),
+        about: { nodes, values: [key] },
+      },
     );
   }
 }

@@ -37,10 +37,14 @@ export async function expectMaybeWhenReplaced(
   void waiting.then(({ response }) => {
     refused = response !== undefined && response.status !== 504;
   });
-  const written = await trial.eventually(`${SUBJECT} writes the command to its log`, async () => {
-    const log = await voters.log(index);
-    return log.some((entry) => entry.command?.key === key) ? 'yes' : refused && 'no';
-  });
+  const written = await trial.eventually(
+    `${SUBJECT} writes the command to its log`,
+    async () => {
+      const log = await voters.log(index);
+      return log.some((entry) => entry.command?.key === key) ? 'yes' : refused && 'no';
+    },
+    { about: { nodes: [SUBJECT] } },
+  );
   if (written === 'no')
     tooBusy(trial, `${SUBJECT} stepped down before it could write the command to its log.`);
   const term = await peer.overrule(
@@ -53,6 +57,7 @@ export async function expectMaybeWhenReplaced(
   trial.expect(response?.status === 504, {
     expected: `the client whose command was entry ${index}, which was replaced by another entry, gets 504`,
     seen: response ? `${response.status} ${brief(response.body)}` : `no response (${silence?.kind})`,
+    about: { nodes: [SUBJECT], fields: { index } },
     ...(response?.status === 503 && {
       hints: [
         'The command was in the log of a leader. Can the client be sure that it will never take effect?',

@@ -83,7 +83,7 @@ export class Voters {
     return this.#trial.eventually(
       `${SUBJECT} asks for votes in a term after ${after}`,
       () => this.votes.find(({ message }) => message.term > after),
-      { withinMs: CANDIDATE_WITHIN_MS },
+      { withinMs: CANDIDATE_WITHIN_MS, about: { nodes: [SUBJECT] } },
     );
   }
 
@@ -99,17 +99,22 @@ export class Voters {
       {
         withinMs: LEADS_WITHIN_MS,
         seen: () => (seen ? `it is ${seen.state} in term ${seen.currentTerm}` : 'it is silent'),
+        about: { nodes: [SUBJECT], fields: { type: 'RequestVote' } },
       },
     );
   }
 
   /** Waits until node1 leads, and has committed everything in its log. Returns its status. */
   leadsAndCommits(after = 0): Promise<Status> {
-    return this.#trial.eventually(`${SUBJECT} leads and has committed its first entry`, async () => {
-      const status = await this.status();
-      const isReady = status.state === 'leader' && status.commitIndex === status.lastLogIndex;
-      return isReady && status.currentTerm > after && status;
-    });
+    return this.#trial.eventually(
+      `${SUBJECT} leads and has committed its first entry`,
+      async () => {
+        const status = await this.status();
+        const isReady = status.state === 'leader' && status.commitIndex === status.lastLogIndex;
+        return isReady && status.currentTerm > after && status;
+      },
+      { about: { nodes: [SUBJECT], fields: { type: 'AppendEntries' } } },
+    );
   }
 
   status(): Promise<Status> {

@@ -56,11 +56,15 @@ export async function deliveries(trial: Trial): Promise<Delivery[]> {
 
 /** Waits until a worker is working on the task. */
 function inProgress(trial: Trial, id: string): Promise<Delivery> {
-  return trial.eventually(`a worker takes task ${id} through the wire`, async () => {
-    const found = (await deliveries(trial)).filter((delivery) => delivery.id === id);
-    const newest = found.sort((a, b) => a.number - b.number).at(-1);
-    return newest && !isSettled(newest) && newest;
-  });
+  return trial.eventually(
+    `a worker takes task ${id} through the wire`,
+    async () => {
+      const found = (await deliveries(trial)).filter((delivery) => delivery.id === id);
+      const newest = found.sort((a, b) => a.number - b.number).at(-1);
+      return newest && !isSettled(newest) && newest;
+    },
+    { about: { values: [id] } },
+  );
 }
 
 /**
@@ -120,7 +124,7 @@ export async function seeAllWorkers(trial: Trial, queue: Queue): Promise<void> {
       for (const _ of workers) given.push((await queue.add({ op: 'sleep', ms: 20 })).id);
       return false;
     },
-    { seen: () => `${[...silent].join(', ')} didn't` },
+    { seen: () => `${[...silent].join(', ')} didn't`, about: { nodes: workers } },
   );
 }
 

@@ -116,6 +116,7 @@ export class QueueModel {
       this.#trial.expect(response.status === 204 ? ready.length < count : task !== undefined, () => ({
         expected: `a worker that asks gets ${ready.map(({ id }) => id).join(' or ') || 'a 204, because no task is ready'}`,
         seen: `it got ${response.status === 204 ? 'a 204' : this.#describe(response.body?.task?.id)}`,
+        about: { values: [...ready.map(({ id }) => id), response.body?.task?.id] },
         conclusive: true,
       }));
       if (!task) continue;
@@ -123,6 +124,7 @@ export class QueueModel {
       this.#trial.expect(count > 1 || !older, () => ({
         expected: `a worker gets the task that has been ready the longest: ${older!.id}`,
         seen: `it got ${task.id}`,
+        about: { values: [older!.id, task.id] },
         conclusive: true,
       }));
       ready.splice(ready.indexOf(task), 1);
@@ -230,7 +232,9 @@ export class QueueModel {
       retries: body?.retries,
       result: body?.result,
     };
-    this.#trial.expectEqual(seen, { payload, status, retries, result }, `task ${id} ${when}`);
+    this.#trial.expectEqual(seen, { payload, status, retries, result }, `task ${id} ${when}`, {
+      values: [id],
+    });
   }
 
   async #expect(method: string, path: string, body: unknown, status: number): Promise<void> {

@@ -87,6 +87,7 @@ export class Queue {
     this.#trial.expect(lost.length === 0, () => ({
       expected: `${when}, the broker has all ${ids.length} tasks that got a 201`,
       seen: `${lost.length} of them are gone, for example ${lost[0]}`,
+      about: { values: [lost[0]] },
       conclusive: true,
     }));
     return tasks;
@@ -269,6 +270,7 @@ export class Queue {
       () => ({
         expected: `each lease of ${id} has a higher number than the one before it (${newest?.leaseId})`,
         seen: `${grant.worker} got the lease ${grant.leaseId}`,
+        about: { values: [newest?.leaseId, grant.leaseId] },
         conclusive: true,
       }),
     );
@@ -276,6 +278,7 @@ export class Queue {
     this.#trial.expect(done === undefined || grant.number < done.number, () => ({
       expected: `${id} is never given out again: it was completed under the lease ${done?.leaseId}`,
       seen: `${grant.worker} got it again, under the lease ${grant.leaseId}`,
+      about: { values: [done?.leaseId, grant.leaseId] },
       conclusive: true,
     }));
   }
@@ -293,6 +296,7 @@ export class Queue {
     this.#trial.expect(!overlap, () => ({
       expected: `no other worker gets ${grant.task.id} while ${first.worker} holds it under the lease ${first.leaseId} (${this.#leaseMs} ms)`,
       seen: `${Math.round(grant.gotAt - since)} ms later, ${grant.worker} had it too, under the lease ${grant.leaseId}`,
+      about: { values: [first.leaseId, grant.leaseId] },
       conclusive: true,
     }));
   }

@@ -89,6 +89,7 @@ export class Cluster {
         // vote. That's slow, but correct.
         isTrying: () =>
           among.length < this.nodes.length && seen.some((health) => health?.role === 'candidate'),
+        about: { nodes: among },
       },
     );
   }
@@ -103,7 +104,7 @@ export class Cluster {
     await this.trial.eventually(
       `the isolated ${node} no longer names a leader`,
       async () => (await this.health(node))?.leader === null,
-      { withinMs: SUCCESSOR_WITHIN_MS },
+      { withinMs: SUCCESSOR_WITHIN_MS, about: { nodes: [node] } },
     );
   }
 
@@ -113,6 +114,7 @@ export class Cluster {
     this.trial.expect(known === node, {
       expected: `only one node leads in term ${term}`,
       seen: `${known} and ${node} both did`,
+      about: { nodes: [known, node], fields: { term } },
       conclusive: true,
     });
     this.#leaders.set(term, node);
@@ -172,17 +174,20 @@ export class LogCluster<Entry extends Position> extends Cluster {
 
   /** Waits until all logs are the same, and returns that log. Entries with the same index and term must never differ. */
   logsAgree(nodes: readonly string[] = this.nodes): Promise<Entry[]> {
-    let seen = '';
+    let logs: Entry[][] = [];
     return this.trial.eventually(
       `the logs of ${nodes.join(', ')} are the same`,
       async () => {
-        const logs = await Promise.all(nodes.map((node) => this.log(node)));
+        logs = await Promise.all(nodes.map((node) => this.log(node)));
         this.expectMatching(nodes, logs);
         const [first, ...others] = logs;
-        seen = describeDifference(nodes, logs);
         return others.every((log) => isDeepStrictEqual(log, first)) && first;
       },
-      { withinMs: EQUAL_WITHIN_MS, seen: () => seen },
+      {
+        withinMs: EQUAL_WITHIN_MS,
+        seen: () => describeDifference(nodes, logs),
+        about: () => ({ nodes, fields: { index: firstDifference(logs) } }),
+      },
     );
   }
 
@@ -195,6 +200,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
         this.trial.expect(isDeepStrictEqual(other, entry), {
           expected: 'two entries with the same index and term are the same on every node',
           seen: `${nodes[0]} has ${brief(other)}, ${nodes[n]} has ${brief(entry)}`,
+          about: { nodes: [nodes[0]!, nodes[n]!], fields: { index: entry.index } },
           conclusive: true,
         });
       }
@@ -207,18 +213,22 @@ function describe(health: Health | undefined): string {
   return `${health.role} in term ${health.term}, leader ${health.leader ?? 'unknown'}`;
 }
 
-/** Describes the first entry that isn't the same in all logs. */
-function describeDifference(nodes: readonly string[], logs: readonly (readonly Position[])[]): string {
+/** The index of the first entry that isn't the same in all logs; undefined if they're equal. */
+function firstDifference(logs: readonly (readonly Position[])[]): number | undefined {
   const longest = Math.max(...logs.map(({ length }) => length));
-  const places = Array.from({ length: longest }, (_, place) => place);
-  const place = places.find((at) => logs.some((log) => !isDeepStrictEqual(log[at], logs[0]![at])));
-  if (place === undefined) return 'they were, but only for a moment';
+  const indexes = Array.from({ length: longest }, (_, place) => place + 1);
+  return indexes.find((index) => logs.some((log) => !isDeepStrictEqual(log[index - 1], logs[0]![index - 1])));
+}
+
+function describeDifference(nodes: readonly string[], logs: readonly (readonly Position[])[]): string {
+  const index = firstDifference(logs);
+  if (index === undefined) return 'they were, but only for a moment';
   const owners = new Map<string, string[]>();
   for (const [n, node] of nodes.entries()) {
-    const entry = logs[n]![place];
+    const entry = logs[n]![index - 1];
     const had = entry ? brief(entry) : 'none';
     owners.set(had, [...(owners.get(had) ?? []), node]);
   }
   const words = [...owners].map(([had, names]) => `${names.join(', ')}: ${had}`);
-  return `entry ${place + 1} differs. ${words.join('; ')}`;
+  return `entry ${index} differs. ${words.join('; ')}`;
 }

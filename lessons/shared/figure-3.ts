@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Trial } from '../../src/verify/check.ts';
+import type { Subject, Trial } from '../../src/verify/check.ts';
 import { brief } from './brief.ts';
 import { parseJson } from './parse-json.ts';
 import type { Position } from './position.ts';
@@ -72,18 +72,26 @@ export async function expectFigure3(
     }
     const votes = type === 'RequestVote' ? [from, ...(vote ? [to] : [])] : [];
     for (const voter of votes) {
-      settled.once(`${voter}'s vote in term ${number}`, from, at);
+      settled.once(`${voter}'s vote in term ${number}`, from, at, {
+        nodes: [voter],
+        fields: { type: 'RequestVote', term: number },
+      });
       term.votes.set(voter, from);
     }
     if (!['AppendEntries', 'Replicate', 'Heartbeat'].includes(type)) continue;
-    settled.once(`the leader of term ${number}`, from, at);
+    settled.once(`the leader of term ${number}`, from, at, {
+      nodes: [from, term.leader],
+      fields: { term: number },
+    });
     term.leader = from;
     term.ledAt ??= at;
     const commitIndex = data.leaderCommit ?? data.commitIndex;
     if (!term.commits.has(commitIndex)) term.commits.set(commitIndex, at);
     let previous = { index: data.prevLogIndex ?? data.prevIndex, term: data.prevLogTerm ?? data.prevTerm };
     for (const entry of data.entries ?? []) {
-      settled.once(`entry ${entry.index} of term ${entry.term}`, { ...entry, after: previous.term }, at);
+      settled.once(`entry ${entry.index} of term ${entry.term}`, { ...entry, after: previous.term }, at, {
+        fields: { index: entry.index },
+      });
       if (term.entries.get(entry.index)?.entry.term !== entry.term)
         term.entries.set(entry.index, { entry, at });
       previous = entry;
@@ -112,6 +120,7 @@ function expectRemembered(
     trial.expect(isKept, {
       expected: `${id} remembers what it told another node: that it was in term ${term}${vote ? `, and voted for ${vote}` : ''}`,
       seen: `later, it was in term ${currentTerm}, and had voted for ${votedFor ?? 'no node'}`,
+      about: { nodes: [id], fields: { term } },
       at,
       conclusive: true,
     });
@@ -128,6 +137,7 @@ function expectLeadersComplete(trial: Trial, terms: readonly [number, Term][]): 
       trial.expect(known === undefined || known.entry.term === entry.term, () => ({
         expected: `entry ${index}, which the leader of term ${known!.by} had committed, stays the same: ${brief(known!.entry)}`,
         seen: `the leader of term ${number} has ${brief(entry)}`,
+        about: { fields: { index } },
         at,
         conclusive: true,
       }));
@@ -148,6 +158,7 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
     trial.expect(place < UNSEEN_TERMS || isMajority(voters), () => ({
       expected: `${leader}, which leads in term ${number}, was elected by more than half of ${size} nodes`,
       seen: `it got the votes of ${voters.join(' and ') || 'no node'}`,
+      about: { nodes: [leader], fields: { type: 'RequestVote', term: number } },
       at: ledAt,
       conclusive: true,
     }));
@@ -162,6 +173,7 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
       trial.expect(commitIndex <= safe, () => ({
         expected: `${leader}, which leads in term ${number}, commits only what more than half of ${size} nodes have: up to entry ${safe}`,
         seen: `it told the others that everything up to entry ${commitIndex} was committed`,
+        about: { nodes: [leader], fields: { index: commitIndex } },
         at,
         conclusive: true,
       }));
@@ -182,13 +194,14 @@ class Settled {
    * @param what names the fact: "the leader of term 3"
    * @param at when a message showed it, epoch ms
    */
-  once(what: string, value: unknown, at: number): void {
+  once(what: string, value: unknown, at: number, about: Subject): void {
     if (!this.#facts.has(what)) this.#facts.set(what, value);
     const before = this.#facts.get(what);
     // The fields of an entry can be in any order.
     this.#trial.expect(isDeepStrictEqual(before, value), () => ({
       expected: `${what} never changes: ${brief(before)}`,
       seen: brief(value),
+      about,
       at,
       conclusive: true,
     }));

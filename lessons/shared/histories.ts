@@ -68,10 +68,11 @@ export function startRecordedClients(
   };
 }
 
-function unheardOf(node: string, { kind, key }: KeyValueInput, { status, body }: NodeResponse): Broken {
+function unheardOf(node: string, { kind, key }: KeyValueInput, response: NodeResponse): Broken {
   return {
     expected: `${kind} of ${key} at ${node} succeeds, is refused (503), or gets a "maybe" (504)`,
-    seen: `${status} ${brief(body)}`,
+    seen: `${response.status} ${brief(response.body)}`,
+    about: { message: response },
   };
 }
 
@@ -89,6 +90,7 @@ async function expectLinearizable(
     trial.broken({
       expected: `${workload.name} look as if there were one copy of ${judgment.key}`,
       seen: judgment.sentence,
+      about: { values: [judgment.key] },
       conclusive: true,
       evidence: judgment.drawing,
     });

@@ -8,10 +8,12 @@ export async function expectPoliteEnd(trial: Trial, node: string): Promise<numbe
   trial.expect(exitCode === 0, {
     expected: `after a SIGTERM, ${node} exits by itself with code 0`,
     seen: exitCode === null ? 'the signal or a SIGKILL ended it' : `exit code ${exitCode}`,
+    about: { nodes: [node] },
   });
   trial.expect(ms <= WITHIN_MS + trial.slackMs, {
     expected: `after a SIGTERM, ${node} exits within ${WITHIN_MS / 1000} s`,
     seen: `it took ${Math.round(ms)} ms`,
+    about: { nodes: [node] },
   });
   return Math.round(ms);
 }

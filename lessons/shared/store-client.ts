@@ -70,6 +70,7 @@ export abstract class StoreClient<Options> {
     this.trial.expect(UNDECIDED.includes(status) || (status === 200 && body?.value === value), {
       expected: `${this.describe('GET', node, key, options)} (${why}) returns ${JSON.stringify(value)}, or 503 or 504, and nothing older`,
       seen: `${status} ${brief(body)}`,
+      about: { message: response },
       conclusive: true,
     });
     return response;

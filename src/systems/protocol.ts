@@ -34,6 +34,11 @@ export class Protocol {
     }
   }
 
+  /** A frame on one line; undefined if the system has no words for frames. */
+  describeFrame(frame: unknown): string | undefined {
+    return this.#system.describeFrame?.(frame);
+  }
+
   #isRoutine(message: ParsedMessage): boolean {
     const { method, path, request } = message;
     const topic = typeof request.type === 'string' ? request.type : `${method} ${path}`;

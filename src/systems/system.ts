@@ -13,6 +13,8 @@ export interface System<View = unknown> {
   deservesWords?(message: ParsedMessage): boolean;
   /** May throw if a field has the wrong type, so call it through `Protocol`. */
   summarize(message: ParsedMessage): Summary;
+  /** A frame on a WebSocket, on one line. By default, that lists its fields, as for a request. */
+  describeFrame?(frame: unknown): string;
   probe(session: number): Probe<View>;
   table(view: View): SystemTable;
 }

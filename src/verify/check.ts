@@ -3,6 +3,8 @@ import type { Trap, WireMessage } from '../stack/wire/protocol.ts';
 
 /** A node's response. */
 export interface NodeResponse {
+  /** Which of the check's requests it belongs to. */
+  seq: number;
   status: number;
   headers: Record<string, string>;
   /** Parsed JSON, or the text if it isn't JSON, or null if there's no body. */
@@ -28,7 +30,7 @@ export interface CallOptions {
   raw?: string | Buffer;
 }
 
-/** A live node, as a client sees it. Requests to it never go through the wire. */
+/** A node, as a client sees it. Requests to it never go through the wire. */
 export interface NodeClient {
   readonly name: string;
   readonly url: string;
@@ -60,15 +62,8 @@ export interface Ending {
   reason: string;
 }
 
-export interface ConnectOptions {
-  /** The client's name in the timeline. */
-  name: string;
-  /** Describes a frame in a few words, for the timeline. */
-  label: (body: any) => string;
-}
-
 /**
- * A client's WebSocket to a live node. It never goes through the wire. All its frames are kept for the
+ * A client's WebSocket to a node. It never goes through the wire. All its frames are kept for the
  * timeline.
  */
 export interface ClientSocket {
@@ -95,7 +90,7 @@ export interface ClientSocket {
 }
 
 /**
- * Faults on the live nodes: `faults.isolate('node2')`, and so on for every kind in stack/faults/fault.ts. Each one
+ * Faults on the nodes: `faults.isolate('node2')`, and so on for every kind in stack/faults/fault.ts. Each one
  * is added to the ledger before it happens, and undone after the check.
  */
 export interface Faults extends FaultFunctions<void> {
@@ -146,11 +141,28 @@ export interface WireView {
   respondAs(to: string, handler: PuppetHandler): void;
 }
 
+/**
+ * What a broken promise is about. The timeline shows the events that have to do with it, however long ago they were,
+ * and marks the last one as the place where the promise broke.
+ */
+export interface Subject {
+  /** Their faults are shown. Default: the node that responded to `message`, or else to a client's last request. */
+  nodes?: readonly (string | undefined)[];
+  /** Texts in the paths and bodies of messages: keys, ids, values that were written. Default: the ids in `message`. */
+  values?: readonly unknown[];
+  /** Fields that a message, its response, or a trace has all of, at any depth: `{ type: 'RequestVote', term: 3 }`. */
+  fields?: Readonly<Record<string, unknown>>;
+  /** The response or the wire's message that's wrong. */
+  message?: { seq: number; from?: string } | undefined;
+}
+
 export interface Broken {
   /** What the promise says should have happened, with this run's values. */
   expected: string;
   /** What happened instead. */
   seen: string;
+  /** Default: the last response or frame that a client got. */
+  about?: Subject | undefined;
   /** Rows that prove it: requests, responses, states. At most twelve are shown. */
   evidence?: string[];
   /** When it happened, in epoch ms, if that was some time ago. The timeline ends there. */
@@ -173,6 +185,8 @@ export interface Waiting {
   withinMs?: number;
   /** Describes what was seen instead. */
   seen?: () => string;
+  /** See `Broken`. A function is called when the time is up. */
+  about?: Subject | (() => Subject);
   /** Whether the nodes might only have had bad luck so far. If so, the time limit starts over, a few times. */
   isTrying?: () => boolean;
 }
@@ -183,10 +197,13 @@ export interface Waiting {
  */
 export interface Trial {
   node(name: string): NodeClient;
-  /** Opens a WebSocket. If it doesn't open, the promise is broken. It's closed when the check ends. */
-  connect(node: string, path: string, options: ConnectOptions): Promise<ClientSocket>;
+  /**
+   * Opens a WebSocket. If it doesn't open, the promise is broken. It's closed when the check ends.
+   * @param name the client's name in the timeline
+   */
+  connect(node: string, path: string, name: string): Promise<ClientSocket>;
   /** Like connect, but returns undefined if it doesn't open. */
-  tryConnect(node: string, path: string, options: ConnectOptions): Promise<ClientSocket | undefined>;
+  tryConnect(node: string, path: string, name: string): Promise<ClientSocket | undefined>;
   readonly services: readonly string[];
   readonly faults: Faults;
   readonly wire: WireView;
@@ -197,8 +214,8 @@ export interface Trial {
   expect(condition: boolean, how: Broken | (() => Broken)): asserts condition;
   /** The response's status must be one of these; `what` names the request in a learner's words. */
   expectStatus(response: NodeResponse, statuses: number | number[], what: string): void;
-  /** Deep equality of JSON values. */
-  expectEqual(actual: unknown, expected: unknown, what: string): void;
+  /** Deep equality of JSON values. For `about`, see `Broken`. */
+  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject): void;
   /**
    * Polls until the probe returns something other than undefined, null, or false, and returns that. After
    * `withinMs` (scaled for a slow machine), the promise is broken. An error from the probe ends the polling.
@@ -273,7 +290,7 @@ export interface Property {
   chapter: string;
 }
 
-/** A promise of the contract, and how to find out whether the live nodes keep it. Its id is in kebab case. */
+/** A promise of the contract, and how to find out whether the nodes keep it. Its id is in kebab case. */
 export interface Check extends Property {
   /**
    * How many seeds `dsc verify` tries, if the seed decides what happens to the nodes. In virtual time, that

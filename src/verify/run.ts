@@ -1,8 +1,8 @@
 /** A run of checks, on simulated or live nodes: what it's given, what it reports, and its loop. */
 import type { Language } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
-import type { FaultReference } from '../stack/faults/faults.ts';
 import type { Stack } from '../stack/stack.ts';
+import type { NoteEvent } from '../systems/events.ts';
 import type { Check, Property, Simulation } from './check.ts';
 import { helpWith } from './report/help.ts';
 import type { Patience } from './trial/patience.ts';
@@ -18,15 +18,8 @@ export type VerifyEvent =
     }
   | { type: 'check-started'; id: string; promise: string }
   | { type: 'check-finished'; result: CheckResult }
-  /** A fault or note from a check, as it happens; `at` in epoch ms. */
-  | {
-      type: 'noted';
-      at: number;
-      kind: 'fault' | 'note';
-      node?: string;
-      text: string;
-      fault?: FaultReference;
-    }
+  /** A fault or note from a check, as it happens. */
+  | NoteEvent
   | { type: 'finished'; result: VerifyResult };
 
 /** The options for a run of checks, on simulated or live nodes. */

@@ -45,8 +45,6 @@ export interface Failure extends Required<Pick<Broken, 'expected' | 'seen' | 'ev
   /** Help that fits this cause better than the check's own hints. */
   hints?: Hints;
   timeline: Timeline;
-  /** When the timeline starts, in epoch ms. */
-  began: number;
   /** The last lines the nodes printed during the check, with the node's name in front. */
   output: string[];
   /**

@@ -188,6 +188,9 @@ export function madeUpMessage(names: readonly string[], seq: number, sentAt: num
     outcome: lost ? 'request-lost' : 'responded',
     faults: lost ? ['cut'] : [],
     routine: seq % 3 !== 0,
+    body: '{}',
+    response: lost ? null : '{}',
+    summary: { request: '', response: '' },
   });
 }
 
@@ -212,13 +215,14 @@ function madeUpVerify(now: number): ClusterEvent[] {
     kind: ['message', 'response', 'lost', 'fault', 'note'][at % 5],
     from: at % 5 === 3 ? 'node2' : at % 2 ? 'client' : 'node1',
     ...(at % 5 < 3 && { to: at % 2 ? 'node1' : 'node3' }),
-    label: at % 5 === 3 ? 'node2 killed' : 'POST /raft type=RequestVote term=2',
+    label: at % 5 === 3 ? 'node2 killed' : 'RequestVote term=2',
+    event: at % 5 < 3 ? madeUpMessage(['node1', 'node3'], at, at * 150) : { type: 'note' },
   }));
   const failure = {
     expected: 'a leader within two seconds',
     seen: 'no node led',
     evidence: ['node1 was follower in term 2', 'node3 was candidate in term 9'],
-    timeline: { participants: ['client', 'node1', 'node2', 'node3'], rows, earlier: 12 },
+    timeline: { began: 0, participants: ['client', 'node1', 'node2', 'node3'], rows, earlier: 12 },
     output: [],
   };
   const verify = (at: number, told: Fields) => event('verify', at, { run: 'made-up', event: told });

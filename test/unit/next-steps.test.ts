@@ -108,17 +108,16 @@ test.each<[string, Partial<SummaryOptions>, string[]]>([
 });
 
 test('the report on a broken promise fits the terminal, with fewer events and short paths', async () => {
-  const rows = Array.from(
-    { length: 24 },
-    (_, at) => ({ at, kind: 'note', from: 'node1', label: `event ${at}` }) as const,
-  );
+  const rows = Array.from({ length: 24 }, (_, at) => {
+    const event = { type: 'note', at, kind: 'note', node: 'node1', text: `event ${at}` } as const;
+    return { at, kind: event.kind, from: event.node, label: event.text, event };
+  });
   const [check] = RESULT.results;
   const failure = {
     expected: 'a reply',
     seen: 'nothing',
     evidence: [],
-    began: 0,
-    timeline: { participants: ['client', 'node1'], rows, earlier: 3 },
+    timeline: { began: 0, participants: ['client', 'node1'], rows, earlier: 3 },
     output: [
       `node1 | ${'long '.repeat(40)}`,
       'node1 |     at send (file:///my/course/typescript/messaging/retry.ts:57:13)',

@@ -181,7 +181,7 @@ test('invalid requests are refused', async () => {
   expect((await ask('GET', '/panel/runs/two')).status).toBe(404);
   expect((await ask('GET', '/panel/runs/..%2f..%2fdsc.json')).status).toBe(404);
   expect((await ask('GET', '/panel/..%2f..%2fpackage.json')).status).toBe(404);
-  cluster.recording = { check: {} as CheckResult, steps: [], events: [] };
+  cluster.recording = { check: {} as CheckResult, events: [] };
   const recorded = await ask('GET', '/panel/runs/one?check=a');
   expect(JSON.parse(recorded.text)).toEqual(cluster.recording);
 });

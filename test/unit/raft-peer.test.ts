@@ -13,7 +13,7 @@ import type { NodeResponse, Trial } from '../../src/verify/check.ts';
 function trialOfStandingNode(elections: readonly number[]) {
   const node = createState('node1', ['node2', 'node3'], { currentTerm: 1, votedFor: null, log: [] });
   const heard: Message[] = [];
-  const response = (body: unknown): NodeResponse => ({ status: 200, headers: {}, body, ms: 0 });
+  const response = (body: unknown): NodeResponse => ({ seq: 1, status: 200, headers: {}, body, ms: 0 });
   const status = () => ({ ...node, lastLogIndex: node.log.length, lastLogTerm: node.log.at(-1)?.term ?? 0 });
   const receive = (message: any) => {
     for (let n = 0; n < (elections[heard.length] ?? 0); n++) step(node, { type: 'electionTimeout' });

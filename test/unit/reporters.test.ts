@@ -9,7 +9,7 @@ function failing(seen: string): VerifyResult {
     expected: 'text',
     seen,
     evidence: [],
-    timeline: { participants: [], rows: [], earlier: 0 },
+    timeline: { began: 0, participants: [], rows: [], earlier: 0 },
   };
   const check = {
     id: 'a',
@@ -29,7 +29,7 @@ function failing(seen: string): VerifyResult {
     verdict: 'fail',
     ms: 1,
     patience: 1,
-    results: [{ ...check, verdict: 'fail', failure: { ...failure, began: 0, output: [] } }],
+    results: [{ ...check, verdict: 'fail', failure: { ...failure, output: [] } }],
     acts: [],
     notRun: [],
     notJudged: [],

@@ -11,14 +11,14 @@ const events = eventsOf({
   services: ['node1', 'node2', 'node3'],
   events: [
     {
-      type: 'noted',
+      type: 'note',
       at: 30,
       kind: 'fault',
       node: 'node2',
       text: 'node2 isolated',
       fault: { id: 'a', kind: 'isolate' },
     },
-    { type: 'noted', at: 60, kind: 'fault', text: 'all links healed' },
+    { type: 'note', at: 60, kind: 'fault', text: 'all links healed' },
   ],
   recording: {
     messages: [],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { MessageEvent } from '../../src/observe/model/events.ts';
+import type { MessageEvent } from '../../src/systems/events.ts';
 import { slowLegsAt } from '../../src/web/drawing/legs.ts';
 import { legSvg, NODE_RADIUS } from '../../src/web/drawing/ring.ts';
 
@@ -20,11 +20,15 @@ const message: MessageEvent = {
   status: 200,
   outcome: 'responded',
   faults: [],
+  body: '',
+  response: '',
+  delayMs: 0,
+  topic: 'RequestVote',
   routine: false,
   summary: { request: 'vote?', response: 'yes' },
 };
 
-const lost = {
+const lost: Partial<MessageEvent> = {
   deliveredAt: null,
   respondedAt: null,
   returnedAt: null,

@@ -12,5 +12,5 @@ const REFUSALS: [string, object, KeyValueOutput][] = [
 test.each(REFUSALS)('a refused compare-and-set can say %s', (_, current, output) => {
   const input = { kind: 'cas', key: 'k', expected: 1, value: 2 } as const;
   const body = { error: 'mismatch', message: '', key: 'k', ...current };
-  expect(everyKindOfRequest().read(input, { status: 409, headers: {}, body, ms: 0 })).toEqual(output);
+  expect(everyKindOfRequest().read(input, { seq: 1, status: 409, headers: {}, body, ms: 0 })).toEqual(output);
 });

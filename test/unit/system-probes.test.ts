@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { messageEvent } from '../../src/observe/message-event.ts';
 import type { NodeView } from '../../src/observe/model/node-view.ts';
 import { parseTrace, traceWords } from '../../src/stack/trace-line.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';
 import { MessageRecord } from '../../src/stack/wire/record.ts';
 import { ChatProbe } from '../../src/systems/chat/rooms.ts';
 import { RaftProbe } from '../../src/systems/consensus/logs.ts';
+import { messageEvent } from '../../src/systems/events.ts';
 import { MessagesProbe } from '../../src/systems/messaging/messaging.ts';
 import { Protocol } from '../../src/systems/protocol.ts';
 import { ReplicasProbe } from '../../src/systems/store/replicas.ts';
@@ -35,12 +35,12 @@ const wireMessage: WireMessage = {
 
 test('a message is described like in a timeline, even if its body is truncated', () => {
   expect(messageEvent(wireMessage, raft)).toMatchObject({
-    label: 'POST /raft type=RequestVote term=2',
+    label: 'RequestVote term=2',
     routine: false,
     at: 5,
   });
   const cut = { ...wireMessage, body: '{"type":"AppendEntries","term":3,"data":{"entries":[{"ind' };
-  expect(messageEvent(cut, raft).label).toBe('POST /raft type=AppendEntries term=3');
+  expect(messageEvent(cut, raft).label).toBe('AppendEntries term=3');
   expect(messageEvent({ ...wireMessage, body: 'no JSON' }, raft).label).toBe('POST /raft no JSON');
 });
 

@@ -2,182 +2,217 @@ import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
 import { renderTimeline } from '../../src/cli/output/timeline.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';
+import { briefFields } from '../../src/systems/bodies.ts';
+import {
+  type MessageEvent,
+  messageEvent,
+  type NodeEvent,
+  type NoteEvent,
+  traceEvent,
+} from '../../src/systems/events.ts';
 import { Protocol } from '../../src/systems/protocol.ts';
-import { brief, buildTimeline, type ClientCall } from '../../src/verify/report/timeline.ts';
+import type { Subject } from '../../src/verify/check.ts';
+import { buildTimeline, type Timeline, type TimelineSources } from '../../src/verify/report/timeline.ts';
 import { describeDifference } from '../../src/verify/trial/difference.ts';
 
-const sources = {
-  began: 1_000,
-  nodes: ['node1'],
-  calls: [],
-  messages: [],
-  events: [],
-  protocol: new Protocol('messaging', 1),
-  about: '',
-};
+const raft = new Protocol('consensus', 9);
 
-function call(at: number, method: string, path: string): ClientCall {
-  return { at: 1_000 + at, node: 'node1', method, path, endedAt: 1_001 + at, outcome: '200' };
+function timelineOf(events: NodeEvent[], about?: Subject, more: Partial<TimelineSources> = {}): Timeline {
+  return buildTimeline({ began: 0, nodes: ['node1', 'node2', 'node3'], events, about, ...more });
 }
 
-test('the request that the verdict names is in the timeline, however long ago it was', () => {
+/** A request of the check, which gets its response 1 ms later. */
+function call(at: number, method: string, path: string, more: Partial<WireMessage> = {}): MessageEvent {
+  const times = { sentAt: at, deliveredAt: at, respondedAt: at + 1, returnedAt: at + 1, delayMs: 0 };
+  const request = { seq: at, from: 'client', to: 'node1', method, path, body: '' };
+  return messageEvent(
+    { ...request, ...times, status: 200, response: '', outcome: 'responded', faults: [], ...more },
+    raft,
+  );
+}
+
+function between(at: number, from: string, to: string, body: unknown, response: unknown = {}): MessageEvent {
+  return call(at, 'POST', '/raft', {
+    from,
+    to,
+    body: JSON.stringify(body),
+    response: JSON.stringify(response),
+  });
+}
+
+function fault(at: number, text: string, more: Partial<NoteEvent> = { node: 'node1' }): NoteEvent {
+  return { type: 'note', at, kind: 'fault', text, ...more };
+}
+
+const trace = (ts: number, event: string, more = {}) => traceEvent('node1', { ts, event, more });
+const times = <T>(length: number, make: (n: number) => T) => Array.from({ length }, (_, n) => make(n));
+const labels = ({ rows }: Timeline) => rows.map(({ label }) => label);
+const requests = ({ rows }: Timeline) =>
+  rows.filter(({ kind }) => kind === 'message').map(({ label }) => label);
+const decisive = ({ rows }: Timeline) => rows.find((row) => row.decisive)!;
+
+test('the request that a failure is about is in the timeline, however long ago it was', () => {
   const first = call(1, 'POST', '/task/task-7f31/complete');
-  const others = Array.from({ length: 100 }, (_, index) => call(10 + index, 'POST', `/task/other${index}`));
-  const about = 'task-7f31 is completed; seen pending';
-  const { rows, earlier } = buildTimeline({ ...sources, calls: [first, ...others], about });
+  const others = times(100, (n) => call(10 + n, 'POST', `/task/other${n}`));
+  const { rows, earlier } = timelineOf([first, ...others], { values: ['task-7f31'] });
   expect(rows[0]).toMatchObject({ at: 1, label: 'POST /task/task-7f31/complete' });
   expect(rows.at(-1)!.at).toBe(110);
   expect(rows.length + earlier).toBe(202);
 });
 
-test("an id isn't mistaken for a longer one", () => {
-  const paths = ['/2.1', '/x2.1', '/2.17'];
-  const calls = paths.map((path, n) => call(10 * n, 'PUT', path));
-  const { rows } = buildTimeline({ ...sources, calls, about: 'the value is 2.1' });
-  expect(rows.find(({ decisive }) => decisive)!.label).toBe('PUT /2.1');
+test('a second vote is where the promise broke, even if sixty messages of that term follow', () => {
+  const vote = (at: number, from: string) =>
+    between(
+      at,
+      from,
+      'node2',
+      { type: 'RequestVote', term: 3 },
+      { type: 'Vote', data: { voteGranted: true } },
+    );
+  const later = times(60, (n) => between(10 + n, 'node1', 'node2', { type: 'AppendEntries', term: 3 }));
+  const about = { nodes: ['node2'], fields: { type: 'RequestVote', term: 3 } };
+  const timeline = timelineOf([vote(1, 'node1'), vote(5, 'node3'), ...later], about);
+  expect(timeline.rows.slice(0, 4).map(({ at }) => at)).toEqual([1, 2, 5, 6]);
+  expect(decisive(timeline)).toMatchObject({ from: 'node2', to: 'node3', label: 'Vote voteGranted=true' });
+});
+
+test("a value isn't mistaken for a longer one, and is found in an encoded path", () => {
+  const calls = ['/2.1', '/x2.1', '/a%20b', '/2.17'].map((path, n) => call(10 * n, 'PUT', path));
+  expect(decisive(timelineOf(calls, { values: ['2.1'] })).event).toBe(calls[0]);
+  expect(decisive(timelineOf(calls, { values: ['a b'] })).event).toBe(calls[2]);
+});
+
+test('by default, a failure is about the last response, its node, and the ids in its request', () => {
+  const others = times(50, (n) => call(10 + 2 * n, 'PUT', '/other'));
+  const timeline = timelineOf([
+    call(1, 'PUT', '/x-1'),
+    fault(5, 'node1 killed'),
+    ...others,
+    call(200, 'GET', '/x-1'),
+  ]);
+  expect(labels(timeline).slice(0, 3)).toEqual(['PUT /x-1', '200', 'node1 killed']);
+  expect(decisive(timeline)).toMatchObject({ at: 201, kind: 'response' });
 });
 
 test('if a check looked at a node many times, only the last looks are shown', () => {
-  const looks = Array.from({ length: 9 }, (_, index) => call(index, 'GET', `/log?from=${index}`));
-  const { rows } = buildTimeline({ ...sources, calls: [...looks, call(20, 'POST', '/command')] });
-  const asked = rows.filter(({ kind }) => kind === 'message').map(({ label }) => label);
-  expect(asked).toEqual(['GET /log?from=7', 'GET /log?from=8', 'POST /command']);
+  const looks = times(9, (n) => call(n, 'GET', `/log?from=${n}`));
+  const timeline = timelineOf([...looks, call(20, 'POST', '/command')]);
+  expect(requests(timeline)).toEqual(['GET /log?from=7', 'GET /log?from=8', 'POST /command']);
 });
 
-test('the promise broke at the last row that the verdict names, or else at what the accused node did last', () => {
-  const calls = [call(1, 'POST', '/task/task-7f31'), call(5, 'POST', '/task/other')];
-  const events = [{ at: 3, kind: 'note' as const, from: 'node1', label: 'state role=leader' }];
-  const broke = (about: string) =>
-    buildTimeline({ ...sources, calls, events, about }).rows.flatMap(({ decisive, at }) =>
-      decisive ? [at] : [],
-    );
-  expect(broke('task-7f31 is done')).toEqual([1]);
-  expect(broke('node1 does not lead')).toEqual([3]);
-  expect(broke('something else')).toEqual([6]);
+test('the promise broke at the last relevant row, or else at what the accused node did last', () => {
+  const events = [
+    call(1, 'POST', '/task/task-7f31'),
+    trace(3, 'state', { role: 'leader' }),
+    call(5, 'POST', '/task/other'),
+  ];
+  const brokeAt = (about: Subject) => decisive(timelineOf(events, about)).at;
+  expect(brokeAt({ values: ['task-7f31'] })).toBe(2);
+  expect(brokeAt({ nodes: ['node1'] })).toBe(3);
+  expect(brokeAt({ nodes: ['node2'] })).toBe(6);
 });
 
-test('a response that the verdict quotes is where the promise broke, and a look that it names is shown', () => {
-  const wrong = { ...call(2, 'PUT', '/x-1'), response: { status: 200, body: '{"ok":true}' } };
+test("the subject's own message is where the promise broke, and a relevant look is shown", () => {
+  const wrong = call(2, 'PUT', '/x-1');
+  const sameNumber = between(2, 'node1', 'node2', {});
   const looks = [3, 4, 5, 6].map((at) => call(at, 'GET', `/x-${at}`));
-  const about = 'PUT /x-1 gets a 503, and so does x-3; seen 200 {"ok":true}';
-  const { rows } = buildTimeline({ ...sources, calls: [wrong, ...looks], about });
-  expect(rows.find(({ decisive }) => decisive)).toMatchObject({ at: 3, kind: 'response' });
-  const asked = rows.filter(({ kind }) => kind === 'message').map(({ label }) => label);
-  expect(asked).toEqual(['PUT /x-1', 'GET /x-3', 'GET /x-5', 'GET /x-6']);
+  const timeline = timelineOf([wrong, sameNumber, ...looks], { message: { seq: 2 }, values: ['x-3'] });
+  expect(decisive(timeline)).toMatchObject({ at: 3, kind: 'response', to: 'client' });
+  expect(requests(timeline)).toEqual(['PUT /x-1', 'POST /raft', 'GET /x-3', 'GET /x-5', 'GET /x-6']);
 });
 
-test("a row keeps the whole message, but shortens what's too long", () => {
-  const asked = { ...call(1, 'POST', '/task'), body: { payload: 'x'.repeat(10_000) } };
-  const { rows } = buildTimeline({ ...sources, calls: [asked] });
-  expect(rows[0]!.label).toMatch(/^POST \/task payload=x+\.\.\.$/);
-  expect(rows[0]!.whole).toMatchObject({ what: 'POST /task', response: null });
-  expect(rows[0]!.whole!.body).toHaveLength(4_096);
+test('a request that gets no response ends in a row that says why', () => {
+  const silence = {
+    status: null,
+    response: null,
+    respondedAt: null,
+    returnedAt: 301,
+    outcome: 'abandoned',
+  } as const;
+  const { rows } = timelineOf([call(1, 'PUT', '/x', silence)]);
+  expect(rows[1]).toMatchObject({ at: 301, kind: 'lost', label: 'no response within 300 ms' });
+});
+
+test("an event keeps the whole message, but shortens what's too long", () => {
+  const { label, body } = call(1, 'POST', '/task', { body: JSON.stringify({ payload: 'x'.repeat(10_000) }) });
+  expect(label).toMatch(/^POST \/task payload=x+\.\.\.$/);
+  expect(body).toHaveLength(4_096);
 });
 
 test('a label says which task a response is about, and shows an empty text', () => {
   const task = { id: 'task-7f31', payload: '', status: 'processing', retries: 0 };
-  expect(brief({ task })).toBe(' task={id=task-7f31 payload="" ...}');
+  expect(briefFields({ task })).toBe('task={id=task-7f31 payload="" ...}');
 });
 
-test('a label stays short, however deeply a body is nested', () => {
-  expect(brief(`${'{"a":'.repeat(500)}1${'}'.repeat(500)}`)).toBe(' a={...}');
+test.each([
+  '{"a":'.repeat(50_000) + 1 + '}'.repeat(50_000),
+  `{"a":${'['.repeat(50_000)}${']'.repeat(50_000)}}`,
+])('a label stays short, however deeply a body is nested (%#)', (body) => {
+  const timeline = timelineOf([call(1, 'PUT', '/x-1', { body })]);
+  expect(labels(timeline)[0]!.length).toBeLessThan(40);
 });
 
 test('the timeline ends when the promise broke, and has the faults of the accused node, but few heartbeats', () => {
-  const beats = Array.from({ length: 60 }, (_, n) => ({
-    ...{ from: 'node2', to: 'node1', method: 'POST', path: '/raft', outcome: 'responded', faults: [] },
-    ...{ sentAt: 1_020 + n, deliveredAt: 1_020 + n, respondedAt: null, returnedAt: null, status: null },
-    body: JSON.stringify({ type: 'AppendEntries', term: 1, data: { entries: [] } }),
-  })) as unknown as WireMessage[];
-  const fault = (at: number) => ({ at, kind: 'fault' as const, from: 'node1', label: `killed at ${at}` });
-  const { rows } = buildTimeline({
-    ...sources,
-    calls: [call(5, 'POST', '/command')],
-    messages: beats,
-    events: [fault(10), fault(90)],
-    about: 'node1 forgot its term',
-    until: 1_080,
-  });
-  expect(rows.map(({ label }) => label)).toEqual(expect.arrayContaining(['POST /command', 'killed at 10']));
-  expect(rows.map(({ label }) => label)).not.toContain('killed at 90');
+  const heartbeat = { type: 'AppendEntries', term: 1, data: { entries: [] } };
+  const beats = times(60, (n) => between(20 + n, 'node2', 'node1', heartbeat));
+  const events = [
+    call(5, 'POST', '/command'),
+    ...beats,
+    fault(10, 'killed at 10'),
+    fault(90, 'killed at 90'),
+  ];
+  const shown = labels(timelineOf(events, { nodes: ['node1'] }, { until: 80 }));
+  expect(shown).toEqual(expect.arrayContaining(['POST /command', 'killed at 10']));
+  expect(shown).not.toContain('killed at 90');
 });
 
 test('what happens at the same instant keeps its order', () => {
-  const events = ['killed', 'restarted'].map((label) => ({ at: 5, kind: 'fault' as const, label }));
-  expect(buildTimeline({ ...sources, events }).rows.map(({ label }) => label)).toEqual([
-    'killed',
-    'restarted',
-  ]);
+  expect(labels(timelineOf([fault(5, 'paused'), fault(5, 'resumed')]))).toEqual(['paused', 'resumed']);
 });
 
-test('whatever a node did in the instant in which it was killed comes before that', () => {
-  const kill = { id: 'a', kind: 'kill' as const };
-  const events = [
-    { at: 5, kind: 'fault' as const, from: 'node1', label: 'node1 killed', fault: kill },
-    { at: 5, kind: 'note' as const, from: 'node1', label: 'apply index=9' },
-  ];
-  const labels = buildTimeline({ ...sources, events }).rows.map(({ label }) => label);
-  expect(labels).toEqual(['apply index=9', 'node1 killed']);
-});
-
-test('a node is killed before it restarts, even in the same instant', () => {
-  const fault = { at: 5, kind: 'fault' as const, from: 'node1' };
-  const events = [
-    { ...fault, label: 'node1 killed', fault: { id: 'a', kind: 'kill' as const } },
-    { ...fault, label: 'node1 restarted', isRestart: true as const },
-  ];
-  const labels = buildTimeline({ ...sources, events }).rows.map(({ label }) => label);
-  expect(labels).toEqual(['node1 killed', 'node1 restarted']);
+test('within an instant, a node does its last thing, is killed, and restarts', () => {
+  const killed = fault(5, 'killed', { fault: { id: 'a', kind: 'kill' } });
+  const events = [killed, fault(5, 'restarted', { isRestart: true }), trace(5, 'apply', { index: 9 })];
+  expect(labels(timelineOf(events))).toEqual(['apply index=9', 'killed', 'restarted']);
 });
 
 /** A write is lost early in a random run, which then goes on for a long time. */
-const lostEarly = buildTimeline({
-  ...sources,
-  calls: [
+const lostEarly = timelineOf(
+  [
+    fault(10, 'node1 isolated'),
+    trace(15, 'timeout'),
     call(20, 'PUT', '/w-1a'),
-    ...Array.from({ length: 40 }, (_, n) => call(100 + n, 'PUT', '/other')),
+    trace(30, 'apply', { index: 9 }),
+    fault(40, 'all links healed', {}),
+    ...times(40, (n) => call(100 + n, 'PUT', '/other')),
     call(200, 'GET', '/log'),
   ],
-  events: [
-    { at: 10, kind: 'fault', from: 'node1', label: 'node1 isolated' },
-    { at: 15, kind: 'note', from: 'node1', label: 'timeout' },
-    { at: 30, kind: 'note', from: 'node1', label: 'apply index=9' },
-    { at: 40, kind: 'fault', label: 'all links healed' },
-  ],
-  about: 'the write of w-1a is entry 9',
-  isRandom: true,
-});
+  { values: ['w-1a'], fields: { index: 9 } },
+  { isRandom: true },
+);
 
 test("a random run's timeline has its faults and the entry in question, but not what happened afterward", () => {
-  expect(lostEarly.rows.map(({ label }) => label)).toEqual([
+  expect(labels(lostEarly)).toEqual([
     ...['node1 isolated', 'timeout', 'PUT /w-1a', '200', 'apply index=9', 'all links healed'],
     ...['GET /log', '200'],
   ]);
 });
 
-test.each(['{"index":9,"term":1}', '{"term": 1, "index": 9}'])(
-  'the message that carries the entry in question is in the timeline, if it has the form %s',
-  (entry) => {
-    const replicate = (at: number, carried: string) => ({
-      ...{ from: 'node2', to: 'node1', method: 'POST', path: '/raft', outcome: 'responded', faults: [] },
-      ...{ sentAt: 1_000 + at, deliveredAt: 1_000 + at, respondedAt: null, returnedAt: null, status: null },
-      body: `{"type":"Replicate","data":{"leader":"${'x'.repeat(80)}","entries":[${carried}]}}`,
-    });
-    const others = Array.from({ length: 60 }, (_, n) => replicate(10 + n, '{"index":90,"term":1}'));
-    const messages = [replicate(1, entry), ...others] as unknown as WireMessage[];
-    const { rows } = buildTimeline({ ...sources, messages, about: 'the write is entry 9' });
-    expect(rows[0]!.whole!.body).toContain(entry);
+test.each(['{"index":9,"term":1}]}}', '{"term": 1, "index": 9}]}}', '{"index":9,"command":"cut of'])(
+  'the message that carries the entry in question is in the timeline, if it ends in %s',
+  (end) => {
+    const replicate = (at: number, rest: string) =>
+      call(at, 'POST', '/raft', { from: 'node2', body: `{"type":"Replicate","data":{"entries":[${rest}` });
+    const others = times(60, (n) => replicate(10 + n, '{"index":90,"term":1}]}}'));
+    expect(timelineOf([replicate(1, end), ...others], { fields: { index: 9 } }).rows[0]!.at).toBe(1);
   },
 );
 
 test("the writes of a key are in the timeline, however often it's read afterward", () => {
-  const events = Array.from({ length: 60 }, (_, n) => {
-    return { at: 100 + n, kind: 'message' as const, from: 'node1', to: 'node2', label: 'read key=x1.0' };
-  });
+  const reads = times(60, (n) => between(100 + n, 'node1', 'node2', { key: 'x1.0' }));
   const calls = [call(0, 'PUT', '/x1.0'), call(5, 'DELETE', '/x1.0'), call(200, 'GET', '/x1.0')];
-  const timeline = buildTimeline({ ...sources, calls, events, about: 'node1 and node2 still have x1.0' });
-  const { rows } = timeline;
-  expect(rows.map(({ label }) => label)).toEqual(expect.arrayContaining(['PUT /x1.0', 'DELETE /x1.0']));
+  const timeline = timelineOf([...calls, ...reads], { nodes: ['node1', 'node2'], values: ['x1.0'] });
+  expect(labels(timeline)).toEqual(expect.arrayContaining(['PUT /x1.0', 'DELETE /x1.0']));
   const onSmallScreen = renderTimeline(timeline, new Chalk({ level: 0 }), 80, 6);
   expect(onSmallScreen.join('\n')).toMatch(/PUT.*DELETE/s);
 });

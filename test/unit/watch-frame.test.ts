@@ -6,8 +6,9 @@ import { validKeys } from '../../src/cli/watch/node-keys.ts';
 import { PlainLines } from '../../src/cli/watch/plain.ts';
 import { systemLines } from '../../src/cli/watch/system-lines.ts';
 import { ClusterModel } from '../../src/observe/model/cluster-model.ts';
-import type { ClusterEvent, MessageEvent } from '../../src/observe/model/events.ts';
+import type { ClusterEvent } from '../../src/observe/model/events.ts';
 import type { NodeView } from '../../src/observe/model/node-view.ts';
+import type { MessageEvent } from '../../src/systems/events.ts';
 import type { SystemView } from '../../src/systems/systems.ts';
 import { madeUpFault } from '../support/made-up-events.ts';
 
@@ -27,7 +28,7 @@ function message(seq: number, more: Partial<MessageEvent> = {}): MessageEvent {
     to: 'node2',
     method: 'POST',
     path: '/raft',
-    label: 'POST /raft type=RequestVote term=7',
+    label: 'RequestVote term=7',
     sentAt: 1_000 + seq,
     deliveredAt: null,
     respondedAt: null,
@@ -35,6 +36,11 @@ function message(seq: number, more: Partial<MessageEvent> = {}): MessageEvent {
     status: 200,
     outcome: 'responded',
     faults: [],
+    body: '',
+    response: '',
+    delayMs: 0,
+    topic: 'RequestVote',
+    summary: { request: 'vote?', response: 'yes' },
     routine: false,
     ...more,
   };

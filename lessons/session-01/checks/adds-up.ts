@@ -27,6 +27,7 @@ export const check: Check = {
     trial.expect(ids.size === ADDS, {
       expected: `${ADDS} sends have ${ADDS} different ids`,
       seen: `${ids.size} different ids: ${[...ids].join(', ')}`,
+      about: { values: [...ids] },
     });
     const steps = counters.slice(1).map((counter, index) => counter - counters[index]!);
     trial.expectEqual(steps, [2, 3, 4, 5], `what adding 2, 3, 4, and 5 added to node3's counter`);

@@ -54,6 +54,7 @@ export const check: Check = {
         trial.expect(times === 1 || (times === 0 && !isKept), () => ({
           expected: `${node} handles ${mark} ${isKept ? 'once: the sender got its reply' : 'at most once'}`,
           seen: `its inbox has it ${times} times`,
+          about: { nodes: [node], values: [mark] },
           conclusive: true,
         }));
       }

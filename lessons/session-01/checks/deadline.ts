@@ -34,6 +34,7 @@ export const check: Check = {
       trial.expect(last <= DEADLINE_MS + trial.slackMs, {
         expected: `no attempt starts after the deadline of ${DEADLINE_MS} ms`,
         seen: `the last attempt to ${to} started ${Math.round(last)} ms after the first`,
+        about: { nodes: ['node1', to], fields: { to } },
       });
     }
     await trial.faults.restart('node1', { settings: PATIENT_ATTEMPTS });

@@ -29,6 +29,7 @@ export const check: Check = {
         trial.expect(entry !== undefined, {
           expected: `the inbox of ${to} has the message ${id} that ${from} sent`,
           seen: "it doesn't",
+          about: { nodes: [from, to], values: [id] },
         });
         const { receivedAt, type, from: sender, data: content } = entry!;
         const received = { type, from: sender, data: content };
@@ -60,6 +61,7 @@ async function expectEnvelope(trial: Trial): Promise<void> {
     {
       expected: 'node1 posts {"id","type","from","to","data"} to /message at node2',
       seen: first ? `it posted ${first.body}` : 'it posted nothing',
+      about: { nodes: ['node1'], message: first },
     },
   );
 }

@@ -21,6 +21,7 @@ export const check: Check = {
     const hasRetried = async () => (await messages.attemptsOnTheWire('node1', 'node3', mark)).length >= 2;
     const again = trial.eventually('node1 sends to the dead node3 a second time', hasRetried, {
       withinMs: 3_000,
+      about: { nodes: ['node1', 'node3'] },
     });
     await Promise.race([again, sending]);
     await again;

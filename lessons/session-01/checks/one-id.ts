@@ -32,6 +32,7 @@ export const check: Check = {
         trial.expect(new Set(onTheWire).size === 1 && onTheWire[0] === id, {
           expected: `all attempts of one send have the id that the client gets (${id})`,
           seen: `${onTheWire.length} attempts had ${new Set(onTheWire).size} different ids`,
+          about: { values: onTheWire },
           evidence: onTheWire.map((each, index) => `attempt ${index + 1}: id ${each}`),
         });
         trial.expect(attempts > LOST, {
@@ -44,6 +45,7 @@ export const check: Check = {
     trial.expect(sends[0] !== sends[1], {
       expected: 'two sends have different ids',
       seen: `both have ${sends[0]}`,
+      about: { values: sends },
     });
     trial.fact(`with ${LOST} requests lost per send, every attempt had the id of its send`);
   },

@@ -20,6 +20,7 @@ export const check: Check = {
     const hasRetried = async () => (await messages.attemptsOnTheWire('node1', 'node2', mark)).length >= 2;
     const again = trial.eventually('node1 sends to the paused node2 a second time', hasRetried, {
       withinMs: 3_000,
+      about: { nodes: ['node1', 'node2'] },
     });
     // If the send fails before the second attempt, report that: it says more than the missing attempt.
     await Promise.race([again, sending]);

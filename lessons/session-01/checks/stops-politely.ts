@@ -32,14 +32,17 @@ export const check: Check = {
     trial.expect(!inProgress || response?.status === 200, {
       expected: `before it exits, node3 responds to the message it's working on, which takes ${WORK_MS} ms`,
       seen: response ? `${response.status} ${JSON.stringify(response.body)}` : 'it closed the connection',
+      about: { nodes: ['node3'] },
     });
     trial.expect(exitCode === 0 || exitCode === null, {
       expected: 'node3 exits with code 0',
       seen: `exit code ${exitCode}`,
+      about: { nodes: ['node3'] },
     });
     trial.expect(ms <= 2_000 + trial.slackMs, {
       expected: 'node3 exits within 2 s of the SIGTERM',
       seen: `it took ${Math.round(ms)} ms`,
+      about: { nodes: ['node3'] },
     });
     await trial.faults.restart('node3');
     await messages.deliver('node1', 'node3', 'echo', { mark: trial.unique('after') });

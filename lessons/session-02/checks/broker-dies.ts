@@ -68,6 +68,7 @@ async function notGivenOutAgain(trial: Trial): Promise<void> {
     trial.expect(!done || number <= done.number, {
       expected: `${id} is never given out again once its completion under ${done?.leaseId} got a 200`,
       seen: `${worker} got it again, under ${leaseId}`,
+      about: { nodes: ['broker', worker], values: [id, leaseId] },
     });
   }
 }

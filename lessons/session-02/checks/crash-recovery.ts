@@ -29,6 +29,7 @@ export const check: Check = {
       [kept.status, kept.result],
       ['completed', 'well done'],
       `${done.id}, completed before the crash,`,
+      { values: [done.id] },
     );
     trial.expectEqual(
       (await queue.task(failed.id)).retries,

@@ -63,6 +63,7 @@ async function deliverUntilFailed(trial: Trial, queue: Queue, id: string, says: 
       trial.expect(rows.length <= MAX_RETRIES + 1, {
         expected: `${id} is given out ${MAX_RETRIES + 1} times, and then its status is "failed" (MAX_RETRIES is ${MAX_RETRIES})`,
         seen: `it was given out again, in delivery ${rows.length}`,
+        about: { values: [id] },
         evidence: rows,
       });
       const response = says ? await queue.fail(grant, 'as always') : undefined;
@@ -76,6 +77,7 @@ async function deliverUntilFailed(trial: Trial, queue: Queue, id: string, says: 
   trial.expect(rows.length === MAX_RETRIES + 1, {
     expected: `${id} is given out ${MAX_RETRIES + 1} times before its status is "failed" (MAX_RETRIES is ${MAX_RETRIES})`,
     seen: `it was given out only ${rows.length} times`,
+    about: { values: [id] },
     evidence: rows,
   });
 }
@@ -85,7 +87,7 @@ async function expectAlive(trial: Trial, queue: Queue, id: string): Promise<void
   await trial.eventually(
     `${id} comes back from its silent worker or is set aside`,
     async () => (await queue.task(id)).status !== 'processing',
-    { withinMs: 3_000 },
+    { withinMs: 3_000, about: { values: [id] } },
   );
 }
 

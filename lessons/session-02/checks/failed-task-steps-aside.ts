@@ -39,6 +39,7 @@ export const check: Check = {
     trial.expect(second !== undefined, {
       expected: `${behind.id}, which is ready, is given out while the failed ${failing.id} waits out its pause`,
       seen: 'POST /lease returned 204: no task is ready',
+      about: { values: [behind.id, failing.id] },
     });
     await expectPause(second.task.id, second.gotAt);
     trial.expectEqual(
@@ -57,6 +58,7 @@ export const check: Check = {
       trial.expect(id !== failing.id || pauseMs >= SHORTEST_PAUSE_MS - CLOCK_GRAIN_MS, {
         expected: `${failing.id} waits at least ${SHORTEST_PAUSE_MS} ms after it failed (BACKOFF_BASE_MS is ${calm.BACKOFF_BASE_MS})`,
         seen: `it was given out again after ${Math.round(pauseMs)} ms`,
+        about: { values: [failing.id] },
       });
     }
   },

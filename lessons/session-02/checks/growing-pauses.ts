@@ -100,6 +100,7 @@ function judgeLevel(trial: Trial, pauses: Pause[], retries: number): void {
   trial.expect(shortest.ms >= ceiling / 2 - CLOCK_GRAIN_MS, () => ({
     expected: `after ${retries} earlier failures, the pause is ${ceiling / 2} to ${ceiling} ms`,
     seen: `${shortest.id} was given out again after ${Math.round(shortest.ms)} ms`,
+    about: { values: [shortest.id] },
     evidence: pauses.filter(({ id }) => id === shortest.id).map(row),
   }));
 }

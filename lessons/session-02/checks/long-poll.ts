@@ -57,6 +57,7 @@ async function hearsOfATask(trial: Trial, queue: Queue): Promise<void> {
   trial.expect(heard, {
     expected: `the waiting worker gets ${id} as soon as it is posted`,
     seen: `nothing for ${Math.round(performance.now() - postedAt)} ms`,
+    about: { values: [id] },
   });
   const grant = await waiting;
   trial.expectEqual(grant?.task.id, id, 'the id of the task that the waiting worker got');

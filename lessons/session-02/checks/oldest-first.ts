@@ -25,6 +25,7 @@ export const check: Check = {
       grants.map(({ task }) => task.id),
       tasks.map(({ id }) => id),
       'the order in which the tasks, posted one after another, are given out',
+      { values: tasks.map(({ id }) => id) },
     );
     for (const { task, leaseId, worker } of grants) {
       trial.expectEqual(

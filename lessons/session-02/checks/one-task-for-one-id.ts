@@ -44,6 +44,7 @@ async function allAtOnce(trial: Trial, queue: Queue): Promise<void> {
   trial.expect(created === 1, {
     expected: `of ${COPIES} simultaneous posts of ${id}, one creates the task (201), and the others find it (200)`,
     seen: `${created} got a 201`,
+    about: { values: [id] },
   });
   await expectOne(trial, queue, id);
   trial.fact(`${COPIES} simultaneous copies created one task`);
@@ -72,5 +73,6 @@ async function expectOne(trial: Trial, queue: Queue, id: string): Promise<void> 
   trial.expect(found.length === 1, {
     expected: `GET /tasks lists ${id} once`,
     seen: `it lists it ${found.length} times`,
+    about: { values: [id] },
   });
 }

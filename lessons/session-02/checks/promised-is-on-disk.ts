@@ -34,6 +34,7 @@ export const check: Check = {
       trial.expect(sameData(kept.get(id)?.payload, data), {
         expected: `the payload of ${id} is the one that was posted`,
         seen: 'after the restart, it is a different one',
+        about: { values: [id] },
         conclusive: true,
       });
     }

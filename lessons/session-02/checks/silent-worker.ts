@@ -32,6 +32,7 @@ export const check: Check = {
     trial.expect(!inTime || first.task.id === younger.id, {
       expected: `${younger.id}, ready before any lease ran out, is given out before the tasks that came back later`,
       seen: `${first.task.id} was given out first`,
+      about: { values: [younger.id, first.task.id] },
     });
     await queue.complete(first);
     for (const grant of silent) await expectReportsRefused(trial, queue, grant);

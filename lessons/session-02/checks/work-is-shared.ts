@@ -35,12 +35,14 @@ export const check: Check = {
         done.get(id)?.result,
         { hello: id },
         `the result of ${id}, which should return its payload,`,
+        { values: [id] },
       );
     }
     const { retries } = done.get(failing)!;
     trial.expect(retries >= 2, {
       expected: `${failing}, which fails twice, has at least 2 retries in the end`,
       seen: `it has ${retries}`,
+      about: { values: [failing] },
     });
     const all = await deliveries(trial);
     if (all.length === 0) bypassesWire(trial, trial.services.slice(1, -1));

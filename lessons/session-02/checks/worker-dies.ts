@@ -32,6 +32,7 @@ export const check: Check = {
     trial.expect(retries >= 1, {
       expected: `the delivery to ${worker}, which died, counts as a retry of ${id}`,
       seen: `retries ${retries}`,
+      about: { nodes: [worker], values: [id] },
     });
     const last = completion(await deliveries(trial), id);
     trial.fact(

@@ -29,6 +29,7 @@ export const check: Check = {
     const last = await trial.eventually(
       `${id}, which the paused ${worker} held, is completed by another worker`,
       async () => completion(await deliveries(trial), id),
+      { about: { nodes: [worker], values: [id] } },
     );
     // Reports from before the pause don't count here.
     const before = (await latest(trial, sleeper)).reports.length;
@@ -43,16 +44,20 @@ export const check: Check = {
             .filter(({ action, status }) => action !== 'extend' && status !== null);
           return late.length > 0 ? late : (await asksAgain(trial, sleeper)) && [];
         },
+        { about: { nodes: [worker] } },
       );
       for (const { action, status } of words) {
         trial.expect(status === 409, {
           expected: `the ${action} of ${worker} under ${leaseId} is refused with 409: ${last.worker} completed ${id} under ${last.leaseId}`,
           seen: `it got a ${status}`,
+          about: { nodes: [worker], values: [leaseId, last.leaseId] },
         });
       }
     });
-    await trial.eventually(`${worker} asks for its next task after that refusal`, () =>
-      asksAgain(trial, sleeper),
+    await trial.eventually(
+      `${worker} asks for its next task after that refusal`,
+      () => asksAgain(trial, sleeper),
+      { about: { nodes: [worker] } },
     );
     trial.fact(
       `${worker} was paused past the end of its lease ${leaseId}; ${last.worker} completed the task under ${last.leaseId}; the late report was refused`,

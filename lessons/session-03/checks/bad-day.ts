@@ -95,6 +95,9 @@ async function expectOneValue(
       const [first, ...rest] = seen;
       return rest.every((value) => value === first) && [acknowledged, ...maybe].includes(first);
     },
-    { seen: () => nodes.map((node, n) => `${node}: ${brief(seen[n])}`).join(', ') },
+    {
+      seen: () => nodes.map((node, n) => `${node}: ${brief(seen[n])}`).join(', '),
+      about: { nodes, values: [key] },
+    },
   );
 }

@@ -53,5 +53,6 @@ async function listed(trial: Trial, store: Store, key: string, lost: string): Pr
       const lists = await Promise.all(NODES.map((node) => store.conflicts(node)));
       return lists.flat().some((entry) => entry.key === key && JSON.stringify(entry.lost).includes(lost));
     },
+    { about: { values: [lost] } },
   );
 }

@@ -32,6 +32,7 @@ export const check: Check = {
     trial.expect(version === 1, {
       expected: `${owner} gets the write of ${key} from ${other} once, although its response was lost`,
       seen: `version ${version}: it got the write ${version} times`,
+      about: { nodes: [owner, other], values: [key] },
     });
     trial.fact(`${caught.length} response was lost, and the client was told ${status}`);
   },

@@ -79,13 +79,14 @@ async function expectPlaces(
   when: string,
 ): Promise<void> {
   let seen = '';
+  let wrong: string | undefined;
   await trial.eventually(
     `each key is only on its owner, ${when}`,
     async () => {
       seen = '';
       for (const node of NODES) {
         const held = await store.localKeys(node);
-        const wrong = keys.find((key) => held.has(key) !== (rule(key)[0] === node));
+        wrong = keys.find((key) => held.has(key) !== (rule(key)[0] === node));
         if (!wrong) continue;
         seen = held.has(wrong)
           ? `${node} holds ${wrong}, which belongs to ${rule(wrong)[0]}`
@@ -94,6 +95,6 @@ async function expectPlaces(
       }
       return true;
     },
-    { seen: () => seen, withinMs: 5_000 },
+    { seen: () => seen, about: () => ({ values: [wrong] }), withinMs: 5_000 },
   );
 }

@@ -36,14 +36,18 @@ export const check: Check = {
     trial.expectStatus(refused, 503, `GET /${key} at node1, the last of three owners,`);
     await trial.faults.restart('node3');
     await trial.faults.restart('node2');
-    await trial.eventually(`node3 returns what was written while it was dead`, async () => {
-      const response = await store.get('node3', key);
-      trial.expect(response.status !== 200 || response.body.value === 2, {
-        expected: 'node3 returns 2, the value that was acknowledged last',
-        seen: `${response.status} ${brief(response.body)}`,
-      });
-      return response.status === 200;
-    });
+    await trial.eventually(
+      `node3 returns what was written while it was dead`,
+      async () => {
+        const response = await store.get('node3', key);
+        trial.expect(response.status !== 200 || response.body.value === 2, {
+          expected: 'node3 returns 2, the value that was acknowledged last',
+          seen: `${response.status} ${brief(response.body)}`,
+        });
+        return response.status === 200;
+      },
+      { about: { nodes: ['node3'] } },
+    );
     trial.fact('two of three owners went on, one of three refused, and nothing was lost');
   },
 };

@@ -35,6 +35,7 @@ export const check: Check = {
     }
     await trial.faults.heal();
     let seen = '';
+    let differing: string | undefined;
     await trial.eventually(
       `all three nodes return the same value for each of ${PAIRS} keys`,
       async () => {
@@ -44,12 +45,13 @@ export const check: Check = {
           );
           const other = values.findIndex((value) => value !== values[0]);
           if (other === -1) continue;
+          differing = key;
           seen = `${key} is "${values[0]}" at node1 and "${values[other]}" at ${NODES[other]}`;
           return false;
         }
         return true;
       },
-      { seen: () => seen },
+      { seen: () => seen, about: () => ({ values: [differing] }) },
     );
     trial.fact(`${PAIRS} keys were written on both sides at once, and all owners agree on each of them`);
   },

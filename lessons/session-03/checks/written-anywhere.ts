@@ -52,12 +52,14 @@ export const check: Check = {
       trial.expect(foreign.length === 0, {
         expected: `with REPLICAS=1, ${node} holds only its own keys`,
         seen: `GET /_local shows ${foreign[0]}, which belongs to ${rule(foreign[0] ?? '')[0]}`,
+        about: { nodes: [node], values: [foreign[0]] },
       });
       const own = values.map((_, n) => `${prefix}-${n}`).filter((key) => rule(key)[0] === node);
       const missing = own.filter((key) => !held.includes(key));
       trial.expect(missing.length === 0, {
         expected: `GET /_local at ${node} shows all keys that it owns`,
         seen: `${missing[0]} is missing`,
+        about: { nodes: [node], values: [missing[0]] },
       });
     }
     trial.fact(`${values.length} values came back unchanged from all three nodes`);

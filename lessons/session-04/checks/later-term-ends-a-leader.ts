@@ -45,6 +45,7 @@ export const check: Check = {
       {
         expected: `${node}, which led in term ${term}, is now a follower in term ${later}`,
         seen: health ? `${health.role} in term ${health.term}` : 'it is silent',
+        about: { nodes: [node], fields: { term: later } },
       },
     );
     const next = await cluster.leader({ after: term });

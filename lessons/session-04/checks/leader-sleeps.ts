@@ -30,18 +30,21 @@ export const check: Check = {
       log[version - 1]?.value,
       'meanwhile',
       `entry ${version} of all logs, acknowledged by ${next.node}`,
+      { nodes: [old.node, next.node], fields: { index: version } },
     );
     if (response?.status === 200) {
       const entry = log[response.body?.version - 1];
       trial.expect(entry?.key === key && entry.value === 'from the old leader', {
         expected: `a write that ${old.node} acknowledged is in all logs`,
         seen: `it said version ${response.body?.version}, and that entry is ${JSON.stringify(entry)}`,
+        about: { nodes: [old.node], fields: { index: response.body?.version } },
       });
     }
     const led = await cluster.leader();
     trial.expect(led.term > old.term, {
       expected: `a term later than ${old.term}, in which ${old.node} led`,
       seen: `${led.node} leads in term ${led.term}`,
+      about: { nodes: [old.node, led.node], fields: { term: led.term } },
     });
     trial.fact(
       `${old.node} woke up in term ${old.term}, while ${next.node} led in ${next.term}; its write got ${response ? `a ${response.status}` : 'no response'}`,

@@ -31,7 +31,9 @@ export const check: Check = {
     const acknowledged = (await Promise.all(drafts)).filter(
       ({ response }) => response?.status === 200,
     ).length;
-    trial.expectEqual(acknowledged, 0, `how many writes ${old.node} acknowledged while it was cut off`);
+    trial.expectEqual(acknowledged, 0, `how many writes ${old.node} acknowledged while it was cut off`, {
+      nodes: [old.node],
+    });
     const [long, short] = await Promise.all([cluster.log(old.node), cluster.log(next.node)]);
     if (long.length < short.length) {
       trial.inconclusive(
@@ -47,11 +49,13 @@ export const check: Check = {
     trial.expect(won.node === survivor, {
       expected: `${survivor} is elected: its log is shorter (${short.length} entries), but ends in term ${short.at(-1)?.term} and has the acknowledged write of ${key}`,
       seen: `${won.node} leads in term ${won.term}: its log is longer (${long.length} entries), ends in term ${long.at(-1)?.term}, and lacks that write`,
+      about: { nodes: [survivor, won.node], fields: { type: 'RequestVote', term: won.term } },
     });
     const log = await cluster.logsAgree(among);
     trial.expect(log[version - 1]?.key === key, {
       expected: `entry ${version} is the acknowledged write of ${key}`,
       seen: JSON.stringify(log[version - 1]) ?? 'the log ends before it',
+      about: { values: [key], fields: { index: version } },
       evidence: [
         `${old.node} had ${long.length} entries, the last one from term ${long.at(-1)?.term}`,
         `${survivor} had ${short.length}, the last one from term ${short.at(-1)?.term}`,

@@ -43,6 +43,7 @@ export const check: Check = {
     trial.expect(slowest <= PROMPT_MS + trial.slackMs, {
       expected: `with ${far} isolated, two of three nodes acknowledge a write within ${PROMPT_MS} ms`,
       seen: `it took ${Math.round(slowest)} ms`,
+      about: { nodes: [far] },
     });
     await trial.faults.heal();
     expectInLog(trial, written, await cluster.logsAgree(), 'all logs after the network healed');

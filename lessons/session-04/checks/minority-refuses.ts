@@ -41,6 +41,7 @@ export const check: Check = {
       trial.expect(!tail.some((entry) => entry.key === key && entry.value === 'from the minority'), {
         expected: `503 promises that nothing happened; if ${old.node} has the write in its log, it may survive, so the response is 504`,
         seen: `it returned 503, but has the entry ${brief(tail.find((entry) => entry.value === 'from the minority'))}`,
+        about: { nodes: [old.node], values: ['from the minority'] },
       });
     }
     await trial.faults.heal();
@@ -49,12 +50,14 @@ export const check: Check = {
       log[version - 1]?.value,
       'from the majority',
       `entry ${version} of all logs, acknowledged by the majority`,
+      { nodes: [old.node], fields: { index: version } },
     );
     // A write that got a 504 may have survived. In that case, it comes after the other write, on every node.
     const values = await Promise.all(NODES.map(async (node) => (await store.read(node, key)).value));
     trial.expect(new Set(values).size === 1, {
       expected: `all nodes return the same value of ${key} after the network heals`,
       seen: brief(values),
+      about: { nodes: [old.node], values: [key] },
     });
     const statuses = responses.map(([{ status }]) => status).join(', ');
     trial.fact(

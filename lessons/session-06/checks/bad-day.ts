@@ -81,6 +81,7 @@ class House {
           client.view(room).messages.length,
           count,
           `how many messages ${client.who} got from ${room}, which it has left,`,
+          { nodes: [client.user], values: [room] },
         );
       }
     }
@@ -93,7 +94,10 @@ class House {
     await this.#trial.eventually(
       `${client.who} knows that ${user} is ${isThere ? '' : 'not '}in ${room}`,
       isRight,
-      { seen: () => `it was told: ${statuses().join(', ') || 'nothing'}` },
+      {
+        seen: () => `it was told: ${statuses().join(', ') || 'nothing'}`,
+        about: { nodes: [client.user], fields: { userId: user, roomId: room } },
+      },
     );
   }
 

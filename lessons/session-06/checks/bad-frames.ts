@@ -64,6 +64,7 @@ export const check: Check = {
     trial.expect(foreign === undefined, {
       expected: 'alice, who sent nothing wrong, gets no error',
       seen: brief(foreign),
+      about: { nodes: ['alice'], fields: { type: 'error' } },
     });
     trial.expectEqual(first?.content, 'now in earnest', `the first message that alice gets in ${room}`);
     trial.fact(`${FRAMES.length + 6} bad frames: each got an error, and nothing else happened`);

@@ -44,6 +44,7 @@ export const check: Check = {
     trial.expect(status === 'online', {
       expected: 'bob is online with his new connection, whatever happens to the old one',
       seen: `alice was told that he is ${status}`,
+      about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
     trial.fact(`bob was offline ${ms} ms after he disappeared without a goodbye`);
   },

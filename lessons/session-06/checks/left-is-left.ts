@@ -35,11 +35,13 @@ export const check: Check = {
     trial.expect(heard === 1, {
       expected: `bob, who left ${room}, gets none of its messages`,
       seen: `he got ${brief(bob.view(room).messages.at(-1))}`,
+      about: { nodes: ['bob'], values: [room] },
     });
     const stillThere = alice.view(hall).statusesOf('bob').at(-1);
     trial.expect(stillThere === 'online', {
       expected: `bob left ${room}, and is still online in ${hall}`,
       seen: `alice was told that he is ${stillThere}`,
+      about: { nodes: ['alice'], fields: { userId: 'bob', roomId: hall } },
     });
     // He can still send messages there, too.
     await bob.say(hall, 'I can');

@@ -1,6 +1,5 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient, expectClosed } from '../../chat/client.ts';
-import { label } from '../../chat/label.ts';
 import { calm } from '../../chat/settings.ts';
 import { brief } from '../../shared/brief.ts';
 
@@ -33,6 +32,6 @@ export const check: Check = {
 };
 
 async function expectSentAway(trial: Trial, path: string): Promise<void> {
-  const line = await trial.connect('chat1', path, { name: 'nobody', label });
+  const line = await trial.connect('chat1', path, 'nobody');
   await expectClosed(trial, line, 1008, `a connection to ${path}, without a name, is closed with 1008`);
 }

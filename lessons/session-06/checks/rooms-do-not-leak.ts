@@ -55,6 +55,7 @@ export const check: Check = {
         trial.expect(wrong === undefined, {
           expected: `every message that ${client.who} gets from ${name} was sent there`,
           seen: brief(wrong),
+          about: { nodes: [client.user], values: [wrong?.content] },
         });
       }
       for (const name of foreign) client.expectNothingOf(name);

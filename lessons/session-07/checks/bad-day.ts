@@ -63,7 +63,7 @@ async function expectAllOnline(
         presence.some((each: any) => each?.userId === user && each.status === 'online'),
       );
     },
-    { seen: () => JSON.stringify(presence) },
+    { seen: () => JSON.stringify(presence), about: { nodes: [server], values: [room] } },
   );
   expectOnline(trial, presence, users, `GET /rooms/${room}/presence at ${server}`);
 }

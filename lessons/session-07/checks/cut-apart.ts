@@ -89,6 +89,7 @@ async function whileCut(trial: Trial, { sequencer, room, last, near, far }: Side
   trial.expect(heard === undefined, {
     expected: `${far.who}, cut off from ${sequencer}, gets nothing new, because no other server may number messages`,
     seen: JSON.stringify(heard),
+    about: { nodes: [far.user, sequencer], values: [room] },
   });
 }
 

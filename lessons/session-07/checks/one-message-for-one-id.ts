@@ -47,14 +47,17 @@ export const check: Check = {
       );
       const responses = await Promise.all(requests);
       const later = await there.say(room, 'once', id);
-      for (const response of responses) trial.expectEqual(response, later, `the message with the id ${id}`);
+      for (const response of responses)
+        trial.expectEqual(response, later, `the message with the id ${id}`, { values: [id] });
       trial.expectEqual(later.sequenceNumber, last + 1, `its number in ${room}`);
       const other = await bob.say(room, 'from another user', id);
       trial.expectEqual(other.sequenceNumber, last + 2, `the number of bob's message with the same id`);
       await trial.faults.restart(sequencer);
       const back = await ChatClient.enter(trial, sequencer, 'alice', room, { name: 'alice again' });
       const again = await back.say(room, 'once', id);
-      trial.expectEqual(again, later, `the message with the id ${id}, after ${sequencer} was killed,`);
+      trial.expectEqual(again, later, `the message with the id ${id}, after ${sequencer} was killed,`, {
+        values: [id],
+      });
       const next = await back.say(room, 'something new');
       trial.expectEqual(next.sequenceNumber, last + 3, `the number of the next message in ${room}`);
       await expectNoOther(trial, back, room, id, later);
@@ -66,7 +69,9 @@ export const check: Check = {
       const numbers = new Set(others.map(({ sequenceNumber }) => sequenceNumber));
       trial.expectEqual(numbers.size, SINCE, `how many numbers ${SINCE} messages with the same text have`);
       const muchLater = await back.say(room, 'once', id);
-      trial.expectEqual(muchLater, later, `the message with the id ${id}, after ${SINCE} others,`);
+      trial.expectEqual(muchLater, later, `the message with the id ${id}, after ${SINCE} others,`, {
+        values: [id],
+      });
       await bob.upTo(room, last + 3 + PAIRS.length + SINCE);
     }
     trial.fact(`sent ${AT_ONCE + 4} times, at two servers and after a restart, and it's still one message`);
@@ -107,5 +112,10 @@ async function expectNoOther(
     },
   );
   if (response.type === 'ack')
-    trial.expectEqual(response.message, known, `the message with the id ${id}, sent with different content,`);
+    trial.expectEqual(
+      response.message,
+      known,
+      `the message with the id ${id}, sent with different content,`,
+      { values: [id] },
+    );
 }

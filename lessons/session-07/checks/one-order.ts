@@ -41,6 +41,7 @@ export const check: Check = {
         trial.expect(wrong < 0, () => ({
           expected: `number ${wrong + 1} of ${room} is "${brief(history[wrong]!.content)}" for everyone`,
           seen: `${client.who} got "${brief(shown[wrong]!.content)}" as number ${wrong + 1}`,
+          about: { values: [history[wrong]!.content, shown[wrong]!.content] },
         }));
       }
     }
@@ -66,6 +67,7 @@ async function speak(trial: Trial, sender: ChatClient, rooms: readonly string[],
     trial.expect(new Set(own.map(({ sequenceNumber }) => sequenceNumber)).size === EACH, {
       expected: `each of the ${EACH} messages from ${sender.who} in ${room} has its own number`,
       seen: own.map(({ sequenceNumber }) => sequenceNumber).join(' '),
+      about: { nodes: [sender.user], values: [room] },
     });
   }
 }

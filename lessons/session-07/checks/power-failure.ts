@@ -50,6 +50,7 @@ async function talkAtOnce(trial: Trial, room: string): Promise<Operation> {
             seen: kept[sequenceNumber - 1]
               ? 'a different message does'
               : `the history ends at ${kept.length}`,
+            about: { nodes: [server], values: [content] },
             conclusive: true,
           }));
         }

@@ -95,6 +95,7 @@ async function carolComesBack(trial: Trial, room: string, alice: ChatClient): Pr
     expected:
       'alice at chat1 is told that carol is online: her server was killed and restarted, and she is back',
     seen: `chat2 has told chat1 about her ${ENOUGH_UPDATES} times since, and alice was told: ${alice.view(room).statusesOf('carol').join(', ')}`,
+    about: { nodes: ['chat1', 'chat2'], fields: { userId: 'carol' } },
   });
   await expectBothShow(trial, room, ['alice', 'carol']);
 }

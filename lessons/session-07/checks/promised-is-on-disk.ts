@@ -37,6 +37,7 @@ export const check: Check = {
           trial.expect(messages[message.sequenceNumber - 1]?.id === message.id, () => ({
             expected: `number ${message.sequenceNumber} of ${room}, acknowledged before both servers were killed, is still there at ${server}`,
             seen: `the history at ${server} has ${messages.length} messages, ${messages.length < message.sequenceNumber ? 'and ends before it' : 'and a different one there'}`,
+            about: { nodes: [server], values: [message.content] },
           }));
         }
       }

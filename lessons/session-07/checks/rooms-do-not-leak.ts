@@ -48,6 +48,7 @@ export const check: Check = {
         trial.expect(wrong === undefined, {
           expected: `the history of ${room} at ${server} has the messages that were sent there, and no others`,
           seen: brief(wrong),
+          about: { nodes: [server], values: [wrong?.content] },
         });
       }
     }

@@ -1,7 +1,7 @@
+import { runs } from '../../../src/systems/chat/frames.ts';
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient, type Joined } from '../../chat/client.ts';
 import { expectHistory, readPage } from '../../chat/history.ts';
-import { runs } from '../../chat/label.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
 import { calm } from '../../chat/settings.ts';

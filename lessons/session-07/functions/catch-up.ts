@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import { runs } from '../../../src/systems/chat/frames.ts';
 import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
@@ -13,7 +14,6 @@ import {
   systemError,
 } from '../../../src/verify/functions/scenario.ts';
 import { CAST, type Cast, connections, crowdOf, receiverOf } from '../../chat/connections.ts';
-import { runs } from '../../chat/label.ts';
 import { int, LONGEST_WAIT_MS, mostly } from '../../shared/inputs.ts';
 import { message } from './messages.ts';
 

@@ -28,6 +28,7 @@ export const check: Check = {
         voters.names.every((name) =>
           voters.votes.some(({ message }) => message.term === term && message.to === name),
         ),
+      { about: { nodes: [SUBJECT], fields: { term } } },
     );
     // The log hasn't changed since, so a RequestVote that claims a longer one is wrong.
     const { from, data } = first;
@@ -35,6 +36,7 @@ export const check: Check = {
       { from, lastLogIndex: data?.lastLogIndex, lastLogTerm: data?.lastLogTerm },
       { from: SUBJECT, lastLogIndex: before.lastLogIndex, lastLogTerm: before.lastLogTerm },
       `what ${SUBJECT} says about itself and its log in its RequestVote`,
+      { nodes: [SUBJECT], fields: { type: 'RequestVote' } },
     );
     const { state, currentTerm, votedFor } = await voters.status();
     trial.expect(state === 'candidate' && currentTerm >= term && votedFor === SUBJECT, {
@@ -58,6 +60,7 @@ export const check: Check = {
     trial.expect(!second.granted && second.term >= candidateTerm, {
       expected: `${SUBJECT}, which asked for votes in term ${candidateTerm} and was then killed, votes for no other node in that term`,
       seen: `voteGranted ${second.granted}, in term ${second.term}`,
+      about: { nodes: [SUBJECT], fields: { type: 'RequestVote', term: candidateTerm } },
       hints: [
         'The node voted for itself and was killed. How does it know that after the restart?',
         'The new term and the vote must be on disk before the node asks for other votes.',

@@ -39,6 +39,7 @@ export const check: Check = {
       trial.expect(follows || status.currentTerm > message.term, {
         expected: `${SUBJECT}, a candidate in term ${message.term}, follows node3, which leads in that term`,
         seen: `it is ${status.state}, and says that ${status.leader ?? 'no node'} leads`,
+        about: { nodes: [SUBJECT], fields: { from: 'node3', term: message.term } },
       });
       trial.fact(`${SUBJECT} was a candidate in term ${message.term} and then followed node3 in that term`);
       return;

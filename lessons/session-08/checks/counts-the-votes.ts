@@ -26,6 +26,7 @@ export const check: Check = {
       trial.expect(state !== 'leader' && led.length === 0, {
         expected: `${SUBJECT} doesn't lead: ${why}`,
         seen: `in term ${currentTerm} it says that it is ${state}, and it has sent ${led.length} AppendEntries`,
+        about: { nodes: [SUBJECT], fields: { type: 'RequestVote', term: currentTerm } },
       });
     };
 
@@ -50,8 +51,10 @@ export const check: Check = {
     voters.onAppend = ({ message }) => ({ data: voters.take(message) });
     voters.onVote = ({ message }) => ({ data: { voteGranted: needed.includes(message.to) } });
     const { currentTerm: term } = await voters.leads(late);
-    await trial.eventually(`${SUBJECT} tells all others that it leads`, () =>
-      voters.names.every((name) => voters.appends.some(({ message }) => message.to === name)),
+    await trial.eventually(
+      `${SUBJECT} tells all others that it leads`,
+      () => voters.names.every((name) => voters.appends.some(({ message }) => message.to === name)),
+      { about: { nodes: [SUBJECT] } },
     );
     await leadsOn(trial, voters, needed, term);
     trial.fact(
@@ -77,8 +80,10 @@ async function grantTooLate(trial: Trial, voters: Voters): Promise<number> {
     granted.add(message.to);
     return { data: { voteGranted: true } };
   };
-  await trial.eventually(`${SUBJECT} starts another election when it gets no response`, () =>
-    voters.votes.some(({ message }) => term !== undefined && message.term > term),
+  await trial.eventually(
+    `${SUBJECT} starts another election when it gets no response`,
+    () => voters.votes.some(({ message }) => term !== undefined && message.term > term),
+    { about: { nodes: [SUBJECT] } },
   );
   isOver.resolve();
   await trial.eventually('the votes from an earlier term arrive', () => granted.size === voters.names.length);
@@ -102,6 +107,7 @@ async function leadsOn(trial: Trial, voters: Voters, needed: readonly string[], 
   trial.broken({
     expected: `${SUBJECT} keeps leading while it gets responses from ${needed.join(' and ')}, because together they are a majority`,
     seen: `it led in terms ${ended.join(', ')}, and stepped down each time`,
+    about: { nodes: [SUBJECT] },
     hints: [
       'Just enough nodes respond to the leader. Which node belongs to the majority without responding?',
       'When the election timer of a leader fires, the provided code counts the peers that have responded, and the leader itself.',

@@ -28,7 +28,11 @@ export const check: Check = {
         alone = await cluster.health(old.node);
         return alone !== undefined && alone.role !== 'leader';
       },
-      { withinMs: 8 * ELECTION_MAX_MS, seen: () => `it says "${alone?.role}" in term ${alone?.term}` },
+      {
+        withinMs: 8 * ELECTION_MAX_MS,
+        seen: () => `it says "${alone?.role}" in term ${alone?.term}`,
+        about: { nodes: [old.node] },
+      },
     );
     // The isolated node keeps asking for votes, and no other node hears it.
     await trial.elapse(ELECTION_MAX_MS);

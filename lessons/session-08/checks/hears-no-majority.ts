@@ -28,7 +28,7 @@ export const check: Check = {
         seen = health ? `${health.role} in term ${health.term}` : 'silent';
         return health !== undefined && (health.role !== 'leader' || health.term > old.term);
       },
-      { withinMs: 8 * ELECTION_MAX_MS, seen: () => `it is ${seen}` },
+      { withinMs: 8 * ELECTION_MAX_MS, seen: () => `it is ${seen}`, about: { nodes: [old.node] } },
     );
     const ms = Math.round(performance.now() - began);
     await trial.faults.heal();

@@ -64,7 +64,10 @@ async function sendsHeartbeats(trial: Trial, voters: Voters): Promise<void> {
       counts = voters.names.map((name) => sent.filter(({ message }) => message.to === name).length);
       return counts.every((count) => count >= HEARTBEATS);
     },
-    { seen: () => voters.names.map((name, n) => `${name} got ${counts[n]}`).join(', ') },
+    {
+      seen: () => voters.names.map((name, n) => `${name} got ${counts[n]}`).join(', '),
+      about: { nodes: [SUBJECT] },
+    },
   );
 }
 
@@ -85,6 +88,7 @@ async function isInTime(trial: Trial, voters: Voters, name: string): Promise<voi
   trial.expect(Math.min(...pauses) < CAMPAIGNING_MIN_MS, {
     expected,
     seen: `the pauses between messages from ${SUBJECT} were ${pauses.join(', ')} ms`,
+    about: { nodes: [SUBJECT] },
     hints: [
       'How long do the followers wait for a leader before they start an election?',
       'The provided code sends a heartbeat to all peers every HEARTBEAT_MS. Does it still do that?',
@@ -116,11 +120,12 @@ async function stepsDown(trial: Trial, voters: Voters, old: number, how: string)
       const status = await voters.status();
       return status.currentTerm >= later && status;
     },
-    { withinMs: HEARD_WITHIN_MS },
+    { withinMs: HEARD_WITHIN_MS, about: { nodes: [SUBJECT], fields: { term: later } } },
   );
   const led = voters.appends.filter(({ message }) => message.term === later);
   trial.expect(led.length === 0 && (state !== 'leader' || currentTerm > later), {
     expected: `${SUBJECT}, which led in term ${old}, doesn't lead in term ${later}, which it heard of ${how}`,
     seen: `it is ${state} in term ${currentTerm}, and has sent ${led.length} AppendEntries in term ${later}`,
+    about: { nodes: [SUBJECT], fields: { term: later } },
   });
 }

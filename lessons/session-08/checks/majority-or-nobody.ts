@@ -36,14 +36,17 @@ export const check: Check = {
           return {
             expected: `${who}, ${left.length} of ${NODES.length} nodes, elect no leader in any term`,
             seen: `${health.id} leads in term ${health.term}`,
+            about: { nodes: [health.id], fields: { term: health.term } },
           };
         }
         return undefined;
       },
       { forMs: 3 * ELECTION_MAX_MS },
     );
-    await trial.eventually(`without a majority, none of ${who} still leads`, async () =>
-      (await healths()).every((health) => health !== undefined && health.role !== 'leader'),
+    await trial.eventually(
+      `without a majority, none of ${who} still leads`,
+      async () => (await healths()).every((health) => health !== undefined && health.role !== 'leader'),
+      { about: { nodes: left } },
     );
     await trial.faults.restart(other);
     const among = [...left, other];

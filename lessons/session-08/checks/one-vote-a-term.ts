@@ -36,6 +36,7 @@ export const check: Check = {
       votedFor,
       'node3',
       `"votedFor" in /status at node1, after it was killed in term ${second},`,
+      { nodes: ['node1'], fields: { term: second } },
     );
     await peer.expectVote(true, third, 'node2', 'the first to ask in a new term', equal);
     trial.fact(`three terms, three votes, and node1 remembered one of them after it was killed`);

@@ -35,12 +35,17 @@ export const check: Check = {
     await trial.eventually(
       `${SUBJECT}, which gets no votes, starts ${ROUNDS} more elections`,
       () => waits().length >= ROUNDS,
-      { withinMs: 12 * ROUNDS * MAX_MS, seen: () => `it started ${waits().length} more` },
+      {
+        withinMs: 12 * ROUNDS * MAX_MS,
+        seen: () => `it started ${waits().length} more`,
+        about: { nodes: [SUBJECT] },
+      },
     );
     const { state } = await voters.status();
     trial.expect(state !== 'leader', {
       expected: `${SUBJECT}, which got no votes, doesn't lead`,
       seen: 'it says that it leads',
+      about: { nodes: [SUBJECT] },
     });
     if (spread() < SPREAD_MS) {
       await trial.eventually('more rounds', () => waits().length >= MAX_ROUNDS, {
@@ -51,6 +56,7 @@ export const check: Check = {
     trial.expect(spread() >= SPREAD_MS, {
       expected: `${SUBJECT} waits for a random time between ${MIN_MS} and ${MAX_MS} ms before the next election`,
       seen: `it waited ${all.join(', ')} ms`,
+      about: { nodes: [SUBJECT] },
       hints: [
         'Two candidates tied, because they started at the same moment. When does each of them try again?',
         'The provided code draws a new random time whenever the election timer restarts. Does it still do that?',
@@ -60,6 +66,7 @@ export const check: Check = {
     trial.expect(sum + trial.slackMs >= (all.length * MIN_MS) / 2, {
       expected: `${SUBJECT} waits for at least ${MIN_MS} ms before the next election`,
       seen: `it waited ${all.join(', ')} ms`,
+      about: { nodes: [SUBJECT] },
     });
     trial.fact(`it waited ${all.join(', ')} ms`);
   },

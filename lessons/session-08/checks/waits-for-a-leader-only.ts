@@ -58,6 +58,7 @@ async function expectWait(
   trial.broken({
     expected: `after ${what}, ${SUBJECT} waits at least ${MIN_MS} ms before it starts an election`,
     seen: `in ${TRIES} tries, it started one ${seen.join(', ')} ms after that message was sent`,
+    about: { nodes: [SUBJECT] },
     hints: [
       'There is a leader, or a candidate that may soon be one. What would another election achieve?',
       'A message from the current leader restarts the election timer, and so does a vote for a candidate.',

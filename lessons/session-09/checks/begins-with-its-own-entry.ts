@@ -25,12 +25,16 @@ export const check: Check = {
     const before = await peer.overrule('the first three entries', BEGINNING, () => left);
     const voters = await Voters.play(trial, { log: left });
     const { currentTerm: term } = await voters.leads();
-    const { data } = (await trial.eventually(`${SUBJECT} sends AppendEntries`, () => voters.appends[0]))
-      .message;
+    const { data } = (
+      await trial.eventually(`${SUBJECT} sends AppendEntries`, () => voters.appends[0], {
+        about: { nodes: [SUBJECT] },
+      })
+    ).message;
     const shape = ['prevLogIndex', 'prevLogTerm', 'leaderCommit'] as const;
     trial.expect(shape.every((name) => Number.isInteger(data?.[name])) && Array.isArray(data?.entries), {
       expected: 'AppendEntries carries prevLogIndex, prevLogTerm, entries, and leaderCommit',
       seen: brief(data),
+      about: { nodes: [SUBJECT], fields: { type: 'AppendEntries' } },
     });
     const status = await trial.eventually(
       `${SUBJECT}, which all others follow, commits an entry from its own term`,
@@ -38,7 +42,10 @@ export const check: Check = {
         const now = await voters.status();
         return now.state === 'leader' && now.commitIndex > left.length && now;
       },
-      { seen: () => `nothing after entry ${left.length} was committed` },
+      {
+        seen: () => `nothing after entry ${left.length} was committed`,
+        about: { nodes: [SUBJECT], fields: { index: left.length + 1 } },
+      },
     );
     const log = await voters.log();
     const own = log.slice(left.length);
@@ -55,10 +62,13 @@ export const check: Check = {
       trial.expect(isPartOf(log, message.data), () => ({
         expected: `what ${SUBJECT} sends is one piece of its log, whose terms are ${brief(log.map((entry) => entry.term))}`,
         seen: brief(message.data),
+        about: { nodes: [SUBJECT], fields: { prevLogIndex: message.data.prevLogIndex } },
       }));
     }
-    await trial.eventually(`${SUBJECT} sends a leaderCommit of ${status.commitIndex} or more`, () =>
-      voters.appends.some(({ message }) => message.data.leaderCommit >= status.commitIndex),
+    await trial.eventually(
+      `${SUBJECT} sends a leaderCommit of ${status.commitIndex} or more`,
+      () => voters.appends.some(({ message }) => message.data.leaderCommit >= status.commitIndex),
+      { about: { nodes: [SUBJECT], fields: { type: 'AppendEntries' } } },
     );
     trial.fact(
       `in term ${term} it wrote entry ${own[0]!.index}, and committed ${status.commitIndex} entries with it`,

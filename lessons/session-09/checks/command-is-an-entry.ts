@@ -32,11 +32,13 @@ export const check: Check = {
       log[first.index - 1]?.command?.value,
       1,
       `the value in entry ${first.index} of all logs`,
+      { fields: { index: first.index } },
     );
     trial.expectEqual(
       log[second.index - 1]?.command?.value,
       { two: [2, null] },
       `the value in entry ${second.index} of all logs`,
+      { fields: { index: second.index } },
     );
     expectInLog(trial, [first], log, 'all logs');
     for (const node of without(leader)) {

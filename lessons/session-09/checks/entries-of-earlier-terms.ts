@@ -42,12 +42,16 @@ export const check: Check = {
         ({ message: { data } }) => data.entries.length === 1 && data.entries[0]?.index === old.index,
       );
     const began = performance.now();
-    await trial.eventually(`${SUBJECT} sends the old entry, alone or with others`, () => {
-      const sentTogether = voters.appends.some(({ message: { data } }) => data.entries.length > 1);
-      return (
-        holders.size >= MAJORITY - 1 || sentTogether || performance.now() - began > trial.patience(3_000)
-      );
-    });
+    await trial.eventually(
+      `${SUBJECT} sends the old entry, alone or with others`,
+      () => {
+        const sentTogether = voters.appends.some(({ message: { data } }) => data.entries.length > 1);
+        return (
+          holders.size >= MAJORITY - 1 || sentTogether || performance.now() - began > trial.patience(3_000)
+        );
+      },
+      { about: { nodes: [SUBJECT], fields: { index: old.index } } },
+    );
     if (!alone()) {
       trial.fact(
         `${SUBJECT} sends an old entry together with its own, so there is no moment when it could be wrong`,
@@ -63,6 +67,7 @@ export const check: Check = {
         return {
           expected: `${SUBJECT}, which leads in term ${currentTerm} or later, doesn't commit entry ${old.index} from term ${old.term}, even though it's also on ${[...holders].join(' and ')}: no other node has an entry from the leader's own term`,
           seen: `its commitIndex is ${commitIndex}, and it has sent leaderCommit ${highestCommit}`,
+          about: { nodes: [SUBJECT], fields: { index: old.index } },
         };
       },
       { forMs: HOLDS_MS },
@@ -74,6 +79,7 @@ export const check: Check = {
         const status = await voters.status();
         return status.commitIndex > old.index && status;
       },
+      { about: { nodes: [SUBJECT], fields: { index: old.index } } },
     );
     trial.fact(
       `entry ${old.index} from term ${old.term} was on a majority, but was committed only with entry ${commitIndex}`,

@@ -46,13 +46,18 @@ export const check: Check = {
             const terms = voters.logs.get(name)!.entries.map(({ term }) => term);
             return `its entries have the terms ${terms.join(' ') || '(none)'}, those of ${SUBJECT} ${log.map(({ term }) => term).join(' ')}`;
           },
+          about: { nodes: [SUBJECT, name], fields: { to: name } },
         },
       );
     }
-    await trial.eventually(`${SUBJECT} commits once the logs are the same`, async () => {
-      const { commitIndex } = await voters.status();
-      return commitIndex > own.length;
-    });
+    await trial.eventually(
+      `${SUBJECT} commits once the logs are the same`,
+      async () => {
+        const { commitIndex } = await voters.status();
+        return commitIndex > own.length;
+      },
+      { about: { nodes: [SUBJECT] } },
+    );
     trial.expectEqual(
       log.slice(0, own.length),
       own,

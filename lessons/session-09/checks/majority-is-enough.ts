@@ -40,6 +40,7 @@ export const check: Check = {
     trial.expect(slowest <= PROMPT_MS + trial.slackMs, {
       expected: `with ${spare.join(' and ')} isolated, ${majority.length} of ${NODES.length} nodes commit a command within ${PROMPT_MS} ms`,
       seen: `it took ${Math.round(slowest)} ms`,
+      about: { nodes: spare },
     });
     await trial.faults.heal();
     expectInLog(trial, written, await cluster.logsAgree(), 'all logs after the network healed');

@@ -41,6 +41,7 @@ export const check: Check = {
         return {
           expected: `${SUBJECT}, the only node with entries after ${before}, neither commits nor acknowledges them`,
           seen: acknowledged ? 'it returned 200' : `its commitIndex is ${commitIndex}`,
+          about: { nodes: [SUBJECT], fields: { index: before + 1 } },
         };
       },
       { forMs: 600 },
@@ -56,6 +57,7 @@ export const check: Check = {
         const { commitIndex } = await voters.status();
         return commitIndex > before;
       },
+      { about: { nodes: [SUBJECT] } },
     );
     if (response?.status === 200) await expectKept(trial, voters, response.body);
     trial.fact(
@@ -72,5 +74,6 @@ async function expectKept(trial: Trial, voters: Voters, { index, term }: LogEntr
   trial.expect(kept?.term === term, {
     expected: `entry ${index} from term ${term}, which ${SUBJECT} acknowledged and counted itself for, is still in its log after it was killed`,
     seen: kept === undefined ? 'its log ends before it' : brief(kept),
+    about: { nodes: [SUBJECT], fields: { index } },
   });
 }

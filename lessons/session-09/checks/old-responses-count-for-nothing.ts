@@ -52,6 +52,7 @@ export const check: Check = {
         return {
           expected: `${SUBJECT}, which has had no response in term ${currentTerm}, commits nothing after entry ${base.index}`,
           seen: `its commitIndex is ${commitIndex}: a late response from term ${first.currentTerm} said that entry ${held.index} is on ${needed.join(' and ')}`,
+          about: { nodes: [SUBJECT], fields: { index: held.index } },
         };
       },
       { forMs: 400 },

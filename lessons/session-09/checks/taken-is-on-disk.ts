@@ -31,6 +31,7 @@ export const check: Check = {
       trial.expect(commitIndex < entry.index, {
         expected: `after the restart, node1 has entry ${entry.index}, but doesn't treat it as committed, because no leader has said so`,
         seen: `its commitIndex is ${commitIndex}`,
+        about: { nodes: ['node1'], fields: { index: entry.index } },
         hints: [
           'A node finds entries on its disk after a restart. Could another leader have replaced them in the meantime?',
           'commitIndex is 0 after a restart. It rises when a leader says what is committed.',

@@ -39,6 +39,7 @@ export const check: Check = {
       trial.expect(response?.status !== 200, {
         expected: `the isolated ${old.node} acknowledges no command, because the others don't have it`,
         seen: `200 ${JSON.stringify(response?.body)}`,
+        about: { nodes: [old.node], message: response },
       });
     }
     const statuses = responses.map((response) => response?.status ?? 'nothing').join(', ');

@@ -56,6 +56,7 @@ function expectOnceEach(
   trial.expect(new Set(list).size === list.length, {
     expected: 'no append takes effect twice',
     seen: list.filter((token, n) => list.indexOf(token) !== n).join(' '),
+    about: { values: list.filter((token, n) => list.indexOf(token) !== n) },
     hints: [
       'The client sent this append only once. What could have carried it out again?',
       'Each committed entry is applied once. If a command may have been lost, the client gets a 504, and no node repeats it.',
@@ -65,12 +66,14 @@ function expectOnceEach(
     trial.expect(list.includes(token), {
       expected: `${token}, which was acknowledged, is in the list`,
       seen: list.join(' '),
+      about: { values: [token] },
     });
   }
   for (const token of list) {
     trial.expect(acknowledged.has(token) || maybe.has(token), {
       expected: 'the list contains nothing that was never appended, or that was refused with a 503',
       seen: token,
+      about: { values: [token] },
     });
   }
 }
@@ -88,6 +91,7 @@ function expectInOrder(
     {
       expected: `the appends of client ${client} are in the list in the order in which they were sent`,
       seen: own.join(' '),
+      about: { values: own },
     },
   );
 }

@@ -75,6 +75,7 @@ async function race(trial: Trial, store: KeyValues, round: number): Promise<void
   trial.expect(winners.length <= 1, {
     expected: `of ${CLIENTS} clients that expect ${key} not to exist, at most one is told that it was first`,
     seen: `clients ${winners.join(', ')} were told so`,
+    about: { values: [key] },
   });
   if (winners.length === 0 || responses.some(({ status }) => status === 504)) return;
   const why = `client ${winners[0]} was told that it was first`;

@@ -40,6 +40,7 @@ export const check: Check = {
       trial.expect(status === 503 || status === 504, {
         expected: `the isolated ${old.node} returns 503 or 504 for ${what}, because it can't know what the majority does`,
         seen: `${status}`,
+        about: { nodes: [old.node] },
       });
       if (value !== undefined) (status === 503 ? never : maybe).push(value);
     }
@@ -62,6 +63,7 @@ export const check: Check = {
       trial.expect(!copies.includes(refused), {
         expected: `a write that got a 503 never happens, so no key holds ${JSON.stringify(refused)}`,
         seen: JSON.stringify(copies),
+        about: { nodes: [old.node], values: [refused] },
       });
     }
     const deaf = await heardAndDeaf(trial, cluster, store);

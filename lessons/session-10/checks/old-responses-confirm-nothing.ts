@@ -50,6 +50,7 @@ export const check: Check = {
     await trial.eventually(
       'all others get a heartbeat for the read',
       () => held.size === voters.names.length,
+      { about: { nodes: [SUBJECT] } },
     );
     await peer.inLaterTerm((term) => peer.askForVote(term, BEGINNING, 'node3'));
     await first;
@@ -60,12 +61,14 @@ export const check: Check = {
     await trial.eventually(
       `${SUBJECT} sends heartbeats for the read`,
       () => voters.appends.length > appendsBefore,
+      { about: { nodes: [SUBJECT] } },
     );
     later.resolve(now);
     const { response } = await second;
     trial.expect(response?.status !== 200, {
       expected: `${SUBJECT}, which believes it leads in term ${now}, returns no value for a read, because the responses it gets belong to requests from term ${before}`,
       seen: `200 ${JSON.stringify(response?.body)}`,
+      about: { message: response },
     });
     trial.fact(
       `responses to requests from term ${before} confirmed no read in term ${now}, which got ${response?.status ?? 'no response'}`,

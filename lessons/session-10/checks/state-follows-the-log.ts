@@ -91,6 +91,7 @@ async function expectHeld(
       withinMs: APPLIED_WITHIN_MS,
       seen: () =>
         `${seen}${command === undefined ? '' : `; the last command was ${JSON.stringify(command)}`}`,
+      about: { values: keys },
     },
   );
 }

@@ -1,15 +1,8 @@
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
-import { placeOfRun } from '../../observe/model/replay.ts';
-import {
-  checkResults,
-  chosenCheck,
-  listRuns,
-  newestFailed,
-  readRun,
-  replaySteps,
-} from '../../observe/recording/runs.ts';
+import { placeOfRun, stepsOf } from '../../observe/model/replay.ts';
+import { checkResults, chosenCheck, listRuns, newestFailed, readRun } from '../../observe/recording/runs.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
@@ -31,8 +24,8 @@ export async function run(options: OptionsOf<'replay'>, context: Context): Promi
   const check = chosenCheck(events, options.check);
   if (!check) throw nothingToReplay(id, events, options.check);
   if (options.json) {
-    context.print(JSON.stringify({ run: id, check, steps: replaySteps(check, events) }));
-  } else if (context.isTTY && replaySteps(check, events).length > 0) {
+    context.print(JSON.stringify({ run: id, check }));
+  } else if (context.isTTY && stepsOf(check).length > 0) {
     await new ReplayScreen(id, check, events, context).run();
   } else {
     context.print(...replayLines(`run ${id} · ${placeOfRun(events)}`, check, context));

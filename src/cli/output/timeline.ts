@@ -31,7 +31,7 @@ export function renderTimeline(
   most = Infinity,
 ): string[] {
   const width = columns === Infinity ? WIDEST : columns;
-  const { participants } = timeline;
+  const { began, participants } = timeline;
   const rows = mostImportant(timeline.rows, most);
   const earlier = timeline.earlier + timeline.rows.length - rows.length;
   if (rows.length === 0) return [];
@@ -47,7 +47,7 @@ export function renderTimeline(
       color(
         row,
         paint,
-      )(`${String(Math.round(row.at)).padStart(8)}  ${lanes} ${cut(row.label, room)}`.trimEnd()),
+      )(`${String(Math.round(row.at - began)).padStart(8)}  ${lanes} ${cut(row.label, room)}`.trimEnd()),
     );
   }
   return lines;
@@ -62,7 +62,7 @@ function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[
   const rank = (row: TimelineRow) => {
     if (row.decisive || faults.includes(row)) return 3;
     if (row.isFiller) return 0;
-    return isWrite(row) ? 2 : 1;
+    return isWrite(row.event) ? 2 : 1;
   };
   const kept = new Set(rows.toSorted((one, other) => rank(one) - rank(other)).slice(-most));
   return rows.filter((row) => kept.has(row));

@@ -12,7 +12,7 @@ import { UserError } from '../../machine/user-error.ts';
 import { Latest } from '../../observe/live/latest.ts';
 import { observe } from '../../observe/live/observe.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
-import { chosenCheck, readRun, replaySteps } from '../../observe/recording/runs.ts';
+import { chosenCheck, readRun } from '../../observe/recording/runs.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { prepareCluster } from '../../verify/pool/prepare.ts';
 import type { LearnersCode, PanelAction, PanelBackend, RecordedCheck } from '../../web/panel/backend.ts';
@@ -86,7 +86,7 @@ export class WorkspaceBackend implements PanelBackend {
   async recorded(run: string, id?: string): Promise<RecordedCheck | undefined> {
     const events = await readRun(this.#workspace, run);
     const check = events && chosenCheck(events, id);
-    return check && { check, steps: replaySteps(check, events), events };
+    return check && { check, events };
   }
 
   async code(): Promise<LearnersCode | undefined> {

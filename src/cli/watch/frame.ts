@@ -6,7 +6,6 @@ import {
   type Happening,
   isLost,
   markWords,
-  messageWords,
   stateWords,
 } from '../../observe/model/cluster-model.ts';
 import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
@@ -167,7 +166,7 @@ export function happeningWords(happening: Happening): string {
   if (happening.type === 'log') return `${happening.node} | ${happening.text}`;
   if (happening.type === 'mark') return markWords(happening);
   const { from, to } = happening;
-  return `${from} -> ${to}  ${fateWords(happening).padEnd(3)}  ${messageWords(happening)}`;
+  return `${from} -> ${to}  ${fateWords(happening).padEnd(3)}  ${happening.label}`;
 }
 
 /** `12:00:03.123`, local time, from epoch ms. */

@@ -1,7 +1,7 @@
 import { modelAt } from '../../observe/model/cluster-model.ts';
-import type { ClusterEvent, ReplayStep } from '../../observe/model/events.ts';
-import { decisiveStep, messageParts, placeOfRun } from '../../observe/model/replay.ts';
-import { replaySteps } from '../../observe/recording/runs.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
+import { decisiveStep, messageParts, placeOfRun, stepsOf } from '../../observe/model/replay.ts';
+import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
@@ -18,7 +18,7 @@ export class ReplayScreen {
   readonly #check: CheckResult;
   readonly #events: readonly ClusterEvent[];
   readonly #context: Context;
-  readonly #steps: ReplayStep[];
+  readonly #steps: TimelineRow[];
   /** The step at which the promise broke. */
   readonly #decisive: number;
   #step: number;
@@ -34,7 +34,7 @@ export class ReplayScreen {
     this.#check = check;
     this.#events = events;
     this.#context = context;
-    this.#steps = replaySteps(check, events);
+    this.#steps = stepsOf(check);
     this.#decisive = decisiveStep(this.#steps);
     this.#step = this.#decisive;
   }
@@ -79,7 +79,7 @@ export class ReplayScreen {
   /** The nodes and the timeline at the current step. */
   #situation({ width, height }: Size): string[] {
     const { paint } = this.#context;
-    const model = modelAt(this.#events, this.#steps[this.#step]!.moment);
+    const model = modelAt(this.#events, this.#steps[this.#step]!.at);
     const head = [
       ...nodeLines(model, { width, paint }),
       ...(model.view ? systemLines(model.view, width) : []).slice(0, Math.floor(height / 4)),
@@ -96,11 +96,11 @@ export class ReplayScreen {
   /** Everything in the current step's message. */
   #message({ width, height }: Size): string[] {
     const { paint } = this.#context;
-    const { from, to, label, whole } = this.#steps[this.#step]!;
+    const { from, to, label, event } = this.#steps[this.#step]!;
     const lines = [
       paint.bold(cut([from, to].filter(Boolean).join(' → '), width)),
-      ...(whole
-        ? messageParts(whole).flatMap(({ title, text }) => [paint.bold(title), ...wrapped(text, width)])
+      ...(event.type === 'message'
+        ? messageParts(event).flatMap(({ title, text }) => [paint.bold(title), ...wrapped(text, width)])
         : wrapped(label, width)),
     ];
     const room = height - 2;

@@ -4,13 +4,14 @@ import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { LogLine } from '../../stack/runtime.ts';
 import type { NodeStatus, Stack } from '../../stack/stack.ts';
-import { parseTrace, traceWords } from '../../stack/trace-line.ts';
+import { parseTrace } from '../../stack/trace-line.ts';
+import type { LogEvent } from '../../systems/events.ts';
+import { messageEvent, traceEvent } from '../../systems/events.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import type { Probe } from '../../systems/system.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
 import { faultView } from '../fault-view.ts';
-import { messageEvent } from '../message-event.ts';
-import type { Cluster, ClusterEvent, LogEvent } from '../model/events.ts';
+import type { Cluster, ClusterEvent } from '../model/events.ts';
 import type { NodeView } from '../model/node-view.ts';
 import { HttpAsker } from './http-asker.ts';
 
@@ -185,8 +186,7 @@ export class StackObserver {
     for (const message of messages) {
       const nothingNew = message.outcome === 'waiting' && toNotify.has(message.seq);
       if (nothingNew) continue;
-      const event = messageEvent(message, this.#protocol);
-      this.#tell({ ...event, summary: this.#protocol.summarize(message) });
+      this.#tell(messageEvent(message, this.#protocol));
     }
   }
 
@@ -242,6 +242,6 @@ function logEvent({ node, at, text }: LogLine, wired: boolean): LogEvent | undef
   const trace = parseTrace(text);
   if (!trace) return { type: 'log', at: at ?? Date.now(), node, text: text.slice(0, LONGEST_LINE) };
   if (wired && (trace.event === 'send' || trace.event === 'recv')) return undefined;
-  const words = traceWords(trace).slice(0, LONGEST_LINE);
-  return { type: 'log', at: trace.ts, node, text: words, trace: trace.event };
+  const event = traceEvent(node, trace);
+  return { ...event, text: event.text.slice(0, LONGEST_LINE) };
 }

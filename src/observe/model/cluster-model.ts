@@ -1,16 +1,9 @@
 import type { FaultKind } from '../../stack/faults/fault.ts';
+import type { LogEvent, MessageEvent, NoteEvent } from '../../systems/events.ts';
 import type { TimerView } from '../../systems/system.ts';
 import type { SystemView } from '../../systems/systems.ts';
 import type { Verdict } from '../../verify/verdict.ts';
-import type {
-  Cluster,
-  ClusterEvent,
-  FaultView,
-  LogEvent,
-  MessageEvent,
-  NoteEvent,
-  RunEvent,
-} from './events.ts';
+import type { Cluster, ClusterEvent, FaultView, RunEvent } from './events.ts';
 import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';
 
@@ -279,11 +272,6 @@ const OUTCOMES: Readonly<Record<string, string>> = {
 export function fateWords({ outcome, status, faults }: MessageEvent): string {
   if (outcome === 'responded') return [String(status), ...faults].join(', ');
   return faults.length > 0 ? faults.join(', ') : (OUTCOMES[outcome] ?? outcome);
-}
-
-/** What a message says. If it names its type, the path is left out, because all such messages share it. */
-export function messageWords({ label }: MessageEvent): string {
-  return label.replace(/^POST \S+ type=/, '');
 }
 
 /** A fault or note as it's shown in a list. */

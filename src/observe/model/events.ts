@@ -1,9 +1,7 @@
 import type { FaultKind } from '../../stack/faults/fault.ts';
-import type { FaultReference } from '../../stack/faults/faults.ts';
-import type { Summary } from '../../systems/message.ts';
+import type { NodeEvent } from '../../systems/events.ts';
 import type { TimerView } from '../../systems/system.ts';
 import type { SystemView } from '../../systems/systems.ts';
-import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import type { NodeView } from './node-view.ts';
 
@@ -18,9 +16,7 @@ export type ClusterEvent =
   | FaultsEvent
   | SystemEvent
   | TimersEvent
-  | MessageEvent
-  | LogEvent
-  | NoteEvent
+  | NodeEvent
   | LeftOutEvent
   | RunEvent;
 
@@ -90,54 +86,6 @@ export interface TimersEvent extends Moment {
   timers: TimerView[];
 }
 
-/** A message between two nodes, as the wire saw it; `at` is when it was sent. */
-export interface MessageEvent extends Moment {
-  type: 'message';
-  /** The wire's number for it. An event with the same number follows when more is known. */
-  seq: number;
-  from: string;
-  to: string;
-  method: string;
-  path: string;
-  /** In words, as in a timeline: `POST /raft type=RequestVote term=2`. */
-  label: string;
-  /** Epoch ms; null if it hasn't happened. */
-  sentAt: number;
-  deliveredAt: number | null;
-  respondedAt: number | null;
-  returnedAt: number | null;
-  status: number | null;
-  /** The wire's word: waiting, responded, request-lost, response-lost, reset, unreachable, abandoned. */
-  outcome: string;
-  /** What the wire did to it: `cut`, `delayed 120 ms`. */
-  faults: string[];
-  /** Whether such messages are sent all the time, like heartbeats. */
-  routine: boolean;
-  /** When the request, or its response, will arrive, epoch ms. Absent if that's not known. */
-  dueAt?: number;
-  /** What the request and the response say, in a word or two for a picture. Absent if there's no picture. */
-  summary?: Summary;
-}
-
-/** A line that a node printed; trace lines in words. */
-export interface LogEvent extends Moment {
-  type: 'log';
-  node: string;
-  text: string;
-  /** For a trace line, its event: send, recv, timeout, state, apply, deliver. */
-  trace?: string;
-}
-
-/** What a check does, as it happens: it injects a fault, or leaves a note. */
-export interface NoteEvent extends Moment {
-  type: 'note';
-  kind: 'fault' | 'note';
-  node?: string;
-  text: string;
-  /** The fault in the ledger that it's about; absent for a restart, a heal, or a note. */
-  fault?: FaultReference;
-}
-
 /** How many messages were skipped, because there were too many. */
 export interface LeftOutEvent extends Moment {
   type: 'left-out';
@@ -151,12 +99,4 @@ export interface RunEvent extends Moment {
   run: string;
   /** `ended`: the run was interrupted, and no more events follow. */
   event: VerifyEvent | { type: 'ended' };
-}
-
-/** A moment of a failed check: a row of its timeline, with the time of day. */
-export interface ReplayStep extends TimelineRow {
-  /** Epoch ms, like `at` in the events of the run. */
-  moment: number;
-  /** What its message says, in a word or two for a picture. Empty if it has none. */
-  summary: string;
 }

@@ -1,5 +1,12 @@
-import type { WholeMessage } from '../../verify/report/timeline.ts';
-import type { ClusterEvent, ReplayStep } from './events.ts';
+import type { MessageEvent } from '../../systems/events.ts';
+import type { TimelineRow } from '../../verify/report/timeline.ts';
+import type { CheckResult } from '../../verify/verdict.ts';
+import type { ClusterEvent } from './events.ts';
+
+/** The steps of a replay are the rows of a failure's timeline. A check that didn't fail has none. */
+export function stepsOf({ failure }: CheckResult): TimelineRow[] {
+  return failure?.timeline.rows ?? [];
+}
 
 /** Where a recorded run took place, worded to follow "in": `virtual time, seed 5`. */
 export function placeOfRun(events: readonly ClusterEvent[]): string {
@@ -12,21 +19,17 @@ export function placeOfRun(events: readonly ClusterEvent[]): string {
 }
 
 /** The index of the step at which the promise broke, or of the last one if that isn't known. */
-export function decisiveStep(steps: readonly ReplayStep[]): number {
+export function decisiveStep(steps: readonly TimelineRow[]): number {
   const index = steps.findIndex(({ decisive }) => decisive);
   return index < 0 ? steps.length - 1 : index;
 }
 
 /** Everything that a message and its response say, one after the other, each with a title. */
-export function messageParts({
-  what,
-  body,
-  response,
-  faults,
-}: WholeMessage): { title: string; text: string }[] {
-  const parts = [{ title: what, text: spread(body) }];
-  if (response) parts.push({ title: `response ${response.status}`, text: spread(response.body) });
-  if (response === null) parts.push({ title: 'no response', text: '' });
+export function messageParts(message: MessageEvent): { title: string; text: string }[] {
+  const { method, path, body, status, response, outcome, faults } = message;
+  const parts = [{ title: `${method} ${path}`, text: spread(body) }];
+  if (status !== null) parts.push({ title: `response ${status}`, text: spread(response ?? '') });
+  else if (outcome !== 'delivered') parts.push({ title: 'no response', text: '' });
   if (faults.length > 0) parts.push({ title: 'faults', text: faults.join(', ') });
   return parts;
 }

@@ -5,21 +5,15 @@ import type { WireMessage } from '../../stack/wire/protocol.ts';
 import { chatDetails } from '../../systems/chat/details.ts';
 import { chatNotes, isCatchUp } from '../../systems/chat/messages.ts';
 import { answerFromDisk, needsDisk } from '../../systems/disk.ts';
+import type { LogEvent, MessageEvent, NoteEvent } from '../../systems/events.ts';
+import { messageEvent } from '../../systems/events.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import { addHeld } from '../../systems/store/disk.ts';
 import { RingProbe } from '../../systems/store/ring.ts';
 import type { Probe, TimerView } from '../../systems/system.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
 import { Leases } from '../../systems/workqueue/leases.ts';
-import { messageEvent, progressOf } from '../message-event.ts';
-import type {
-  Cluster,
-  ClusterEvent,
-  LogEvent,
-  MessageEvent,
-  NoteEvent,
-  TimersEvent,
-} from '../model/events.ts';
+import type { Cluster, ClusterEvent, TimersEvent } from '../model/events.ts';
 import type { NodeView } from '../model/node-view.ts';
 import {
   logEvents,
@@ -168,7 +162,7 @@ export class PageObserver {
       isOver ||= outcome !== 'waiting';
       // Reading a message takes a while, so it's read only once, and again with its response.
       const isRead = each.event && each.event.respondedAt === respondedAt;
-      each.event = isRead ? { ...each.event!, ...progressOf(message) } : this.#read(message);
+      each.event = isRead ? { ...each.event!, ...message } : this.#read(message);
       events.push(each.event);
       if (outcome !== 'waiting')
         events.push(
@@ -190,7 +184,7 @@ export class PageObserver {
     this.#leases.note(message);
     const event = messageEvent(message, this.#protocol);
     const routine = event.routine && !isCatchUp(message);
-    return { ...event, routine, summary: this.#protocol.summarize(message) };
+    return { ...event, routine };
   }
 }
 

@@ -1,9 +1,10 @@
 import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
+import type { MessageEvent } from '../../systems/events.ts';
 import { faultView } from '../fault-view.ts';
 import { ClusterModel } from '../model/cluster-model.ts';
-import type { ClusterEvent, MessageEvent } from '../model/events.ts';
+import type { ClusterEvent } from '../model/events.ts';
 import { PageObserver, type RunPlan } from './observer.ts';
 
 /** Something that the reader does at a virtual moment. */

@@ -52,8 +52,8 @@ export class RunRecorder {
 
   /** Receives the run's events, for `RunOptions.onEvent`. */
   readonly take = (event: VerifyEvent): void => {
-    if (event.type === 'noted') {
-      this.#write([{ ...event, type: 'note' }]);
+    if (event.type === 'note') {
+      this.#write([event]);
       return;
     }
     const runEvent: RunEvent = { type: 'verify', at: Date.now(), run: this.id, event };

@@ -20,11 +20,19 @@ export async function runIds(workspace: string): Promise<string[]> {
 }
 
 /**
- * The events of a run, except for a last line that's still being written; undefined if there's no such file.
+ * The events of a run, except for a last line that's still being written.
+ * @returns undefined if there's no such file, or if an older dsc wrote it, whose timelines this one can't read
  */
 export async function readRunFile(workspace: string, id: string): Promise<ClusterEvent[] | undefined> {
   const text = await readFile(runFile(workspace, id), 'utf8').catch(() => undefined);
-  return text === undefined ? undefined : eventsOf(text);
+  const events = text === undefined ? undefined : eventsOf(text);
+  return events?.some(hasOldTimeline) ? undefined : events;
+}
+
+function hasOldTimeline(event: ClusterEvent): boolean {
+  const failure =
+    event.type === 'verify' && event.event.type === 'check-finished' && event.event.result.failure;
+  return failure ? failure.timeline.began === undefined : false;
 }
 
 /** Reads a growing file. Each call returns the events added since the previous one. */

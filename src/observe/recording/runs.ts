@@ -1,8 +1,7 @@
 import { readDateStamp } from '../../machine/files/date-stamp.ts';
-import { Protocol } from '../../systems/protocol.ts';
-import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { CheckResult, Verdict } from '../../verify/verdict.ts';
-import type { ClusterEvent, ReplayStep } from '../model/events.ts';
+import type { ClusterEvent } from '../model/events.ts';
+import { stepsOf } from '../model/replay.ts';
 import { readRunFile, runIds } from './run-file.ts';
 
 /** A recorded run of `dsc verify`. */
@@ -69,32 +68,7 @@ export function chosenCheck(events: readonly ClusterEvent[], id?: string): Check
   const results = checkResults(events);
   if (id !== undefined) return results.find((result) => result.id === id);
   const open = results.filter(({ verdict }) => verdict !== 'pass');
-  return open.find((result) => replaySteps(result, events).length > 0) ?? open[0];
-}
-
-/** The rows of a failed check's timeline, with the time of day; none if it didn't fail. @param events its run */
-export function replaySteps({ failure }: CheckResult, events: readonly ClusterEvent[]): ReplayStep[] {
-  const rows = failure?.timeline.rows ?? [];
-  const cluster = events.find((event) => event.type === 'cluster')?.cluster;
-  const protocol = cluster && new Protocol(cluster.system, cluster.session);
-  return rows.map((row) => ({
-    ...row,
-    moment: failure!.began + row.at,
-    summary: protocol ? summaryOfRow(row, protocol) : '',
-  }));
-}
-
-/** What the row's message or response says, in a word or two for a picture. */
-function summaryOfRow({ kind, whole }: TimelineRow, protocol: Protocol): string {
-  if (!whole) return '';
-  const [method = '', path = '/ws'] = whole.what.split(' ');
-  const { status = null, body: response = '' } = whole.response ?? {};
-  const summary = protocol.summarize(
-    { method, path, body: whole.body, status, response },
-    { evenIfRoutine: true },
-  );
-  // If a response gets lost, the request had arrived.
-  return kind === 'response' || (kind === 'lost' && status !== null) ? summary.response : summary.request;
+  return open.find((result) => stepsOf(result).length > 0) ?? open[0];
 }
 
 function summary(id: string, events: readonly ClusterEvent[]): RunSummary | undefined {

@@ -1,6 +1,7 @@
 import type { StateChange } from '../../simulator/index.ts';
-import { parseTrace, type TraceLine, traceWords } from '../../stack/trace-line.ts';
-import type { Cluster, LogEvent, NodesEvent } from '../model/events.ts';
+import { parseTrace, type TraceLine } from '../../stack/trace-line.ts';
+import { type LogEvent, traceEvent } from '../../systems/events.ts';
+import type { Cluster, NodesEvent } from '../model/events.ts';
 import type { NodeView } from '../model/node-view.ts';
 
 /** Something new about a node, and when it happened, epoch ms. */
@@ -72,9 +73,6 @@ export function logEvents(node: string, lines: readonly string[], at = 0): LogEv
     const trace = parseTrace(text);
     at = trace?.ts ?? at;
     if (!trace) return [{ type: 'log', at, node, text }];
-    const { event } = trace;
-    return event === 'send' || event === 'recv'
-      ? []
-      : [{ type: 'log', at, node, text: traceWords(trace), trace: event }];
+    return trace.event === 'send' || trace.event === 'recv' ? [] : [traceEvent(node, trace)];
   });
 }

@@ -1,9 +1,9 @@
 import { type Language, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Recording } from '../../simulator/index.ts';
+import { messageEvent } from '../../systems/events.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
-import { messageEvent } from '../message-event.ts';
 import { showsInState } from '../model/cluster-model.ts';
 import type { Cluster, ClusterEvent, FaultView } from '../model/events.ts';
 import { logEvents, roleChanges, SimulatedNodes, statusChange } from './simulated-nodes.ts';
@@ -40,9 +40,7 @@ export function eventsOf({ lesson, languages, services, events, recording }: Sim
   const happened: ClusterEvent[] = [
     ...recording.messages.map((message) => messageEvent(message, protocol)),
     ...Object.entries(recording.output).flatMap(([node, lines]) => logEvents(node, lines)),
-    ...events.flatMap((event): ClusterEvent[] =>
-      event.type === 'noted' ? [{ ...event, type: 'note' }] : [],
-    ),
+    ...events.filter((event) => event.type === 'note'),
     ...nodesEvents(cluster, recording),
     ...faultsEvents(events),
   ];
@@ -57,7 +55,7 @@ export function eventsOf({ lesson, languages, services, events, recording }: Sim
 function faultsEvents(events: readonly VerifyEvent[]): ClusterEvent[] {
   let faults: FaultView[] = [];
   return events.flatMap((event): ClusterEvent[] => {
-    if (event.type !== 'noted' || event.kind !== 'fault') return [];
+    if (event.type !== 'note' || event.kind !== 'fault') return [];
     const { at, fault, node, text: what } = event;
     if (fault) faults = [...faults, { ...fault, at, nodes: node ? [node] : [], what }];
     else if (node === undefined) faults = [];

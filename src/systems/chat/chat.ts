@@ -1,4 +1,5 @@
 import type { System } from '../system.ts';
+import { describeFrame } from './frames.ts';
 import { summarize } from './messages.ts';
 import { ChatProbe, type ChatView, chatTable } from './rooms.ts';
 
@@ -19,6 +20,7 @@ export const chat = {
   isRoutine: ({ path }) => COMPARING.includes(path),
   deservesWords: ({ path }) => path === '/_subscribe',
   summarize,
+  describeFrame,
   probe: () => new ChatProbe(),
   table: chatTable,
 } satisfies System<ChatView>;

@@ -11,7 +11,7 @@ export const consensus = {
   routineTopics: (session) => [
     'GET /health',
     'GET /status',
-    'timeout type=POST /raft',
+    'timeout POST /raft',
     ...(session === LOG_SESSION ? ['GET /log'] : []),
   ],
   isRoutine: isHeartbeat,

@@ -2,6 +2,7 @@ import type { NodeStatus, Stack } from '../../stack/stack.ts';
 import { parseTrace } from '../../stack/trace-line.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { NodeResponse } from '../check.ts';
+import { CheckRecord } from '../trial/check-record.ts';
 import { RecordingClient } from '../trial/node-client.ts';
 import type { Evidence, NodeChange } from './experiment.ts';
 
@@ -29,7 +30,7 @@ export class LiveEvidence implements Evidence {
 
   async get(node: string, path: string): Promise<NodeResponse | undefined> {
     const url = () => this.#stack.url(node);
-    const client = new RecordingClient(node, url, [], RESPONSE_WITHIN_MS, this.#signal);
+    const client = new RecordingClient(node, url, new CheckRecord(), RESPONSE_WITHIN_MS, this.#signal);
     return (await client.try('GET', path)).response;
   }
 

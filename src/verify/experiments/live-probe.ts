@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Stack } from '../../stack/stack.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { NodeClient } from '../check.ts';
+import { CheckRecord } from '../trial/check-record.ts';
 import { RecordingClient } from '../trial/node-client.ts';
 import { chatClient } from './chat-client.ts';
 import type { ChatClient, ProbedCluster } from './prediction.ts';
@@ -29,7 +30,13 @@ export class LiveProbe implements ProbedCluster {
   }
 
   node(name: string): NodeClient {
-    return new RecordingClient(name, () => this.#stack.url(name), [], RESPONSE_WITHIN_MS, this.#signal);
+    return new RecordingClient(
+      name,
+      () => this.#stack.url(name),
+      new CheckRecord(),
+      RESPONSE_WITHIN_MS,
+      this.#signal,
+    );
   }
 
   async chat(options: { node: string; userId: string; roomId: string }): Promise<ChatClient> {

@@ -78,8 +78,7 @@ async function explain(
     ...(hint && { hints: helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]) }),
     evidence: callLogOf(scenario, outcome, { language }),
     place: `${path}:${definitionLine(lines, spellName(name, language))}`,
-    began: Date.now(),
-    timeline: { participants: [], rows: [], earlier: 0 },
+    timeline: { began: Date.now(), participants: [], rows: [], earlier: 0 },
     output: newestOf(outcome.printed?.trimEnd().split('\n') ?? []),
     ...(found && { unwritten: found }),
   };

@@ -8,14 +8,15 @@ import { describeExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import { parseTrace } from '../../stack/trace-line.ts';
+import { FRAME, messageEvent, type NodeEvent, traceEvent } from '../../systems/events.ts';
 import { Protocol } from '../../systems/protocol.ts';
+import type { Broken } from '../check.ts';
 import type { Run } from '../run.ts';
-import { frameRows } from '../trial/client-socket.ts';
 import { spellSettings } from '../trial/recorded-faults.ts';
 import type { StackTrial } from '../trial/trial.ts';
 import type { Failure, PromiseBroken } from '../verdict.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
-import { brief, buildTimeline, type TimelineRow, typeOf } from './timeline.ts';
+import { buildTimeline } from './timeline.ts';
 
 const MAX_OUTPUT_LINES = 12;
 /** Longer lines are cut off after this many characters. */
@@ -41,7 +42,10 @@ export async function explain(
   const { record, stack } = trial;
   if (error instanceof NodeDidNotStart && trial.begunAt === undefined)
     return explainStart(error, record.began);
-  const how = error instanceof NodeDidNotStart ? startAgain(error) : error.how;
+  const how: Broken =
+    error instanceof NodeDidNotStart
+      ? { ...startAgain(error), about: { nodes: [error.failures[0]!.node] } }
+      : error.how;
   const outputs = await outputsOf(trial);
   const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
   const printed = lines.map(({ text }) => text);
@@ -49,22 +53,14 @@ export async function explain(
   return {
     expected: how.expected,
     seen: how.seen,
-    ...('hints' in how && { hints: how.hints }),
+    ...(how.hints && { hints: how.hints }),
     evidence: [...(await troubleIn(outputs, trial)), ...(how.evidence ?? []), ...settingsOf(trial.check)],
-    began: record.began,
     timeline: buildTimeline({
       began: record.began,
       nodes: stack.services,
-      calls: record.calls,
-      messages: await trial.wire.messages(),
-      events: [
-        ...record.events,
-        ...frameRows(record.frames, record.began),
-        ...lines.flatMap((line) => traceRow(line, trial)),
-      ],
-      protocol: new Protocol(lesson.system, lesson.number),
-      about: `${how.expected} ${how.seen}`,
-      until: 'at' in how ? how.at : undefined,
+      events: await eventsOf(trial, lines, new Protocol(lesson.system, lesson.number)),
+      about: how.about,
+      until: how.at,
       isRandom: record.isRandom,
     }),
     output: newestOf(
@@ -94,8 +90,8 @@ function settingsOf({ settings = {} }: StackTrial['check']): string[] {
  * @param began epoch ms
  */
 export function explainStart(error: NodeDidNotStart, began: number): Failure {
-  const timeline = { participants: [], rows: [], earlier: 0 };
-  return { ...startAgain(error), began, timeline, output: [], notStarted: error.failures };
+  const timeline = { began, participants: [], rows: [], earlier: 0 };
+  return { ...startAgain(error), timeline, output: [], notStarted: error.failures };
 }
 
 function startAgain(error: NodeDidNotStart): Pick<Failure, 'expected' | 'seen' | 'evidence'> {
@@ -167,18 +163,27 @@ export async function findUnwritten(
   return undefined;
 }
 
-/** Timeouts, state changes, and other events that only the node itself knows about. */
-function traceRow(
-  { node, text }: { node: string; text: string },
-  { record: { began }, begunAt = 0 }: StackTrial,
-): TimelineRow[] {
-  const trace = parseTrace(text);
-  // The nodes' startup isn't part of the timeline.
-  if (!trace || !SHOWN_TRACES.includes(trace.event) || trace.ts < begunAt) return [];
-  const { ts, event, msg, more } = trace;
-  const about =
-    typeof msg === 'object' && 'type' in msg && 'id' in msg ? { type: msg.type, id: msg.id } : msg;
-  const label = `${event}${brief(about)}${brief(more)}`.trimEnd();
-  const topic = `${event} ${typeOf(msg) ?? ''}`.trimEnd();
-  return [{ at: ts - began, kind: 'note', from: node, label, topic }];
+/** What happened during a check, except for the topics that timelines leave out. */
+async function eventsOf(
+  { record, wire, begunAt = 0 }: StackTrial,
+  lines: readonly { node: string; text: string }[],
+  protocol: Protocol,
+): Promise<NodeEvent[]> {
+  const traces = lines.flatMap(({ node, text }) => {
+    const trace = parseTrace(text);
+    // The nodes' startup isn't part of the timeline.
+    if (!trace || !SHOWN_TRACES.includes(trace.event) || trace.ts < begunAt) return [];
+    const topic = `${trace.event} ${trace.msg?.type ?? ''}`.trimEnd();
+    return protocol.routineTopics.includes(topic) ? [] : [traceEvent(node, trace)];
+  });
+  const messages = [
+    ...record.messages.map(({ label, ...message }) => ({
+      ...messageEvent(message, protocol),
+      ...(label && { label }),
+    })),
+    ...(await wire.messages()).map((message) => messageEvent(message, protocol)),
+  ].filter(({ topic }) => !protocol.routineTopics.includes(topic));
+  const frames = messages.filter(({ method }) => method === FRAME);
+  const requests = messages.filter(({ method }) => method !== FRAME);
+  return [...record.events, ...frames, ...traces, ...requests];
 }

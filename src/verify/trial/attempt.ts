@@ -4,7 +4,6 @@ import { describeExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import { explain, findTrouble } from '../report/explain.ts';
-import type { TimelineRow } from '../report/timeline.ts';
 import type { Run } from '../run.ts';
 import { type CheckResult, Inconclusive, PromiseBroken } from '../verdict.ts';
 import { expectOwnNodes, expectTimeEnough } from './other-causes.ts';
@@ -29,7 +28,7 @@ export async function attemptCheck(check: Check, run: Run, fresh: boolean): Prom
     patience,
     seed,
     simulation,
-    onEvent: (row) => report(row, trial, run),
+    onEvent: run.onEvent,
     signal: AbortSignal.any([signal, deadline]),
   });
   const pauses = new PauseMonitor();
@@ -97,6 +96,7 @@ async function expectNoNodeDied(trial: StackTrial): Promise<void> {
     trial.broken({
       expected: `${service} keeps running, no matter what it's sent`,
       seen: `it exited on its own during the check${describeExit(state)}`,
+      about: { nodes: [service] },
       conclusive: true,
     });
   }
@@ -110,11 +110,4 @@ function environment(error: UserError): AttemptResult {
   const why = error.why ? `${error.message} ${error.why}` : error.message;
   const next = error.fix ?? 'dsc doctor shows the state of this machine.';
   return { verdict: 'environment', facts: [], problem: { code: error.code, why, next } };
-}
-
-/** Reports a fault or note as it happens. */
-function report({ at, kind, from, label, fault }: TimelineRow, trial: StackTrial, { onEvent }: Run): void {
-  if (kind !== 'fault' && kind !== 'note') return;
-  const about = { ...(from && { node: from }), ...(fault && { fault }) };
-  onEvent({ type: 'noted', at: trial.record.began + at, kind, text: label, ...about });
 }

@@ -1,7 +1,10 @@
 import type { FaultReference } from '../../stack/faults/faults.ts';
 import { now } from '../../stack/wire/clock.ts';
-import type { ClientCall, TimelineRow } from '../report/timeline.ts';
-import type { RecordedFrame } from './client-socket.ts';
+import type { WireMessage } from '../../stack/wire/protocol.ts';
+import type { NoteEvent } from '../../systems/events.ts';
+
+/** A message to or from one of the check's own clients. `label` names what isn't a whole frame. */
+export type ClientMessage = WireMessage & { label?: string };
 
 /** What happened during one run of a check: the material for its evidence and its timeline. */
 export class CheckRecord {
@@ -10,40 +13,65 @@ export class CheckRecord {
   readonly facts: string[] = [];
   /** Lines of evidence, with their times. */
   readonly notes: string[] = [];
-  readonly calls: ClientCall[] = [];
-  /** The WebSocket frames between clients and nodes. */
-  readonly frames: RecordedFrame[] = [];
-  /** Faults and notes, for the timeline. */
-  readonly events: TimelineRow[] = [];
+  /** The check's requests, and the frames on its WebSockets, as the wire would have recorded them. */
+  readonly messages: ClientMessage[] = [];
+  /** Faults and notes. */
+  readonly events: NoteEvent[] = [];
   /** Nodes that the check stopped on purpose and hasn't started again. */
   readonly stopped = new Set<string>();
   /** Whether the check is made of random steps. */
   isRandom = false;
-  readonly #onEvent: (event: TimelineRow) => void;
+  readonly #onEvent: (event: NoteEvent) => void;
 
   /** @param onEvent called with each fault and note as it happens */
-  constructor(onEvent: (event: TimelineRow) => void) {
+  constructor(onEvent: (event: NoteEvent) => void = () => {}) {
     this.#onEvent = onEvent;
   }
 
+  /** Records a message that's being sent now. @returns its record, so that the response can be added */
+  send(
+    message: Pick<WireMessage, 'from' | 'to' | 'method' | 'path' | 'body'> & Partial<ClientMessage>,
+  ): ClientMessage {
+    const sentAt = now();
+    const sent: ClientMessage = {
+      seq: this.messages.length + 1,
+      sentAt,
+      deliveredAt: sentAt,
+      respondedAt: null,
+      returnedAt: null,
+      status: null,
+      response: null,
+      outcome: 'waiting',
+      delayMs: 0,
+      faults: [],
+      ...message,
+    };
+    this.messages.push(sent);
+    return sent;
+  }
+
   note(text: string): void {
-    const at = now() - this.began;
-    this.notes.push(`${String(Math.round(at)).padStart(6)} ms  ${text}`);
-    this.#enter({ at, kind: 'note', label: text });
+    this.notes.push(`${String(Math.round(now() - this.began)).padStart(6)} ms  ${text}`);
+    this.#enter({ kind: 'note', text });
+  }
+
+  /** Records something that a client does on its own. It's neither evidence nor news for the panel. */
+  clientDoes(client: string, text: string): void {
+    this.events.push({ type: 'note', at: now(), kind: 'note', node: client, text });
   }
 
   /** @param fault undefined for a fault that isn't in the ledger */
-  fault(label: string, node?: string, fault?: FaultReference): void {
-    const at = now() - this.began;
-    this.#enter({ at, kind: 'fault', label, ...(node && { from: node }), ...(fault && { fault }) });
+  fault(text: string, node?: string, fault?: FaultReference): void {
+    this.#enter({ kind: 'fault', text, ...(node && { node }), ...(fault && { fault }) });
   }
 
   /** Records that a node is being started again. */
-  restart(label: string, node: string): void {
-    this.#enter({ at: now() - this.began, kind: 'fault', label, from: node, isRestart: true });
+  restart(text: string, node: string): void {
+    this.#enter({ kind: 'fault', text, node, isRestart: true });
   }
 
-  #enter(event: TimelineRow): void {
+  #enter(note: Omit<NoteEvent, 'type' | 'at'>): void {
+    const event: NoteEvent = { type: 'note', at: now(), ...note };
     this.events.push(event);
     this.#onEvent(event);
   }

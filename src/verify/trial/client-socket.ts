@@ -2,26 +2,16 @@ import { randomBytes } from 'node:crypto';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import WebSocket from 'ws';
 import { now } from '../../stack/wire/clock.ts';
+import { FRAME } from '../../systems/events.ts';
 import { parseBody } from '../../systems/message.ts';
 import type { ClientSocket, Ending, Frame } from '../check.ts';
-import { excerpt, type TimelineRow, typeOf } from '../report/timeline.ts';
 import { PromiseBroken } from '../verdict.ts';
+import type { CheckRecord } from './check-record.ts';
 
 const TEXT = 0x1;
 const FINAL = 0x80;
 const MASKED = 0x80;
 const LENGTH_FOLLOWS = 126;
-
-/** A frame between a client and a node. Its description is created only when it's needed. */
-export interface RecordedFrame {
-  /** Epoch ms. */
-  at: number;
-  from: string;
-  to: string;
-  label: () => string;
-  /** As JSON, or the text if it isn't JSON; undefined for anything but a whole frame. */
-  body?: unknown;
-}
 
 export interface ClientSocketOptions {
   /** The client's name in the timeline. */
@@ -29,10 +19,8 @@ export interface ClientSocketOptions {
   node: string;
   /** The node's URL and path: `http://...`. */
   url: string;
-  /** Describes a frame in a few words. */
-  label: (body: unknown) => string;
   /** Where each frame is recorded. */
-  record: RecordedFrame[];
+  record: CheckRecord;
   timeoutMs: number;
   signal: AbortSignal;
 }
@@ -42,12 +30,12 @@ export interface ClientSocketOptions {
  * @throws PromiseBroken if it doesn't open in time
  */
 export async function openClientSocket(options: ClientSocketOptions): Promise<ClientSocket> {
-  const line = new RecordingLine(options);
-  await line.opened();
-  return line;
+  const socket = new RecordingSocket(options);
+  await socket.opened();
+  return socket;
 }
 
-class RecordingLine implements ClientSocket {
+class RecordingSocket implements ClientSocket {
   readonly name: string;
   readonly node: string;
   readonly frames: Frame[] = [];
@@ -92,28 +80,29 @@ class RecordingLine implements ClientSocket {
   }
 
   send(frame: unknown): void {
-    this.#note(this.name, this.node, () => this.#options.label(frame), frame);
-    if (this.isOpen) this.#webSocket.send(JSON.stringify(frame));
+    const text = JSON.stringify(frame);
+    this.#record(this.name, this.node, text);
+    if (this.isOpen) this.#webSocket.send(text);
   }
 
   sendRaw(data: string | Buffer, what: string): void {
-    this.#note(this.name, this.node, () => what);
+    this.#record(this.name, this.node, '', what);
     if (this.isOpen) this.#webSocket.send(data);
   }
 
   cutInMidFrame(frame: unknown): void {
     const bytes = clientFrame(Buffer.from(JSON.stringify(frame)));
-    this.#note(this.name, this.node, () => `half of: ${this.#options.label(frame)}, then cut`);
+    this.#record(this.name, this.node, JSON.stringify(frame), 'half of a frame, then cut');
     this.#socket?.write(bytes.subarray(0, bytes.length >> 1), () => this.#socket?.resetAndDestroy());
   }
 
   pauseReading(): void {
-    this.#note(this.name, this.name, () => 'stops reading');
+    this.#options.record.clientDoes(this.name, 'stops reading');
     this.#webSocket.pause();
   }
 
   resumeReading(): void {
-    this.#note(this.name, this.name, () => 'reads again');
+    this.#options.record.clientDoes(this.name, 'reads again');
     this.#webSocket.resume();
   }
 
@@ -137,34 +126,20 @@ class RecordingLine implements ClientSocket {
   #received(text: string): void {
     const body = parseBody(text);
     this.frames.push({ at: now(), body });
-    this.#note(this.node, this.name, () => this.#options.label(body), body);
+    this.#record(this.node, this.name, text);
   }
 
   #hasEnded(code: number, reason: string): void {
     this.ended = { at: now(), code, reason };
     const how = code === 1006 ? 'the connection is gone' : `closes: ${code} ${reason}`.trimEnd();
-    this.#note(this.node, this.name, () => how);
+    this.#record(this.node, this.name, '', how);
   }
 
-  #note(from: string, to: string, label: () => string, body?: unknown): void {
-    this.#options.record.push({ at: now(), from, to, label, body });
+  /** @param label names what isn't a whole frame */
+  #record(from: string, to: string, body: string, label?: string): void {
+    const frame = { from, to, method: FRAME, path: '/ws', body, outcome: 'delivered' } as const;
+    this.#options.record.send({ ...frame, ...(label !== undefined && { label }) });
   }
-}
-
-/** Turns frames into rows of a timeline. Something that a client does on its own is a point on its line. */
-export function frameRows(frames: readonly RecordedFrame[], began: number): TimelineRow[] {
-  return frames.map(({ at, from, to, label, body }) => {
-    const topic = typeOf(body);
-    return {
-      at: at - began,
-      kind: from === to ? 'note' : 'message',
-      from,
-      ...(from !== to && { to }),
-      label: label(),
-      ...(topic !== undefined && { topic }),
-      ...(body !== undefined && { whole: { what: 'frame', body: excerpt(body), faults: [] } }),
-    };
-  });
 }
 
 /** A text frame of at most 64 KiB, masked as a client's frames must be. Source: RFC 6455, section 5.2. */

@@ -1,9 +1,14 @@
 import { httpRequest, NoResponse } from '../../stack/http.ts';
 import { now } from '../../stack/wire/clock.ts';
+import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { CLIENT, responseWords } from '../../systems/events.ts';
 import { parseBody } from '../../systems/message.ts';
-import type { CallOptions, NodeClient, NodeResponse, Silence } from '../check.ts';
-import { brief, type ClientCall, excerpt } from '../report/timeline.ts';
+import type { CallOptions, NodeClient, NodeResponse } from '../check.ts';
 import { PromiseBroken, TooLate } from '../verdict.ts';
+import type { CheckRecord } from './check-record.ts';
+
+/** What the wire calls each kind of silence. */
+const OUTCOMES = { refused: 'unreachable', timeout: 'abandoned', broken: 'reset' } as const;
 
 /**
  * A node as a client sees it. Each call is one request on its own connection, and is kept for the timeline.
@@ -11,25 +16,25 @@ import { PromiseBroken, TooLate } from '../verdict.ts';
 export class RecordingClient implements NodeClient {
   readonly name: string;
   readonly #address: () => string;
-  readonly #calls: ClientCall[];
+  readonly #record: CheckRecord;
   readonly #timeoutMs: number;
   readonly #signal: AbortSignal;
 
   /**
    * @param address returns the node's current URL, because its port can change when it restarts
-   * @param calls where each call is recorded
+   * @param record where each call is recorded
    * @param timeoutMs the default timeout, in ms
    */
   constructor(
     name: string,
     address: () => string,
-    calls: ClientCall[],
+    record: CheckRecord,
     timeoutMs: number,
     signal: AbortSignal,
   ) {
     this.name = name;
     this.#address = address;
-    this.#calls = calls;
+    this.#record = record;
     this.#timeoutMs = timeoutMs;
     this.#signal = signal;
   }
@@ -39,12 +44,14 @@ export class RecordingClient implements NodeClient {
   }
 
   async call(method: string, path: string, body?: unknown, options?: CallOptions): Promise<NodeResponse> {
-    const { response, silence } = await this.try(method, path, body, options);
+    const message = this.#send(method, path, body, options);
+    const { response, silence } = await this.#request(message, body, options);
     if (response) return response;
     const Broken = silence.kind === 'timeout' ? TooLate : PromiseBroken;
     throw new Broken({
       expected: `${this.name} responds to ${method} ${path}`,
-      seen: describeSilence(silence),
+      seen: responseWords(message),
+      about: { message },
       evidence: body === undefined ? [] : [`request: ${JSON.stringify(body)}`],
     });
   }
@@ -53,50 +60,52 @@ export class RecordingClient implements NodeClient {
     method: string,
     path: string,
     body?: unknown,
+    options?: CallOptions,
+  ): ReturnType<NodeClient['try']> {
+    return this.#request(this.#send(method, path, body, options), body, options);
+  }
+
+  #send(method: string, path: string, body: unknown, { raw }: CallOptions = {}): WireMessage {
+    const text = raw?.toString() ?? JSON.stringify(body) ?? '';
+    return this.#record.send({ from: CLIENT, to: this.name, method, path, body: text });
+  }
+
+  /** Sends a recorded request, and adds to its record how it ended. */
+  async #request(
+    message: WireMessage,
+    body: unknown,
     options: CallOptions = {},
-  ): Promise<{ response: NodeResponse; silence?: never } | { response?: never; silence: Silence }> {
-    const call: ClientCall = { at: now(), node: this.name, method, path, body };
-    this.#calls.push(call);
+  ): ReturnType<NodeClient['try']> {
     const began = performance.now();
     try {
       const {
         status,
         headers,
         body: bytes,
-      } = await httpRequest(method, this.url + path, {
-        body: options.raw ?? (body === undefined ? undefined : JSON.stringify(body)),
+      } = await httpRequest(message.method, this.url + message.path, {
+        body: options.raw ?? (body === undefined ? undefined : message.body),
         headers: { ...(body !== undefined && { 'content-type': 'application/json' }), ...options.headers },
         timeoutMs: options.timeoutMs ?? this.#timeoutMs,
         signal: this.#signal,
       });
       const text = bytes.toString('utf8');
-      const response = {
+      const at = now();
+      Object.assign(message, {
         status,
-        headers,
-        body: text === '' ? null : parseBody(text),
-        ms: performance.now() - began,
+        response: text,
+        respondedAt: at,
+        returnedAt: at,
+        outcome: 'responded',
+      });
+      const ms = performance.now() - began;
+      return {
+        response: { seq: message.seq, status, headers, body: text === '' ? null : parseBody(text), ms },
       };
-      call.response = { status, body: excerpt(response.body ?? '') };
-      this.#end(call, `${status}${brief(response.body)}`);
-      return { response };
     } catch (error) {
       if (!(error instanceof NoResponse)) throw error;
       if (error.kind === 'aborted') throw this.#signal.reason;
-      const silence: Silence = { kind: error.kind, ms: performance.now() - began };
-      call.lost = true;
-      this.#end(call, describeSilence(silence));
-      return { silence };
+      Object.assign(message, { returnedAt: now(), outcome: OUTCOMES[error.kind] });
+      return { silence: { kind: error.kind, ms: performance.now() - began } };
     }
   }
-
-  #end(call: ClientCall, outcome: string): void {
-    call.endedAt = now();
-    call.outcome = outcome;
-  }
-}
-
-function describeSilence({ kind, ms }: Silence): string {
-  if (kind === 'refused') return 'the connection was refused: nothing is listening there';
-  if (kind === 'timeout') return `no response within ${Math.round(ms)} ms`;
-  return 'the connection broke before the whole response arrived';
 }

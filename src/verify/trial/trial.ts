@@ -3,20 +3,20 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Output } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
+import type { NoteEvent } from '../../systems/events.ts';
 import type {
   Broken,
   Check,
   ClientSocket,
-  ConnectOptions,
   Faults,
   NodeClient,
   NodeResponse,
   Simulation,
+  Subject,
   Trial,
   Waiting,
 } from '../check.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
-import type { TimelineRow } from '../report/timeline.ts';
 import { CheckEnded, Inconclusive, PromiseBroken, TooLate } from '../verdict.ts';
 import { CheckRecord } from './check-record.ts';
 import { CheckWire } from './check-wire.ts';
@@ -41,7 +41,7 @@ export interface TrialOptions {
   seed: number;
   simulation?: Simulation | undefined;
   /** Called with each fault and note as it happens. */
-  onEvent: (event: TimelineRow) => void;
+  onEvent: (event: NoteEvent) => void;
   /** Aborts anything that's still waiting. */
   signal: AbortSignal;
 }
@@ -121,19 +121,18 @@ export class StackTrial implements Trial {
   node(name: string): NodeClient {
     const timeoutMs = this.patience(CALL_TIMEOUT_MS);
     this.stack.url(name); // Throws if there is no such node.
-    return new RecordingClient(name, () => this.stack.url(name), this.record.calls, timeoutMs, this.#signal);
+    return new RecordingClient(name, () => this.stack.url(name), this.record, timeoutMs, this.#signal);
   }
 
-  connect(node: string, path: string, { name, label }: ConnectOptions): Promise<ClientSocket> {
+  connect(node: string, path: string, name: string): Promise<ClientSocket> {
     const url = this.stack.url(node) + path;
     const timeoutMs = this.patience(CALL_TIMEOUT_MS);
-    const { frames: record } = this.record;
-    return openClientSocket({ name, node, url, label, record, timeoutMs, signal: this.#signal });
+    return openClientSocket({ name, node, url, record: this.record, timeoutMs, signal: this.#signal });
   }
 
-  async tryConnect(node: string, path: string, options: ConnectOptions): Promise<ClientSocket | undefined> {
+  async tryConnect(node: string, path: string, name: string): Promise<ClientSocket | undefined> {
     try {
-      return await this.connect(node, path, options);
+      return await this.connect(node, path, name);
     } catch (error) {
       if (error instanceof PromiseBroken) return undefined;
       throw error;
@@ -153,11 +152,15 @@ export class StackTrial implements Trial {
     this.expect(wanted.includes(response.status), () => ({
       expected: `${what} gets a ${wanted.join(' or ')}`,
       seen: `${response.status} ${JSON.stringify(response.body)}`,
+      about: { message: response },
     }));
   }
 
-  expectEqual(actual: unknown, expected: unknown, what: string): void {
-    this.expect(isDeepStrictEqual(actual, expected), () => describeDifference(actual, expected, what));
+  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject): void {
+    this.expect(isDeepStrictEqual(actual, expected), () => ({
+      ...describeDifference(actual, expected, what),
+      about,
+    }));
   }
 
   async eventually<T>(
@@ -188,7 +191,8 @@ export class StackTrial implements Trial {
         const seen =
           options.seen?.() ??
           `it still hadn't happened after ${((performance.now() - began) / 1000).toFixed(1)} s`;
-        throw new TooLate(this.#withEvidence({ expected: what, seen }));
+        const about = typeof options.about === 'function' ? options.about() : options.about;
+        throw new TooLate(this.#withEvidence({ expected: what, seen, about }));
       }
       await this.#wait(pauseMs);
       pauseMs = Math.min(100, pauseMs * 1.5);

@@ -1,4 +1,4 @@
-import type { MessageEvent } from '../../observe/model/events.ts';
+import type { MessageEvent } from '../../systems/events.ts';
 
 /** A message on its way, or one that has just got lost: a request, or its response. */
 export interface Leg {

@@ -56,5 +56,5 @@ function workOf({ messages, marks }: ClusterModel, { name, status }: NodeView): 
   const death = marks.findLast(({ node, kind }) => node === name && kind === 'exited')?.at ?? 0;
   const last = messages.findLast(({ from, path }) => from === name && !path.endsWith('/extend'));
   const hasLease = last?.path === '/lease' && last.returnedAt !== null && last.sentAt > death;
-  return [(hasLease && last.summary?.response) || 'idle'];
+  return [(hasLease && last.summary.response) || 'idle'];
 }

@@ -1,4 +1,4 @@
-import type { ClusterEvent, ReplayStep } from '../../observe/model/events.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 
@@ -14,10 +14,9 @@ export interface PredictedAction extends PanelAction {
   for?: string;
 }
 
-/** A check from a recorded run: its result, the steps of its timeline, and what the nodes did. */
+/** A check from a recorded run: its result, and what the nodes did. */
 export interface RecordedCheck {
   check: CheckResult;
-  steps: ReplayStep[];
   events: ClusterEvent[];
 }
 

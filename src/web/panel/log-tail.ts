@@ -1,4 +1,4 @@
-import type { LogEvent } from '../../observe/model/events.ts';
+import type { LogEvent } from '../../systems/events.ts';
 import { element, keyed } from '../widgets/dom.ts';
 
 /** The last lines of the nodes' output. It scrolls along while the reader is at the end. */

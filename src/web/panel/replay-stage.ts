@@ -1,11 +1,9 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import type { ReplayStep } from '../../observe/model/events.ts';
+import { CLIENT } from '../../systems/events.ts';
+import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { Leg } from '../drawing/legs.ts';
 import { stageSvg } from '../drawing/stage.ts';
 import { element } from '../widgets/dom.ts';
-
-/** The checker's own line in a timeline. */
-const CLIENT = 'client';
 
 /** How long a step's message travels, ms, and how far it gets, 0..1. After that, it stays where it can be read. */
 const TRAVEL_MS = 700;
@@ -23,7 +21,7 @@ export class ReplayStage {
   #frame = 0;
 
   /** @param services the names of the nodes */
-  constructor(steps: readonly ReplayStep[], services: readonly string[]) {
+  constructor(steps: readonly TimelineRow[], services: readonly string[]) {
     const ends = steps.flatMap(({ from, to }) =>
       from && to ? [[from, to] as const, [to, from] as const] : [],
     );
@@ -35,13 +33,13 @@ export class ReplayStage {
     this.#people = Object.fromEntries(atNodes.toReversed());
   }
 
-  show(model: ClusterModel, step: ReplayStep): void {
+  show(model: ClusterModel, step: TimelineRow): void {
     cancelAnimationFrame(this.#frame);
     const began = performance.now();
     const draw = () => {
       const passed = calm.matches ? 1 : Math.min(1, (performance.now() - began) / TRAVEL_MS);
       this.body.innerHTML = stageSvg(model, {
-        now: step.moment,
+        now: step.at,
         client: this.#hasClient ? CLIENT : undefined,
         people: this.#people,
         width: this.body.clientWidth,
@@ -54,8 +52,9 @@ export class ReplayStage {
 }
 
 /** @param passed how much of the message's travel time has passed, 0..1 */
-function legsOf({ kind, from, to, summary }: ReplayStep, passed: number): Leg[] {
-  if (from === undefined || to === undefined) return [];
+function legsOf({ kind, from, to, event }: TimelineRow, passed: number): Leg[] {
+  if (from === undefined || to === undefined || event.type !== 'message') return [];
+  const summary = event.summary[from === event.from ? 'request' : 'response'];
   const isLost = kind === 'lost';
   const progress = passed * (isLost ? FARTHEST_IF_LOST : FARTHEST);
   const onItsWay = kind === 'response' ? 'response' : 'request';

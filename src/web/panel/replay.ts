@@ -1,5 +1,6 @@
 import { type ClusterModel, modelAt } from '../../observe/model/cluster-model.ts';
-import { decisiveStep, placeOfRun } from '../../observe/model/replay.ts';
+import { decisiveStep, placeOfRun, stepsOf } from '../../observe/model/replay.ts';
+import type { TimelineRow } from '../../verify/report/timeline.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { RecordedCheck } from './backend.ts';
 import { ReplayStage } from './replay-stage.ts';
@@ -12,6 +13,7 @@ const STEP_MS = 1_300;
 export class Replay {
   readonly body: HTMLElement;
   readonly #recorded: RecordedCheck;
+  readonly #steps: TimelineRow[];
   readonly #show: (model: ClusterModel, moment: number) => void;
   readonly #mark: (index: number) => void;
   readonly #words = element('p', { role: 'status' });
@@ -26,11 +28,12 @@ export class Replay {
    */
   constructor(recorded: RecordedCheck, show: (model: ClusterModel, moment: number) => void) {
     this.#recorded = recorded;
+    this.#steps = stepsOf(recorded.check);
     this.#show = show;
     const { promise, verdict, failure } = recorded.check;
     if (!failure) throw new Error(`${promise}: ${verdict}. dsc records the nodes only for checks that fail.`);
     const { cluster } = recorded.events.find((event) => event.type === 'cluster')!;
-    this.#stage = new ReplayStage(recorded.steps, cluster?.services ?? []);
+    this.#stage = new ReplayStage(this.#steps, cluster?.services ?? []);
     const { list, mark } = timelineView(failure.timeline, (index) => this.#go(index));
     this.#mark = mark;
     const steps = element(
@@ -63,23 +66,23 @@ export class Replay {
 
   /** Shows the step at which the promise broke. */
   start(): void {
-    this.#go(decisiveStep(this.#recorded.steps));
+    this.#go(decisiveStep(this.#steps));
   }
 
   #go(to: number): void {
-    const { steps, events } = this.#recorded;
+    const steps = this.#steps;
     this.#step = Math.max(0, Math.min(to, steps.length - 1));
     const step = steps[this.#step];
     if (!step) return;
     this.#mark(this.#step);
     write(this.#words, `Step ${this.#step + 1} of ${steps.length}: ${step.label}`);
-    const model = modelAt(events, step.moment);
+    const model = modelAt(this.#recorded.events, step.at);
     this.#stage.show(model, step);
-    this.#show(model, step.moment);
+    this.#show(model, step.at);
   }
 
   #togglePlay(): void {
-    const last = this.#recorded.steps.length - 1;
+    const last = this.#steps.length - 1;
     if (this.#timer) {
       clearInterval(this.#timer);
       this.#timer = undefined;

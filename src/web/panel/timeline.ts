@@ -1,5 +1,6 @@
 import { messageParts } from '../../observe/model/replay.ts';
-import type { Timeline, TimelineRow, WholeMessage } from '../../verify/report/timeline.ts';
+import type { MessageEvent } from '../../systems/events.ts';
+import type { Timeline, TimelineRow } from '../../verify/report/timeline.ts';
 import { element, shape } from '../widgets/dom.ts';
 
 /** The maximum width of all lanes together, which leaves room for the text. */
@@ -14,7 +15,7 @@ const ROW_PX = 20;
  * @returns the element, and `mark(index)`, which highlights the current row of a replay
  */
 export function timelineView(
-  { participants, rows, earlier }: Timeline,
+  { began, participants, rows, earlier }: Timeline,
   choose?: (index: number) => void,
 ): { list: HTMLElement; mark: (index: number) => void } {
   const list = element('ol', { class: 'ui-timeline', 'aria-label': 'Timeline of the check' });
@@ -30,7 +31,7 @@ export function timelineView(
   if (earlier > 0)
     list.append(element('li', {}, '', element('span', { class: 'ui-faint' }, `... ${earlier} earlier`)));
   const items = rows.map((row, index) => {
-    const time = String(Math.round(row.at));
+    const time = String(Math.round(row.at - began));
     const item = element(
       'li',
       { 'data-kind': row.kind },
@@ -46,7 +47,7 @@ export function timelineView(
         'span',
         { class: 'ui-label' },
         element('span', { class: 'ui-hidden' }, between(row)),
-        row.whole ? opener(row.label, row.whole) : row.label,
+        row.event.type === 'message' ? opener(row.label, row.event) : row.label,
       ),
     );
     list.append(item);
@@ -63,8 +64,8 @@ export function timelineView(
 }
 
 /** A label that shows and hides the whole message below its row. */
-function opener(label: string, whole: WholeMessage): HTMLElement {
-  const parts = messageParts(whole).flatMap(({ title, text }) => [element('b', {}, title), `\n${text}\n`]);
+function opener(label: string, event: MessageEvent): HTMLElement {
+  const parts = messageParts(event).flatMap(({ title, text }) => [element('b', {}, title), `\n${text}\n`]);
   const message = element('pre', {}, ...parts);
   const toggle = () => {
     const isOpen = message.isConnected;

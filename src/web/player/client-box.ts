@@ -1,7 +1,7 @@
 import { type ClusterModel, fateWords } from '../../observe/model/cluster-model.ts';
-import type { MessageEvent } from '../../observe/model/events.ts';
 import type { PlaybackState } from '../../observe/playback/playback.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
+import type { MessageEvent } from '../../systems/events.ts';
 import { button, element, keyed, write } from '../widgets/dom.ts';
 import type { Player } from './player.ts';
 import type { Story } from './story.ts';
@@ -39,7 +39,7 @@ export class ClientBox {
       ({ seq }) => seq,
       make,
       (item, message) => {
-        write(item.querySelector('code')!, message.summary?.request ?? message.label);
+        write(item.querySelector('code')!, message.summary.request);
         write(item.querySelector('span')!, `at ${message.to}: ${fateOf(message)}`);
       },
     );
@@ -58,5 +58,5 @@ export class ClientBox {
 
 function fateOf(message: MessageEvent): string {
   if (message.outcome === 'waiting') return 'waiting ...';
-  return message.outcome === 'responded' ? (message.summary?.response ?? '') : fateWords(message);
+  return message.outcome === 'responded' ? message.summary.response : fateWords(message);
 }

@@ -1,4 +1,4 @@
-import { type ClusterModel, fateWords, isLost, messageWords } from '../../observe/model/cluster-model.ts';
+import { type ClusterModel, fateWords, isLost } from '../../observe/model/cluster-model.ts';
 import { element, write } from './dom.ts';
 import { WINDOW_MS } from './space-time.ts';
 
@@ -36,7 +36,7 @@ export class MessageList {
     const shown = happenings.filter((happening) => happening.type === 'message').slice(-MAX_ROWS);
     const rows = shown.reverse().map((message) => {
       const time = new Date(message.sentAt).toISOString().slice(17, 23);
-      const cells = [time, message.from, message.to, messageWords(message), fateWords(message)];
+      const cells = [time, message.from, message.to, message.label, fateWords(message)];
       return element('tr', {}, ...cells.map((text) => element('td', {}, text)));
     });
     this.#rows.replaceChildren(...rows);

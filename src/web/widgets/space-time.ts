@@ -1,7 +1,7 @@
 import { type ClusterModel, isLost, type Mark, stateWords } from '../../observe/model/cluster-model.ts';
-import type { MessageEvent } from '../../observe/model/events.ts';
 import { signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
+import type { MessageEvent } from '../../systems/events.ts';
 import { drawCross, drawSign, SIGN_RADIUS } from './sign-drawing.ts';
 
 /** How much of the past the diagram shows by default, ms. */

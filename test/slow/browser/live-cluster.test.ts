@@ -123,14 +123,12 @@ describe('a real cluster beside the chapter', () => {
     await failed.getByRole('link', { name: 'Step through it' }).click();
     await page.getByText(/^Step \d+ of \d+/).waitFor();
 
-    const { check, steps } = json(await dsc(['replay', '--json'], workspace));
+    const { check } = json(await dsc(['replay', '--json'], workspace));
+    const steps = check.failure.timeline.rows;
     const labels = await page.locator('.ui-timeline [data-kind] .ui-label').allTextContents();
     const told = (text: string) => text.replace(/^(lost, |fault, |response, )?(\S+( to \S+)?: )?/, '');
     expect(labels).toEqual(shown);
     expect(labels.map(told)).toEqual(steps.map(({ label }: any) => told(label)));
-    expect(steps.map(({ label }: any) => label)).toEqual(
-      check.failure.timeline.rows.map(({ label }: any) => label),
-    );
 
     expect(await seriousViolations(page)).toEqual([]);
     // The same figure as in the chapters shows the step's message on its way.
@@ -145,7 +143,7 @@ describe('a real cluster beside the chapter', () => {
     await page.keyboard.press('Home');
     expect(await step()).toContain('Step 1 of');
     await page.locator('.ui-timeline .ui-label button').first().press('Enter');
-    expect(await page.locator('.ui-timeline pre').textContent()).toContain(steps[0].whole.what);
+    expect(await page.locator('.ui-timeline pre').textContent()).toContain(steps[0].event.path);
     expect(await page.locator('[aria-current=step]').count()).toBe(1);
     expect(page.url()).toContain(CHAPTER.replace(/.*\//, ''));
     await page.getByRole('link', { name: 'Back to the live cluster' }).click();

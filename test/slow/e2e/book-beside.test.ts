@@ -56,8 +56,8 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
     expect(`${address.origin}${address.pathname}`).toMatch(`${root}/fundamentals/`);
     const [run, check] = ['run', 'check'].map((name) => address.searchParams.get(name));
     const recorded = JSON.parse(await text(`${root}/panel/runs/${run}?check=${check}`));
-    expect(recorded.steps.length).toBeGreaterThan(2);
-    expect(json(await dsc(['replay', '--json'], workspace)).steps).toEqual(recorded.steps);
+    expect(recorded.check.failure.timeline.rows.length).toBeGreaterThan(2);
+    expect(json(await dsc(['replay', '--json'], workspace)).check).toEqual(recorded.check);
   } finally {
     expect((await dsc(['stop'], workspace)).exitCode).toBe(0);
   }

@@ -112,17 +112,17 @@ test('dsc watch shows the progress of dsc verify, and the replay shows the same 
 
   const { runs } = json(await dsc(['replay', '--list', '--json'], workspace));
   expect(runs).toMatchObject([{ session: 1, verdict: 'fail', failed: ['one-id'] }]);
-  const { run, check, steps } = json(await dsc(['replay', runs[0].id, '--json'], workspace));
+  const { run, check } = json(await dsc(['replay', runs[0].id, '--json'], workspace));
   expect({ run, id: check.id }).toEqual({ run: runs[0].id, id: 'one-id' });
-  expect(steps).toHaveLength(check.failure.timeline.rows.length);
+  const steps = check.failure.timeline.rows;
   const recorded = (await readFile(join(workspace, '.dsc', 'runs', `${run}.jsonl`), 'utf8'))
     .trim()
     .split('\n');
   const events = recorded.map((line) => JSON.parse(line) as ClusterEvent);
   // The recording includes the state of the cluster at the last step.
   const lost = events.filter((event) => event.type === 'message' && event.outcome === 'request-lost');
-  expect(lost.some(({ at }) => at <= steps.at(-1).moment && at >= steps[0].moment)).toBe(true);
-  expect(modelAt(events, steps.at(-1).moment).nodes[0]?.status).toBe('running');
+  expect(lost.some(({ at }) => at <= steps.at(-1).at && at >= steps[0].at)).toBe(true);
+  expect(modelAt(events, steps.at(-1).at).nodes[0]?.status).toBe('running');
 });
 
 test('an unknown run, an unknown check, and a course folder without runs are reported', async () => {

@@ -1,10 +1,12 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { messageEvent } from '../../../src/systems/events.ts';
 import { Protocol } from '../../../src/systems/protocol.ts';
 import type { ClientSocket } from '../../../src/verify/check.ts';
 import { buildTimeline } from '../../../src/verify/report/timeline.ts';
-import { frameRows, openClientSocket, type RecordedFrame } from '../../../src/verify/trial/client-socket.ts';
+import { CheckRecord } from '../../../src/verify/trial/check-record.ts';
+import { openClientSocket } from '../../../src/verify/trial/client-socket.ts';
 import { PromiseBroken } from '../../../src/verify/verdict.ts';
 
 /** What the server received. */
@@ -17,13 +19,13 @@ interface Seen {
 let server: WebSocketServer;
 let seen: Seen;
 let served: WebSocket[];
-let record: RecordedFrame[];
+let record: CheckRecord;
 let ended: AbortController;
 
 beforeEach(async () => {
   seen = { text: [], binary: [], ends: [] };
   served = [];
-  record = [];
+  record = new CheckRecord();
   ended = new AbortController();
   server = new WebSocketServer({ port: 0, host: '127.0.0.1' });
   server.on('connection', (webSocket) => {
@@ -47,12 +49,10 @@ afterEach(() => {
 function open(name = 'alice'): Promise<ClientSocket> {
   const { port } = server.address() as { port: number };
   const url = `http://127.0.0.1:${port}/ws`;
-  const label = (body: any) => `${body.type}`;
   return openClientSocket({
     name,
     node: 'chat1',
     url,
-    label,
     record,
     timeoutMs: 2_000,
     signal: ended.signal,
@@ -118,8 +118,7 @@ test("a connection that can't be opened breaks the promise", async () => {
   const { port } = server.address() as { port: number };
   const url = `http://127.0.0.1:${port}/ws`;
   server.close();
-  const label = String;
-  const options = { name: 'alice', node: 'chat1', url, label, record, timeoutMs: 500, signal: ended.signal };
+  const options = { name: 'alice', node: 'chat1', url, record, timeoutMs: 500, signal: ended.signal };
   await expect(openClientSocket(options)).rejects.toBeInstanceOf(PromiseBroken);
 });
 
@@ -133,11 +132,10 @@ test('a timeline shows clients by name, next to each other, before the nodes', a
   const timeline = buildTimeline({
     began,
     nodes: ['chat1', 'chat2'],
-    calls: [],
-    messages: [],
-    events: frameRows(record, began),
-    protocol: new Protocol('messaging', 1),
-    about: '',
+    events: [
+      ...record.events,
+      ...record.messages.map((message) => messageEvent(message, new Protocol('chat', 6))),
+    ],
   });
   expect(timeline.participants).toEqual(['alice', 'bob', 'chat1']);
   expect(timeline.rows.map(({ from, to, label }) => [from, to, label])).toEqual([

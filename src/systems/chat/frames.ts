@@ -1,7 +1,7 @@
 const LONGEST_CONTENT = 24;
 
 /** A frame in a few words, the way a person would write it down: `message #3 "hello" from alice in den`. */
-export function label(frame: any): string {
+export function describeFrame(frame: any): string {
   if (typeof frame !== 'object' || frame === null) return `${JSON.stringify(frame)}`.slice(0, 60);
   const { type, roomId, clientMessageId, message } = frame;
   switch (type) {

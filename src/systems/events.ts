@@ -1,0 +1,120 @@
+/**
+ * What nodes and clients do, as plain JSON. Timelines, replays, `dsc watch`, the panel, and the book's figures all
+ * show these events, in the words that they get here.
+ */
+import type { FaultReference } from '../stack/faults/faults.ts';
+import type { TraceLine } from '../stack/trace-line.ts';
+import type { WireMessage } from '../stack/wire/protocol.ts';
+import { briefFields, readBody } from './bodies.ts';
+import type { Summary } from './message.ts';
+import type { Protocol } from './protocol.ts';
+
+export type NodeEvent = MessageEvent | LogEvent | NoteEvent;
+
+/** The sender of a check's own requests, and of a reader's in a figure. */
+export const CLIENT = 'client';
+
+/** The method of a frame on a WebSocket. */
+export const FRAME = 'frame';
+
+/** An event keeps at most this many characters of a body. The wire doesn't record more, either. */
+const MAX_BODY = 4_096;
+
+/**
+ * A request with its response, or a frame. While it's on its way, it can be reported again with the same `seq`.
+ * If the sender knows that no response will come, `returnedAt` says since when, and `status` stays null.
+ */
+export interface MessageEvent extends WireMessage {
+  type: 'message';
+  /** When it was sent, epoch ms. */
+  at: number;
+  /** The request on one line: `RequestVote term=2`, `PUT /roof value=slate`. */
+  label: string;
+  /** The request and the response in a word or two, for a picture. */
+  summary: Summary;
+  /** See `System.routineTopics`. */
+  topic: string;
+  /** Whether such messages are sent all the time, like heartbeats. */
+  routine: boolean;
+}
+
+/** A line that a node printed; trace lines in words. */
+export interface LogEvent {
+  type: 'log';
+  /** Epoch ms. */
+  at: number;
+  node: string;
+  text: string;
+  /** For a trace line, its event: send, recv, timeout, state, apply, deliver. */
+  trace?: string;
+  /** For a trace line, what else it says. */
+  fields?: Record<string, unknown>;
+}
+
+/** What a check does: it injects a fault, or leaves a note. In a figure, a sentence of its story. */
+export interface NoteEvent {
+  type: 'note';
+  /** Epoch ms. */
+  at: number;
+  kind: 'fault' | 'note';
+  node?: string;
+  text: string;
+  /** The fault in the ledger that it's about; absent for a restart, a heal, or a note. */
+  fault?: FaultReference;
+  /** Set on the fault that starts a node again. */
+  isRestart?: true;
+}
+
+/** A message in words. A client's own requests are never routine, even if it sends what a node often would. */
+export function messageEvent(message: WireMessage, protocol: Protocol): MessageEvent {
+  const { method, path, from } = message;
+  const body = readBody(message.body);
+  const what = `${method} ${path}`;
+  const type = typeOf(body);
+  const isCall = from === CLIENT;
+  const frame = method === FRAME ? protocol.describeFrame(body) : undefined;
+  return {
+    ...message,
+    type: 'message',
+    at: message.sentAt,
+    body: message.body.slice(0, MAX_BODY),
+    response: message.response?.slice(0, MAX_BODY) ?? null,
+    label: frame ?? labelOf(what, body, !isCall),
+    summary: protocol.summarize(message, { evenIfRoutine: isCall }),
+    topic: isCall ? what : (type ?? what),
+    routine: !isCall && protocol.isRoutine(message),
+  };
+}
+
+/** The response on one line, or what happened to it: `409 error=lease_lost`, `response 200 lost`. */
+export function responseWords(message: WireMessage): string {
+  const { outcome, status, sentAt, returnedAt, response } = message;
+  if (outcome === 'response-lost') return `response ${status ?? ''} lost`;
+  if (returnedAt === null) return `${status} too late: no one is waiting for it anymore`;
+  if (status !== null) return labelOf(String(status), readBody(response ?? ''), status === 200);
+  if (outcome === 'unreachable') return 'the connection was refused: nothing is listening there';
+  if (outcome === 'abandoned') return `no response within ${Math.round(returnedAt - sentAt)} ms`;
+  return 'the connection broke before the whole response arrived';
+}
+
+/** A line of a node's trace in words: `state role=leader term=2`, `apply add id=43789d00 node1 -> node2`. */
+export function traceEvent(node: string, { ts, event, msg, more }: TraceLine): LogEvent {
+  const words = msg
+    ? [msg.type, msg.id && briefFields({ id: msg.id }), `${msg.from} -> ${msg.to}`, msg.summary]
+    : [briefFields(more)];
+  const text = [event, ...words].filter(Boolean).join(' ');
+  return { type: 'log', at: ts, node, text, trace: event, fields: { ...msg, ...more } };
+}
+
+/** @param canOmit whether a body's `type` can replace the start of the line, which all such messages share */
+function labelOf(start: string, body: unknown, canOmit: boolean): string {
+  const type = canOmit ? typeOf(body) : undefined;
+  const words = type === undefined ? [start, briefFields(body)] : [type, briefFields(body, 'type')];
+  return words.join(' ').trimEnd();
+}
+
+/** The `type` field of a protocol message. */
+function typeOf(body: unknown): string | undefined {
+  const { type } = Object(body) as { type?: unknown };
+  return typeof type === 'string' ? type : undefined;
+}

@@ -1,0 +1,81 @@
+/** Finds the events that have to do with a broken promise, by what they contain. */
+import { unescape as decode } from 'node:querystring';
+import { readBody } from '../../systems/bodies.ts';
+import { CLIENT, type MessageEvent, type NodeEvent } from '../../systems/events.ts';
+import type { Subject } from '../check.ts';
+
+/** Tells an id, a key, or a unique value from a word or a number: `task-7f3a`, `x2.3`, `2.17`. */
+const ID = /^(?!\d+$)(?=\S*\d)\S+$/;
+
+/**
+ * Fills in what a check doesn't have to say. By default, a failure is about the last message that a client got.
+ * A failure about a message is also about the node that responded, and about the ids in the request.
+ * @param events in order
+ */
+export function completeSubject(
+  about: Subject | undefined,
+  events: readonly NodeEvent[],
+  nodes: readonly string[],
+): Subject {
+  const messages = events.filter((event) => event.type === 'message');
+  const last = messages
+    .filter(({ from, to, returnedAt }) => (from === CLIENT ? returnedAt !== null : !nodes.includes(to)))
+    .sort((one, other) => (one.returnedAt ?? one.at) - (other.returnedAt ?? other.at))
+    .at(-1);
+  const message = about ? messages.find((event) => isSameMessage(event, about.message)) : last;
+  const end = message ?? last;
+  const accused = end ? [end.from, end.to].filter((name) => nodes.includes(name)) : [];
+  const ids = message ? contentsOf(message, 'request').texts.filter((text) => ID.test(text)) : [];
+  return { nodes: accused, values: ids.filter((id) => !nodes.includes(id)), message, ...about };
+}
+
+/** The check and the wire each count their own messages. */
+export function isSameMessage(event: NodeEvent, message: Subject['message']): boolean {
+  return event.type === 'message' && event.seq === message?.seq && event.from === (message.from ?? CLIENT);
+}
+
+/** @returns a point each for a value, the fields, and a node that an event shares with the subject; 0 for only a node */
+export function relevanceTo({ nodes = [], values = [], fields }: Subject): (event: NodeEvent) => number {
+  const wanted = [...new Set(values)].filter(
+    (value) => typeof value === 'string' && value !== '',
+  ) as string[];
+  return (event) => {
+    if (event.type === 'note' || (wanted.length === 0 && !fields)) return 0;
+    const { texts, pairs } = contentsOf(event, 'whole');
+    const has = ([name, value]: Pair) => pairs.some((pair) => pair[0] === name && pair[1] === value);
+    const hasValue = wanted.some((value) => texts.some((text) => containsWhole(text, value)));
+    const matches = Number(hasValue) + Number(fields !== undefined && Object.entries(fields).every(has));
+    const ends = event.type === 'message' ? [event.from, event.to] : [event.node];
+    return matches && matches + Number(ends.some((name) => nodes.includes(name)));
+  };
+}
+
+type Pair = [name: string, value: unknown];
+
+/** All texts and all fields of a message or a node's trace, at any depth. The parts of a path are texts, too. */
+function contentsOf(event: Exclude<NodeEvent, { type: 'note' }>, part: 'request' | 'whole') {
+  const texts: string[] = [];
+  const pairs: Pair[] = [];
+  // A body can be nested more deeply than calls can.
+  const open = event.type === 'log' ? [event.fields] : partsOf(event, part);
+  for (let value = open.pop(); value !== undefined || open.length > 0; value = open.pop()) {
+    if (typeof value === 'string') texts.push(value);
+    if (typeof value !== 'object' || value === null) continue;
+    for (const pair of Object.entries(value)) {
+      pairs.push(pair);
+      open.push(pair[1]);
+    }
+  }
+  return { texts, pairs };
+}
+
+function partsOf({ path, body, response }: MessageEvent, part: 'request' | 'whole'): unknown[] {
+  const inPath = path.split(/[/?&=]/).map((part) => decode(part));
+  return [inPath, readBody(body), part === 'whole' ? readBody(response ?? '') : undefined];
+}
+
+/** Whether a text has this value, and not just a longer one: `2.1` is in `1.4 2.1`, but not in `x2.17`. */
+function containsWhole(text: string, value: string): boolean {
+  const around = text.split(value);
+  return around.slice(1).some((after, n) => !/\w$/.test(around[n]!) && !/^\w/.test(after));
+}
