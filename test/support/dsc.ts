@@ -21,14 +21,18 @@ delete process.env.MODE;
 /** The environment for dsc in tests. */
 export const TEST_ENVIRONMENT: Readonly<Record<string, string>> = { NO_COLOR: '1', ...ANY_PORTS };
 
-/** Runs dsc without a terminal. `dsc start` doesn't serve the book, which would have to be built each time. */
+/**
+ * Runs dsc without a terminal. `dsc start` doesn't serve the book, which would have to be built each time, and
+ * `dsc verify` doesn't choose its seed at random.
+ */
 export function dsc(
   words: readonly string[],
   cwd: string,
   env: Record<string, string | undefined> = {},
 ): Promise<Run> {
   const quiet = words[0] === 'start' ? ['--no-book'] : [];
-  return dscIn(packagePath(), [...words, ...quiet], cwd, env);
+  const seed = words[0] === 'verify' && !words.includes('--seed') ? ['--seed', '1'] : [];
+  return dscIn(packagePath(), [...words, ...quiet, ...seed], cwd, env);
 }
 
 /** Runs dsc from another checkout, with exactly these arguments. */

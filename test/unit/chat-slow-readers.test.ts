@@ -25,7 +25,7 @@ test('a server can give up on more than a thousand slow readers at once', async 
   }
   bytes = 1e9;
   clients.tell({ id: '1', roomId: 'r1', userId: 'alice', content: 'hi', timestamp: 1, sequenceNumber: 1 });
-  await vi.waitFor(() => expect(clients.rooms.membersOf('r1')).toEqual([]));
+  await expect.poll(() => clients.rooms.membersOf('r1')).toEqual([]);
   expect(errors).not.toHaveBeenCalled();
   errors.mockRestore();
 });

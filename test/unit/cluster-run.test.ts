@@ -111,4 +111,4 @@ test("the small modules for pages give the same events as Node's own", async () 
     const run = await runTo({ plan: { ...plan, seed }, actions }, 4_500);
     expect({ seed, events: everythingIn(run) }).toEqual({ seed, events: everythingIn(other) });
   }
-}, 60_000);
+});

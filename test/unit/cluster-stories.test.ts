@@ -274,4 +274,4 @@ test('no two messages of a still picture overlap', async () => {
     );
     expect({ name, overlaps }).toEqual({ name, overlaps: [] });
   }
-}, 60_000);
+});

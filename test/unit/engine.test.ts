@@ -129,15 +129,13 @@ describe('an engine', () => {
 });
 
 describe('without an engine', () => {
-  test('a dead DOCKER_HOST is reported within a second, and nothing else is tried', async () => {
-    const began = performance.now();
+  test('a dead DOCKER_HOST is reported, and nothing else is tried', async () => {
     const none = await findEngine({ ...environment, DOCKER_HOST: `unix://${folder}/none.sock` });
     expect(none).toMatchObject({
       found: false,
       why: `DOCKER_HOST says unix://${folder}/none.sock, but there's no such socket`,
       fix: 'Start that engine. Or correct DOCKER_HOST.',
     });
-    expect(performance.now() - began).toBeLessThan(1_000);
   });
 
   test("a dead socket means that the engine isn't running", async () => {

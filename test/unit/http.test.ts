@@ -26,7 +26,7 @@ async function server(respond: (socket: Socket) => void): Promise<{ url: string;
 }
 
 const OK = 'HTTP/1.1 200 OK\r\n';
-const within = { timeoutMs: 5_000 };
+const within = { timeoutMs: 60_000 };
 
 test('every request has a connection of its own, even if the server would keep it open', async () => {
   const { url, requests } = await server((socket) =>

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { checkHistory } from '../../src/verify/linearizability/check.ts';
 import { HistoryRecorder, historyUntil } from '../../src/verify/linearizability/history.ts';
 import {
@@ -28,13 +28,15 @@ function hardHistory(): KeyValueOperation[] {
 
 describe('a check', () => {
   test('says that it does not know when its budget is used up, and lets the event loop run', async () => {
-    let turns = 0;
-    const timer = setInterval(() => turns++, 1);
-    const began = performance.now();
+    // This clock moves only when the event loop gets a turn.
+    vi.useFakeTimers({ toFake: ['performance'] });
+    const timer = setInterval(() => vi.advanceTimersByTime(50), 1);
+    onTestFinished(() => {
+      clearInterval(timer);
+      vi.useRealTimers();
+    });
     expect(await checkHistory(model, hardHistory(), { budgetMs: 200 })).toEqual({ verdict: 'unknown' });
-    expect(performance.now() - began).toBeLessThan(2000);
-    clearInterval(timer);
-    expect(turns).toBeGreaterThan(3);
+    expect(performance.now()).toBe(250);
   });
 
   test('finds the part that is wrong even if another part is too hard to judge', async () => {

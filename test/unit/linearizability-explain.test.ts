@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { seededRandom } from '../../src/stack/wire/random.ts';
 import { checkHistory } from '../../src/verify/linearizability/check.ts';
 import { drawExplanation } from '../../src/verify/linearizability/draw.ts';
@@ -14,6 +14,9 @@ import {
 } from '../../src/verify/linearizability/key-value.ts';
 import { keyValueModel as model } from '../../src/verify/linearizability/key-value-model.ts';
 import { type KeyValueHistory, mutate, simulateStore } from '../support/random-histories.ts';
+
+// When its time is up, `explain` settles for a longer explanation. So that can't happen here, its clock stands still.
+vi.useFakeTimers({ toFake: ['performance'] });
 
 const key = 'x';
 
@@ -193,7 +196,7 @@ describe('an explanation', () => {
       const whole = { ...recipe, values: 0, silent: 0 };
       const history = mutate(random, mutate(random, simulateStore(random, whole), whole), whole);
       // The budget is long enough, even on a busy machine, to leave out every operation that isn't needed.
-      const explanation = await explain(model, history, { budgetMs: 60_000 });
+      const explanation = await explain(model, history);
       if (!explanation) continue;
       explained++;
       const essential = explanation.bars.filter(({ role }) => role !== 'context');

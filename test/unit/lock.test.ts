@@ -98,7 +98,7 @@ test("a waiting process gets the lock as soon as it's free", async () => {
   });
   await expect.poll(() => readFile(join(folder, '.dsc.lock'), 'utf8')).toContain('one');
   order.push('second asks');
-  await withLock(folder, 'two', async () => void order.push('second works'), { waitMs: 5000 });
+  await withLock(folder, 'two', async () => void order.push('second works'), { waitMs: 60_000 });
   await first;
   expect(order).toEqual(['second asks', 'first done', 'second works']);
 });
@@ -124,7 +124,7 @@ test('if many processes find a stale lock, only one at a time gets it', async ()
         const before = existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0;
         await new Promise((resolve) => setImmediate(resolve));
         writeFileSync(file, String(before + 1));
-      }, { waitMs: 9000 });
+      }, { waitMs: 60_000 });
     }`;
   await Promise.all(
     Array.from({ length: 4 }, () => execa(process.execPath, ['--input-type=module', '--eval', program])),

@@ -212,4 +212,4 @@ test('a browser that reads too slowly gets the newest events, and how many it mi
   expect(dropped).toBeGreaterThan(EVENTS / 4);
   stream.destroy();
   await expect.poll(() => cluster.watching).toBe(0);
-}, 30_000);
+});

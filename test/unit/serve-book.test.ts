@@ -78,4 +78,4 @@ test('the address stays the same, even after a second server ran, but a copied f
   expect((await addressIn(home)).href).toBe(first.url);
   await cp(home, copy, { recursive: true });
   expect(first.url).not.toContain((await addressIn(copy)).pathname);
-}, 30_000);
+});

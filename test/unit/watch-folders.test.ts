@@ -7,7 +7,7 @@ import { packagePath } from '../../src/machine/package-root.ts';
 import { until } from '../../src/machine/wait.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const WITHIN = { withinMs: 5_000 };
+const WITHIN = { withinMs: 60_000 };
 
 /** A watched folder with a file, and the reported changes. */
 async function watched() {

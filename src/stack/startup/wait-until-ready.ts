@@ -6,7 +6,7 @@ import { floodOf } from './flood.ts';
 import type { StartFailure } from './start-failure.ts';
 
 /** How long to wait for a node's first response, ms. */
-const READY_WITHIN_MS = 20_000;
+export const READY_WITHIN_MS = 20_000;
 
 /** How long to keep trying when a node responds incorrectly or listens elsewhere, ms. */
 const TROUBLE_FOR_MS = 2_000;

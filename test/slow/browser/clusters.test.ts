@@ -30,6 +30,12 @@ afterAll(() => book?.close());
 
 const open = (path: string, options?: BrowserContextOptions) => openCluster(book, path, options);
 
+/** Lets the page draw 20 frames. A cluster that's running moves in each of them. */
+const someFrames = (page: Page) =>
+  page.evaluate(async () => {
+    for (let frame = 0; frame < 20; frame++) await new Promise(requestAnimationFrame);
+  });
+
 test.each(['old-leader', 'gap'])('%s has the same events in Chromium as in Node', async (name) => {
   const { plan, actions } = await readStory(name);
   const context = await book.browser.newContext();
@@ -59,7 +65,7 @@ describe('a cluster in a page', () => {
     await page.goto(`file://${join(book.folder, ELECTION)}`);
     await figure(page).scrollIntoViewIfNeeded();
     await press(page, 'Run');
-    await expect.poll(() => states(page), { timeout: 30_000 }).toContain('leader · term 1');
+    await expect.poll(() => states(page)).toContain('leader · term 1');
     expect(complaints).toEqual([]);
     await page.close();
   });
@@ -68,10 +74,10 @@ describe('a cluster in a page', () => {
     const page = await open(ELECTION);
     expect(await states(page)).toEqual(Array(3).fill('follower · term 0'));
     await press(page, 'Run');
-    await expect.poll(() => states(page), { timeout: 30_000 }).toContain('leader · term 1');
+    await expect.poll(() => states(page)).toContain('leader · term 1');
     await pause(page);
     const stopped = await seconds(page);
-    await page.waitForTimeout(300);
+    await someFrames(page);
     expect(await seconds(page)).toBe(stopped);
     await press(page, 'Back');
     await expect.poll(() => seconds(page)).toBeLessThan(stopped);
@@ -80,7 +86,7 @@ describe('a cluster in a page', () => {
     await figure(page).getByRole('button', { name: 'Run', exact: true }).waitFor();
     expect(await seconds(page)).toBeGreaterThan(before);
     await page.context().close();
-  }, 90_000);
+  });
 
   test('goes another way when the reader does something', async () => {
     const page = await open(OLD_LEADER);
@@ -112,18 +118,18 @@ describe('a cluster in a page', () => {
     const page = await open(CHAT);
     const logs = () => figure(page).locator('.cluster-live .cluster-log').allTextContents();
     await press(page, 'Say hello as alice');
-    await expect.poll(logs, { timeout: 30_000 }).toEqual(Array(4).fill('hello1 alice'));
+    await expect.poll(logs).toEqual(Array(4).fill('hello1 alice'));
     await pause(page);
     await press(page, 'Isolate bob');
     await press(page, 'Say hello as bob');
     await expect.poll(async () => (await logs()).at(-1)).toBe('hello1 alicehellono ack');
     await page.context().close();
-  }, 60_000);
+  });
 
   test('moves in steps for readers who prefer reduced motion', async () => {
     const page = await open(ELECTION, { reducedMotion: 'reduce' });
     await press(page, 'Step');
-    await expect.poll(() => states(page), { timeout: 30_000 }).toContain('candidate · term 1');
+    await expect.poll(() => states(page)).toContain('candidate · term 1');
     await page.context().close();
   });
 });
@@ -141,7 +147,7 @@ describe('a link to a moment', () => {
     const page = await open(OLD_LEADER);
     await press(page, 'Kill node2');
     await press(page, 'Write');
-    await expect.poll(() => seconds(page), { timeout: 20_000 }).toBeGreaterThan(1.47);
+    await expect.poll(() => seconds(page)).toBeGreaterThan(1.47);
     await press(page, 'Copy link');
     await figure(page).getByRole('button', { name: 'Copied' }).waitFor();
     const link = page.url();
@@ -172,9 +178,9 @@ test('nothing is loaded until a cluster is near the view, and nothing runs while
   expect(loaded()).toHaveLength(3);
   await press(page, 'Run');
   await page.evaluate(() => window.scrollTo(0, 0));
-  await page.waitForTimeout(500);
+  await someFrames(page);
   const stopped = await seconds(page);
-  await page.waitForTimeout(500);
+  await someFrames(page);
   expect(await seconds(page)).toBe(stopped);
   await context.close();
 });

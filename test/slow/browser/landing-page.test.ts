@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import sirv from 'sirv';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { states } from '../../support/cluster-page.ts';
 import { seriousViolations } from '../../support/live-page.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
@@ -50,30 +51,39 @@ async function open(options: BrowserContextOptions = {}): Promise<{ page: Page; 
   return { page, complaints };
 }
 
-/** Waits until a node leads in this term. */
-const led = (page: Page, term: number) =>
-  page.locator('.ui-node', { hasText: `leader · term ${term}` }).waitFor();
+/** The term of the node that's shown as the leader, or 0 if there is none. */
+async function leadersTerm(page: Page): Promise<number> {
+  const terms = (await states(page)).map((state) => Number(/^leader · term (\d+)/.exec(state)?.[1] ?? 0));
+  return Math.max(0, ...terms);
+}
 
 test('below any path and with only the keyboard, a visitor can kill the leader and go on to the book', async () => {
   const { page, complaints } = await open();
-  await led(page, 1);
+  await expect.poll(() => leadersTerm(page)).toBe(1);
   const kill = page.getByRole('button', { name: 'Kill the leader' });
   for (let keys = 0; keys < 60 && !(await kill.evaluate((it) => it === document.activeElement)); keys++)
     await page.keyboard.press('Tab');
+  // The page takes notes itself, because the test could miss a state that passes.
+  const disabled = await kill.evaluateHandle((button) => {
+    const values: (string | null)[] = [];
+    new MutationObserver(() => values.push(button.ariaDisabled)).observe(button, { attributes: true });
+    return values;
+  });
   await page.keyboard.press('Enter');
-  // Until the next one is elected, there's no leader to kill.
-  await expect.poll(() => kill.getAttribute('aria-disabled')).toBe('true');
-  await led(page, 2);
+  // The cluster keeps running, so the kill lands at any moment. After some, the vote is split, and term 2 has no leader.
+  await expect.poll(() => leadersTerm(page)).toBeGreaterThan(1);
+  // Until then, there was no leader to kill.
+  expect(await disabled.jsonValue()).toContain('true');
   await page.getByRole('link', { name: 'Introduction' }).last().click();
   await page.getByRole('heading', { name: "Who it's for" }).waitFor();
   expect(page.url()).toBe(`${site}introduction.html`);
   expect(complaints).toEqual([]);
   await page.context().close();
-}, 60_000);
+});
 
 test('the page is accessible in every theme, and fits on a phone', async () => {
   const { page } = await open({ viewport: { width: 390, height: 844 } });
-  await led(page, 1);
+  await expect.poll(() => leadersTerm(page)).toBe(1);
   for (const theme of ['light', 'navy']) {
     await page.evaluate(
       (name) => document.querySelector<HTMLElement>(`#mdbook-theme-${name}`)!.click(),
@@ -83,7 +93,7 @@ test('the page is accessible in every theme, and fits on a phone', async () => {
   }
   expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBe(0);
   await page.context().close();
-}, 60_000);
+});
 
 test('without JavaScript, there is a picture of an election', async () => {
   const { page, complaints } = await open({ javaScriptEnabled: false });

@@ -14,7 +14,6 @@ import { seriousViolations, visit } from '../../support/live-page.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
 
 const CHAPTER = 'fundamentals/02-message-passing.html';
-const WITHIN = { timeout: 30_000 };
 
 let folder = '';
 let workspace = '';
@@ -56,26 +55,26 @@ const state = (name: string) => card(name).locator('.ui-state').textContent();
 
 describe('a real cluster beside the chapter', () => {
   test('a killed node is shown and announced as dead, and can be started again', async () => {
-    await expect.poll(() => state('node2'), WITHIN).toBe('running');
+    await expect.poll(() => state('node2')).toBe('running');
     await page.getByRole('button', { name: 'Kill node2' }).click();
-    await expect.poll(() => state('node2'), WITHIN).toBe('dead');
-    await expect.poll(() => page.locator('.ui-news').textContent(), WITHIN).toContain('node2 is dead');
+    await expect.poll(() => state('node2')).toBe('dead');
+    await expect.poll(() => page.locator('.ui-news').textContent()).toContain('node2 is dead');
     const { nodes } = json(await dsc(['status', '--json'], workspace));
     expect(nodes.find(({ name }: any) => name === 'node2').state.status).toBe('exited');
     await page.getByRole('button', { name: 'Restart node2' }).click();
-    await expect.poll(() => state('node2'), WITHIN).toBe('running');
+    await expect.poll(() => state('node2')).toBe('running');
   });
 
   test("messages to an isolated node are shown as lost until it's healed", async () => {
     await page.getByRole('button', { name: 'Isolate node3' }).click();
-    await expect.poll(() => card('node3').textContent(), WITHIN).toContain('node3 isolated');
+    await expect.poll(() => card('node3').textContent()).toContain('node3 isolated');
     const body = '{"to":"node3","type":"echo","data":"hello","deadlineMs":500}';
     await dsc(['call', 'node1', 'POST', '/send', '-d', body], workspace);
     await page.getByText('The messages as text').click();
     const row = page.locator('#live-panel tr', { hasText: 'echo' }).first();
-    await expect.poll(() => row.textContent(), WITHIN).toMatch(/node1node3.*cut/);
+    await expect.poll(() => row.textContent()).toMatch(/node1node3.*cut/);
     await page.getByRole('button', { name: 'Heal' }).click();
-    await expect.poll(() => card('node3').textContent(), WITHIN).not.toContain('isolated');
+    await expect.poll(() => card('node3').textContent()).not.toContain('isolated');
   });
 
   test("the chapter's own cluster runs the learner's code, where their bug can be seen, and follows each save", async () => {
@@ -85,7 +84,7 @@ describe('a real cluster beside the chapter', () => {
       await figure(page).getByLabel('Speed').selectOption('10 times faster');
       await button('Run').click();
       const reply = figure(page).locator('.cluster-calls span');
-      await expect.poll(() => reply.textContent(), WITHIN).toContain('counter');
+      await expect.poll(() => reply.textContent()).toContain('counter');
       return reply.textContent();
     };
     await figure(page).scrollIntoViewIfNeeded();
@@ -97,27 +96,27 @@ describe('a real cluster beside the chapter', () => {
     const file = join(workspace, 'typescript', 'messaging', 'inbox.ts');
     const code = await readFile(file, 'utf8');
     await writeFile(file, `${code}\n)`);
-    await figure(page).getByText("Your code can't run yet").waitFor(WITHIN);
+    await figure(page).getByText("Your code can't run yet").waitFor();
     expect(await figure(page).getByRole('alert').last().textContent()).toContain('inbox.ts');
     await writeFile(file, `while (true);\n${code}`);
-    await figure(page).getByText('a loop that never ends').waitFor(WITHIN);
+    await figure(page).getByText('a loop that never ends').waitFor();
     await writeFile(file, code);
     // It can't be used before its nodes have started.
-    await figure(page).locator('.cluster-live:not([inert])').waitFor(WITHIN);
+    await figure(page).locator('.cluster-live:not([inert])').waitFor();
     expect(await outcome()).toContain('counter 2');
     await button('Run our solution').click();
     await figure(page).getByText('These nodes run our solution').waitFor();
     expect(await outcome()).toContain('counter 1');
     // The browser reports the server's refusal, too.
     expect(complaints.splice(0).every((text) => text.includes('409'))).toBe(true);
-  }, 120_000);
+  });
 
   test('the panel starts dsc verify, shows each check as it ends, and replays the failed one step by step', async () => {
     await page.getByRole('button', { name: 'Verify' }).click();
     const failed = page.locator('.ui-check[data-verdict=fail]');
-    await failed.waitFor(WITHIN);
+    await failed.waitFor();
     expect(await page.locator('.ui-check[data-verdict=pass]').count()).toBeGreaterThan(0);
-    await page.getByRole('button', { name: 'Verify' }).waitFor(WITHIN);
+    await page.getByRole('button', { name: 'Verify' }).waitFor();
     await failed.getByText('Timeline').click();
     const shown = await failed.locator('.ui-timeline [data-kind] .ui-label').allTextContents();
     await failed.getByRole('link', { name: 'Step through it' }).click();
@@ -147,10 +146,10 @@ describe('a real cluster beside the chapter', () => {
     expect(await page.locator('[aria-current=step]').count()).toBe(1);
     expect(page.url()).toContain(CHAPTER.replace(/.*\//, ''));
     await page.getByRole('link', { name: 'Back to the live cluster' }).click();
-    await expect.poll(() => state('node1'), WITHIN).toBe('running');
+    await expect.poll(() => state('node1')).toBe('running');
     await page.reload();
     const verdict = page.locator('.live-panel > header .ui-verdict');
-    await expect.poll(() => verdict.textContent(), WITHIN).toContain(`Seen: ${check.failure.seen}`);
+    await expect.poll(() => verdict.textContent()).toContain(`Seen: ${check.failure.seen}`);
     expect(await verdict.getByRole('link').getAttribute('href')).toContain(`check=${check.id}`);
     expect(complaints).toEqual([]);
   });

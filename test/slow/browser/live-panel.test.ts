@@ -187,10 +187,10 @@ describe('the panel', () => {
   test('announces what matters: which node died, which one leads, and which check failed', async () => {
     const page = await read();
     // The page announces only events from the last few seconds, so wait until it has loaded.
-    await expect.poll(() => cluster.watching, { timeout: 10_000 }).toBe(1);
+    await expect.poll(() => cluster.watching).toBe(1);
     cluster.begin(madeUpEvents('raft', Date.now()));
     const news = page.locator('#live-panel [role=status]').first();
-    await expect.poll(() => news.textContent(), { timeout: 10_000 }).toContain('Check failed');
+    await expect.poll(() => news.textContent()).toContain('Check failed');
     const nodes = (leader: string, dead?: string): NodesEvent => ({
       type: 'nodes',
       at: Date.now(),
@@ -206,9 +206,7 @@ describe('the panel', () => {
       })),
     });
     cluster.tell(nodes('node3', 'node2'));
-    await expect
-      .poll(() => news.textContent(), { timeout: 10_000 })
-      .toContain('node2 is dead. node3 leads in term 7');
+    await expect.poll(() => news.textContent()).toContain('node2 is dead. node3 leads in term 7');
   });
 
   test('sends faults with the arguments of dsc chaos, and can pause the diagram', async () => {
@@ -303,7 +301,7 @@ test('the page keeps up with a flood of events, in limited memory', async () => 
   await flood(16_000);
   expect((await used()) - first).toBeLessThan(2_000_000);
   expect(await page.locator('#live-panel *').count()).toBeLessThan(1_500);
-}, 60_000);
+});
 
 test("a page from another origin can't read or change anything, or show the book in a frame", async () => {
   cluster.begin(madeUpEvents('raft', Date.now()));

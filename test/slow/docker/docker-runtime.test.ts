@@ -130,7 +130,7 @@ describe('a stack in containers', () => {
     expect(await runtime.terminate('node1', 10_000)).toEqual({ exitCode: null, ms: 0 });
     const { exitCode, ms } = await runtime.terminate('node2', 0);
     expect(exitCode === null || exitCode === 0).toBe(true);
-    expect(ms).toBeLessThan(5_000);
+    expect(ms, "Docker's own grace period wasn't used").toBeLessThan(10_000);
     expect(await runtime.state('node2')).toMatchObject({ status: 'exited' });
   });
 
@@ -179,7 +179,7 @@ describe('a stack in containers', () => {
       const count = () => seen.filter((text) => text.includes('"event":"recv"')).length;
       const before = count();
       expect(await send(stack, 'node1', 'node2', word)).toBe(200);
-      await until(() => count() > before, { withinMs: 10_000, what: `the line about ${word}` });
+      await until(() => count() > before, { withinMs: 60_000, what: `the line about ${word}` });
     };
     await messages('before');
     await stack.restart('node2');

@@ -31,7 +31,7 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
     const first = await start();
     expect(await text(first)).toContain('The full book is being built.');
     expect((await dscIn(clone, ['stop'], workspace)).exitCode).toBe(0);
-    await expect.poll(processes, { timeout: 20_000 }).toBe('');
+    await expect.poll(processes).toBe('');
     expect(existsSync(join(clone, 'dist', 'book'))).toBe(false);
 
     const book = await start();
@@ -61,7 +61,7 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
   } finally {
     expect((await dsc(['stop'], workspace)).exitCode).toBe(0);
   }
-  await expect.poll(processes, { timeout: 20_000 }).toBe('');
+  await expect.poll(processes).toBe('');
 });
 
 test("if mdBook can't be installed, the pages stay plain and say why", async () => {
@@ -76,9 +76,7 @@ test("if mdBook can't be installed, the pages stay plain and say why", async () 
     const [line = ''] = (await once(reader.stdout, 'data')).toString().split('\n');
     const page = () => text(line.replace('The book: ', ''));
     expect(await page()).toContain('Two pizzas');
-    await expect
-      .poll(page, { timeout: 20_000 })
-      .toMatch(/These pages are plain, .* mdBook .* couldn't be installed/);
+    await expect.poll(page).toMatch(/These pages are plain, .* mdBook .* couldn't be installed/);
   } finally {
     reader.kill('SIGINT');
   }

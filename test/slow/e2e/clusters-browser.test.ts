@@ -42,7 +42,7 @@ test('tells screen readers what the cluster looks like, and what happens', async
     .poll(() => status.textContent())
     .toContain('At 1.45 seconds: node1 leader term 1, node2 follower');
   await press(page, 'Isolate node1');
-  await expect.poll(() => status.textContent(), { timeout: 10_000 }).toContain('node1 isolated.');
+  await expect.poll(() => status.textContent()).toContain('node1 isolated.');
   await page.context().close();
 });
 
@@ -128,7 +128,7 @@ test('no cluster is wider than a phone', async () => {
   // It has the widest table, which scrolls.
   expect(await seriousViolations(page, false, 'figure.cluster')).toEqual([]);
   await context.close();
-}, 120_000);
+});
 
 test.each([
   ['fundamentals/01-what-is-ds.html', 'Add 1', 'add 1 to node2 at node1: 200 · counter 1'],
@@ -141,7 +141,7 @@ test.each([
     expect(await seriousViolations(page, false, 'figure.cluster')).toEqual([]);
     await press(page, button);
     const calls = () => figure(page).locator('.cluster-calls li').allTextContents();
-    await expect.poll(calls, { timeout: 30_000 }).toContain(result);
+    await expect.poll(calls).toContain(result);
     await page.context().close();
   },
 );

@@ -138,7 +138,7 @@ test('every page loads offline without errors, with its diagrams, on a screen an
       await page.context().close();
     }
   });
-}, 240_000);
+});
 
 test('every page has no serious accessibility problems in any theme', async () => {
   const axe = await readFile(require.resolve('axe-core/axe.min.js'), 'utf8');

@@ -121,21 +121,20 @@ describe.each(RUNTIMES)('on $runtime', ({ runtime, views, skip }) => {
       const server = await serveBook(book, 0, cluster);
       try {
         const { page, complaints } = await visit(browser, `${server.url}/introduction.html`);
-        const within = { timeout: 30_000 };
-        await page.getByRole('heading', { name: title }).waitFor(within);
+        await page.getByRole('heading', { name: title }).waitFor();
         if (session === 7) await sayHello(workspace);
         for (const words of asks)
           await expect
-            .poll(async () => (await dsc(['call', ...words], workspace)).stdout, within)
+            .poll(async () => (await dsc(['call', ...words], workspace)).stdout)
             .not.toMatch(/no_leader/);
         const heading = page.getByRole('heading', { name: title });
         const view = page.locator('#live-panel section', { has: heading });
-        await expect.poll(() => view.textContent(), within).toMatch(shows);
+        await expect.poll(() => view.textContent()).toMatch(shows);
         const last = page.locator('.ui-node').last();
         await last.getByRole('button', { name: /^Kill/ }).click();
-        await expect.poll(() => last.textContent(), within).toContain('dead');
+        await expect.poll(() => last.textContent()).toContain('dead');
         await last.getByRole('button', { name: /^Restart/ }).click();
-        await expect.poll(() => last.textContent(), within).toContain('running');
+        await expect.poll(() => last.textContent()).toContain('running');
         expect(complaints).toEqual([]);
         await page.unrouteAll({ behavior: 'ignoreErrors' });
         await page.context().close();

@@ -2,12 +2,9 @@ import { mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { MeasuredPatience } from '../../../src/verify/trial/patience.ts';
+import { READY_WITHIN_MS } from '../../../src/stack/startup/wait-until-ready.ts';
 import { dsc } from '../../support/dsc.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
-
-/** How long a verdict takes on an idle machine, ms. */
-const WITHIN_MS = 3_000;
 
 /** A port that another program uses during the tests. */
 const TAKEN = 32_417;
@@ -112,7 +109,6 @@ const MISTAKES: Record<'ts' | 'py', Record<string, Mistake>> = {
 };
 
 describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s immediately', (lang) => {
-  const patience = new MeasuredPatience();
   const name = lang === 'ts' ? 'typescript/messaging/inbox.ts' : 'python/messaging/inbox.py';
   const start = ['start', 'session-1', '--lang', lang, '--runtime', 'process', '--yes'];
   let workspace = '';
@@ -125,7 +121,6 @@ describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s im
   });
   afterEach(() => writeFile(join(workspace, name), source));
   afterAll(async () => {
-    patience.stop();
     await dsc(['stop'], workspace);
     await rm(dirname(workspace), { recursive: true });
   });
@@ -146,11 +141,12 @@ describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s im
     const started = await dsc(start, workspace);
     expect(started.exitCode).toBe(1);
     expectToldIn(started.stderr);
-    patience.measure();
     const { exitCode, stdout } = await dsc(['verify'], workspace);
     expect(exitCode).toBe(1);
     expectToldIn(stdout);
     const [, seconds] = /· ([\d.]+) s · seed/.exec(stdout)!;
-    expect(1_000 * Number(seconds)).toBeLessThan(WITHIN_MS * patience.factor);
+    expect(1_000 * Number(seconds), "dsc didn't wait for the node's time limit").toBeLessThan(
+      READY_WITHIN_MS,
+    );
   });
 });

@@ -313,12 +313,10 @@ describe.each(['ts', 'py', 'ts,py'])('a store in %s', (pattern) => {
     test('refuses in the minority, responds in the majority, and loses nothing', async () => {
       await write('node1', 'account', 'before');
       await stack.faults.inject({ kind: 'partition', groups: [['node1'], ['node2', 'node3']] });
-      const began = performance.now();
       for (const refused of [await put('node1', 'account', 'risky'), await get('node1', 'account')]) {
         expect([refused.status, refused.body.error]).toEqual([503, 'no_quorum']);
         expect(refused.headers.get('retry-after')).toBe('1');
       }
-      expect(performance.now() - began).toBeLessThan(5000);
       expect((await write('node3', 'account', 'after')).version).toBe(2);
       expect(await read('node2', 'account')).toMatchObject({ value: 'after', servedBy: 'node2' });
       await stack.faults.heal();

@@ -146,7 +146,7 @@ describe('a running course, in a folder that everyone can read', () => {
     ]);
     await dscInTerminal(['book'], workspace, 80, { BROWSER: browser, DISPLAY: '' }).ended;
     const argument = async () => (await readFile(`${browser}.opened`, 'utf8').catch(() => '')).trim();
-    await expect.poll(argument, { timeout: 20_000 }).toMatch(workspace);
+    await expect.poll(argument).toMatch(workspace);
     expect(await readFile(await argument(), 'utf8')).toContain(book);
     expect(await stranger('cat "$1"', await argument())).toBe('');
   });
@@ -175,7 +175,7 @@ describe('a running course, in a folder that everyone can read', () => {
   test("a stranger who takes the book's port isn't mistaken for the book, and doesn't learn a secret", async () => {
     const { pid } = JSON.parse(await readFile(join(workspace, '.dsc', 'book.json'), 'utf8'));
     process.kill(pid, 'SIGKILL');
-    await expect.poll(() => strangerAsks(book), { timeout: 20_000 }).toBe('000');
+    await expect.poll(() => strangerAsks(book)).toBe('000');
     const serves = `
 import http.server, sys
 class Handler(http.server.BaseHTTPRequestHandler):

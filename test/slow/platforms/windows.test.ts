@@ -74,7 +74,7 @@ describe('on Windows, a course in TypeScript', () => {
     for await (const text of events.values({ preventCancel: true })) if (text.includes('"type":"log"')) break;
     expect(await wine.programs()).toContain('node.exe');
     expect(await dsc('stop')).toMatchObject({ exitCode: 0 });
-    await expect.poll(wine.programs, { timeout: 30_000 }).not.toContain('node.exe');
+    await expect.poll(wine.programs).not.toContain('node.exe');
   });
 });
 

@@ -16,7 +16,7 @@ async function started(session: number, ...options: string[]) {
 test('dsc call sends fields, headers, and a query, once or many times', async () => {
   const run = await started(10);
   const write = 'call node1 POST /kv/bill append=milk X-Client-Id:ann X-Request-Id:1 --only value';
-  await expect.poll(async () => (await run(write)).stdout, { timeout: 60_000 }).toBe('{ "value": "milk" }');
+  await expect.poll(async () => (await run(write)).stdout).toBe('{ "value": "milk" }');
   const repeated = await run(
     'call node1 POST /kv/bill append={n} X-Client-Id:ann X-Request-Id:{n} --repeat 3 --only value',
   );

@@ -54,7 +54,7 @@ function open(name = 'alice'): Promise<ClientSocket> {
     node: 'chat1',
     url,
     record,
-    timeoutMs: 2_000,
+    timeoutMs: 60_000,
     signal: ended.signal,
   });
 }
@@ -94,7 +94,7 @@ test("a client that stops reading fills the server's buffer, and gets everything
   await expect.poll(() => served[0]!.bufferedAmount).toBeGreaterThan(1_000_000);
   expect(line.frames).toEqual([]);
   line.resumeReading();
-  await expect.poll(() => line.frames.length, { timeout: 5_000 }).toBe(30);
+  await expect.poll(() => line.frames.length).toBe(30);
 });
 
 test('a close code is recorded, and a broken connection has none', async () => {

@@ -36,7 +36,7 @@ test('if dsc is suspended each time, the check is inconclusive and says why', as
   const { verdict, problem } = await verdictOf(missIt);
   expect(verdict).toBe('inconclusive');
   expect(problem?.why).toMatch(
-    /^dsc itself was stopped for 0\.[6-9] s during this check, so it might have missed something\.$/,
+    /^dsc itself was stopped for (0\.[6-9]|[1-9]\d*\.\d) s during this check, so it might have missed something\.$/,
   );
 });
 

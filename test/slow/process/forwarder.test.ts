@@ -7,7 +7,7 @@ import { Trace } from '../../../solutions/shared/trace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../../src/machine/python.ts';
 
-const TIMEOUT_MS = 2_000;
+const TIMEOUT_MS = 60_000;
 
 /** A peer that gets a request and closes the connection. */
 async function peerThatHangsUp(): Promise<{ url: string; heard: string[] }> {

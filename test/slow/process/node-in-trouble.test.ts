@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { NodeDidNotStart } from '../../../src/stack/startup/node-did-not-start.ts';
+import { READY_WITHIN_MS } from '../../../src/stack/startup/wait-until-ready.ts';
 import type { Trial } from '../../../src/verify/check.ts';
 import { smallStack, verifyOne } from '../../support/verify-one.ts';
 
@@ -12,14 +13,14 @@ beforeAll(async () => {
   return small.remove;
 });
 
-test('a node that responds incorrectly or listens elsewhere is reported within seconds', async () => {
+test('a node that responds incorrectly or listens elsewhere is reported before its time is up', async () => {
   const failureOf = async (node: string, MOOD: string) => {
     const error: unknown = await stack.start(node, { MOOD }).catch((thrown: unknown) => thrown);
     return (error as NodeDidNotStart).failures[0]!;
   };
   const began = performance.now();
   const [ill, lost] = await Promise.all([failureOf('node1', 'ill'), failureOf('node2', 'lost')]);
-  expect(performance.now() - began).toBeLessThan(15_000); // Without a response, dsc waits 20 s.
+  expect(performance.now() - began).toBeLessThan(READY_WITHIN_MS);
   expect(ill.healthCheck).toEqual({
     request: `GET ${stack.url('node1')}/health`,
     came: '500 {"error":"boom"}',

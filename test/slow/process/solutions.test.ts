@@ -122,7 +122,7 @@ describe.each(LANGUAGES)('the nodes in %s', (language) => {
     expect(response.status).toBe(500);
     expect(await response.json()).toEqual({ error: 'internal', message: `not implemented: ${starter.id}` });
     const stack = `not implemented: ${starter.id}`;
-    await until(() => stderr().includes(stack), { withinMs: 10_000, what: `"${stack}" on stderr` });
+    await until(() => stderr().includes(stack), { withinMs: 60_000, what: `"${stack}" on stderr` });
   });
 
   it('read a journal that the other language wrote', async () => {

@@ -15,7 +15,9 @@ import {
   startWire,
 } from '../../support/wire.ts';
 
-const WITHIN = { withinMs: 10_000 };
+const WITHIN = { withinMs: 60_000 };
+/** How long a message is delayed if a test has to do something while it's on its way. */
+const ON_ITS_WAY_MS = 2_000;
 
 /** Sends a request from node1 to node2 through the wire. */
 async function pair(handler?: Handler) {
@@ -189,13 +191,13 @@ test('a cut in one direction stops requests that way, and responses to requests 
 
 test("a request that's on its way during a cut is lost", async () => {
   const { node2, wire, send } = await pair();
-  await wire.client.setRule({ from: 'node1', to: 'node2', delayMs: 400 });
+  await wire.client.setRule({ from: 'node1', to: 'node2', delayMs: ON_ITS_WAY_MS });
   send();
   await until(async () => (await wire.client.messages(0)).length === 1, { ...WITHIN, what: 'the request' });
   await wire.client.setRule({ from: 'node1', to: 'node2', cut: true });
   expect(await outcome(wire, 'request-lost')).toMatchObject({
-    delayMs: 400,
-    faults: ['delayed 400 ms', 'cut'],
+    delayMs: ON_ITS_WAY_MS,
+    faults: [`delayed ${ON_ITS_WAY_MS} ms`, 'cut'],
   });
   expect(node2.received).toEqual([]);
 });
@@ -216,7 +218,7 @@ test('a response that would arrive during a cut is lost, even if the request arr
 
 test("a response that's on its way during a cut is lost", async () => {
   const { wire, send } = await pair();
-  await wire.client.setRule({ from: 'node2', to: 'node1', delayMs: 400 });
+  await wire.client.setRule({ from: 'node2', to: 'node1', delayMs: ON_ITS_WAY_MS });
   const sent = send();
   await until(async () => (await wire.client.messages(0))[0]?.respondedAt, {
     ...WITHIN,
@@ -224,14 +226,17 @@ test("a response that's on its way during a cut is lost", async () => {
   });
   await wire.client.setRule({ from: 'node2', to: 'node1', cut: true });
   const lost = await outcome(wire, 'response-lost');
-  expect(lost).toMatchObject({ returnedAt: null, faults: ['response delayed 400 ms', 'response cut'] });
+  expect(lost).toMatchObject({
+    returnedAt: null,
+    faults: [`response delayed ${ON_ITS_WAY_MS} ms`, 'response cut'],
+  });
   expect(sent.settled()).toBe(false);
 });
 
 test('a cut stops requests to a puppet, and to a callee that would refuse them', async () => {
   const { node2, wire, send } = await pair();
   const { id } = await wire.client.addTrap(trap('puppet'));
-  await wire.client.setRule({ from: 'node1', to: 'node2', delayMs: 400 });
+  await wire.client.setRule({ from: 'node1', to: 'node2', delayMs: ON_ITS_WAY_MS });
   const toPuppet = send('1');
   await until(async () => (await wire.client.messages(0)).length === 1, { ...WITHIN, what: 'the first' });
   node2.close();
@@ -299,7 +304,7 @@ test('each direction has its own delay', async () => {
 
 test('a delayed request arrives even if its caller has given up', async () => {
   const { node2, wire, send } = await pair();
-  await wire.client.setRule({ from: 'node1', to: 'node2', delayMs: 200 });
+  await wire.client.setRule({ from: 'node1', to: 'node2', delayMs: ON_ITS_WAY_MS });
   const { giveUp } = send();
   await until(async () => (await wire.client.messages(0)).length === 1, { ...WITHIN, what: 'the request' });
   giveUp();
