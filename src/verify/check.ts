@@ -205,6 +205,8 @@ export interface Trial {
   /** Like connect, but returns undefined if it doesn't open. */
   tryConnect(node: string, path: string, name: string): Promise<ClientSocket | undefined>;
   readonly services: readonly string[];
+  /** The check's settings, as the nodes got them: on a busy machine, its `timeLimits` are longer. */
+  readonly settings: Readonly<Record<string, string>>;
   readonly faults: Faults;
   readonly wire: WireView;
 
@@ -305,6 +307,11 @@ export interface Check extends Property {
    * Environment variables for all these services that override the Compose file: usually shorter timeouts.
    */
   settings?: Readonly<Record<string, string>>;
+  /**
+   * The settings that are time limits, in ms, within which correct nodes must get something done, such as a lease.
+   * On a busy machine, they grow along with the check's own waiting times, and `trial.settings` has their values.
+   */
+  timeLimits?: readonly string[];
   /**
    * Whether to restart the nodes with empty data first. By default, running nodes are reused if their
    * services and settings match.

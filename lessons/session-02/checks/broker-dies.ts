@@ -17,6 +17,7 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
   services: everyone,
   settings: working,
+  timeLimits: ['LEASE_MS'],
   async run(trial: Trial) {
     const queue = new Queue(trial, working);
     await seeAllWorkers(trial, queue);

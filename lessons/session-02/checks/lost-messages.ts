@@ -22,6 +22,7 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#one-task-for-one-id',
   services: everyone,
   settings: working,
+  timeLimits: ['LEASE_MS'],
   async run(trial: Trial) {
     const queue = new Queue(trial, working);
     // The producer that started with the others may still be sending its tasks, and the last one may be on its way.

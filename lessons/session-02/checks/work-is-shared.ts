@@ -4,7 +4,6 @@ import { inParallel, Queue } from '../queue.ts';
 import { everyone, working } from '../settings.ts';
 
 const TASKS = 30;
-const LEASE_MS = Number(working.LEASE_MS);
 
 export const check: Check = {
   id: 'work-is-shared',
@@ -16,13 +15,14 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#workers',
   services: everyone,
   settings: working,
+  timeLimits: ['LEASE_MS'],
   async run(trial: Trial) {
     const queue = new Queue(trial, working);
     const quick = Array.from({ length: TASKS }, () => trial.unique('quick'));
     const sleepers = Array.from({ length: 6 }, () => trial.unique('sleep'));
     const [failing, long] = [trial.unique('fails-twice'), trial.unique('long')];
     // Longer than a lease, so only a worker that extends its lease can complete it.
-    await queue.add({ op: 'sleep', ms: LEASE_MS * 1.6 }, long);
+    await queue.add({ op: 'sleep', ms: Number(trial.settings.LEASE_MS) * 1.6 }, long);
     await queue.add({ op: 'fail', times: 2 }, failing);
     await inParallel(sleepers, 3, async (id) => void (await queue.add({ op: 'sleep', ms: 100 }, id)));
     await inParallel(quick, 4, async (id) => void (await queue.add({ hello: id }, id)));
@@ -60,12 +60,13 @@ export const check: Check = {
  * that is missing.
  */
 async function someoneExtends(trial: Trial): Promise<void> {
+  const leaseMs = Number(trial.settings.LEASE_MS);
   const late = (await deliveries(trial)).filter(({ reports, givenAt }) =>
-    reports.some(({ action, sentAt }) => action === 'complete' && sentAt > givenAt + LEASE_MS * 1.5),
+    reports.some(({ action, sentAt }) => action === 'complete' && sentAt > givenAt + leaseMs * 1.5),
   );
   const extended = late.some(({ reports }) => reports.some(({ action }) => action === 'extend'));
   trial.expect(late.length < 3 || extended, () => ({
-    expected: `a worker extends its lease of ${LEASE_MS} ms while it works on a task that takes longer`,
+    expected: `a worker extends its lease of ${leaseMs} ms while it works on a task that takes longer`,
     seen: `${late.length} times, a worker reported such a task too late, and no worker ever sent an extend`,
     evidence: late.map(({ worker, leaseId }) => `${worker} held ${leaseId} and never extended it`),
     hints: [

@@ -17,6 +17,7 @@ export const check: Check = {
   stands:
     'it shows with real processes that the system survives a dead worker. The broker bugs behind a failure are caught earlier, by silent-worker.',
   settings: working,
+  timeLimits: ['LEASE_MS'],
   async run(trial: Trial) {
     const queue = new Queue(trial, working);
     await seeAllWorkers(trial, queue);

@@ -54,7 +54,7 @@ export async function explain(
     expected: how.expected,
     seen: how.seen,
     ...(how.hints && { hints: how.hints }),
-    evidence: [...(await troubleIn(outputs, trial)), ...(how.evidence ?? []), ...settingsOf(trial.check)],
+    evidence: [...(await troubleIn(outputs, trial)), ...(how.evidence ?? []), ...settingsOf(trial)],
     timeline: buildTimeline({
       began: record.began,
       nodes: stack.services,
@@ -80,7 +80,7 @@ export function newestOf(lines: readonly string[]): string[] {
  * Lists the check's settings. They explain, for example, why an election takes 150 ms although the Compose
  * file says a second.
  */
-function settingsOf({ settings = {} }: StackTrial['check']): string[] {
+function settingsOf({ settings }: StackTrial): string[] {
   const words = spellSettings(settings);
   return words === '' ? [] : [`the check started the nodes with ${words}`];
 }

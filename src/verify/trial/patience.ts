@@ -1,5 +1,6 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { measureSlowness } from '../../machine/load.ts';
+import type { Check } from '../check.ts';
 
 /**
  * Slack to add to time limits on an idle machine, in ms: for scheduling, a loopback round trip, and a garbage
@@ -28,6 +29,18 @@ export const VIRTUAL_PATIENCE: Patience = {
   slackMs: IDLE_SLACK_MS,
   measure: () => {},
 };
+
+/**
+ * A check's settings, with its `timeLimits` extended for this machine. They grow in whole steps, because nodes are
+ * restarted whenever their settings change.
+ */
+export function patientSettings(
+  { settings = {}, timeLimits = [] }: Pick<Check, 'settings' | 'timeLimits'>,
+  { factor }: Pick<Patience, 'factor'>,
+): Record<string, string> {
+  const extended = timeLimits.map((name) => [name, String(Number(settings[name]) * Math.floor(factor))]);
+  return { ...settings, ...Object.fromEntries(extended) };
+}
 
 /**
  * How slow this machine is right now, so that waiting can be scaled, and no correct solution fails for lack

@@ -23,7 +23,7 @@ import { CheckWire } from './check-wire.ts';
 import { openClientSocket } from './client-socket.ts';
 import { describeDifference } from './difference.ts';
 import { RecordingClient } from './node-client.ts';
-import type { Patience } from './patience.ts';
+import { type Patience, patientSettings } from './patience.ts';
 import { recordedFaults } from './recorded-faults.ts';
 
 const CALL_TIMEOUT_MS = 5_000;
@@ -53,6 +53,7 @@ export class StackTrial implements Trial {
   readonly check: Check;
   readonly stack: Stack;
   readonly services: readonly string[];
+  readonly settings: Readonly<Record<string, string>>;
   readonly faults: Faults;
   readonly wire: CheckWire;
   readonly record: CheckRecord;
@@ -72,6 +73,7 @@ export class StackTrial implements Trial {
     this.check = check;
     this.stack = stack;
     this.services = check.services;
+    this.settings = patientSettings(check, patience);
     this.record = new CheckRecord(onEvent);
     this.faults = recordedFaults(stack, this.record);
     this.wire = new CheckWire(stack);
@@ -90,7 +92,7 @@ export class StackTrial implements Trial {
       this.#outputs.set(service, await this.stack.outputFromNow(service));
     });
     await Promise.all(marks);
-    await this.stack.run(this.services, this.check.settings, { fresh, signal });
+    await this.stack.run(this.services, this.settings, { fresh, signal });
     this.begunAt = Date.now();
     this.#movesBefore = this.stack.placement.moved.length;
     await this.wire.begin();

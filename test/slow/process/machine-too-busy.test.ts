@@ -2,6 +2,8 @@ import { loadavg } from 'node:os';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { Check } from '../../../src/verify/check.ts';
+import { loadChecks } from '../../../src/verify/load-checks.ts';
+import { patientSettings } from '../../../src/verify/trial/patience.ts';
 import { smallStack, verifyOne } from '../../support/verify-one.ts';
 
 vi.mock(import('node:os'), async (original) => ({ ...(await original()), loadavg: vi.fn() }));
@@ -51,6 +53,12 @@ test("a wrong response is the code's failure even on an overloaded machine", asy
   vi.mocked(loadavg).mockReturnValue(FLOODED);
   const outcome = await verdictOf(async (trial) => trial.expectEqual(1, 2, 'the sum'));
   expect(outcome).toMatchObject({ verdict: 'fail', failure: { seen: '1' } });
+});
+
+test("on a busy machine, the leases of the whole queue grow with dsc's patience", async () => {
+  const check = (await loadChecks(2)).find(({ id }) => id === 'broker-dies')!;
+  expect(patientSettings(check, { factor: 1.9 })).toEqual(check.settings);
+  expect(patientSettings(check, { factor: 7.5 })).toEqual({ ...check.settings, LEASE_MS: '2100' });
 });
 
 test("a failure because of a full disk is the machine's fault", async () => {
