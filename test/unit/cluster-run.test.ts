@@ -79,7 +79,6 @@ test.each([
       expect({ seed, events: everythingIn(again) }).toEqual({ seed, events: everythingIn(run) });
     }
   },
-  120_000,
 );
 
 /** Leaves Node's own modules in place of the small ones for pages. */

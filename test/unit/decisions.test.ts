@@ -10,9 +10,9 @@ import { filesBelow } from '../support/files-below.ts';
  */
 const READS: Readonly<Record<string, string>> = {
   'accuracy/catches.ts': 'source code',
+  'accuracy/figures.ts': 'the markers around the table that it writes',
   'accuracy/generated/statements.ts': 'source code',
   'accuracy/mutants/': 'anything, because these programs are wrong on purpose',
-  'accuracy/mutants-page.ts': 'rows of a table that is also the record',
   'lessons/session-02/functions/broker.ts': "errors that the learner's code keeps with its tasks",
   'src/book/pages/callouts.ts': "headings of the book's pages",
   'src/book/directives/diagram': 'Mermaid',

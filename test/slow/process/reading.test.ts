@@ -1,15 +1,15 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findPage } from '../../src/book/pages/list-pages.ts';
-import { readCommand } from '../../src/cli/output/read-command.ts';
-import { rightLetter } from '../../src/course/lessons/quiz.ts';
-import { loadChapters } from '../../src/course/lessons/read-chapters.ts';
-import { availableSessions } from '../../src/course/lessons/sessions.ts';
-import { createWorkspace } from '../../src/course/workspace/workspace.ts';
-import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
-import { loadChecks } from '../../src/verify/load-checks.ts';
-import { dsc, json } from '../support/dsc.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { findPage } from '../../../src/book/pages/list-pages.ts';
+import { readCommand } from '../../../src/cli/output/read-command.ts';
+import { rightLetter } from '../../../src/course/lessons/quiz.ts';
+import { loadChapters } from '../../../src/course/lessons/read-chapters.ts';
+import { availableSessions } from '../../../src/course/lessons/sessions.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import { loadChecks } from '../../../src/verify/load-checks.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('without a terminal, a quiz shows its questions but not the answers', async () => {
   const shown = await dsc(['quiz', '2'], await temporaryFolder());
