@@ -76,7 +76,7 @@ export class PanelRoutes {
   }
 
   async #route(request: IncomingMessage, response: ServerResponse, pathname: string): Promise<void> {
-    const [, id] = /^\/live\/runs\/([\w.-]+)$/.exec(pathname) ?? [];
+    const [, id] = /^\/panel\/runs\/([\w.-]+)$/.exec(pathname) ?? [];
     const method = ['/panel/act', '/panel/predict'].includes(pathname) ? 'POST' : 'GET';
     if (request.method !== method) throw new Refusal(405, `Use ${method} for this.`);
     if (pathname === '/panel/act') {
