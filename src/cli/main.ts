@@ -42,9 +42,9 @@ const MODULES = {
   watch: () => import('./commands/watch.ts'),
 };
 
-type Run<Name extends CommandName> = (options: OptionsOf<Name>, context: Context) => Promise<ExitCode>;
+type RunCommand<Name extends CommandName> = (options: OptionsOf<Name>, context: Context) => Promise<ExitCode>;
 
-const COMMANDS: { [Name in CommandName]: () => Promise<{ run: Run<Name> }> } = MODULES;
+const COMMANDS: { [Name in CommandName]: () => Promise<{ run: RunCommand<Name> }> } = MODULES;
 
 /** The options that a command's `run` takes, but that aren't declared, and the other way around. */
 type Mismatch<

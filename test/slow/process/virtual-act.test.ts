@@ -50,8 +50,8 @@ const forgetful = (source: string) => source.replace(/\.get\((\w+(?:\.\w+)?)\)/,
 
 test('a failure counts only if our own solution passes in the same world', async () => {
   const asked: unknown[] = [];
-  const passes = (passed: boolean) => async (task: unknown) => {
-    asked.push(task);
+  const passes = (passed: boolean) => async (job: unknown) => {
+    asked.push(job);
     return passed;
   };
   const failed = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
@@ -77,13 +77,13 @@ test('a check that can only be judged live keeps no other check from failing', a
     virtualMs: 0,
     events: [],
   };
-  const judgeTask = (task: Job) =>
-    task.id === 'echo-comes-back' ? Promise.resolve(undecided) : workers.judge(task);
+  const judgeJob = (job: Job) =>
+    job.id === 'echo-comes-back' ? Promise.resolve(undecided) : workers.judge(job);
   const { verdict, results } = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
     workers: {
       setUp: workers.setUp.bind(workers),
       addCluster: workers.addCluster.bind(workers),
-      judge: judgeTask,
+      judge: judgeJob,
     } as Workers,
   });
   expect(verdict).toBe('fail');
@@ -94,10 +94,10 @@ test("once a run has its verdict, it doesn't keep the workers busy", async () =>
   const one = new Workers(1);
   const judging = vi.spyOn(one, 'judge');
   await judge(['paused-peer', 'lost-response', 'handled-once'], forgetful, { workers: one });
-  const tasks = await Promise.allSettled(judging.mock.results.map(({ value }) => value));
+  const jobs = await Promise.allSettled(judging.mock.results.map(({ value }) => value));
   await one.close();
-  // The second task had already begun.
-  expect(tasks.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected']);
+  // The second job had already begun.
+  expect(jobs.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected']);
 });
 
 test('code that Node cannot read fails with file and line, without any node', async () => {
