@@ -1,3 +1,4 @@
+import { chatClient } from '../../src/systems/chat/client.ts';
 import type { Predict } from '../../src/verify/experiments/prediction.ts';
 import { OUTAGES, outageSince } from '../shared/outage.ts';
 
@@ -16,7 +17,12 @@ const LAST_MESSAGES_MS = 500;
 export function chatPredictions(serverOfBob: number): Predict {
   return async (cluster) => {
     const servers = { alice: cluster.nodes[0]!, bob: cluster.nodes[serverOfBob]! };
-    const join = (userId: 'alice' | 'bob') => cluster.chat({ node: servers[userId], userId, roomId: ROOM });
+    const join = async (userId: 'alice' | 'bob') => {
+      const client = await chatClient(cluster.stack, { node: servers[userId], userId, roomId: ROOM });
+      cluster.atEnd(() => client.stop());
+      client.start();
+      return client;
+    };
     const [alice, bob] = [await join('alice'), await join('bob')];
     const heard = new Map<string, number>();
     let isOnline = false;

@@ -211,8 +211,11 @@ export class Shell {
     if (this.#stopped) return;
     const { electionMinMs, electionMaxMs } = this.#settings;
     const timeoutMs = electionMinMs + Math.random() * (electionMaxMs - electionMinMs);
-    this.#electionTimer = setTimeout(() => this.#happened({ type: 'electionTimeout' }), timeoutMs);
+    this.#electionTimer = setTimeout(this.electionTimerFired, timeoutMs);
   }
+
+  /** The book's figures recognize the election timer by this name. */
+  readonly electionTimerFired = () => this.#happened({ type: 'electionTimeout' });
   // ANCHOR_END: raft-election-timer
 
   // @since 9

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 
 /** A checkout runs `src/`. The published package runs `dist/src/`. */
 const built = import.meta.filename.endsWith('.js');
@@ -14,6 +15,11 @@ export const moduleExtension = built ? '.js' : '.ts';
  */
 export function packagePath(...parts: string[]): string {
   return join(root, ...parts);
+}
+
+/** The same as a URL, which `import` needs on Windows. */
+export function packageUrl(path: string): string {
+  return pathToFileURL(packagePath(path)).href;
 }
 
 /** The folder with the lessons' modules. */

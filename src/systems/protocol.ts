@@ -1,6 +1,6 @@
 import { type Message, type ParsedMessage, parseMessage, type Summary } from './message.ts';
 import type { System } from './system.ts';
-import { systemNamed } from './systems.ts';
+import { type SystemView, systemNamed } from './systems.ts';
 
 const NOTHING: Summary = { request: '', response: '' };
 
@@ -8,7 +8,7 @@ const NOTHING: Summary = { request: '', response: '' };
 export class Protocol {
   /** The topics that timelines leave out. See `System.routineTopics`. */
   readonly routineTopics: readonly string[];
-  readonly #system: System;
+  readonly #system: System<SystemView>;
 
   /** @param system see `Lesson.system` */
   constructor(system: string, session: number) {

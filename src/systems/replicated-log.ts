@@ -1,6 +1,12 @@
 /** What two systems share: the store from session 4 on, and Raft, both elect a leader that replicates a log. */
+import type { TimerView } from './display.ts';
 import { changeWords } from './key-value.ts';
 import { type Fields, type ParsedMessage, type Summary, words } from './message.ts';
+import type { NodeState } from './probe.ts';
+import type { Inside, Inspector } from './system.ts';
+
+/** The name of the function that the provided code of both systems gives to its election timer. */
+const ELECTION_CALLBACK = 'electionTimerFired';
 
 /** Whether a leader has no entries to send. That might matter to a check, but not to a person watching. */
 export function isHeartbeat({ request }: ParsedMessage): boolean {
@@ -38,4 +44,35 @@ function responseWords(message: ParsedMessage): string {
   if (request.type === 'LastLogIndex') return words`${data?.lastLogIndex} entries`;
   if (isRefused(message)) return words`no, term ${term}`;
   return request.data?.entries?.length > 0 ? 'stored' : '';
+}
+
+/** The entries of the log that a journal describes. */
+export function logIn(journal: readonly Fields[]): Fields[] {
+  const log: Fields[] = [];
+  for (const { entry, cutFrom } of journal) {
+    if (entry) log.push(entry);
+    if (cutFrom) log.length = cutFrom - 1;
+  }
+  return log;
+}
+
+/** What a figure shows and tells about elections. */
+export function electionsIn(inside: Inside): Pick<Inspector<unknown>, 'timers' | 'changeNote'> {
+  const majority = Math.floor(inside.services.length / 2) + 1;
+  return {
+    timers: (nodes) => nodes.flatMap((node) => electionTimerOf(node, inside) ?? []),
+    changeNote({ name, role: before }, { role, term }) {
+      if (role === 'candidate') return `${name} starts term ${term} and needs ${majority} votes`;
+      return before === 'leader' && role === 'follower' ? `${name} no longer leads` : undefined;
+    },
+  };
+}
+
+/** A leader doesn't wait for an election, and a paused node's timer can't fire. */
+function electionTimerOf({ name, status, role }: NodeState, inside: Inside): TimerView | undefined {
+  if (status !== 'running' || role === 'leader') return undefined;
+  const wait = inside.waits(name).findLast(({ callback }) => callback === ELECTION_CALLBACK);
+  if (!wait) return undefined;
+  const { environment } = inside.services.find((service) => service.name === name)!;
+  return { node: name, at: wait.dueAt, maxMs: Number(environment.ELECTION_MAX_MS) };
 }

@@ -1,7 +1,17 @@
-import type { ParsedMessage, Summary } from './message.ts';
+import type { Wait } from '../simulator/browser/page-process.ts';
+import type { SimulatedService } from '../simulator/runtime.ts';
+import type { WireMessage } from '../stack/wire/protocol.ts';
+import type { KeyRing, Logs, Note, Person, SystemTable, TimerView } from './display.ts';
+import type { Fields, ParsedMessage, Summary } from './message.ts';
+import type { Look, NodeState, Probe } from './probe.ts';
 
-/** Everything that dsc knows about one of the course's systems. */
-export interface System<View = unknown> {
+/**
+ * Everything that dsc knows about one of the course's systems. docs/ARCHITECTURE.md says how to add one.
+ * `View` is what its probe finds out, as plain JSON.
+ */
+export interface System<View extends { kind: string }> {
+  // Its messages. Read them through `Protocol`.
+
   /**
    * The topics that a session's timelines leave out, because they come up all the time. A topic is a message's `type`
    * (`Heartbeat`), a request without one (`GET /health`), or a traced event with the type of its message.
@@ -11,109 +21,75 @@ export interface System<View = unknown> {
   isRoutine(message: ParsedMessage): boolean;
   /** Whether a picture puts words on this routine message. By default, it doesn't. */
   deservesWords?(message: ParsedMessage): boolean;
-  /** May throw if a field has the wrong type, so call it through `Protocol`. */
+  /** May throw if a field has the wrong type. */
   summarize(message: ParsedMessage): Summary;
   /** A frame on a WebSocket, on one line. By default, that lists its fields, as for a request. */
   describeFrame?(frame: unknown): string;
+
+  // What its nodes know.
+
+  /** The `kind` of each of its views. */
+  views: readonly View['kind'][];
+  /** For live nodes. */
   probe(session: number): Probe<View>;
+  /** For nodes that run in a page. */
+  inspector(inside: Inside): Inspector<View>;
+
+  // What's shown of it. A figure shows the ring or the logs, if there are any, and otherwise the table.
+
   table(view: View): SystemTable;
+  /** What matters about a node, in up to three short lines that fit its circle. */
+  nodeWords(view: View, node: NodeState, situation: Situation): string[];
+  ring?(view: View): KeyRing | undefined;
+  /** @param count how many of the latest entries fit */
+  logs?(view: View, nodes: readonly NodeState[], count: number): Logs | undefined;
+  /** The people who use it in a figure. */
+  people?(view: View): Person[];
+  /** The program of such a person, which is started like a node. */
+  personAt?(server: SimulatedService, name: string): SimulatedService;
+  /** How much of the past a figure's diagram shows, virtual ms. Where nodes wait for longer, it has to be more. */
+  diagramMs: number;
 }
 
-/** What's known about a node without asking it more than `GET /health`. */
-export interface NodeState {
-  name: string;
-  status: 'running' | 'paused' | 'exited' | 'absent';
-  /** Whether the node just responded to GET /health; false unless it's running. */
-  responds: boolean;
-  /** From /health; absent if it doesn't say. */
-  role?: string;
-  term?: number;
+/** What a picture knows about a node, besides the view. */
+export interface Situation {
+  /** `paused` or `dead`; nothing if it's running. */
+  state: string[];
+  /** When it last exited, epoch ms; 0 if it never did. */
+  exitedAt: number;
+  /** The messages between all nodes, oldest first. */
+  messages: readonly (Pick<WireMessage, 'from' | 'path' | 'sentAt' | 'returnedAt'> & { summary: Summary })[];
 }
 
-/** Something that will happen to a node unless a message comes first. */
-export interface TimerView {
-  node: string;
-  /** When it will fire, epoch ms. */
-  at: number;
-  /** The longest that such a timer can take, ms. */
-  maxMs: number;
-}
-
-/** A sentence of a figure's story. */
-export interface Note {
+/** What a page can see of its cluster, without any effect on the run. That's more than live nodes tell anyone. */
+export interface Inside {
+  session: number;
+  services: readonly SimulatedService[];
+  people: readonly SimulatedService[];
   /** Epoch ms. */
-  at: number;
-  node: string;
-  text: string;
+  now(): number;
+  /** What the nodes and the people have sent, oldest first. */
+  messages(): readonly WireMessage[];
+  /** When a node last exited, epoch ms; 0 if it never did. */
+  exitedAt(node: string): number;
+  /** The lines of a node's journal, which is the only file on its disk. */
+  journal(node: string): Promise<Fields[]>;
+  /** The timers that a node has started. */
+  waits(node: string): Wait[];
 }
 
-/** Asks nodes about themselves. */
-export interface Asker {
-  /**
-   * @param path with its query
-   * @param kind a name for all requests of this kind; by default, the path
-   * @returns the response's body, or undefined if no response with status 200 arrives in time
-   */
-  ask<T>(node: string, path: string, kind?: string): Promise<T | undefined>;
-}
-
-/** What a probe starts from: the current state of the nodes. */
-export interface Look {
-  nodes: readonly NodeState[];
-  /** What /health said, by node. */
-  health: ReadonlyMap<string, Record<string, unknown>>;
-  asker: Asker;
-}
-
-/** Finds out what matters in a system by asking its nodes. A node that doesn't respond is not an error. */
-export interface Probe<View> {
-  /**
-   * Whether its requests reach only code that the course provides. Other probes might run into an unwritten
-   * exercise, so they wait while `dsc verify` is running. Otherwise, it would take the error for its own.
-   */
-  readonly askGivenCodeOnly: boolean;
+/** Follows one run of a page's cluster. */
+export interface Inspector<View> {
+  /** Like `Probe.look`. */
   look(look: Look): Promise<View>;
-}
-
-/** What can be seen of a system, as a table, which the terminal and the browser lay out. */
-export interface SystemTable {
-  title: string;
-  /** A line about the whole system, or why there are no rows. */
-  about?: string;
-  /** The columns' headings. The first column names the rows. */
-  heads: string[];
-  rows: Cell[][];
-  /** A ring to draw, if that's possible. */
-  ring?: RingPoint[];
-}
-
-/** Text, or several items in a row. Undefined if it's unknown. */
-export type Cell = string | number | undefined | Item[];
-
-export interface Item {
-  text: string | number;
-  /** Whether it's final, like a committed entry. Such items are drawn filled. */
-  solid?: boolean;
-  /** More about it, for a tooltip. */
-  title?: string;
-}
-
-/** A point on a ring of hashes. It owns the range between the previous point and itself. */
-export interface RingPoint {
-  /** An unsigned 32-bit integer. */
-  hash: number;
-  node: string;
-}
-
-/** The nodes that respond, in order. */
-export function responding({ nodes }: Look): string[] {
-  return nodes.filter(({ responds }) => responds).map(({ name }) => name);
-}
-
-/** A field of a response if it's a number; otherwise nothing. */
-export function number<Name extends string>(
-  name: Name,
-  value: unknown,
-): Record<Name, number> | Record<never, never> {
-  return typeof value === 'number' ? ({ [name]: value } as Record<Name, number>) : {};
+  /** The timers that a figure draws around its nodes. */
+  timers?(nodes: readonly NodeState[]): TimerView[];
+  /** Called with each message, and again once it has a response. */
+  take?(message: WireMessage): void;
+  /** Whether a routine message belongs to the story after all. */
+  isNews?(message: WireMessage): boolean;
+  /** What a message means for the story, once its fate is known. */
+  messageNotes?(message: WireMessage): Note[];
+  /** What a node's change means for the story, in a sentence. */
+  changeNote?(before: NodeState, now: Partial<NodeState>): string | undefined;
 }

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
 import { EPOCH } from '../../src/simulator/world/clock.ts';
-import type { RaftView } from '../../src/systems/consensus/logs.ts';
+import type { RaftView } from '../../src/systems/consensus/status.ts';
 import type { RingView } from '../../src/systems/store/ring.ts';
-import { nodeWords } from '../../src/web/drawing/node-words.ts';
+import { nodeWords } from '../../src/web/drawing/ring.ts';
 import { stageSvg } from '../../src/web/drawing/stage.ts';
 import { readStory, runTo } from '../support/page-cluster.ts';
 
@@ -275,3 +275,21 @@ test('no two messages of a still picture overlap', async () => {
     expect({ name, overlaps }).toEqual({ name, overlaps: [] });
   }
 });
+
+test.each(['raft-election', 'straw-or-slate'])(
+  '%s: an election timer is told from other timers of the same length',
+  async (name) => {
+    const { plan } = await readStory(name);
+    const same = { ELECTION_MIN_MS: '700', ELECTION_MAX_MS: '700', RPC_TIMEOUT_MS: '700' };
+    const services = plan.services.map((service) => ({
+      ...service,
+      environment: { ...service.environment, ...same },
+    }));
+    const { model } = await runTo({ plan: { ...plan, services }, actions: [] }, 600);
+    expect(model.timers.map(({ node, maxMs }) => `${node} ${maxMs}`)).toEqual([
+      'node1 700',
+      'node2 700',
+      'node3 700',
+    ]);
+  },
+);

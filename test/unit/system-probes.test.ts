@@ -4,13 +4,13 @@ import { parseTrace, traceWords } from '../../src/stack/trace-line.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';
 import { MessageRecord } from '../../src/stack/wire/record.ts';
 import { ChatProbe } from '../../src/systems/chat/rooms.ts';
-import { RaftProbe } from '../../src/systems/consensus/logs.ts';
+import { RaftProbe } from '../../src/systems/consensus/status.ts';
 import { messageEvent } from '../../src/systems/events.ts';
 import { MessagesProbe } from '../../src/systems/messaging/messaging.ts';
+import type { Asker } from '../../src/systems/probe.ts';
 import { Protocol } from '../../src/systems/protocol.ts';
 import { ReplicasProbe } from '../../src/systems/store/replicas.ts';
 import { RingProbe } from '../../src/systems/store/ring.ts';
-import type { Asker } from '../../src/systems/system.ts';
 import { QueueProbe } from '../../src/systems/workqueue/tasks.ts';
 
 const raft = new Protocol('consensus', 8);

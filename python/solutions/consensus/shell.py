@@ -222,7 +222,10 @@ class Shell:
             return
         timeout_ms = random.uniform(self._settings.election_min_ms, self._settings.election_max_ms)
         loop = asyncio.get_running_loop()
-        self._election_timer = loop.call_later(timeout_ms / 1000, lambda: self._happened(ElectionTimeout()))
+        self._election_timer = loop.call_later(timeout_ms / 1000, self._election_timer_fired)
+
+    def _election_timer_fired(self) -> None:
+        self._happened(ElectionTimeout())
 
     # ANCHOR_END: raft-election-timer
 

@@ -98,8 +98,11 @@ export class Election {
     if (this.#stopped || this.#state.role === 'leader') return;
     const { electionMinMs, electionMaxMs } = this.#settings;
     const timeoutMs = electionMinMs + Math.random() * (electionMaxMs - electionMinMs);
-    this.#timer = setTimeout(() => void this.#stand(), timeoutMs);
+    this.#timer = setTimeout(this.electionTimerFired, timeoutMs);
   }
+
+  /** The book's figures recognize the election timer by this name. */
+  readonly electionTimerFired = () => void this.#stand();
   // ANCHOR_END: election-timeout
 
   // ANCHOR: stand

@@ -2,15 +2,13 @@ import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { signOf } from '../../observe/model/node-sign.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
-import type { Cell, SystemTable } from '../../systems/system.ts';
-import { chatDetailsOf, systemTable } from '../../systems/systems.ts';
+import type { Cell, SystemTable } from '../../systems/display.ts';
+import { systemOf } from '../../systems/systems.ts';
 import { escapeHtml } from '../../web/drawing/escape-html.ts';
-import { hashRingHtml } from '../../web/drawing/hash-ring.ts';
-import { LOG_LEGEND } from '../../web/drawing/log.ts';
-import { logsIn } from '../../web/drawing/logs-in.ts';
-import { nodeWords } from '../../web/drawing/node-words.ts';
-import { personSign } from '../../web/drawing/person-sign.ts';
-import { ROOM_LEGEND } from '../../web/drawing/room.ts';
+import { keyRingHtml } from '../../web/drawing/hash-ring.ts';
+import { logHtml, logLegendHtml, logsIn } from '../../web/drawing/logs.ts';
+import { peopleIn, personSign } from '../../web/drawing/people.ts';
+import { nodeWords } from '../../web/drawing/ring.ts';
 import { stageSvg } from '../../web/drawing/stage.ts';
 import type { FigureScript } from '../../web/player/figure-script.ts';
 import type { Story } from '../../web/player/story.ts';
@@ -31,47 +29,41 @@ export async function pictureOf(
   return { html, text: fence('text', rows(model).join('\n')) };
 }
 
-/** What matters in the system: for Raft and the chat, each log, unless all logs are empty. */
+/** What matters in the system: its ring, its logs, or its table. */
 function details(model: ClusterModel): string[] {
   const { view, nodes, faults } = model;
   if (!view) return [];
-  if (view.kind === 'ring') return [hashRingHtml(view)];
+  const system = systemOf(view);
+  const ring = system.ring?.(view);
+  if (ring) return [keyRingHtml(ring)];
   const logs = logsIn(model);
-  if (!logs) return [tableHtml(systemTable(view))];
-  if (logs.size === 0) return [];
-  const items = [...logs].map(([name, log]) => {
+  if (!logs) return [tableHtml(system.table(view))];
+  if (logs.byOwner.size === 0) return [];
+  const items = [...logs.byOwner].map(([name, log]) => {
     const node = nodes.find((candidate) => candidate.name === name);
     const person = { role: 'follower', cut: personSign(name, faults).isCut };
     const { role, cut } = node ? signOf(node, faults) : person;
-    return `<li><span class="role ${role}${cut ? ' cut' : ''}">${name}</span>${log}</li>`;
+    return `<li><span class="role ${role}${cut ? ' cut' : ''}">${name}</span>${logHtml(log)}</li>`;
   });
-  const legend = view.kind === 'raft' ? LOG_LEGEND : ROOM_LEGEND;
-  return [`<div><ul class="cluster-logs">${items.join('')}</ul>${legend}</div>`];
+  return [`<div><ul class="cluster-logs">${items.join('')}</ul>${logLegendHtml(logs)}</div>`];
 }
 
 /** `node1   leader, term 2          n=1 (1)  n=2 (2)` */
 function rows(model: ClusterModel): string[] {
-  const { view, nodes, faults } = model;
-  const entriesOf = (name: string) =>
-    view?.kind === 'raft' ? (view.nodes.find((node) => node.name === name)?.entries ?? []) : [];
-  const rows = nodes.map((node) => {
-    const { cut } = signOf(node, faults);
-    const state = [...nodeWords(model, node), ...(cut && node.status === 'running' ? ['cut off'] : [])];
-    const entries = entriesOf(node.name).map(({ term, command }) => `${command ?? '-'} (${term})`);
-    return row(node.name, state, entries);
+  const { nodes, faults } = model;
+  const logs = logsIn(model);
+  const row = (name: string, state: readonly string[]) => {
+    const entries = logs?.byOwner.get(name)?.words ?? [];
+    return [name.padEnd(8), state.join(', ').padEnd(26), ...entries].join('  ').trimEnd();
+  };
+  const ofNodes = nodes.map((node) => {
+    const isCut = signOf(node, faults).cut && node.status === 'running';
+    return row(node.name, [...nodeWords(model, node), ...(isCut ? ['cut off'] : [])]);
   });
-  const people = chatDetailsOf(view)?.people ?? [];
-  return [
-    ...rows,
-    ...people.map(({ name, messages }) => {
-      const seen = messages.map(({ sequenceNumber, content }) => `${sequenceNumber} ${content}`);
-      return row(name, personSign(name, faults).isCut ? ['cut off'] : [], seen);
-    }),
-  ];
-}
-
-function row(name: string, state: readonly string[], entries: readonly string[]): string {
-  return [name.padEnd(8), state.join(', ').padEnd(26), ...entries].join('  ').trimEnd();
+  const ofPeople = peopleIn(model).map(({ name }) =>
+    row(name, personSign(name, faults).isCut ? ['cut off'] : []),
+  );
+  return [...ofNodes, ...ofPeople];
 }
 
 /** What matters in a system, as a table for a still picture. */

@@ -1,5 +1,5 @@
 import { figureData, figureHtml } from '../../web/drawing/figure.ts';
-import { placeOf, type Ring, ringDrawing, ringWords } from '../../web/drawing/ring-drawing.ts';
+import { placeOf, type Ring, ringDrawing, ringWords } from '../../web/drawing/hash-ring.ts';
 import type { Directive, Use } from '../directives/directive.ts';
 
 /**

@@ -1,18 +1,18 @@
-import type { Cell, Item } from '../../systems/system.ts';
-import { type SystemView, systemTable } from '../../systems/systems.ts';
+import type { Cell, Item } from '../../systems/display.ts';
+import { type SystemView, systemOf } from '../../systems/systems.ts';
 import { cut } from '../output/cut.ts';
 import { renderTable } from '../output/table.ts';
 
 /** What matters about a system, in lines of at most `width` columns. */
 export function systemLines(view: SystemView, width: number): string[] {
-  const { about, heads, rows } = systemTable(view);
+  const { about, heads, rows } = systemOf(view).table(view);
   const table = rows.length === 0 ? [] : renderTable([heads, ...rows.map((row) => row.map(cellText))]);
   return [...(about ? [about] : []), ...table].map((line) => cut(line, width));
 }
 
 /** The same in one line, for output that isn't a terminal. */
 export function systemSummary(view: SystemView): string {
-  const { about, heads, rows } = systemTable(view);
+  const { about, heads, rows } = systemOf(view).table(view);
   const words = rows.map(([name, ...cells]) => {
     const known = cells.flatMap((cell, index) =>
       cell === undefined || Array.isArray(cell) ? [] : `${heads[index + 1]!.toLowerCase()} ${cell}`,

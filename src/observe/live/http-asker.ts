@@ -1,5 +1,5 @@
 import { httpRequest } from '../../stack/http.ts';
-import type { Asker } from '../../systems/system.ts';
+import type { Asker } from '../../systems/probe.ts';
 
 /** The time limit for a response, ms. */
 const RESPONSE_WITHIN_MS = 400;

@@ -1,6 +1,6 @@
 import type { FaultKind } from '../../stack/faults/fault.ts';
+import type { TimerView } from '../../systems/display.ts';
 import type { LogEvent, MessageEvent, NoteEvent } from '../../systems/events.ts';
-import type { TimerView } from '../../systems/system.ts';
 import type { SystemView } from '../../systems/systems.ts';
 import type { Verdict } from '../../verify/verdict.ts';
 import type { Cluster, ClusterEvent, FaultView, RunEvent } from './events.ts';

@@ -1,6 +1,6 @@
 import type { FaultKind } from '../../stack/faults/fault.ts';
+import type { TimerView } from '../../systems/display.ts';
 import type { NodeEvent } from '../../systems/events.ts';
-import type { TimerView } from '../../systems/system.ts';
 import type { SystemView } from '../../systems/systems.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import type { NodeView } from './node-view.ts';
@@ -80,7 +80,7 @@ export interface SystemEvent extends Moment {
   view: SystemView;
 }
 
-/** State: the nodes' election timers. Only a simulation knows them. */
+/** State: the timers that matter in this system. Only a simulation knows them. */
 export interface TimersEvent extends Moment {
   type: 'timers';
   timers: TimerView[];

@@ -1,4 +1,4 @@
-import type { NodeState } from '../../systems/system.ts';
+import type { NodeState } from '../../systems/probe.ts';
 
 /** What an observer can see of a node. */
 export interface NodeView extends NodeState {

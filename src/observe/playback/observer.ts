@@ -1,18 +1,11 @@
 import type { ClusterPlan, PageCluster } from '../../simulator/browser/cluster.ts';
-import type { Wait } from '../../simulator/browser/page-process.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
-import { chatDetails } from '../../systems/chat/details.ts';
-import { chatNotes, isCatchUp } from '../../systems/chat/messages.ts';
-import { answerFromDisk, needsDisk } from '../../systems/disk.ts';
-import type { LogEvent, MessageEvent, NoteEvent } from '../../systems/events.ts';
-import { messageEvent } from '../../systems/events.ts';
+import type { Note } from '../../systems/display.ts';
+import { type LogEvent, type MessageEvent, messageEvent, type NoteEvent } from '../../systems/events.ts';
 import { Protocol } from '../../systems/protocol.ts';
-import { addHeld } from '../../systems/store/disk.ts';
-import { RingProbe } from '../../systems/store/ring.ts';
-import type { Probe, TimerView } from '../../systems/system.ts';
+import type { Inside, Inspector } from '../../systems/system.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
-import { Leases } from '../../systems/workqueue/leases.ts';
 import type { Cluster, ClusterEvent, TimersEvent } from '../model/events.ts';
 import type { NodeView } from '../model/node-view.ts';
 import {
@@ -36,9 +29,8 @@ export class PageObserver {
   readonly #plan: RunPlan;
   readonly #cluster: PageCluster;
   readonly #nodes: SimulatedNodes;
-  readonly #probe: Probe<SystemView> | undefined;
+  readonly #inspector: Inspector<SystemView>;
   readonly #protocol: Protocol;
-  readonly #leases: Leases;
   #lastSeq = 0;
   /** Messages that are on their way, each with what was last reported about it. */
   #open: { message: WireMessage; state: string; event: MessageEvent | undefined }[] = [];
@@ -49,9 +41,8 @@ export class PageObserver {
     this.#plan = plan;
     this.#cluster = cluster;
     this.#nodes = new SimulatedNodes(about);
-    this.#probe = systemNamed(about.system).probe(about.session);
+    this.#inspector = systemNamed(about.system).inspector(insideOf(plan, cluster));
     this.#protocol = new Protocol(about.system, about.session);
-    this.#leases = new Leases(Number(plan.services[0]!.environment.LEASE_MS));
   }
 
   /** The cluster before its nodes have started. */
@@ -66,7 +57,6 @@ export class PageObserver {
   news(): ClusterEvent[] {
     const changes = this.#cluster.changes.slice(this.#changesSeen).map(statusChange);
     this.#changesSeen += changes.length;
-    if (changes.some(({ node, now }) => node === 'broker' && now.status === 'exited')) this.#leases.clear();
     const events = this.#messages();
     for (const [node, printed] of this.#cluster.outputs) {
       const lines = printed.splice(0).filter((line) => !NOISE.test(line));
@@ -77,19 +67,17 @@ export class PageObserver {
     }
     for (const change of changes) {
       const node = this.#nodes.get(change.node);
-      events.push(
-        this.#nodes.change(change),
-        ...(node ? noteOf(change, node, this.#nodes.all.length) : personNote(change)),
-      );
+      const text = node ? this.#inspector.changeNote?.(node, change.now) : personNote(change);
+      events.push(this.#nodes.change(change));
+      if (text) events.push(noteEvent({ at: change.at, node: change.node, text }));
     }
     return events.sort((one, other) => one.at - other.at);
   }
 
-  /** When the nodes' election timers will fire, and when the workers' leases will run out. */
+  /** The timers that matter in this system. */
   timers(): TimersEvent {
-    const at = EPOCH + this.#cluster.now;
-    const elections = this.#plan.about.services.flatMap((name) => this.#electionTimer(name));
-    return { type: 'timers', at, timers: [...elections, ...this.#leases.timers(at)] };
+    const timers = this.#inspector.timers?.(this.#nodes.all) ?? [];
+    return { type: 'timers', at: EPOCH + this.#cluster.now, timers };
   }
 
   /**
@@ -98,52 +86,23 @@ export class PageObserver {
    */
   async look(nodes: readonly NodeView[]): Promise<ClusterEvent[]> {
     const at = EPOCH + this.#cluster.now;
-    const asker = { ask: <T>(node: string, path: string) => this.#ask(node, path) as Promise<T> };
+    const asker = { ask: <T>(node: string, path: string) => this.#cluster.ask(node, path) as Promise<T> };
     const health = new Map<string, Record<string, unknown>>();
     for (const { name, status } of nodes) {
       const output = status === 'running' && (await asker.ask<Record<string, unknown>>(name, '/health'));
       if (output) health.set(name, output);
     }
     const current = nodes.map((node) => ({ ...node, ...followerIn(health.get(node.name)) }));
-    // For Raft, a dead node's disk answers in its place.
-    const isSilent = this.#plan.about.system === 'consensus' ? ['absent'] : ['absent', 'exited'];
-    const known = current.map((node) => ({ ...node, responds: !isSilent.includes(node.status) }));
-    const view = await this.#probe?.look({ nodes: known, health, asker });
-    if (view) await addHeld(view, (name) => this.#journal(name));
-    if (view?.kind === 'chat') {
-      const { about, people = [] } = this.#plan;
-      const names = { servers: about.services, people: people.map(({ name }) => name) };
-      view.details = await chatDetails(view, { asker, ...names, sent: this.#cluster.messages(0) });
-    }
-    const updates: ClusterEvent[] = [{ type: 'nodes', at, nodes: current }];
-    return view ? [...updates, { type: 'system', at, view }] : updates;
-  }
-
-  async #ask(node: string, path: string): Promise<unknown> {
-    const isDead = this.#cluster.changes.findLast((change) => change.node === node)?.status === 'exited';
-    if (!isDead && !needsDisk(path)) return this.#cluster.ask(node, path);
-    return answerFromDisk(path, await this.#journal(node), this.#leases, EPOCH + this.#cluster.now);
-  }
-
-  /** What a node has written to its disk. In each system, that's a single file. */
-  async #journal(node: string): Promise<string> {
-    const [file = ''] = (await this.#cluster.disk(node)).values();
-    return String(file);
-  }
-
-  /** The node's last timer whose time fits its settings. Leaders have none, and those of paused nodes can't fire. */
-  #electionTimer(node: string): TimerView[] {
-    const { status, role } = this.#nodes.get(node)!;
-    // The store of session 3 has no leader, but the settings of the next sessions.
-    if (status !== 'running' || role === 'leader' || this.#probe instanceof RingProbe) return [];
-    const { environment = {} } = this.#plan.services.find(({ name }) => name === node) ?? {};
-    const [least, most, rpc] = ['ELECTION_MIN_MS', 'ELECTION_MAX_MS', 'RPC_TIMEOUT_MS'].map((name) =>
-      Number(environment[name]),
-    );
-    const isIt = ({ ms }: Wait) => ms >= least! && ms <= most! && ms !== rpc;
-    const wait = this.#cluster.waits(node).findLast(isIt);
-    if (!wait) return [];
-    return [{ node, at: EPOCH + wait.startedAt + wait.ms, maxMs: most! }];
+    // A paused node counts, because an inspector can read its disk.
+    const asked = current.map((node) => ({
+      ...node,
+      responds: node.status === 'running' || node.status === 'paused',
+    }));
+    const view = await this.#inspector.look({ nodes: asked, health, asker });
+    return [
+      { type: 'nodes', at, nodes: current },
+      { type: 'system', at, view },
+    ];
   }
 
   #messages(): ClusterEvent[] {
@@ -164,52 +123,58 @@ export class PageObserver {
       const isRead = each.event && each.event.respondedAt === respondedAt;
       each.event = isRead ? { ...each.event!, ...message } : this.#read(message);
       events.push(each.event);
-      if (outcome !== 'waiting')
-        events.push(
-          ...chatNotes(message)
-            .filter(({ node }) => !this.#isPaused(node))
-            .map((note): NoteEvent => ({ type: 'note', kind: 'note', ...note })),
-        );
+      if (outcome === 'waiting') continue;
+      const notes = this.#inspector.messageNotes?.(message) ?? [];
+      events.push(...notes.filter(({ node }) => !this.#isPaused(node)).map(noteEvent));
     }
     if (isOver) this.#open = this.#open.filter(({ message }) => message.outcome === 'waiting');
     return events;
   }
 
   /** A frozen program doesn't read what has arrived. */
-  #isPaused(name: string | undefined): boolean {
+  #isPaused(name: string): boolean {
     return this.#cluster.changes.findLast(({ node }) => node === name)?.status === 'paused';
   }
 
   #read(message: WireMessage): MessageEvent {
-    this.#leases.note(message);
+    this.#inspector.take?.(message);
     const event = messageEvent(message, this.#protocol);
-    const routine = event.routine && !isCatchUp(message);
+    const routine = event.routine && !this.#inspector.isNews?.(message);
     return { ...event, routine };
   }
 }
 
-/** A person isn't a node, so the model doesn't know what has happened to their program. Its start isn't news. */
-function personNote({ at, node, now: { status } }: NodeChange): NoteEvent[] {
-  return at === EPOCH ? [] : [{ type: 'note', at, kind: 'note', node, text: `${node} is ${status}` }];
+function insideOf({ about, services, people = [] }: RunPlan, cluster: PageCluster): Inside {
+  return {
+    session: about.session,
+    services,
+    people,
+    now: () => EPOCH + cluster.now,
+    messages: () => cluster.messages(0),
+    exitedAt: (name) =>
+      cluster.changes.findLast(({ node, status }) => node === name && status === 'exited')?.at ?? 0,
+    async journal(node) {
+      const [file = ''] = (await cluster.disk(node)).values();
+      // What follows the last line break is a line that hasn't been written completely.
+      const lines = String(file).split('\n').slice(0, -1);
+      return lines.map((line) => JSON.parse(line));
+    },
+    waits: (node) => cluster.waits(node),
+  };
 }
 
-/**
- * What isn't news in a live cluster, but belongs to a story.
- * @param before the node before the change
- * @param nodes how many there are
- */
-function noteOf({ at, node, now }: NodeChange, before: NodeView, nodes: number): NoteEvent[] {
-  const { role, term } = now;
-  const led = before.role === 'leader';
-  const note = (text: string): NoteEvent[] => [{ type: 'note', at, kind: 'note', node, text }];
-  if (role === 'candidate')
-    return note(`${node} starts term ${term} and needs ${Math.floor(nodes / 2) + 1} votes`);
-  return led && role === 'follower' ? note(`${node} no longer leads`) : [];
+function noteEvent(note: Note): NoteEvent {
+  return { type: 'note', kind: 'note', ...note };
+}
+
+/** A person isn't a node, so the model doesn't know what has happened to their program. Its start isn't news. */
+function personNote({ at, node, now: { status } }: NodeChange): string | undefined {
+  return at === EPOCH ? undefined : `${node} is ${status}`;
 }
 
 /** What a node prints besides its trace belongs to the story, too: `worker1 starts task soup (lease soup:1, retries 0)`. */
 function ownWords({ at, node, text, trace }: LogEvent): NoteEvent[] {
-  return trace === undefined ? [{ type: 'note', at, kind: 'note', node, text }] : [];
+  return trace === undefined ? [noteEvent({ at, node, text })] : [];
 }
 
 /** Not every system traces the terms of its followers. A leader's trace says exactly when it was elected. */

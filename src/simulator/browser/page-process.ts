@@ -1,6 +1,7 @@
 import type { Network as Wire } from '../../stack/wire/network.ts';
 import type { SimulatedNode } from '../runtime.ts';
 import { builtInsOf } from '../world/built-ins.ts';
+import { EPOCH } from '../world/clock.ts';
 import { type CompiledProgram, type Platform, ProgramProcess } from '../world/program-process.ts';
 import type { World } from '../world/world.ts';
 import { webSocketOf } from './client-web-socket.ts';
@@ -45,9 +46,10 @@ const PAGE: Platform = {
 
 /** A timer that a program has started and that hasn't fired yet. */
 export interface Wait {
-  /** Virtual ms. */
-  startedAt: number;
-  ms: number;
+  /** The name of the function that it will call. Programs for pages are minified, so only a property's name is kept. */
+  callback: string;
+  /** Epoch ms. */
+  dueAt: number;
 }
 
 /** A node written in TypeScript, in a world that runs in a page. */
@@ -72,7 +74,7 @@ function notingTimers({ waits, scheduler }: PageProcess, { setTimeout, clearTime
   const known = new WeakMap<object, Wait>();
   return {
     setTimeout: (callback: (...args: unknown[]) => void, ms: number, ...args: unknown[]) => {
-      const wait = { startedAt: scheduler.now, ms };
+      const wait = { callback: callback.name, dueAt: EPOCH + scheduler.now + ms };
       const timer = setTimeout(() => {
         waits.delete(wait);
         callback(...args);

@@ -1,6 +1,7 @@
 import type { System } from '../system.ts';
 import { describeFrame } from './frames.ts';
-import { summarize } from './messages.ts';
+import { isCatchUp, messageNotes, summarize } from './messages.ts';
+import { findDetails, peopleIn, personAt, roomLogs } from './people.ts';
 import { ChatProbe, type ChatView, chatTable } from './rooms.ts';
 
 /** From this session on, there are several servers. */
@@ -21,6 +22,23 @@ export const chat = {
   deservesWords: ({ path }) => path === '/_subscribe',
   summarize,
   describeFrame,
+  views: ['chat'],
   probe: () => new ChatProbe(),
+  inspector: (inside) => ({
+    async look(look) {
+      const view = await new ChatProbe().look(look);
+      return { ...view, details: await findDetails(view, look.asker, inside) };
+    },
+    isNews: isCatchUp,
+    messageNotes,
+  }),
   table: chatTable,
+  nodeWords({ rooms }, { name }, { state }) {
+    const isSequencer = rooms.some(({ sequencer }) => sequencer === name);
+    return state.length === 0 && isSequencer ? ['numbers', 'messages'] : state;
+  },
+  logs: ({ details }, _, count) => details && roomLogs(details, count),
+  people: peopleIn,
+  personAt,
+  diagramMs: 1_200,
 } satisfies System<ChatView>;

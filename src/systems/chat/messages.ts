@@ -1,4 +1,5 @@
 import type { WireMessage } from '../../stack/wire/protocol.ts';
+import type { Note } from '../display.ts';
 import {
   type Fields,
   type Message,
@@ -9,7 +10,6 @@ import {
   type Summary,
   words,
 } from '../message.ts';
-import type { Note } from '../system.ts';
 
 /** What a frame, or a request of a client or a server, says. */
 export function summarize(message: ParsedMessage): Summary {
@@ -41,7 +41,7 @@ export function isCatchUp({ path, status, response }: Message): boolean {
  * What a message means for the story, in a sentence.
  * @param sent its fate has to be known
  */
-export function chatNotes(sent: WireMessage): Note[] {
+export function messageNotes(sent: WireMessage): Note[] {
   const { from, to, path, sentAt, deliveredAt, returnedAt } = sent;
   if (isCatchUp(sent) && returnedAt !== null)
     return [{ at: returnedAt, node: from, text: `${from} gets what it has missed` }];

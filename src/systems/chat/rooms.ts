@@ -1,5 +1,6 @@
 import type { Said, Screen } from '../../simulator/browser/person.ts';
-import { type Look, type Probe, responding, type SystemTable } from '../system.ts';
+import type { SystemTable } from '../display.ts';
+import { type Look, type Probe, responding } from '../probe.ts';
 
 /** Sessions 6 and 7. */
 export interface ChatView {

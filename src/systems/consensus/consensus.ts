@@ -1,7 +1,9 @@
 import { clientSummary } from '../key-value.ts';
-import { isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
+import { roleWords } from '../probe.ts';
+import { electionsIn, isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
 import type { System } from '../system.ts';
-import { RaftProbe, type RaftView, raftTable } from './logs.ts';
+import { raftLogs, withDisks } from './logs.ts';
+import { RaftProbe, type RaftView, raftTable } from './status.ts';
 
 /** The session whose checks keep reading the nodes' logs. */
 const LOG_SESSION = 9;
@@ -17,6 +19,14 @@ export const consensus = {
   isRoutine: isHeartbeat,
   deservesWords: isRefused,
   summarize: (message) => peerSummary(message) ?? clientSummary(message),
+  views: ['raft'],
   probe: () => new RaftProbe(),
+  inspector(inside) {
+    const probe = new RaftProbe();
+    return { ...electionsIn(inside), look: (look) => probe.look(withDisks(look, inside)) };
+  },
   table: raftTable,
+  nodeWords: (_, node, { state }) => (state.length > 0 ? state : roleWords(node)),
+  logs: raftLogs,
+  diagramMs: 1_200,
 } satisfies System<RaftView>;

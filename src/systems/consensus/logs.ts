@@ -1,102 +1,70 @@
-import { changeWords } from '../key-value.ts';
-import { type Asker, type Look, number, type Probe, type SystemTable } from '../system.ts';
+import type { EntryMark, Log, LogEntry, Logs } from '../display.ts';
+import type { Fields } from '../message.ts';
+import { type Look, latestLeader, type NodeState } from '../probe.ts';
+import { logIn } from '../replicated-log.ts';
+import type { Inside } from '../system.ts';
+import type { RaftNode, RaftView } from './status.ts';
 
-/** Sessions 8 to 10. A node that doesn't respond has only its name. */
-export interface RaftView {
-  kind: 'raft';
-  nodes: {
-    name: string;
-    state?: string;
-    currentTerm?: number;
-    votedFor?: string | null;
-    commitIndex?: number;
-    lastApplied?: number;
-    lastLogIndex?: number;
-    /** The last twenty or so, oldest first. Commands are in words: `roof=slate`. */
-    entries?: { index: number; term: number; command?: string }[];
-  }[];
+const LEGEND = {
+  committed: 'committed: on a majority of the disks, as far as the node knows',
+  open: 'not committed yet',
+  differs: "not the latest leader's entry",
+};
+
+/** Lets a dead node's disk answer in its place. */
+export function withDisks({ nodes, health, asker }: Look, inside: Inside): Look {
+  const dead = nodes.filter(({ status }) => status === 'exited').map(({ name }) => name);
+  const ask = async <T>(node: string, path: string) =>
+    dead.includes(node) ? (responseTo(path, await inside.journal(node)) as T) : asker.ask<T>(node, path);
+  const answering = nodes.map((node) => (dead.includes(node.name) ? { ...node, responds: true } : node));
+  return { nodes: answering, health, asker: { ask } };
 }
 
-type RaftNode = RaftView['nodes'][number];
-type Entries = NonNullable<RaftNode['entries']>;
-
-const MAX_ENTRIES = 20;
-
-/**
- * Each node's term, vote, and commit index, and the end of its log, which is requested only after a change.
- */
-export class RaftProbe implements Probe<RaftView> {
-  readonly askGivenCodeOnly = true;
-  readonly #logs = new Map<string, { state: string; entries: Entries }>();
-
-  async look({ nodes, asker }: Look): Promise<RaftView> {
-    const rows = nodes.map(({ name, responds }) => (responds ? this.#node(name, asker) : { name }));
-    return { kind: 'raft', nodes: await Promise.all(rows) };
-  }
-
-  async #node(name: string, asker: Asker): Promise<RaftNode> {
-    const status = await asker.ask<Record<string, unknown>>(name, '/status');
-    if (!status) return { name };
-    const { state, votedFor, currentTerm, commitIndex, lastApplied, lastLogIndex, lastLogTerm } = status;
-    return {
-      name,
-      ...(typeof state === 'string' && { state }),
-      ...number('currentTerm', currentTerm),
-      ...((typeof votedFor === 'string' || votedFor === null) && { votedFor }),
-      ...number('commitIndex', commitIndex),
-      ...number('lastApplied', lastApplied),
-      ...number('lastLogIndex', lastLogIndex),
-      entries: await this.#log(name, Number(lastLogIndex ?? 0), Number(lastLogTerm ?? 0), asker),
-    };
-  }
-
-  /** Two logs with the same last index and term are identical. */
-  async #log(name: string, lastIndex: number, lastTerm: number, asker: Asker): Promise<Entries> {
-    const state = `${lastIndex} ${lastTerm}`;
-    const known = this.#logs.get(name);
-    if (known?.state === state) return known.entries;
-    const from = Math.max(1, lastIndex - MAX_ENTRIES + 1);
-    const path = `/log?from=${from}&limit=${MAX_ENTRIES}`;
-    const told =
-      lastIndex === 0
-        ? []
-        : await asker.ask<{ index?: number; term?: number; command?: unknown }[]>(name, path, 'log');
-    if (!Array.isArray(told)) return known?.entries ?? [];
-    const entries = told.map(({ index, term, command }, at) => ({
-      index: index ?? from + at,
-      term: Number(term),
-      ...(command != null && { command: changeWords(command) }),
-    }));
-    this.#logs.set(name, { state, entries });
-    return entries;
-  }
+/** The response to `GET /status` or `GET /log`, going by `raft.log`, which `solutions/consensus/storage.ts` writes. */
+function responseTo(path: string, journal: readonly Fields[]): unknown {
+  const log = logIn(journal);
+  if (path !== '/status') return log.slice(Number(/from=(\d+)/.exec(path)?.[1] ?? 1) - 1);
+  const { currentTerm = 0, votedFor = null } = journal.findLast((record) => 'currentTerm' in record) ?? {};
+  const { index: lastLogIndex = 0, term: lastLogTerm = 0 } = log.at(-1) ?? {};
+  return { currentTerm, votedFor, lastLogIndex, lastLogTerm };
 }
 
-/** How many entries of each log fit beside the other columns. */
-const SHOWN_ENTRIES = 12;
-
 /**
- * Each node with its term, its vote, and the end of its log. The logs start at the same index, so that you
- * can compare them.
+ * The ends of all logs; none if all are empty.
+ * An entry is filled if its node knows that it's committed, and it stands out if the latest leader doesn't have it.
+ * A dead node can't say what's committed, so its entries aren't marked.
  */
-export function raftTable({ nodes }: RaftView): SystemTable {
-  const last = Math.max(0, ...nodes.map(({ lastLogIndex }) => lastLogIndex ?? 0));
-  const rows = nodes.map(
-    ({ name, state, currentTerm, votedFor, commitIndex = 0, lastLogIndex = 0, entries = [] }) => {
-      if (state === undefined) return [name, 'silent'];
-      const log = entries
-        .filter(({ index }) => index > last - SHOWN_ENTRIES)
-        .map(({ index, term, command }) => ({
-          text: term,
-          solid: index <= commitIndex,
-          title: `entry ${index}, term ${term}${command ? `: ${command}` : ''}`,
-        }));
-      return [name, state, currentTerm, votedFor ?? 'nobody', `${commitIndex}/${lastLogIndex}`, log];
-    },
-  );
-  return {
-    title: 'Terms, votes, and logs',
-    heads: ['Node', 'State', 'Term', 'Vote', 'Committed', 'Terms in the log'],
-    rows,
-  };
+export function raftLogs(view: RaftView, nodes: readonly NodeState[], count: number): Logs {
+  const last = Math.max(0, ...view.nodes.map(({ lastLogIndex = 0 }) => lastLogIndex));
+  const start = Math.max(1, last - count + 1);
+  const leads = latestLeader(nodes)?.name;
+  const leader = view.nodes.find(({ name }) => name === leads);
+  const owners = last === 0 ? [] : view.nodes;
+  return { byOwner: new Map(owners.map((node) => [node.name, logOf(node, start, leader)])), legend: LEGEND };
+}
+
+function logOf(
+  { name, entries = [], commitIndex }: RaftNode,
+  start: number,
+  leader: RaftNode | undefined,
+): Log {
+  const shown = entries
+    .filter(({ index }) => index >= start)
+    .map(({ index, term, command }): LogEntry => {
+      const isCommitted = index <= (commitIndex ?? 0);
+      const marks: EntryMark[] = isCommitted ? ['committed'] : [];
+      if (index === commitIndex) marks.push('last');
+      if (commitIndex === undefined) marks.push('unknown');
+      if (leader && !hasEntry(leader, index, term)) marks.push('differs');
+      const title = `Entry ${index}, term ${term}: ${command ?? 'no command'}${isCommitted ? ', committed' : ''}`;
+      return { text: command ?? 'new leader', about: `term ${term}`, title, marks };
+    });
+  const words = entries.map(({ term, command }) => `${command ?? '-'} (${term})`);
+  return { label: `Log of ${name}`, start, entries: shown, empty: 'empty log', words };
+}
+
+/** Only the end of a log is known: the leader has what comes before it. */
+function hasEntry({ entries = [] }: RaftNode, index: number, term: number): boolean {
+  const first = entries[0]?.index ?? 1;
+  return index < first || entries.some((entry) => entry.index === index && entry.term === term);
 }

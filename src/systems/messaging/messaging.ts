@@ -1,3 +1,4 @@
+import type { SystemTable } from '../display.ts';
 import {
   type Fields,
   type ParsedMessage,
@@ -6,15 +7,23 @@ import {
   type Summary,
   words,
 } from '../message.ts';
-import type { Look, Probe, System, SystemTable } from '../system.ts';
+import type { Look, Probe } from '../probe.ts';
+import type { System } from '../system.ts';
 
 /** Session 1: nodes that send each other messages until they're acknowledged. */
 export const messaging = {
   routineTopics: () => [],
   isRoutine: () => false,
   summarize,
+  views: ['messages'],
   probe: () => new MessagesProbe(),
+  inspector: () => new MessagesProbe(),
   table: messagesTable,
+  nodeWords({ nodes }, node, { state }) {
+    const counter = nodes.find(({ name }) => name === node.name)?.counter;
+    return counter === undefined ? state : [...state, `counter ${counter}`];
+  },
+  diagramMs: 2_400,
 } satisfies System<MessagesView>;
 
 /** `add 1 to node2` from a client, and `add 1, id 9a61` between nodes. All copies of a message have the same id. */

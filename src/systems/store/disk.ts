@@ -1,67 +1,58 @@
 import type { Held } from '../key-value.ts';
-import type { SystemView } from '../systems.ts';
+import type { Fields } from '../message.ts';
+import { electionsIn, logIn } from '../replicated-log.ts';
+import type { Inside, Inspector } from '../system.ts';
+import type { ReplicasProbe, ReplicasView } from './replicas.ts';
+import { RingProbe, type RingView } from './ring.ts';
 
-/** What's in an entry, in either of the store's journals. */
-interface Entry {
-  key: string | null;
-  value: unknown;
-  deleted: boolean;
-  /** Session 3. */
-  version?: number;
-  /** From session 4 on. */
-  index?: number;
+/** Session 3. A node writes to its disk before it lists its keys, so asking it for them would change the run. */
+export function ringInspector(inside: Inside): Inspector<RingView> {
+  const heldBy = async (node: string) => entriesIn(await inside.journal(node));
+  return {
+    async look(look) {
+      const ask = <T>(node: string, path: string) =>
+        path === '/_local' ? (heldBy(node) as Promise<T>) : look.asker.ask<T>(node, path);
+      const view = await new RingProbe().look({ ...look, asker: { ask } });
+      for (const node of view.nodes) node.held = await heldBy(node.name);
+      return view;
+    },
+  };
 }
 
-/** A line of a journal. */
-interface JournalRecord {
-  entry?: Entry;
-  dropped?: string;
-  cutFrom?: number;
-  commitIndex?: number;
+/** Sessions 4 and 5: adds the values that each node has applied. */
+export function replicasInspector(inside: Inside, probe: ReplicasProbe): Inspector<ReplicasView> {
+  return {
+    ...electionsIn(inside),
+    async look(look) {
+      const view = await probe.look(look);
+      for (const node of view.nodes) node.held = appliedIn(await inside.journal(node.name), node.commitIndex);
+      return view;
+    },
+  };
 }
 
-/** What a node of session 3 holds: the content of `store.log`, which `solutions/store/partitioned/journal.ts` writes. */
-export function entriesOnDisk(file: string): Held[] {
+/** The content of `store.log`, which `solutions/store/partitioned/journal.ts` writes. */
+function entriesIn(journal: readonly Fields[]): Held[] {
   const held = new Map<string, Held>();
-  for (const { entry, dropped } of recordsIn(file)) {
-    if (entry) put(held, entry, entry.version!);
+  for (const { entry, dropped } of journal) {
+    if (entry) put(held, entry, entry.version);
     if (dropped) held.delete(dropped);
   }
   return [...held.values()];
 }
 
 /**
- * The values that a node of sessions 4 and 5 has applied: the committed part of `replication.log`, which
- * `solutions/store/replicated/journal.ts` writes.
+ * The committed part of `replication.log`, which `solutions/store/replicated/journal.ts` writes.
  * @param commitIndex according to the node, because its disk can be behind. Undefined if the node can't respond
  */
-export function appliedOnDisk(file: string, commitIndex?: number): Held[] {
-  const log: Entry[] = [];
-  let committed = 0;
-  for (const { entry, cutFrom, commitIndex: noted = committed } of recordsIn(file)) {
-    if (entry) log.push(entry);
-    if (cutFrom) log.length = cutFrom - 1;
-    committed = noted;
-  }
+function appliedIn(journal: readonly Fields[], commitIndex?: number): Held[] {
+  const committed = commitIndex ?? journal.findLast((record) => 'commitIndex' in record)?.commitIndex ?? 0;
   const held = new Map<string, Held>();
-  for (const entry of log.slice(0, commitIndex ?? committed)) put(held, entry, entry.index!);
+  for (const entry of logIn(journal).slice(0, committed)) put(held, entry, entry.index);
   return [...held.values()];
 }
 
-/** Adds to the store's view what each node holds. @param journalOf reads what a node has written to its disk */
-export async function addHeld(view: SystemView, journalOf: (node: string) => Promise<string>): Promise<void> {
-  if (view.kind === 'ring')
-    for (const node of view.nodes) node.held = entriesOnDisk(await journalOf(node.name));
-  if (view.kind === 'replicas')
-    for (const node of view.nodes) node.held = appliedOnDisk(await journalOf(node.name), node.commitIndex);
-}
-
-function recordsIn(file: string): JournalRecord[] {
-  const lines = file.split('\n').slice(0, -1);
-  return lines.map((line) => JSON.parse(line) as JournalRecord);
-}
-
-function put(held: Map<string, Held>, { key, value, deleted }: Entry, version: number): void {
+function put(held: Map<string, Held>, { key, value, deleted }: Fields, version: number): void {
   if (key === null) return;
   held.delete(key);
   if (!deleted) held.set(key, { key, value, version });

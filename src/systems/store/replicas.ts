@@ -1,5 +1,6 @@
+import type { SystemTable } from '../display.ts';
 import type { Held } from '../key-value.ts';
-import { type Look, number, type Probe, type SystemTable } from '../system.ts';
+import { type Look, number, type Probe } from '../probe.ts';
 
 /** Sessions 4 and 5: the leader, and how far behind each copy is. */
 export interface ReplicasView {

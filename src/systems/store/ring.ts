@@ -1,5 +1,6 @@
+import type { KeyRing, RingPoint, SystemTable } from '../display.ts';
 import type { Held } from '../key-value.ts';
-import { type Look, number, type Probe, type RingPoint, responding, type SystemTable } from '../system.ts';
+import { type Look, number, type Probe, responding } from '../probe.ts';
 
 /** Session 3: the ring, and what each node stores. */
 export interface RingView {
@@ -68,6 +69,16 @@ export function ringTable({ mode, replicas, points, nodes }: RingView): SystemTa
     heads: ['Node', 'Share of the ring', 'Keys'],
     rows: nodes.map(({ name, share, keys }) => [name, `${Math.round(share * 100)}%`, keys]),
     ring: points,
+  };
+}
+
+/** The ring with the keys that the nodes hold. If every node owns every key, the ring makes no difference. */
+export function keyRing({ replicas = 1, points, nodes }: RingView): KeyRing {
+  const keys = new Set(nodes.flatMap(({ held = [] }) => held.map(({ key }) => key)));
+  return {
+    names: nodes.map(({ name }) => name),
+    points: replicas < nodes.length ? points : [],
+    keys: [...keys],
   };
 }
 

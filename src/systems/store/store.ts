@@ -1,9 +1,11 @@
 import { changeWords, clientSummary, type Held } from '../key-value.ts';
 import { lastSegment, type ParsedMessage, resultWords, type Summary, words } from '../message.ts';
+import { roleWords } from '../probe.ts';
 import { isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
 import type { System } from '../system.ts';
+import { replicasInspector, ringInspector } from './disk.ts';
 import { ReplicasProbe, type ReplicasView, replicasTable } from './replicas.ts';
-import { RingProbe, type RingView, ringTable } from './ring.ts';
+import { keyRing, RingProbe, type RingView, ringTable } from './ring.ts';
 
 /** From this session on, the store has a leader and replicas. */
 const REPLICATED_SINCE = 4;
@@ -25,10 +27,33 @@ export const store = {
     if (message.path === '/_ring') return ringSummary(message);
     return peerSummary(message) ?? clientSummary(message);
   },
-  probe: (session) =>
-    session < REPLICATED_SINCE ? new RingProbe() : new ReplicasProbe(session >= LAG_SINCE),
+  views: ['ring', 'replicas'],
+  probe: (session) => (session < REPLICATED_SINCE ? new RingProbe() : replicasProbe(session)),
+  inspector: (inside) =>
+    inside.session < REPLICATED_SINCE
+      ? ringInspector(inside)
+      : replicasInspector(inside, replicasProbe(inside.session)),
   table: (view) => (view.kind === 'ring' ? ringTable(view) : replicasTable(view)),
+  nodeWords(view, node, { state }) {
+    const held = view.nodes.find(({ name }) => name === node.name)?.held ?? [];
+    if (view.kind === 'ring') return [...state, ...heldLines(held)];
+    const value = held.length === 1 ? [changeWords(held[0])] : [];
+    return [...value, ...(state.length > 0 ? state : roleWords(node))];
+  },
+  ring: (view) => (view.kind === 'ring' ? keyRing(view) : undefined),
+  diagramMs: 1_200,
 } satisfies System<RingView | ReplicasView>;
+
+function replicasProbe(session: number): ReplicasProbe {
+  return new ReplicasProbe(session >= LAG_SINCE);
+}
+
+/** A single value with its version, two keys, or how many there are. */
+function heldLines(held: readonly Held[]): string[] {
+  const [first] = held;
+  if (held.length > 2 || !first) return [`${held.length} keys`];
+  return held.length === 1 ? [changeWords(first), `version ${first.version}`] : held.map(({ key }) => key);
+}
 
 /** What the nodes of session 3 say to each other: `POST /_replica/write`. */
 function replicaSummary({ path, request, response }: ParsedMessage): Summary {

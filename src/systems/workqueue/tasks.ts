@@ -1,6 +1,10 @@
-import type { Asker, Look, Probe, SystemTable } from '../system.ts';
+import type { SystemTable } from '../display.ts';
+import type { Asker, Look, Probe } from '../probe.ts';
 
-const ALL_STATUSES = ['pending', 'processing', 'completed', 'failed'] as const;
+/** The broker's name, and its role. */
+export const BROKER = 'broker';
+
+export const ALL_STATUSES = ['pending', 'processing', 'completed', 'failed'] as const;
 
 /** Session 2. */
 export interface QueueView {
@@ -12,7 +16,7 @@ export interface QueueView {
   tasks: Task[];
 }
 
-interface Task {
+export interface Task {
   id: string;
   status: string;
   retries: number;
@@ -45,7 +49,7 @@ export class QueueProbe implements Probe<QueueView> {
   #count = 0;
 
   async look({ nodes, asker }: Look): Promise<QueueView> {
-    const broker = nodes.find(({ role, name, responds }) => responds && (role ?? name) === 'broker')?.name;
+    const broker = nodes.find(({ role, name, responds }) => responds && (role ?? name) === BROKER)?.name;
     const stats = broker && (await asker.ask<QueueView['stats']>(broker, '/stats'));
     if (!broker || !stats) return { kind: 'queue', responds: false, stats: NONE, tasks: [] };
     const lists = await Promise.all(

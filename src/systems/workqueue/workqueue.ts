@@ -6,8 +6,9 @@ import {
   type Summary,
   words,
 } from '../message.ts';
-import type { System } from '../system.ts';
-import { QueueProbe, type QueueView, queueTable } from './tasks.ts';
+import type { Situation, System } from '../system.ts';
+import { BrokerInspector } from './broker.ts';
+import { BROKER, QueueProbe, type QueueView, queueTable } from './tasks.ts';
 
 /** What a worker reports about its lease: `/task/soup/complete`. */
 const REPORT = /^\/task\/[^/]+\/\w+$/;
@@ -17,8 +18,15 @@ export const workqueue = {
   routineTopics: () => [],
   isRoutine: (message) => isVainLease(message) || isExtension(message),
   summarize,
+  views: ['queue'],
   probe: () => new QueueProbe(),
+  inspector: (inside) => new BrokerInspector(inside),
   table: queueTable,
+  nodeWords: (_, { name, status }, situation) =>
+    name === BROKER || status === 'exited'
+      ? situation.state
+      : [...situation.state, leaseOf(name, situation) || 'idle'],
+  diagramMs: 6_000,
 } satisfies System<QueueView>;
 
 /** Whether a worker has asked for work and hasn't gotten any yet. */
@@ -38,4 +46,11 @@ function summarize(message: ParsedMessage): Summary {
   if (path === '/lease') return { request: 'a task?', response: response.leaseId ?? '' };
   if (!REPORT.test(path)) return plainSummary(message);
   return { request: words`${request.leaseId} ${lastSegment(path)}`, response: resultWords(message) };
+}
+
+/** The lease that a worker has, as far as it knows: `soup:1`. Its death ends all work. */
+function leaseOf(worker: string, { messages, exitedAt }: Situation): string | undefined {
+  const last = messages.findLast(({ from, path }) => from === worker && !path.endsWith('/extend'));
+  const hasLease = last?.path === '/lease' && last.returnedAt !== null && last.sentAt > exitedAt;
+  return hasLease ? last.summary.response : undefined;
 }

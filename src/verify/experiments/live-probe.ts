@@ -4,8 +4,7 @@ import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { NodeClient } from '../check.ts';
 import { CheckRecord } from '../trial/check-record.ts';
 import { RecordingClient } from '../trial/node-client.ts';
-import { chatClient } from './chat-client.ts';
-import type { ChatClient, ProbedCluster } from './prediction.ts';
+import type { ProbedCluster } from './prediction.ts';
 
 /** The time limit for a response, ms. No node waits this long for the others. */
 const RESPONSE_WITHIN_MS = 3_000;
@@ -16,38 +15,35 @@ export class LiveProbe implements ProbedCluster {
   readonly broken: readonly string[];
   readonly lastsMs: number;
   readonly id = Date.now().toString(36).slice(-5);
-  readonly #stack: Stack;
+  readonly stack: Stack;
   readonly #signal: AbortSignal;
   readonly #since = Date.now();
-  readonly #clients: ChatClient[] = [];
+  readonly #cleanUps: (() => void)[] = [];
 
   constructor(stack: Stack, broken: readonly string[], lastsMs: number, signal: AbortSignal) {
     this.nodes = stack.services;
     this.broken = broken;
     this.lastsMs = lastsMs;
-    this.#stack = stack;
+    this.stack = stack;
     this.#signal = signal;
   }
 
   node(name: string): NodeClient {
     return new RecordingClient(
       name,
-      () => this.#stack.url(name),
+      () => this.stack.url(name),
       new CheckRecord(),
       RESPONSE_WITHIN_MS,
       this.#signal,
     );
   }
 
-  async chat(options: { node: string; userId: string; roomId: string }): Promise<ChatClient> {
-    const client = await chatClient(this.#stack, options);
-    this.#clients.push(client);
-    client.start();
-    return client;
+  atEnd(cleanUp: () => void): void {
+    this.#cleanUps.push(cleanUp);
   }
 
   async messages(): Promise<WireMessage[]> {
-    return (await this.#stack.wire.messages(0)).filter(({ sentAt }) => sentAt > this.#since);
+    return (await this.stack.wire.messages(0)).filter(({ sentAt }) => sentAt > this.#since);
   }
 
   elapse(ms: number): Promise<void> {
@@ -55,6 +51,6 @@ export class LiveProbe implements ProbedCluster {
   }
 
   end(): void {
-    for (const client of this.#clients) client.stop();
+    for (const cleanUp of this.#cleanUps) cleanUp();
   }
 }

@@ -1,3 +1,4 @@
+import type { Stack } from '../../stack/stack.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { NodeClient } from '../check.ts';
 
@@ -51,18 +52,12 @@ export interface ProbedCluster {
   /** Unique on this machine. */
   readonly id: string;
   node(name: string): NodeClient;
-  /** Joins a room, and reconnects if the connection breaks. This is the client from the chat's own page. */
-  chat(options: { node: string; userId: string; roomId: string }): Promise<ChatClient>;
+  /** Where the nodes are, and their settings, for a client that `node` doesn't provide. */
+  readonly stack: Pick<Stack, 'ownUrl' | 'model'>;
+  /** Calls this when the prediction is over, for example to disconnect such a client. */
+  atEnd(cleanUp: () => void): void;
   /** The requests between nodes since the questions were asked. */
   messages(): Promise<WireMessage[]>;
   /** Waits. Rejects if the learner presses Ctrl-C. */
   elapse(ms: number): Promise<void>;
-}
-
-/** `solutions/chat/page/chat-client.js`, which documents its events. */
-export interface ChatClient extends EventTarget {
-  start(): void;
-  stop(): void;
-  send(content: string): void;
-  readonly isSettled: boolean;
 }

@@ -1,10 +1,11 @@
-import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import { type ClusterModel, stateWords } from '../../observe/model/cluster-model.ts';
 import { isBroken, signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
-import type { TimerView } from '../../systems/system.ts';
+import type { TimerView } from '../../systems/display.ts';
+import { roleWords } from '../../systems/probe.ts';
+import { systemOf } from '../../systems/systems.ts';
 import { escapeHtml } from './escape-html.ts';
 import { type Leg, legsAt } from './legs.ts';
-import { nodeWords } from './node-words.ts';
 
 /** Distances in the picture, CSS px. */
 const LARGEST_RADIUS = 156;
@@ -36,7 +37,7 @@ export interface RingOptions {
   legs?: readonly Leg[];
 }
 
-/** The nodes in a circle, their election timers, and the messages between them, as an SVG. */
+/** The nodes in a circle, their timers, and the messages between them, as an SVG. */
 export function ringSvg(
   model: ClusterModel,
   { now, client, width = 460, legs = legsAt(model.messages, now) }: RingOptions,
@@ -59,6 +60,15 @@ export function ringSvg(
 /** What the picture shows, for readers who can't see it. */
 export function describe(model: ClusterModel): string {
   return `${model.nodes.map((node) => [node.name, ...nodeWords(model, node)].join(' ')).join(', ')}.`;
+}
+
+/** What matters about a node, in a few short lines that fit its circle. */
+export function nodeWords({ view, messages, marks }: ClusterModel, node: NodeView): string[] {
+  const state = node.status === 'running' ? [] : [stateWords(node)];
+  // A recording has no view, but its nodes might have roles.
+  if (!view) return state.length > 0 || node.role === undefined ? state : roleWords(node);
+  const exitedAt = marks.findLast((mark) => mark.node === node.name && mark.kind === 'exited')?.at ?? 0;
+  return systemOf(view).nodeWords(view, node, { state, exitedAt, messages });
 }
 
 function placesOf(

@@ -1,5 +1,5 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import { chatSvg } from './chat.ts';
+import { peopleSvg } from './people.ts';
 import { type RingOptions, ringSvg } from './ring.ts';
 
 /** The nodes with their clients, and the messages between them, as an SVG. @param people see `FigureScript.people` */
@@ -7,5 +7,5 @@ export function stageSvg(
   model: ClusterModel,
   options: RingOptions & { people: Readonly<Record<string, string>> },
 ): string {
-  return Object.keys(options.people).length > 0 ? chatSvg(model, options) : ringSvg(model, options);
+  return Object.keys(options.people).length > 0 ? peopleSvg(model, options) : ringSvg(model, options);
 }

@@ -2,8 +2,9 @@ import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { MakePlayback, Playback, PlaybackState } from '../../observe/playback/playback.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
+import { latestLeader } from '../../systems/probe.ts';
 import { Protocol } from '../../systems/protocol.ts';
-import { latestLeader } from '../drawing/latest-leader.ts';
+import { systemNamed } from '../../systems/systems.ts';
 import { stageSvg } from '../drawing/stage.ts';
 import { ClusterFaults } from '../widgets/cluster-faults.ts';
 import { element } from '../widgets/dom.ts';
@@ -15,10 +16,6 @@ import { NodeList } from './node-list.ts';
 import { PeopleList } from './people-list.ts';
 import { Player } from './player.ts';
 import type { Story } from './story.ts';
-
-/** How much of the past the diagram shows, virtual ms. Where nodes wait for longer, it has to be more. */
-const WINDOW_MS = 1_200;
-const LONG_WINDOWS_MS: Readonly<Record<string, number>> = { messaging: 2_400, workqueue: 6_000 };
 
 /** A cluster that runs in the page, with everything that a reader can see and do. */
 export class ClusterFigure {
@@ -41,7 +38,7 @@ export class ClusterFigure {
   constructor(story: Story, makePlayback: MakePlayback, linkTo?: (playback: PlaybackState) => string) {
     const { plan, actions, autoplay, requests, people, question } = story;
     const news = new News();
-    this.#windowMs = LONG_WINDOWS_MS[plan.about.system] ?? WINDOW_MS;
+    this.#windowMs = systemNamed(plan.about.system).diagramMs;
     this.#playback = makePlayback(plan, actions, (text) => news.tell(text));
     this.player = new Player(this.#playback, {
       moved: () => this.#draw(),

@@ -9,7 +9,7 @@ export interface FigureScript {
   session: number;
   /** How many equal nodes there are, or which services of the Compose file: `[broker, worker1]`. */
   nodes: number | readonly string[];
-  /** Who is in the chat's room, and at which node: `alice: chat1`. */
+  /** The people who use the nodes, and at which one: `alice: chat1`. */
   people: Readonly<Record<string, string>>;
   seed: number;
   /** Environment variables that differ from the Compose file, for all nodes or for one: `node1: { ... }`. */

@@ -1,7 +1,8 @@
 import { type ClusterModel, showsInState } from '../../observe/model/cluster-model.ts';
-import { hashRingHtml } from '../drawing/hash-ring.ts';
-import { LOG_LEGEND } from '../drawing/log.ts';
-import { logsIn } from '../drawing/logs-in.ts';
+import { systemOf } from '../../systems/systems.ts';
+import { keyRingHtml } from '../drawing/hash-ring.ts';
+import { logHtml, logLegendHtml, logsIn } from '../drawing/logs.ts';
+import { peopleIn } from '../drawing/people.ts';
 import type { Act } from '../widgets/cluster-faults.ts';
 import { element, write } from '../widgets/dom.ts';
 import { NodeCards } from '../widgets/node-cards.ts';
@@ -10,7 +11,7 @@ import { SystemSection } from '../widgets/system-section.ts';
 /** The room for the wire, left of the logs. */
 const WIRE_PX = 26;
 
-/** The nodes with their faults, and what matters in their system: for Raft, each node's log. */
+/** The nodes with their faults, and what matters in their system: each node's log, a ring, or a table. */
 export class NodeList {
   readonly body: HTMLElement;
   readonly #cards: NodeCards;
@@ -33,7 +34,6 @@ export class NodeList {
       this.#ring,
       this.#system.body,
     );
-    this.#legend.innerHTML = LOG_LEGEND;
   }
 
   show(model: ClusterModel): void {
@@ -42,13 +42,16 @@ export class NodeList {
     const inForce = faults.flatMap((fault) => (showsInState(fault) ? [] : fault.what)).join('; ');
     write(this.#faults, inForce && `Faults: ${inForce}`);
     const logs = logsIn(model, this.body.clientWidth - WIRE_PX);
-    this.#system.show(logs || view?.kind === 'ring' ? undefined : view);
-    if (view?.kind === 'ring') this.#showRing(hashRingHtml(view));
+    const ring = view && systemOf(view).ring?.(view);
+    this.#system.show(logs || ring ? undefined : view);
+    if (ring) this.#showRing(keyRingHtml(ring));
     if (!logs) return;
-    this.#legend.hidden = logs.size === 0 || view?.kind === 'chat';
+    if (!this.#legend.hasChildNodes()) this.#legend.innerHTML = logLegendHtml(logs);
+    // If there are people, the legend is below their logs.
+    this.#legend.hidden = logs.byOwner.size === 0 || peopleIn(model).length > 0;
     for (const card of this.#cards.list.children as HTMLCollectionOf<HTMLElement>) {
       const name = card.dataset.key!;
-      const log = logs.get(name) ?? '';
+      const log = logHtml(logs.byOwner.get(name));
       if (this.#logs.get(name) === log) continue;
       this.#logs.set(name, log);
       card.querySelector('.cluster-log')?.remove();

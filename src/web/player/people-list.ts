@@ -1,12 +1,9 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import type { ChatDetails } from '../../systems/chat/rooms.ts';
-import { chatDetailsOf } from '../../systems/systems.ts';
-import { type PersonSign, personSign } from '../drawing/person-sign.ts';
-import { ROOM_LEGEND, roomHtml } from '../drawing/room.ts';
+import type { Person } from '../../systems/display.ts';
+import { logHtml, logLegendHtml, logsIn } from '../drawing/logs.ts';
+import { type PersonSign, peopleIn, personSign } from '../drawing/people.ts';
 import type { Act } from '../widgets/cluster-faults.ts';
 import { button, element, keyed, showButtons, write } from '../widgets/dom.ts';
-
-type Person = ChatDetails['people'][number];
 
 /** The room for a person's sign, left of what they see, px. */
 const SIGN_PX = 26;
@@ -14,7 +11,7 @@ const SIGN_PX = 26;
 /** What's done to a person's program, by the button's text. */
 const ACTS = { 'Say hello': 'say', Pause: 'pause', Resume: 'resume', Isolate: 'isolate' } as const;
 
-/** The people in a chat, each with what they see, and what can be done as them or to their programs. */
+/** The people in a figure, each with what they see, and what can be done as them or to their programs. */
 export class PeopleList {
   readonly body: HTMLElement;
   readonly #act: Act;
@@ -26,23 +23,22 @@ export class PeopleList {
     this.#act = act;
     this.#servers = servers;
     this.body = element('div', {}, this.#list);
-    this.body.insertAdjacentHTML('beforeend', ROOM_LEGEND);
   }
 
-  show({ view, faults }: ClusterModel): void {
-    const details = chatDetailsOf(view);
-    if (!details) return;
-    const screens = roomHtml(details, this.body.clientWidth - SIGN_PX);
+  show(model: ClusterModel): void {
+    const logs = logsIn(model, this.body.clientWidth - SIGN_PX);
+    if (!logs) return;
+    if (!this.#list.nextSibling) this.body.insertAdjacentHTML('beforeend', logLegendHtml(logs));
     const make = ({ name }: Person) => this.#card(name);
     keyed(
       this.#list,
-      details.people,
+      peopleIn(model),
       ({ name }) => name,
       make,
       (card, person) => {
-        this.#showState(card, person, personSign(person.name, faults));
+        this.#showState(card, person, personSign(person.name, model.faults));
         const screen = card.querySelector('.cluster-screen')!;
-        const html = screens.get(person.name) ?? '';
+        const html = logHtml(logs.byOwner.get(person.name));
         if (screen.innerHTML !== html) screen.innerHTML = html;
       },
     );
@@ -77,8 +73,8 @@ export class PeopleList {
     );
   }
 
-  #stateOf({ name, state, present }: Person): string {
-    if (state !== 'joined') return state === 'waiting' ? 'disconnected' : 'connecting';
-    return `at ${this.#servers[name]}, sees ${present.join(' and ') || 'nobody else'}`;
+  #stateOf({ name, state, sees }: Person): string {
+    if (state !== 'connected') return state;
+    return `at ${this.#servers[name]}, sees ${sees.join(' and ') || 'nobody else'}`;
   }
 }

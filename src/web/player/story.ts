@@ -5,9 +5,9 @@ import type { RunPlan } from '../../observe/playback/observer.ts';
 import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
 import { findLinks } from '../../stack/links.ts';
+import { systemNamed } from '../../systems/systems.ts';
 import { inlineHtml } from '../drawing/figure.ts';
 import type { FigureScript } from './figure-script.ts';
-import { peopleIn } from './people.ts';
 
 /** Everything that a page needs to tell a figure's story. Plain JSON. */
 export interface Story
@@ -54,7 +54,12 @@ async function planOf({ session, nodes, people, seed, settings }: FigureScript):
     links: findLinks(model).map(({ from, to }) => [from, to] as const),
     wired: true,
   };
-  return { seed, services, people: peopleIn(people, services), about };
+  const system = systemNamed(lesson.system);
+  const programs = Object.entries(people).map(([person, node]) => {
+    if (!system.personAt) throw new Error(`A figure of session ${session} can't have people.`);
+    return system.personAt(services.find(({ name }) => name === node)!, person);
+  });
+  return { seed, services, people: programs, about };
 }
 
 function chosen(model: ComposeModel, nodes: FigureScript['nodes']): ComposeModel {

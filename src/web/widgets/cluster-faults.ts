@@ -1,5 +1,5 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import { latestLeader } from '../drawing/latest-leader.ts';
+import { latestLeader } from '../../systems/probe.ts';
 import { button, element, keyed } from './dom.ts';
 
 /** Runs `verify`, or injects a fault, with the same arguments as `dsc chaos`. */

@@ -1,4 +1,4 @@
-import type { RingPoint } from '../../systems/system.ts';
+import type { RingPoint } from '../../systems/display.ts';
 import { shape } from './dom.ts';
 
 const RADIUS = 78;

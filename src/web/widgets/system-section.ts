@@ -1,5 +1,5 @@
-import type { Cell, Item } from '../../systems/system.ts';
-import { type SystemView, systemTable } from '../../systems/systems.ts';
+import type { Cell, Item } from '../../systems/display.ts';
+import { type SystemView, systemOf } from '../../systems/systems.ts';
 import { element, keyed, write } from './dom.ts';
 import type { ringDrawing } from './ring.ts';
 
@@ -22,7 +22,7 @@ export class SystemSection {
   show(view: SystemView | undefined): void {
     this.body.hidden = view === undefined;
     if (!view) return;
-    const { title, about = '', heads, rows, ring = [] } = systemTable(view);
+    const { title, about = '', heads, rows, ring = [] } = systemOf(view).table(view);
     write(this.#title, title);
     write(this.#about, about);
     const drawn = JSON.stringify(ring);

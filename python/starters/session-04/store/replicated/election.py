@@ -93,7 +93,10 @@ class Election:
             return
         timeout_ms = random.uniform(self._settings.election_min_ms, self._settings.election_max_ms)
         loop = asyncio.get_running_loop()
-        self._timer = loop.call_later(timeout_ms / 1000, lambda: in_background(self._stand()))
+        self._timer = loop.call_later(timeout_ms / 1000, self._election_timer_fired)
+
+    def _election_timer_fired(self) -> None:
+        in_background(self._stand())
 
     def _clear_timer(self) -> None:
         if self._timer is not None:

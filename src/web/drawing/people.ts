@@ -1,9 +1,10 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { FaultView } from '../../observe/model/events.ts';
-import { chatDetailsOf } from '../../systems/systems.ts';
+import { isIsolated } from '../../observe/model/node-sign.ts';
+import type { Person } from '../../systems/display.ts';
+import { systemOf } from '../../systems/systems.ts';
 import { escapeHtml } from './escape-html.ts';
 import { type Leg, legsAt } from './legs.ts';
-import { personSign } from './person-sign.ts';
 import {
   CIRCLE,
   CLIENT_RADIUS,
@@ -27,7 +28,7 @@ const BETWEEN_PEOPLE = 2 * CLIENT_RADIUS + 10;
 /** Messages on the same line are drawn as one if they're closer than this, 0..1. */
 const TOGETHER = 0.02;
 
-interface ChatOptions {
+interface PeopleOptions {
   /** Epoch ms. */
   now: number;
   /** The node that each person is connected to. */
@@ -38,10 +39,28 @@ interface ChatOptions {
   legs?: readonly Leg[];
 }
 
-/** The chat's nodes side by side, the people who are connected to them, and the messages between them all, as an SVG. */
-export function chatSvg(
+/** What has been done to a person's program. It isn't a node, so the model doesn't know its status. */
+export interface PersonSign {
+  isPaused: boolean;
+  /** Whether nothing that it sends gets anywhere. */
+  isCut: boolean;
+}
+
+/** @param faults the faults in force */
+export function personSign(name: string, faults: readonly FaultView[]): PersonSign {
+  const isPaused = faults.some(({ kind, nodes }) => kind === 'pause' && nodes[0] === name);
+  return { isPaused, isCut: isPaused || isIsolated(name, faults) };
+}
+
+/** The people who use the nodes, if the system knows of any. */
+export function peopleIn({ view }: ClusterModel): Person[] {
+  return (view && systemOf(view).people?.(view)) ?? [];
+}
+
+/** The nodes side by side, the people who are connected to them, and the messages between them all, as an SVG. */
+export function peopleSvg(
   model: ClusterModel,
-  { now, people, width = LARGEST_WIDTH, legs = legsAt(model.messages, now) }: ChatOptions,
+  { now, people, width = LARGEST_WIDTH, legs = legsAt(model.messages, now) }: PeopleOptions,
 ): string {
   const places = placesOf(model, people, Math.min(width, LARGEST_WIDTH));
   const bottom = Math.max(...[...places.values()].map(([, y]) => y));
@@ -58,7 +77,11 @@ export function chatSvg(
 }
 
 /** The first person at a node is above it, the second one below, and so on. */
-function placesOf({ nodes }: ClusterModel, people: ChatOptions['people'], width: number): Map<string, Point> {
+function placesOf(
+  { nodes }: ClusterModel,
+  people: PeopleOptions['people'],
+  width: number,
+): Map<string, Point> {
   const places = new Map<string, Point>();
   const y = CONNECTION + CUT_RADIUS + 2;
   for (const [at, { name }] of nodes.entries()) {
@@ -77,9 +100,9 @@ function placesOf({ nodes }: ClusterModel, people: ChatOptions['people'], width:
 }
 
 /** A person's connection. If it's gone, or nothing can pass, it's dotted. */
-function connectionSvg({ view, faults }: ClusterModel, name: string, from: Point, to: Point): string {
-  const known = chatDetailsOf(view)?.people.find((person) => person.name === name);
-  const isBroken = (known && known.state !== 'joined') || personSign(name, faults).isCut;
+function connectionSvg(model: ClusterModel, name: string, from: Point, to: Point): string {
+  const known = peopleIn(model).find((person) => person.name === name);
+  const isBroken = (known && known.state !== 'connected') || personSign(name, model.faults).isCut;
   return `<path class="wire${isBroken ? ' broken' : ''}" d="M${from.map(round).join(' ')}L${to.map(round).join(' ')}"/>`;
 }
 

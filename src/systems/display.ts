@@ -1,0 +1,98 @@
+/** The data in which a system says what to show. The terminal and the browser lay it out, and know no system. */
+
+/** What can be seen of a system, as a table, which the terminal and the browser lay out. */
+export interface SystemTable {
+  title: string;
+  /** A line about the whole system, or why there are no rows. */
+  about?: string;
+  /** The columns' headings. The first column names the rows. */
+  heads: string[];
+  rows: Cell[][];
+  /** A ring to draw, if that's possible. */
+  ring?: RingPoint[];
+}
+
+/** Text, or several items in a row. Undefined if it's unknown. */
+export type Cell = string | number | undefined | Item[];
+
+export interface Item {
+  text: string | number;
+  /** Whether it's final, like a committed entry. Such items are drawn filled. */
+  solid?: boolean;
+  /** More about it, for a tooltip. */
+  title?: string;
+}
+
+/** A point on a ring of hashes. It owns the range between the previous point and itself. */
+export interface RingPoint {
+  /** An unsigned 32-bit integer. */
+  hash: number;
+  node: string;
+}
+
+/** A ring of hashes with the keys on it. Without points, there's nothing to draw. */
+export interface KeyRing {
+  /** The nodes in the order of their colors. */
+  names: string[];
+  /** Clockwise, one for each node. */
+  points: RingPoint[];
+  keys: string[];
+}
+
+/** The ends of several logs. They begin at the same index, so that readers can compare them. */
+export interface Logs {
+  /** By the name of a node or a person. Empty if there's nothing to compare yet. */
+  byOwner: Map<string, Log>;
+  /** What the marks mean. */
+  legend: Partial<Record<EntryMark, string>>;
+}
+
+export interface Log {
+  /** For readers who can't see it: `Log of node1`. */
+  label: string;
+  /** The index of the first entry that's shown, if readers need to know it. */
+  start?: number;
+  entries: LogEntry[];
+  /** What's shown if there are no entries. */
+  empty?: string;
+  /** The entries for a terminal, where there's only text. */
+  words: string[];
+}
+
+export interface LogEntry {
+  text: string;
+  /** A few words below the text. */
+  about: string;
+  /** More about it, for a tooltip. */
+  title?: string;
+  /** An entry without any looks `open`. */
+  marks: EntryMark[];
+}
+
+/** How an entry looks (`.cluster-log` in the style sheets). `last` is the last one that's committed. */
+export type EntryMark = 'committed' | 'last' | 'open' | 'unknown' | 'differs';
+
+/** Someone in a figure who is connected to a node. */
+export interface Person {
+  name: string;
+  state: 'connecting' | 'connected' | 'disconnected';
+  /** The other people who are there, as far as this one knows. */
+  sees: string[];
+}
+
+/** Something that will happen to a node unless a message comes first. */
+export interface TimerView {
+  node: string;
+  /** When it will fire, epoch ms. */
+  at: number;
+  /** The longest that such a timer can take, ms. */
+  maxMs: number;
+}
+
+/** A sentence of a figure's story. */
+export interface Note {
+  /** Epoch ms. */
+  at: number;
+  node: string;
+  text: string;
+}

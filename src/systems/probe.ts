@@ -1,0 +1,63 @@
+/** What's known about a node without asking it more than `GET /health`. */
+export interface NodeState {
+  name: string;
+  status: 'running' | 'paused' | 'exited' | 'absent';
+  /** Whether the node just responded to GET /health; false unless it's running. */
+  responds: boolean;
+  /** From /health; absent if it doesn't say. */
+  role?: string;
+  term?: number;
+}
+
+/** Asks nodes about themselves. */
+export interface Asker {
+  /**
+   * @param path with its query
+   * @param kind a name for all requests of this kind; by default, the path
+   * @returns the response's body, or undefined if no response with status 200 arrives in time
+   */
+  ask<T>(node: string, path: string, kind?: string): Promise<T | undefined>;
+}
+
+/** What a probe starts from: the current state of the nodes. */
+export interface Look {
+  nodes: readonly NodeState[];
+  /** What /health said, by node. */
+  health: ReadonlyMap<string, Record<string, unknown>>;
+  asker: Asker;
+}
+
+/** Finds out what matters in a system by asking its nodes. A node that doesn't respond is not an error. */
+export interface Probe<View> {
+  /**
+   * Whether its requests reach only code that the course provides. Other probes might run into an unwritten
+   * exercise, so they wait while `dsc verify` is running. Otherwise, it would take the error for its own.
+   */
+  readonly askGivenCodeOnly: boolean;
+  look(look: Look): Promise<View>;
+}
+
+/** The nodes that respond, in order. */
+export function responding({ nodes }: Look): string[] {
+  return nodes.filter(({ responds }) => responds).map(({ name }) => name);
+}
+
+/** A field of a response if it's a number; otherwise nothing. */
+export function number<Name extends string>(
+  name: Name,
+  value: unknown,
+): Record<Name, number> | Record<never, never> {
+  return typeof value === 'number' ? ({ [name]: value } as Record<Name, number>) : {};
+}
+
+/** Of the running nodes that say that they lead, the one with the latest term. */
+export function latestLeader(nodes: readonly NodeState[]): NodeState | undefined {
+  return nodes
+    .filter(({ role, status }) => role === 'leader' && status === 'running')
+    .toSorted((one, other) => (other.term ?? 0) - (one.term ?? 0))[0];
+}
+
+/** `leader`, `term 2`. A node begins as a follower, and doesn't mention that. */
+export function roleWords({ role = 'follower', term }: NodeState): string[] {
+  return term === undefined ? ['starting'] : [role, `term ${term}`];
+}
