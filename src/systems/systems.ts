@@ -1,12 +1,6 @@
 import type { SystemName } from '../course/lessons/lesson.ts';
-import { chat } from './chat/chat.ts';
-import { consensus } from './consensus/consensus.ts';
-import { messaging } from './messaging/messaging.ts';
-import { store } from './store/store.ts';
+import { SYSTEMS } from './all.ts';
 import type { System } from './system.ts';
-import { workqueue } from './workqueue/workqueue.ts';
-
-const SYSTEMS = { messaging, workqueue, store, chat, consensus } satisfies Record<SystemName, System<any>>;
 
 /** What matters in a system, according to its nodes. Plain JSON. */
 export type SystemView = Parameters<(typeof SYSTEMS)[SystemName]['table']>[0];

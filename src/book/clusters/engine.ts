@@ -1,6 +1,7 @@
 import { cp } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { Script } from 'node:vm';
+import type { BuildOptions, Plugin } from 'esbuild';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
@@ -66,23 +67,38 @@ export async function runOf({ plan, actions }: Pick<Story, 'plan' | 'actions'>):
   return new module.ClusterRun(evaluate(await program), plan, actions);
 }
 
+/** A page loads only the systems that it shows. Each comes with its session's script, which adds it to this object. */
+const LOADED_SYSTEMS = '(globalThis.dscSystems??={})';
+
+const withoutSystems: Plugin = {
+  name: 'without-systems',
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /[\\/]systems[\\/]all\.ts$/ }, () => ({
+      contents: `export const SYSTEMS = ${LOADED_SYSTEMS};`,
+    })),
+};
+
 /** What pages with clusters load, by file name. @param sessions whose nodes they run */
 export async function clusterScripts(sessions: readonly number[]): Promise<Map<string, string>> {
   const { build } = await import('esbuild');
-  const bundle = async (file: string, globalName = 'dscClusters') => {
-    const entryPoints = [packagePath('src/web/player', file)];
-    const { outputFiles } = await build({ ...FOR_PAGES, entryPoints, globalName });
+  const bundle = async (options: BuildOptions) => {
+    const { outputFiles } = await build({ ...FOR_PAGES, ...options, write: false });
     return outputFiles[0]!.text;
   };
+  const player = (file: string) => ({ entryPoints: [packagePath('src/web/player', file)] });
+  const plugins = [...FOR_PAGES.plugins, withoutSystems];
   const files = new Map([
-    ['figure.js', await bundle('main.ts')],
-    ['figure.css', await bundle('figure.css')],
+    ['figure.js', await bundle({ ...player('main.ts'), globalName: 'dscClusters', plugins })],
+    ['figure.css', await bundle(player('figure.css'))],
     // Only needed for the reader's own code, so the published book never loads it.
-    ['worker.js', await bundle('worker.ts', 'dscWorker')],
+    ['worker.js', await bundle({ ...player('worker.ts'), globalName: 'dscWorker' })],
   ]);
   for (const session of sessions) {
+    const { system } = await loadLesson(session);
+    const contents = `import { ${system} } from './${system}.ts'; ${LOADED_SYSTEMS}.${system} = ${system};`;
+    const addSystem = await bundle({ stdin: { contents, resolveDir: packagePath('src/systems', system) } });
     const program = await solutionForPages(session);
-    files.set(`session-${session}.js`, `(globalThis.dscPrograms??={})[${session}]=${program};`);
+    files.set(`session-${session}.js`, `${addSystem}(globalThis.dscPrograms??={})[${session}]=${program};`);
   }
   return files;
 }
