@@ -1,33 +1,44 @@
 /**
- * Takes the screenshots of the live panel for the README and the introduction, with clusters that are really
- * running:
- *   npm run pictures
- * Needs Chromium. Run it when the panel has changed, and look at the result.
+ * Takes the pictures for the README and the introduction, with clusters that are really running:
+ *   npm run pictures [-- panel|readme]
+ * `panel` takes the screenshots of the live panel, and needs Chromium. `readme` records the README's terminal and
+ * updates its report, and needs tmux and termtosvg (`pip install -e 'python[pictures]'`).
+ * Run it when the panel or dsc's output has changed, and look at the result.
  */
 import { mkdir, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { launchChromium } from '../test/support/chromium.ts';
+import { addBug, readFailure, SESSION } from './readme/failure.ts';
+import { recordReadme } from './readme/record.ts';
 
 const THEMES = { dark: 'navy', light: 'light' };
 /** How much of the panel the pictures show, px. */
 const HEIGHT = 860;
 const IN_BOOK = packagePath('book', 'src', 'pictures');
 
+const [only] = process.argv.slice(2);
+if (only && only !== 'panel' && only !== 'readme') throw new Error(`"${only}" must be panel or readme`);
+
 const home = await realpath(await mkdtemp(join(tmpdir(), 'dsc-pictures-')));
 const workspace = join(home, 'dsc-course');
 const ports = Object.fromEntries(['NODE1', 'NODE2', 'NODE3'].map((node) => [`${node}_PORT`, '0']));
-const browser = await launchChromium();
-await mkdir(IN_BOOK, { recursive: true });
+const START_OPTIONS = ['--lang', 'ts', '--runtime', 'process', '--yes', '--dir', workspace];
+let browser: Browser | undefined;
 try {
-  await timelines(await startSession(1));
-  await panels(await startSession(10));
+  if (only !== 'panel') await readme();
+  if (only !== 'readme') {
+    browser = await launchChromium();
+    await mkdir(IN_BOOK, { recursive: true });
+    await timelines(await startSession(1));
+    await panels(await startSession(10));
+  }
 } finally {
-  await browser.close();
+  await browser?.close();
   await dsc('stop');
   await rm(home, { recursive: true, force: true });
 }
@@ -64,6 +75,19 @@ async function panels(book: string): Promise<void> {
   }
 }
 
+/** Records a cluster whose nodes have the README's bug. */
+async function readme(): Promise<void> {
+  const failure = await readFailure();
+  const start = ['start', `session-${SESSION}`, ...START_OPTIONS, '--no-book'];
+  await dsc(...start);
+  await writeSolution(workspace, SESSION);
+  await addBug(workspace, failure);
+  await dsc(...start);
+  await recordReadme(failure, workspace, home);
+  await dsc('stop');
+  await rm(workspace, { recursive: true });
+}
+
 /** Saves a screenshot of the upper part of the panel. */
 async function screenshot(page: Page, name: string): Promise<void> {
   const { x, width } = (await page.locator('#live-panel').boundingBox())!;
@@ -72,15 +96,15 @@ async function screenshot(page: Page, name: string): Promise<void> {
 
 /** @returns the address of the book */
 async function startSession(number: number): Promise<string> {
-  const start = ['start', `session-${number}`, '--lang', 'ts', '--runtime', 'process', '--yes'];
-  await dsc(...start, '--dir', workspace, '--no-book');
+  const start = ['start', `session-${number}`, ...START_OPTIONS];
+  await dsc(...start, '--no-book');
   await writeSolution(workspace, number);
-  const said = await dsc(...start, '--dir', workspace);
+  const said = await dsc(...start);
   return /Read: +(http:\/\/[^/]+\/[^/]+)/.exec(said)![1]!;
 }
 
 async function open(url: string, theme: string): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 1400, height: HEIGHT } });
+  const page = await browser!.newPage({ viewport: { width: 1400, height: HEIGHT } });
   await page.addInitScript((name) => localStorage.setItem('mdbook-theme', name), theme);
   await page.goto(url);
   await page.locator('#live-panel').waitFor();

@@ -58,7 +58,7 @@ test.each(Object.keys(SHELLS) as (keyof typeof SHELLS)[])(
   async (shell) => {
     const readme = await commandsIn(['README.md']);
     const commands = [...readme, ...(await commandsIn(learnersPages())).filter(isPortable)];
-    expect(readme.length).toBeGreaterThan(10);
+    expect(readme).toContain('npm run setup');
     expect(commands.length).toBeGreaterThan(250);
     const meant = commands.map((command) =>
       command.match(/(?:"[^"]*"|\S)+/g)!.map((word) => word.replaceAll('"', '')),

@@ -1,0 +1,52 @@
+import { delimiter, dirname } from 'node:path';
+import { packagePath } from '../../src/machine/package-root.ts';
+import { type Failure, TERMINAL, writeReport } from './failure.ts';
+import { RecordedTerminal } from './recorded-terminal.ts';
+
+/** A node's line in `dsc watch`. The first group is its number. */
+const LEADER = /^.(\d) . node\d +running +leader/m;
+
+/**
+ * Records the README's terminal, and updates its report.
+ * @param workspace its nodes are running, with the failure's bug
+ * @param folder for temporary files
+ */
+export async function recordReadme({ command }: Failure, workspace: string, folder: string): Promise<void> {
+  const terminal = new RecordedTerminal(folder);
+  const { HOME, XDG_CACHE_HOME } = process.env;
+  const PATH = [dirname(process.execPath), process.env.PATH].join(delimiter);
+  try {
+    await terminal.open(workspace, { HOME, XDG_CACHE_HOME, PATH, npm_config_update_notifier: 'false' });
+    await terminal.type('# Three nodes run your Raft. What if you kill their leader?');
+    terminal.startOver();
+    await terminal.type('npx dsc watch');
+    const [, leader] = await terminal.waitFor(LEADER);
+    await terminal.watch(1_500);
+    for (let node = 1; node < Number(leader); node++) await terminal.press('Down');
+    await terminal.watch(1_000);
+    await terminal.press('k');
+    await terminal.waitFor(/dead/);
+    await terminal.waitFor(LEADER);
+    await terminal.watch(3_000);
+    await terminal.press('q');
+    await terminal.waitForPrompt();
+
+    await terminal.type('# They elect a new one. So is your code correct?');
+    await terminal.type(command);
+    await terminal.waitForPrompt();
+    const text = await terminal.text();
+    const report = reportIn(text);
+    await terminal.watch(500);
+    await terminal.scrollUp(text.slice(text.indexOf(report)).split('\n').length - TERMINAL.rows);
+    await terminal.save(packagePath('docs', 'terminal.svg'));
+    await writeReport(report);
+  } finally {
+    await terminal.close();
+  }
+}
+
+/** The report in what `dsc verify` printed: from the broken promise to the blank line above the summary. */
+function reportIn(output: string): string {
+  const text = output.trimEnd();
+  return text.slice(text.lastIndexOf('\n✖') + 1, text.lastIndexOf('\n\n'));
+}
