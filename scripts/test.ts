@@ -20,10 +20,8 @@ interface Need {
   /** The test files that need it. */
   files: RegExp;
   /** @returns what's missing, if anything */
-  missing(): Promise<string | undefined>;
+  missing(): Promise<string | undefined> | string | undefined;
 }
-
-const PLATFORM_PROGRAMS = ['ld', 'micromamba', 'podman', 'pwsh', 'wine', 'zsh'];
 
 const NEEDS: readonly Need[] = [
   {
@@ -35,15 +33,18 @@ const NEEDS: readonly Need[] = [
   },
   {
     files: /^test\/slow\/(.*\bbrowser\b|platforms\/other-laptops)/,
-    missing: async () => (findChromium() ? undefined : 'Chromium (on PATH, or in DSC_CHROMIUM)'),
+    missing: () => (findChromium() ? undefined : 'Chromium (on PATH, or in DSC_CHROMIUM)'),
   },
   {
-    files: /^test\/slow\/platforms\//,
-    async missing() {
-      const root = process.getuid?.() === 0 ? [] : ['root'];
-      return [...root, ...PLATFORM_PROGRAMS.filter((name) => !findProgram(name))].join(', ') || undefined;
-    },
+    files: /\/platforms\/(podman|second-user)\./,
+    missing: () => (process.getuid?.() === 0 ? undefined : 'root'),
   },
+  programs(/\/platforms\/podman\./, 'podman'),
+  programs(/\/platforms\/shells\./, 'pwsh', 'zsh'),
+  programs(/\/platforms\/other-laptops\./, 'micromamba'),
+  programs(/\/platforms\/windows\./, 'wine', 'ld', 'micromamba'),
+  programs(/\/docker\/(compose-up|docker-project|docker-runtime)\./, 'docker', 'docker-compose'),
+  programs(/\/process\/watch\./, 'tmux'),
 ];
 
 const { values: args, positionals: folders } = parseArgs({
@@ -65,6 +66,10 @@ const note = skipped === 0 ? '' : isStrict ? ` (${skipped} of them by not runnin
 console.log(`${results.numPassedTests} passed, ${failed} failed${note}`);
 process.exitCode = failed > 0 ? 1 : 0;
 
+function programs(files: RegExp, ...names: string[]): Need {
+  return { files, missing: () => names.filter((name) => !findProgram(name)).join(' and ') || undefined };
+}
+
 /** @returns paths in the project, with forward slashes */
 function filesIn(folders: readonly string[], every: number): string[] {
   const found = globSync(folders.map((folder) => `${folder}/**/*.test.ts`));
@@ -77,7 +82,7 @@ function filesIn(folders: readonly string[], every: number): string[] {
 async function impossibleHere(files: readonly string[]): Promise<Map<string, string>> {
   const impossible = new Map<string, string>();
   for (const need of NEEDS) {
-    const needy = files.filter((file) => need.files.test(file));
+    const needy = files.filter((file) => need.files.test(file) && !impossible.has(file));
     const missing = needy.length > 0 && (await need.missing());
     if (missing) for (const file of needy) impossible.set(file, missing);
   }
