@@ -91,7 +91,13 @@ export function responseWords(message: WireMessage): string {
   const { outcome, status, sentAt, returnedAt, response } = message;
   if (outcome === 'response-lost') return `response ${status ?? ''} lost`;
   if (returnedAt === null) return `${status} too late: no one is waiting for it anymore`;
-  if (status !== null) return labelOf(String(status), readBody(response ?? ''), status === 200);
+  if (status !== null) {
+    const body = readBody(response ?? '');
+    // The arrow already says that it's the response to that request, and room is scarce.
+    if (status === 200 && typeOf(body) === `${typeOf(readBody(message.body))}Response`)
+      return briefFields(body, 'type');
+    return labelOf(String(status), body, status === 200);
+  }
   if (outcome === 'unreachable') return 'the connection was refused: nothing is listening there';
   if (outcome === 'abandoned') return `no response within ${Math.round(returnedAt - sentAt)} ms`;
   return 'the connection broke before the whole response arrived';

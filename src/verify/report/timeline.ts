@@ -89,8 +89,8 @@ function withoutOldLooks(events: readonly NodeEvent[], subject: Subject): NodeEv
 }
 
 /**
- * Essential are the faults that matter, the events about the subject, and the check's last call. The newest of
- * the others fill the remaining room. Messages that go on all the time are the last to get any.
+ * Essential are the faults that matter, the events about the subject, the check's last call, and the last change of
+ * state at one of the subject's nodes. The newest of the others fill the remaining room. Messages that go on all the time are the last to get any.
  */
 function chooseEvents(events: readonly NodeEvent[], subject: Subject, isRandom: boolean) {
   const lastLooks = new Map(events.filter(isLook).map((look) => [look.path, look]));
@@ -103,7 +103,15 @@ function chooseEvents(events: readonly NodeEvent[], subject: Subject, isRandom: 
     ...events.filter((event) => isSameMessage(event, subject.message)),
   ];
   const lastCall = events.filter(isCall).slice(-1);
-  const essential = new Set([...chooseFaults(events, subject, isRandom), ...relevant, ...lastCall]);
+  const lastState = events
+    .filter((event) => event.type === 'log' && event.trace === 'state' && subject.nodes?.includes(event.node))
+    .slice(-1);
+  const essential = new Set([
+    ...chooseFaults(events, subject, isRandom),
+    ...relevant,
+    ...lastCall,
+    ...lastState,
+  ]);
   const relevantAt = relevant.flatMap(rowsOf).map(({ at }) => at);
   const endsAt = isRandom && relevant.length > 0 ? Math.max(...relevantAt) : Infinity;
   const fillers = new Set<NodeEvent>();

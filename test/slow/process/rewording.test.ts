@@ -32,5 +32,7 @@ test('rewording every failure changes no timeline', async () => {
 
   // node1 counts a refusal as a vote, and then sends AppendEntries for a long time.
   const { rows } = original[7]!.timeline;
-  expect(rows.find(({ decisive }) => decisive)!.label).toMatch(/^RequestVoteResponse .*voteGranted=false/);
+  expect(rows.find(({ decisive }) => decisive)!.label).toBe('term=2 voteGranted=false');
+  const essential = rows.filter(({ isFiller }) => !isFiller).map(({ label }) => label);
+  expect(essential).toContain('state role=leader term=2 leader=node1');
 });
