@@ -6,6 +6,7 @@ import { packagePath } from '../../src/machine/package-root.ts';
 import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
 import { FOR_PAGES } from '../../src/simulator/browser/bundle.ts';
 import type { Command } from '../../src/simulator/browser/cluster.ts';
+import { EPOCH } from '../../src/simulator/world/clock.ts';
 import type { CompiledProgram } from '../../src/simulator/world/program-process.ts';
 import { seededRandom } from '../../src/stack/wire/random.ts';
 import type { Story } from '../../src/web/player/story.ts';
@@ -110,4 +111,11 @@ test("the small modules for pages give the same events as Node's own", async () 
     const run = await runTo({ plan: { ...plan, seed }, actions }, 4_500);
     expect({ seed, events: everythingIn(run) }).toEqual({ seed, events: everythingIn(other) });
   }
+});
+
+test("a page's faults are on the virtual clock, too", async () => {
+  const story = await readStory('old-leader');
+  const { at } = story.actions.find((action) => action.do === 'isolate')!;
+  const run = await runTo(story, at + 100);
+  expect(run.model.faults.map((fault) => fault.at)).toEqual([EPOCH + at]);
 });
