@@ -37,18 +37,18 @@ export interface ConnectOptions {
 /** A user's connection. It sends heartbeats, and checks that messages arrive in the promised order. */
 export class ChatClient {
   readonly user: string;
-  readonly line: ClientSocket;
+  readonly socket: ClientSocket;
   readonly #trial: Trial;
   readonly #views: Views;
   readonly #mayBeMissed: boolean;
   #beat: NodeJS.Timeout | undefined;
 
-  private constructor(trial: Trial, user: string, line: ClientSocket, mayBeMissed: boolean) {
+  private constructor(trial: Trial, user: string, socket: ClientSocket, mayBeMissed: boolean) {
     this.#trial = trial;
     this.#mayBeMissed = mayBeMissed;
     this.user = user;
-    this.line = line;
-    this.#views = new Views(line.frames);
+    this.socket = socket;
+    this.#views = new Views(socket.frames);
   }
 
   static async connect(
@@ -82,27 +82,27 @@ export class ChatClient {
     options: ConnectOptions = {},
   ): Promise<ChatClient | undefined> {
     const { name = user } = options;
-    const line = await trial.tryConnect(node, pathFor(user), name);
-    return line && ChatClient.#begin(trial, user, options, line);
+    const socket = await trial.tryConnect(node, pathFor(user), name);
+    return socket && ChatClient.#begin(trial, user, options, socket);
   }
 
-  static #begin(trial: Trial, user: string, options: ConnectOptions, line: ClientSocket): ChatClient {
+  static #begin(trial: Trial, user: string, options: ConnectOptions, socket: ClientSocket): ChatClient {
     const { silent = false, mayBeMissed = false } = options;
-    const client = new ChatClient(trial, user, line, mayBeMissed);
+    const client = new ChatClient(trial, user, socket, mayBeMissed);
     if (!silent) client.#startBeating();
     return client;
   }
 
   /** `bob at chat2`. */
   get who(): string {
-    return `${this.line.name} at ${this.line.node}`;
+    return `${this.socket.name} at ${this.socket.node}`;
   }
 
   /** Joins and waits for `joined`. */
   async join(roomId: string, after?: number): Promise<Joined> {
-    const from = this.line.frames.length;
+    const from = this.socket.frames.length;
     this.#views.asked(roomId, after);
-    const send = () => this.line.send({ type: 'join', roomId, ...(after !== undefined && { after }) });
+    const send = () => this.socket.send({ type: 'join', roomId, ...(after !== undefined && { after }) });
     send();
     const isIt = (body: any) => body?.type === 'joined' && body.roomId === roomId;
     const joined = await this.reply(`joined ${roomId}`, isIt, from, send);
@@ -121,37 +121,37 @@ export class ChatClient {
 
   /** Joins a room. @returns false if the server or the room can't be reached right now */
   async tryJoin(roomId: string, after: number): Promise<boolean> {
-    const from = this.line.frames.length;
+    const from = this.socket.frames.length;
     this.#views.asked(roomId, after);
-    this.line.send({ type: 'join', roomId, after });
+    this.socket.send({ type: 'join', roomId, after });
     const until = performance.now() + this.#trial.patience(JOIN_WITHIN_MS);
-    while (!this.line.ended && performance.now() < until) {
-      const frames = this.line.frames.slice(from);
+    while (!this.socket.ended && performance.now() < until) {
+      const frames = this.socket.frames.slice(from);
       if (frames.some(({ body }) => body?.type === 'joined' && body.roomId === roomId)) return true;
       if (frames.some(({ body }) => body?.type === 'error')) break;
       await this.#trial.elapse(5);
     }
-    this.line.cut();
+    this.socket.cut();
     return false;
   }
 
   /** Leaves and waits for `left`. */
   async leave(roomId: string): Promise<void> {
-    const from = this.line.frames.length;
-    this.line.send({ type: 'leave', roomId });
+    const from = this.socket.frames.length;
+    this.socket.send({ type: 'leave', roomId });
     const isIt = (body: any) => body?.type === 'left' && body.roomId === roomId;
     await this.reply(`left ${roomId}`, isIt, from);
   }
 
   /** Sends a message without waiting. Returns its clientMessageId. */
   post(roomId: string, content: string, clientMessageId = this.#trial.unique('m')): string {
-    this.line.send({ type: 'message', roomId, content, clientMessageId });
+    this.socket.send({ type: 'message', roomId, content, clientMessageId });
     return clientMessageId;
   }
 
   /** Sends a message and waits until it is acknowledged. */
   async say(roomId: string, content: string, clientMessageId?: string): Promise<ChatMessage> {
-    const from = this.line.frames.length;
+    const from = this.socket.frames.length;
     const id = this.post(roomId, content, clientMessageId);
     const isIt = (body: any) => body?.type === 'ack' && body.clientMessageId === id;
     const again = () => this.post(roomId, content, id);
@@ -175,7 +175,7 @@ export class ChatClient {
   async reply(
     what: string,
     isIt: (body: any) => boolean,
-    from = this.line.frames.length,
+    from = this.socket.frames.length,
     again?: () => void,
     isOwn: (error: any) => boolean = () => true,
   ): Promise<any> {
@@ -184,14 +184,14 @@ export class ChatClient {
 
   /** Expects a bad frame to get an `error` with this code, and the connection to stay open. */
   async expectError(code: string | readonly string[], what: string, act: () => void): Promise<any> {
-    const from = this.line.frames.length;
+    const from = this.socket.frames.length;
     act();
     const expected = `${what} gets an error frame with the code ${[code].flat().join(' or ')}`;
     const error = await this.#trial.eventually(
       expected,
       () => {
         this.expectOpen(expected);
-        return this.line.frames.slice(from).find(({ body }) => body?.type === 'error')?.body;
+        return this.socket.frames.slice(from).find(({ body }) => body?.type === 'error')?.body;
       },
       { withinMs: WITHIN_MS, seen: () => this.#seenSince(from) },
     );
@@ -203,7 +203,7 @@ export class ChatClient {
   }
 
   expectOpen(expected: string): void {
-    const { ended } = this.line;
+    const { ended } = this.socket;
     if (!ended) return;
     const { code, reason } = ended;
     if (this.#mayBeMissed && code === HEARTBEAT_TIMEOUT) {
@@ -215,7 +215,7 @@ export class ChatClient {
 
   /** Waits until the server closes the connection, with this code. */
   async expectClosed(code: number, expected: string): Promise<void> {
-    await expectClosed(this.#trial, this.line, code, expected);
+    await expectClosed(this.#trial, this.socket, code, expected);
   }
 
   /** Expects this client to have gotten no messages and no presence from a room that it hasn't joined. */
@@ -229,8 +229,8 @@ export class ChatClient {
 
   /** Waits for a pong. By then, the server has handled everything that was sent before. */
   ping(): Promise<Frame> {
-    const from = this.line.frames.length;
-    this.line.send({ type: 'ping' });
+    const from = this.socket.frames.length;
+    this.socket.send({ type: 'ping' });
     return this.#replyFrame('a pong for its ping', (body) => body?.type === 'pong', from);
   }
 
@@ -253,7 +253,7 @@ export class ChatClient {
     this.#trial.broken({
       expected: `${this.who} gets the messages of ${roomId} in order from ${before + 1} on, each once: the next is ${before + 1 + wrong}`,
       seen: wrong > 0 ? `${numbers[wrong]} came after ${numbers[wrong - 1]}` : `${numbers[wrong]} came first`,
-      about: { nodes: [this.line.name], fields: { roomId, sequenceNumber: numbers[wrong] } },
+      about: { nodes: [this.socket.name], fields: { roomId, sequenceNumber: numbers[wrong] } },
       evidence: [`${this.who} got ${runs(numbers)}`],
       conclusive: true,
     });
@@ -277,7 +277,7 @@ export class ChatClient {
       {
         withinMs,
         seen: () => `it got ${runs(this.view(roomId).messages.map(({ sequenceNumber }) => sequenceNumber))}`,
-        about: { nodes: [this.line.name], values: [roomId] },
+        about: { nodes: [this.socket.name], values: [roomId] },
       },
     );
   }
@@ -295,7 +295,7 @@ export class ChatClient {
       {
         withinMs: WITHIN_MS,
         seen: () => `it was told: ${this.view(roomId).statusesOf(userId).join(', ') || 'nothing'}`,
-        about: { nodes: [this.line.name, userId], values: [roomId] },
+        about: { nodes: [this.socket.name, userId], values: [roomId] },
       },
     );
   }
@@ -313,8 +313,8 @@ export class ChatClient {
     return this.#trial.eventually(
       expected,
       () => {
-        for (; read < this.line.frames.length; read++) {
-          const frame = this.line.frames[read]!;
+        for (; read < this.socket.frames.length; read++) {
+          const frame = this.socket.frames[read]!;
           if (isIt(frame.body)) return frame;
           if (frame.body?.type !== 'error' || !isOwn(frame.body)) continue;
           if (again === undefined || frame.body.code !== 'room_unavailable')
@@ -327,14 +327,14 @@ export class ChatClient {
         again?.();
         return undefined;
       },
-      { withinMs: WITHIN_MS, seen: () => this.#seenSince(from), about: { nodes: [this.line.name] } },
+      { withinMs: WITHIN_MS, seen: () => this.#seenSince(from), about: { nodes: [this.socket.name] } },
     );
   }
 
   #startBeating(): void {
     this.#beat = setInterval(() => {
-      if (this.line.ended) clearInterval(this.#beat);
-      else this.line.send({ type: 'ping' });
+      if (this.socket.ended) clearInterval(this.#beat);
+      else this.socket.send({ type: 'ping' });
     }, BEAT_MS);
     this.#beat.unref();
   }
@@ -345,7 +345,7 @@ export class ChatClient {
   }
 
   #seenSince(from: number): string {
-    const others = this.line.frames.slice(from).filter(({ body }) => body?.type !== 'pong');
+    const others = this.socket.frames.slice(from).filter(({ body }) => body?.type !== 'pong');
     const last = others.at(-1);
     return last
       ? `${others.length} other frames, the last one: ${describeFrame(last.body)}`
@@ -356,11 +356,11 @@ export class ChatClient {
 /** Waits until the server closes a connection, with this code. `expected` is the promise. */
 export async function expectClosed(
   trial: Trial,
-  line: ClientSocket,
+  socket: ClientSocket,
   code: number,
   expected: string,
 ): Promise<void> {
-  const ended = await trial.eventually(expected, () => line.ended, { withinMs: WITHIN_MS });
+  const ended = await trial.eventually(expected, () => socket.ended, { withinMs: WITHIN_MS });
   trial.expect(ended.code === code, { expected, seen: `it was closed with ${ended.code}` });
 }
 

@@ -19,7 +19,7 @@ export async function roomOf(trial: Trial, server: Server): Promise<{ room: stri
     const published = await trial.wire.messages({ from: 'chat1', to: 'chat2', path: '/_publish' });
     const sequencer = published.some(({ body }) => body.includes(`"${room}"`)) ? 'chat2' : 'chat1';
     if (sequencer !== server) continue;
-    scout.line.close();
+    scout.socket.close();
     return { room, last };
   }
   return trial.inconclusive(

@@ -87,11 +87,11 @@ export class Talker {
   async #sayOnce(content: string, id: string): Promise<ChatMessage | undefined> {
     const client = await this.#connected();
     if (client === undefined) return undefined;
-    const from = client.line.frames.length;
+    const from = client.socket.frames.length;
     client.post(this.room, content, id);
     const until = performance.now() + this.#trial.patience(RESPONSE_WITHIN_MS);
-    while (!client.line.ended && performance.now() < until) {
-      const frames = client.line.frames.slice(from);
+    while (!client.socket.ended && performance.now() < until) {
+      const frames = client.socket.frames.slice(from);
       const ack = frames.find(({ body }) => body?.type === 'ack' && body.clientMessageId === id);
       if (ack) return ack.body.message;
       const error = frames.find(({ body }) => body?.type === 'error');
@@ -111,7 +111,7 @@ export class Talker {
   /** Returns a connection that is in the room, or undefined if it can't get one right now. */
   async #connected(): Promise<ChatClient | undefined> {
     this.#take();
-    if (this.#client && !this.#client.line.ended) return this.#client;
+    if (this.#client && !this.#client.socket.ended) return this.#client;
     this.#client = undefined;
     for (const server of this.#servers) {
       const name = this.#lives === 0 ? this.user : `${this.user}/${this.#lives + 1}`;
@@ -133,7 +133,7 @@ export class Talker {
       this.#trial.expect(message.sequenceNumber === this.last + 1, {
         expected: `${this.#client!.who} gets number ${this.last + 1} of ${this.room} next, over whichever connection`,
         seen: `number ${message.sequenceNumber}`,
-        about: { nodes: [this.#client!.line.name], values: [message.content] },
+        about: { nodes: [this.#client!.socket.name], values: [message.content] },
         evidence: [`over all its connections, it got ${this.#shownNumbers()}`],
       });
       this.shown.push(message);

@@ -43,7 +43,7 @@ export const experiments: Experiment[] = [
     async observe(evidence) {
       const dead = evidence.nodes.find(({ state }) => state.status === 'exited')?.name;
       if (!dead) return { missing: 'all nodes are alive.', next: 'dsc chaos kill node2' };
-      const { asked, ring } = await ringOf(evidence);
+      const { node, ring } = await ringOf(evidence);
       if (!ring) return { missing: 'no other node responds.', next: 'dsc chaos heal' };
       if (ring.replicas > 1) {
         return {
@@ -52,12 +52,12 @@ export const experiments: Experiment[] = [
         };
       }
       for (const fruit of FRUITS) {
-        const owner = await evidence.read<{ owners: string[] }>(asked!, `/_owner/${fruit}`);
+        const owner = await evidence.read<{ owners: string[] }>(node!, `/_owner/${fruit}`);
         if (owner?.owners[0] !== dead) continue;
-        const response = await evidence.get(asked!, `/${fruit}`);
+        const response = await evidence.get(node!, `/${fruit}`);
         if (response?.status !== 503) break;
         return {
-          seen: [`${asked} says that ${dead} owns "${fruit}". If you ask for its value, you get a 503.`],
+          seen: [`${node} says that ${dead} owns "${fruit}". If you ask for its value, you get a 503.`],
         };
       }
       return {
@@ -139,10 +139,10 @@ export const experiments: Experiment[] = [
 ];
 
 /** The ring according to the first node that responds. */
-async function ringOf(evidence: Evidence): Promise<{ asked?: string; ring?: Ring }> {
-  const asked = evidence.nodes.find(({ health }) => health)?.name;
-  const ring = asked && (await evidence.read<Ring>(asked, '/_ring'));
-  return ring ? { asked: asked!, ring } : {};
+async function ringOf(evidence: Evidence): Promise<{ node?: string; ring?: Ring }> {
+  const node = evidence.nodes.find(({ health }) => health)?.name;
+  const ring = node && (await evidence.read<Ring>(node, '/_ring'));
+  return ring ? { node: node!, ring } : {};
 }
 
 /** How many keys each live node has. */

@@ -134,8 +134,8 @@ class House {
   async #end(): Promise<void> {
     if (this.#windows.length === 0) return;
     const [window] = this.#windows.splice(below(this.#dice, this.#windows.length), 1);
-    if (below(this.#dice, 2) === 0) window!.client.line.close();
-    else window!.client.line.cut();
+    if (below(this.#dice, 2) === 0) window!.client.socket.close();
+    else window!.client.socket.cut();
   }
 
   async #talk(): Promise<void> {

@@ -49,18 +49,18 @@ export const check: Check = {
     const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
     const mallory = await ChatClient.enter(trial, 'chat1', 'mallory', room);
     for (const [data, what, codes] of FRAMES) {
-      await mallory.expectError(codes, what, () => mallory.line.sendRaw(data, what));
+      await mallory.expectError(codes, what, () => mallory.socket.sendRaw(data, what));
     }
     for (const [fields, what] of messagesWithout(room)) {
       const frame = { type: 'message', ...fields };
-      await mallory.expectError(BAD_FRAME, what, () => mallory.line.sendRaw(JSON.stringify(frame), what));
+      await mallory.expectError(BAD_FRAME, what, () => mallory.socket.sendRaw(JSON.stringify(frame), what));
     }
     const elsewhere = trial.unique('elsewhere');
     const what = `a message to ${elsewhere}, which mallory hasn't joined,`;
     await mallory.expectError('not_joined', what, () => mallory.post(elsewhere, 'hello?'));
     await mallory.say(room, 'now in earnest');
     const [first] = await alice.upTo(room, 1);
-    const foreign = alice.line.frames.find(({ body }) => body?.type === 'error')?.body;
+    const foreign = alice.socket.frames.find(({ body }) => body?.type === 'error')?.body;
     trial.expect(foreign === undefined, {
       expected: 'alice, who sent nothing wrong, gets no error',
       seen: brief(foreign),

@@ -28,7 +28,7 @@ export const check: Check = {
     const content = trial.unique('unfinished');
     for (const victim of victims) {
       const half = { type: 'message', roomId: room, content: content.repeat(500), clientMessageId: 'half' };
-      victim.line.cutInMidFrame(half);
+      victim.socket.cutInMidFrame(half);
       // At this point, the server may not know yet that the victim is gone.
       await alice.say(room, `${victim.user}?`);
     }

@@ -24,7 +24,7 @@ export const check: Check = {
     const bob = await ChatClient.enter(trial, 'chat1', 'bob', room, { silent: true });
     await alice.sees('bob', room, 'online', 'he joined');
     // The laptop is closed: it reads nothing, sends nothing, and doesn't tell the other side.
-    bob.line.pauseReading();
+    bob.socket.pauseReading();
     const began = performance.now();
     await alice.sees('bob', room, 'offline', `the server has heard nothing from him for ${TIMEOUT_MS} ms`);
     const ms = Math.round(performance.now() - began);
@@ -35,8 +35,8 @@ export const check: Check = {
     });
     await alice.sees('bob', room, 'online', 'he has opened his laptop again');
     // When the old connection ends, the new one must stay in the room.
-    bob.line.resumeReading();
-    await trial.eventually("bob's old connection is gone", () => bob.line.ended, { withinMs: 5_000 });
+    bob.socket.resumeReading();
+    await trial.eventually("bob's old connection is gone", () => bob.socket.ended, { withinMs: 5_000 });
     await back.ping();
     await back.say(room, 'here I am');
     await alice.upTo(room, 1);

@@ -32,6 +32,6 @@ export const check: Check = {
 };
 
 async function expectSentAway(trial: Trial, path: string): Promise<void> {
-  const line = await trial.connect('chat1', path, 'nobody');
-  await expectClosed(trial, line, 1008, `a connection to ${path}, without a name, is closed with 1008`);
+  const socket = await trial.connect('chat1', path, 'nobody');
+  await expectClosed(trial, socket, 1008, `a connection to ${path}, without a name, is closed with 1008`);
 }

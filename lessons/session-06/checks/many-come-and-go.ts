@@ -32,8 +32,8 @@ export const check: Check = {
       await Promise.all(guests.flatMap((guest) => [guest.join(room), guest.join(hall)]));
       for (const [n, guest] of guests.entries()) {
         alice.post(room, `round ${round}, ${n}`);
-        if (n % 2 === 0) guest.line.cut();
-        else guest.line.close();
+        if (n % 2 === 0) guest.socket.cut();
+        else guest.socket.close();
       }
       await alice.say(hall, `round ${round}`);
     }

@@ -32,8 +32,8 @@ export const check: Check = {
       ['alice', 'bob'],
       `with bob there twice, ${path}`,
     );
-    first.line.close();
-    await trial.eventually("the connection that bob's first window closed is gone", () => first.line.ended);
+    first.socket.close();
+    await trial.eventually("the connection that bob's first window closed is gone", () => first.socket.ended);
     // By the time alice gets the next message, the server has noticed that the first connection is closed. If
     // it had told her that bob is offline, she'd know by then.
     await second.ping();
@@ -45,7 +45,7 @@ export const check: Check = {
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
     expectOnline(trial, await presenceOf(trial, 'chat1', room), ['alice', 'bob'], path);
-    second.line.cut();
+    second.socket.cut();
     const { lastSeen } = await alice.sees('bob', room, 'offline', 'his last connection is gone');
     expectRecent(trial, lastSeen);
     expectOnline(trial, await presenceOf(trial, 'chat1', room), ['alice'], path);

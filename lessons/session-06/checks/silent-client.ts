@@ -58,7 +58,7 @@ async function idleStays(trial: Trial, room: string): Promise<void> {
   for (let n = 1; ; n++) {
     const carol = await ChatClient.enter(trial, 'chat1', 'carol', room);
     await trial.elapse(1.5 * TIMEOUT_MS);
-    if (!carol.line.ended) return carol.line.close();
+    if (!carol.socket.ended) return carol.socket.close();
     if (n === TRIES)
       carol.expectOpen(`carol, who pings every ${BEAT_MS} ms, stays connected for longer than the timeout`);
   }

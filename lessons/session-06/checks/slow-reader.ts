@@ -27,7 +27,7 @@ export const check: Check = {
     const listeners = await Promise.all(LISTENERS.map((name) => ChatClient.connect(trial, 'chat1', name)));
     for (const client of [alice, slow, ...listeners]) await client.join(room);
     // This client still sends heartbeats, so it's slow rather than dead.
-    slow.line.pauseReading();
+    slow.socket.pauseReading();
     const content = 'z'.repeat(MESSAGE_BYTES);
     let sent = 0;
     let slowest = 0;
@@ -45,12 +45,12 @@ export const check: Check = {
     await trial.eventually(
       "the slow reader's connection is closed",
       () => {
-        slow.line.resumeReading();
-        return slow.line.ended;
+        slow.socket.resumeReading();
+        return slow.socket.ended;
       },
       { seen: () => 'it reads again, and the connection is still open' },
     );
-    const { code } = slow.line.ended!;
+    const { code } = slow.socket.ended!;
     trial.expect(code === 4002 || code === 1006, {
       expected: "a slow reader's connection is closed with 4002, or cut off if it doesn't read even that",
       seen: `it was closed with ${code}`,

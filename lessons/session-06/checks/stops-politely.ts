@@ -19,7 +19,7 @@ export const check: Check = {
     const room = trial.unique('den');
     const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
     const asleep = await ChatClient.enter(trial, 'chat1', 'asleep', room);
-    asleep.line.pauseReading();
+    asleep.socket.pauseReading();
     await alice.say(room, 'good night');
     await expectGoodbye(trial, 'chat1', [alice]);
   },

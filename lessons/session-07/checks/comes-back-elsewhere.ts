@@ -36,13 +36,13 @@ export const check: Check = {
       const id = trial.unique('cut');
       // Sends only half of this frame, or all of it without waiting for the ack.
       const frame = { type: 'message', roomId: room, content: `life ${life}, cut`, clientMessageId: id };
-      if (life % 3 === 0) alice.line.cutInMidFrame(frame);
+      if (life % 3 === 0) alice.socket.cutInMidFrame(frame);
       else {
-        alice.line.send(frame);
+        alice.socket.send(frame);
         if (life % 3 === 1) await alice.ping();
-        alice.line.cut();
+        alice.socket.cut();
       }
-      await trial.eventually('the cut connection is gone', () => alice.line.ended);
+      await trial.eventually('the cut connection is gone', () => alice.socket.ended);
       last = alice.lastOf(room);
       const next = await ChatClient.connect(trial, SERVERS[(life + 1) % 2]!, 'alice', {
         name: `alice/${life + 1}b`,
@@ -51,7 +51,7 @@ export const check: Check = {
       const message = await next.say(room, frame.content, id);
       await next.upTo(room, message.sequenceNumber + 1);
       last = next.lastOf(room);
-      next.line.cut();
+      next.socket.cut();
     }
     for (const other of others) other.stop();
     await talking;

@@ -60,11 +60,11 @@ export const check: Check = {
 async function expectNoEntry(trial: Trial, client: ChatClient, room: string): Promise<void> {
   const what = `the join of ${room}, which is numbered on the other side of the cut,`;
   const expected = `${what} gets an error frame with the code room_unavailable, or the messages that are known here`;
-  const from = client.line.frames.length;
-  client.line.send({ type: 'join', roomId: room });
+  const from = client.socket.frames.length;
+  client.socket.send({ type: 'join', roomId: room });
   const response = await trial.eventually(expected, () => {
     client.expectOpen(expected);
-    const frames = client.line.frames.slice(from).map(({ body }) => body);
+    const frames = client.socket.frames.slice(from).map(({ body }) => body);
     return frames.find((body) => body?.type === 'error' || (body?.type === 'joined' && body.roomId === room));
   });
   trial.expect(response.type === 'joined' || response.code === 'room_unavailable', {

@@ -30,7 +30,7 @@ export const check: Check = {
     await trial.elapse(WRITTEN_MS);
     await trap.release();
     const acknowledged = () =>
-      alice.line.frames.flatMap(({ body }) => (body?.type === 'ack' ? [body.clientMessageId] : []));
+      alice.socket.frames.flatMap(({ body }) => (body?.type === 'ack' ? [body.clientMessageId] : []));
     await trial.eventually('both messages are acknowledged', () => acknowledged().length === sent.length);
     trial.expectEqual(acknowledged(), sent, 'the order in which two messages of one client are acknowledged');
     trial.fact('a pong came while a message was waiting for the other server, and the next message waited');

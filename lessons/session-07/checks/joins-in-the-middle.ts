@@ -71,16 +71,16 @@ async function whileItIsSent(trial: Trial): Promise<void> {
   await bob.say(room, content);
   for (const server of SERVERS) {
     const late = await ChatClient.connect(trial, server, `late-${server}`);
-    late.line.pauseReading();
+    late.socket.pauseReading();
     const joining = late.join(room, 0);
     joining.catch(() => {});
     await noticed(trial, bob, late.user, room);
     for (let n = 1; n <= LIVE; n++) await bob.say(room, `while the history is being sent, ${n}`);
-    late.line.resumeReading();
+    late.socket.resumeReading();
     await joining;
     const { sequenceNumber } = await bob.say(room, 'after the history');
     await late.upTo(room, sequenceNumber);
-    late.line.close();
+    late.socket.close();
   }
 }
 
@@ -133,6 +133,6 @@ async function joinOnce(trial: Trial, room: string, n: number): Promise<number> 
   // Half of the clients already have part of the history.
   const { sequenceNumber, messages } = await client.join(room, n % 4 < 2 ? 0 : 1);
   await client.upTo(room, sequenceNumber + LIVE);
-  client.line.close();
+  client.socket.close();
   return messages.length;
 }

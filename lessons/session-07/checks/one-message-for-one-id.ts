@@ -88,7 +88,7 @@ async function expectOneEach(trial: Trial, server: string, room: string, first: 
       first + n,
       `the number of the message from the user "${user}" with the id "${id}"`,
     );
-    client.line.close();
+    client.socket.close();
   }
 }
 
@@ -100,7 +100,7 @@ async function expectNoOther(
   id: string,
   known: ChatMessage,
 ): Promise<void> {
-  const from = client.line.frames.length;
+  const from = client.socket.frames.length;
   client.post(room, 'with different content', id);
   const isResponse = (body: any) =>
     body?.type === 'error' || (body?.type === 'ack' && body.clientMessageId === id);
@@ -108,7 +108,7 @@ async function expectNoOther(
     `sending ${id} again with different content gets a response`,
     () => {
       client.expectOpen(`sending ${id} again with different content gets a response`);
-      return client.line.frames.slice(from).find(({ body }) => isResponse(body))?.body;
+      return client.socket.frames.slice(from).find(({ body }) => isResponse(body))?.body;
     },
   );
   if (response.type === 'ack')

@@ -37,7 +37,8 @@ async function talkAtOnce(trial: Trial, room: string): Promise<Operation> {
       clients[0]!.post(room, 'hello', sent[0]);
       const isOver = () =>
         clients.every(
-          ({ line }, n) => line.ended || line.frames.some(({ body }) => body?.clientMessageId === sent[n]),
+          ({ socket }, n) =>
+            socket.ended || socket.frames.some(({ body }) => body?.clientMessageId === sent[n]),
         );
       while (!isOver()) await trial.elapse(1);
     },
@@ -60,7 +61,7 @@ async function talkAtOnce(trial: Trial, room: string): Promise<Operation> {
 }
 
 /** Every message that this client was shown or that was acknowledged to it. */
-function messagesIn({ line }: ChatClient, room: string): ChatMessage[] {
-  const messages = line.frames.map(({ body }) => body?.message as ChatMessage | undefined);
+function messagesIn({ socket }: ChatClient, room: string): ChatMessage[] {
+  const messages = socket.frames.map(({ body }) => body?.message as ChatMessage | undefined);
   return messages.filter((message) => message?.roomId === room) as ChatMessage[];
 }

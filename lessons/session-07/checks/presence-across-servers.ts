@@ -42,20 +42,20 @@ async function oneUserAtTwoServers(trial: Trial, room: string, alice: ChatClient
     name: 'bob at chat1',
     mayBeMissed: true,
   });
-  bob.line.close();
-  await trial.eventually("bob's connection to chat2 is gone", () => bob.line.ended);
+  bob.socket.close();
+  await trial.eventually("bob's connection to chat2 is gone", () => bob.socket.ended);
   // Long enough for chat2 to have told chat1, and chat1 to have told alice.
   await trial.elapse(3 * Number(attentive.HEARTBEAT_MS));
   await alice.sees('bob', room, 'online', 'he still has one of his two connections');
   await expectBothShow(trial, room, ['alice', 'bob']);
-  here.line.cut();
+  here.socket.cut();
   await alice.sees('bob', room, 'offline', 'his last connection is gone');
   await expectBothShow(trial, room, ['alice']);
 }
 
 async function aClientFallsSilent(trial: Trial, room: string, alice: ChatClient): Promise<void> {
   const silent = await ChatClient.enter(trial, 'chat2', 'silent', room, { silent: true });
-  silent.line.pauseReading();
+  silent.socket.pauseReading();
   await alice.sees('silent', room, 'online', 'it joined at chat2');
   await alice.sees('silent', room, 'offline', `the server has heard nothing from it for ${TIMEOUT_MS} ms`);
 }

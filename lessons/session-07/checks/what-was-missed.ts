@@ -62,7 +62,7 @@ async function expectFrom(
   const request =
     after === undefined ? 'a client that joins without "after"' : `a client that joins with after ${after}`;
   expectSpan(trial, joined, first, `the history of ${room} that ${request} gets at ${server}`);
-  late.line.close();
+  late.socket.close();
 }
 
 function expectSpan(trial: Trial, joined: Joined, first: number, what: string): void {
@@ -88,5 +88,5 @@ async function expectFutureIsEmpty(trial: Trial, server: string, room: string): 
   const { messages } = await early.join(room, 999);
   trial.expectEqual(messages, [], `the messages for a client that joins ${room} at ${server} with after 999`);
   await early.ping();
-  early.line.close();
+  early.socket.close();
 }

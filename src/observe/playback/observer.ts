@@ -94,11 +94,11 @@ export class PageObserver {
     }
     const current = nodes.map((node) => ({ ...node, ...followerIn(health.get(node.name)) }));
     // A paused node counts, because an inspector can read its disk.
-    const asked = current.map((node) => ({
+    const reachable = current.map((node) => ({
       ...node,
       responds: node.status === 'running' || node.status === 'paused',
     }));
-    const view = await this.#inspector.look({ nodes: asked, health, asker });
+    const view = await this.#inspector.look({ nodes: reachable, health, asker });
     return [
       { type: 'nodes', at, nodes: current },
       { type: 'system', at, view },

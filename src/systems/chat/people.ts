@@ -83,12 +83,14 @@ export function roomLogs({ copies, people, kept }: ChatDetails, count: number): 
   for (const { server, last, early } of copies) {
     add(
       server,
-      latest.map((said) => entryOf(said, said.sequenceNumber <= last, early.includes(said.sequenceNumber))),
+      latest.map((message) =>
+        entryOf(message, message.sequenceNumber <= last, early.includes(message.sequenceNumber)),
+      ),
     );
   }
   for (const { name, messages, unsent } of people) {
     const seen = new Set(messages.map(({ sequenceNumber }) => sequenceNumber));
-    const entries = latest.map((said) => entryOf(said, seen.has(said.sequenceNumber)));
+    const entries = latest.map((message) => entryOf(message, seen.has(message.sequenceNumber)));
     entries.push(...unsent.map((text) => ({ text, about: 'no ack', marks: [] })));
     add(
       name,

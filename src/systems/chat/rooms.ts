@@ -50,15 +50,15 @@ export class ChatProbe implements Probe<ChatView> {
       servers.map(async (server) => ({ server, rooms: await asker.ask<Room[]>(server, '/rooms') })),
     );
     const rooms = new Map<string, Room & { server: string }>();
-    for (const { server, rooms: told } of lists) {
-      for (const room of Array.isArray(told) ? told : []) {
+    for (const { server, rooms: response } of lists) {
+      for (const room of Array.isArray(response) ? response : []) {
         const known = rooms.get(room.roomId);
         const newer = (room.sequenceNumber ?? 0) > (known?.sequenceNumber ?? -1);
         if (newer) rooms.set(room.roomId, { ...room, server });
       }
     }
     const shown = [...rooms.values()].sort((a, b) => (a.roomId < b.roomId ? -1 : 1)).slice(0, MAX_ROOMS);
-    const told = shown.map(async ({ roomId, sequenceNumber = 0, sequencer, server }) => {
+    const described = shown.map(async ({ roomId, sequenceNumber = 0, sequencer, server }) => {
       const path = `/rooms/${encodeURIComponent(roomId)}/presence`;
       const present = await asker.ask<{ userId: string; status: string }[]>(server, path, 'presence');
       return {
@@ -68,7 +68,7 @@ export class ChatProbe implements Probe<ChatView> {
         present: (Array.isArray(present) ? present : []).map(({ userId, status }) => ({ userId, status })),
       };
     });
-    return { kind: 'chat', rooms: await Promise.all(told) };
+    return { kind: 'chat', rooms: await Promise.all(described) };
   }
 }
 

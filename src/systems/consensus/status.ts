@@ -58,12 +58,12 @@ export class RaftProbe implements Probe<RaftView> {
     if (known?.state === state) return known.entries;
     const from = Math.max(1, lastIndex - MAX_ENTRIES + 1);
     const path = `/log?from=${from}&limit=${MAX_ENTRIES}`;
-    const told =
+    const response =
       lastIndex === 0
         ? []
         : await asker.ask<{ index?: number; term?: number; command?: unknown }[]>(name, path, 'log');
-    if (!Array.isArray(told)) return known?.entries ?? [];
-    const entries = told.map(({ index, term, command }, at) => ({
+    if (!Array.isArray(response)) return known?.entries ?? [];
+    const entries = response.map(({ index, term, command }, at) => ({
       index: index ?? from + at,
       term: Number(term),
       ...(command != null && { command: changeWords(command) }),
