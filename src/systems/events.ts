@@ -47,7 +47,7 @@ export interface LogEvent {
   text: string;
   /** For a trace line, its event: send, recv, timeout, state, apply, deliver. */
   trace?: string;
-  /** For a trace line, what else it says. */
+  /** For a trace line, its fields, and those of its message. */
   fields?: Record<string, unknown>;
 }
 
@@ -109,7 +109,7 @@ export function traceEvent(node: string, { ts, event, msg, more }: TraceLine): L
     ? [msg.type, msg.id && briefFields({ id: msg.id }), `${msg.from} -> ${msg.to}`, msg.summary]
     : [briefFields(more)];
   const text = [event, ...words].filter(Boolean).join(' ');
-  return { type: 'log', at: ts, node, text, trace: event, fields: { ...msg, ...more } };
+  return { type: 'log', at: ts, node, text, trace: event, fields: { event, ...msg, ...more } };
 }
 
 /** @param canOmit whether a body's `type` can replace the start of the line, which all such messages share */
