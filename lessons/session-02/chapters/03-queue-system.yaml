@@ -141,7 +141,7 @@ quiz:
         right: true
         why: The task is on disk, and the broker knows its id. It responds with 200 and doesn't add a second task.
       - text: None.
-        why: That can happen only to a broker that promises before it writes.
+        why: The task is on disk. And even if it weren't, the retry would add it.
       - text: Two.
         why: That would happen without an id, because then the broker couldn't recognize the retry.
 

@@ -85,7 +85,7 @@ quiz:
 
   - id: ch06-why-majority
     objective: majority
-    ask: If two of three nodes have an entry, no election can lose it. Why?
+    ask: A leader has put an entry from its own term on two of three nodes. Why can no election lose it?
     options:
       - text: Because the third node asks for the entry sooner or later.
         why: It may become the leader before that, unless something prevents it.
@@ -129,7 +129,9 @@ quiz:
 
   - id: ch06-which-log
     objective: newer
-    ask: Log A has entries from terms 1, 1, 1, 1. Log B has entries from terms 1, 2. Which of the two nodes can become the leader?
+    ask: >-
+      Node A has entries from terms 1, 1, 1, 1. Node B has entries from terms 1, 2. The third node is down. Which of the two can
+      become the leader?
     options:
       - text: A, because it has more.
         why: >-
@@ -139,7 +141,7 @@ quiz:
         why: Nobody asks whether the leader is missing something. The others copy its log and remove whatever differs.
       - text: B.
         right: true
-        why: The last entry of B has the later term. In term 2, there was a leader with a majority, and A missed it.
+        why: Each needs the other's vote. B's last entry has the later term, so A votes for B, but B doesn't vote for A.
     try:
       command: npx dsc chaos isolate node1
       transcript: long-wrong-log
