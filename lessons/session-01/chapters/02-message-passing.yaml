@@ -50,7 +50,7 @@ quiz:
     options:
       - text: Set x to 5, and delete task 7.
         right: true
-        why: The second time changes nothing. Such operations are called idempotent.
+        why: The second time changes nothing, unless another write came in between. Such operations are called idempotent.
       - text: Add 1, and append a line to a file.
         why: Each repetition adds something more.
       - text: Any of them, as long as each is sent with a timeout.

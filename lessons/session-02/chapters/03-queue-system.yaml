@@ -111,7 +111,7 @@ quiz:
         why: The customer gets two emails.
       - text: Set the status of order 7 to "paid".
         right: true
-        why: The second time changes nothing.
+        why: The second time changes nothing, unless the status has changed in between.
 
   - id: ch03-late-report
     objective: twice
