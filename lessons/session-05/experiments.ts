@@ -91,7 +91,7 @@ export const experiments: Experiment[] = [
         const leader = evidence.nodes.find(({ health }) => health?.role === 'leader')?.name ?? 'node1';
         return {
           missing: 'no leader has taken a write while it was alone.',
-          next: `A leader that's alone steps down within a second. For more time, run dsc start session-5 --set ELECTION_MIN_MS=15000 --set ELECTION_MAX_MS=20000. Then run dsc chaos isolate ${leader} (if it's the leader), and:`,
+          next: `A leader that's alone steps down after about a second. For more time, run dsc start session-5 --set ELECTION_MIN_MS=15000 --set ELECTION_MAX_MS=20000. Then run dsc chaos isolate ${leader} (if it's the leader), and:`,
           command: `dsc call ${leader} PUT "/track?ack=one" value:=9`,
         };
       }

@@ -117,11 +117,11 @@ quiz:
     objective: election
     ask: Can two nodes claim to be the leader at the same moment?
     options:
-      - text: Yes, in different terms. The older one can't get anything acknowledged.
+      - text: Yes, in different terms. The older one can't get a new write acknowledged.
         right: true
         why: >-
-          A majority has moved on to the later term and refuses it. The first response tells the old leader so, and it becomes a
-          follower.
+          A majority has moved on to the later term and refuses it. The old leader steps down when a response tells it so,
+          or when no majority has responded for too long.
       - text: No, that's what elections are for.
         why: Elections guarantee at most one leader *per term*. A paused leader doesn't know that there was another election.
       - text: Yes, and during that time both can acknowledge writes.
