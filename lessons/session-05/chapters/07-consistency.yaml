@@ -131,7 +131,7 @@ quiz:
       - text: That the leader may have been replaced without knowing it, and that a new leader may not know yet what's committed.
         right: true
         why: >-
-          So the leader asks a majority after the read has arrived, and it answers nothing until its own first entry is committed.
+          So the leader asks a majority after the read has arrived, and strong reads wait until its own first entry is committed.
 
   - id: ch07-ack-one
     objective: cost
