@@ -24,7 +24,7 @@ annotation:
       python: "await _exchange(url + path"
       ask: What would change if this wait had no limit?
       answer: >-
-        After a single lost message, this call would never end. This node's callers would wait, too, and so would theirs. One
+        After a single lost message, this call could wait forever. This node's callers would wait, too, and so would theirs. One
         broken cable could bring many programs to a standstill. With the limit, the wait ends. What happened at the peer is still
         unknown.
     - typescript: "catch (error)"

@@ -76,7 +76,7 @@ quiz:
         why: That's how it is during the cut. Afterward, the owners compare their copies, and they all choose the same entry.
       - text: A conflict that somebody has to resolve before anyone can read the key again.
         why: >-
-          In `ap`, you can always read the key. A rule has resolved the conflict, and `/_conflicts` lists it for a person to see.
+          In `ap`, a conflict doesn't block reads. A rule has resolved it, and `/_conflicts` lists it for a person to see.
       - text: 70 everywhere. The 80 is lost, even though it was acknowledged.
         right: true
         why: The 70 has the larger timestamp. `/_conflicts` lists the write of 80, and that's all that's left of it.
