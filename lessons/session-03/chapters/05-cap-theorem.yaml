@@ -95,7 +95,7 @@ quiz:
         why: What counts is the owners of the key, and `node3` doesn't own `apple`.
       - text: Neither side.
         right: true
-        why: The majority of two is two. Each side has one owner. `node3` isn't an owner, so it doesn't count.
+        why: With two owners, a majority means both. Each side has one owner. `node3` isn't an owner, so it doesn't count.
       - text: The side with `node2`, because that's the first owner.
         why: The first owner has no special rights here. It takes a majority of the owners.
     try:
