@@ -20,9 +20,9 @@ annotation:
         With an `await` in the loop, other code can run in between. Suppose somebody leaves the room at that moment. What can
         happen if `members` is the room's own list rather than a copy?
       answer: >-
-        The list changes while the loop is going through it. In Python, the loop ends with an error, and everyone after that point
-        gets nothing. JavaScript carries on, but somebody who has left may still get the message, and somebody who has just joined
-        may get it out of order. As it is, the loop runs in one go, and it goes through a copy.
+        The list changes while the loop is going through it. With a Python list or a JavaScript array, the members after the one
+        who left move up, so the loop may silently skip one of them. With a Python set, it ends with an error, and everyone after
+        that point gets nothing. As it is, the loop runs in one go, and it goes through a copy.
     - typescript: "if (member.bufferedBytes() > maxBufferBytes) giveUp(member);"
       python: "if member.buffered_bytes() > max_buffer_bytes:"
       ask: What happens without this line, and who notices first?
