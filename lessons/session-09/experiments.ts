@@ -25,7 +25,7 @@ export const experiments: Experiment[] = [
         const name = leader ?? 'node1';
         return {
           missing: 'no command has timed out.',
-          next: `A leader that's alone steps down within a second. For more time, run dsc start session-9 --set ELECTION_MIN_MS=15000 --set ELECTION_MAX_MS=20000. Then run dsc chaos isolate ${name} (if it's the leader), and:`,
+          next: `A leader that's alone steps down within two seconds. For more time, run dsc start session-9 --set ELECTION_MIN_MS=15000 --set ELECTION_MAX_MS=20000. Then run dsc chaos isolate ${name} (if it's the leader), and:`,
           command: `dsc call ${name} POST /command key=cinema value=Friday`,
         };
       }

@@ -44,7 +44,7 @@ export const lesson: Lesson = {
     {
       command: 'dsc chaos isolate node1',
       watch:
-        'If node1 leads, a POST /command that you send to it within a second gets a 504. Run dsc chaos heal, and look for the entry in GET /log.',
+        'If node1 leads, a POST /command that you send to it right away gets a 504. Run dsc chaos heal, and look for the entry in GET /log.',
     },
     {
       command: 'dsc chaos pause node3',

@@ -127,8 +127,8 @@ quiz:
       - text: Only if both are in the same term.
         right: true
         why: >-
-          In two different terms it's allowed, and it happens after every pause or partition. The older leader can't get anything
-          decided anymore.
+          In two different terms it's allowed, and it can happen when a leader is paused or cut off. The older leader can't get
+          anything decided anymore.
       - text: Yes. There's at most one leader.
         why: 'There''s at most one leader *in each term*. None of the promises says "at any time".'
       - text: No. Raft allows two leaders as long as they don't write.

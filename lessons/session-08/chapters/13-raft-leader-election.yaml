@@ -45,8 +45,8 @@ annotation:
       python: "effects.reset_election_timer = True"
       ask: Why is this line inside the `if`? What happens if you move it below?
       answer: >-
-        Then a candidate whose log is behind keeps resetting everyone's timer, even though it can never win, and the nodes that
-        could win never start an election. You never get a leader. Nothing becomes unsafe, though.
+        Then a candidate whose log is behind keeps resetting everyone's timer, even though it can't win. That delays the nodes
+        that could win, and if its timeout is always the shortest, you never get a leader. Nothing becomes unsafe, though.
 
 quiz:
   - id: ch13-equal
