@@ -61,8 +61,7 @@ quiz:
     options:
       - text: On the leader, when the request arrives. The leader has the newest map.
         why: >-
-          Other entries can still come before this one in the log. The leader would base its decision on a state that no node will
-          ever have.
+          Other entries can still come before this one in the log. The state may have changed by the time this entry is applied.
       - text: In the client, which read the value before.
         why: Another client may have written between its read and its write.
       - text: In `apply`, on every node.
