@@ -119,7 +119,7 @@ quiz:
       - text: It sends the history, and then makes him a member of the room.
         why: >-
           Whatever is said in between isn't in the history, and Bob isn't a member yet. So he never gets it, but that's so rare
-          that you'll never notice when you test by hand.
+          that you'll hardly notice it when you test by hand.
       - text: >-
           It makes him a member but holds back new messages, sends the history, and then sends what it held back, except for what
           was in the history.

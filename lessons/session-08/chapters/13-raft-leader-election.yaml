@@ -137,7 +137,7 @@ quiz:
       - text: A request for its vote that it refuses.
         why: If it did, a candidate that can't win could keep all the others from starting an election.
       - text: An `AppendEntries` from a leader of an earlier term.
-        why: That node isn't the leader anymore. A follower that keeps listening to it waits forever.
+        why: That node isn't the leader anymore. A follower that keeps listening to it could wait forever.
       - text: An `AppendEntries` from this term's leader that it has to refuse because its log is different.
         right: true
         why: The leader is alive, and that's all the timer is about. The log gets repaired in the meantime.
