@@ -85,13 +85,14 @@ export class ChatClient extends EventTarget {
 
   /**
    * Sends a message. It's kept until the server acknowledges it, and sent again with the same id if necessary.
+   * Until then, later messages wait, because otherwise they could overtake it.
    * @param {string} content
    */
   send(content) {
     const clientMessageId = randomId();
     this.#outbox.set(clientMessageId, content);
+    if (this.#outbox.size === 1) this.#sayOldest();
     this.#tellOutbox();
-    if (this.#joined) this.#say(clientMessageId, content);
   }
 
   #connect() {
@@ -190,7 +191,7 @@ export class ChatClient extends EventTarget {
     if (this.#joined) return;
     this.#joined = true;
     this.#tell('status', { state: 'joined' });
-    for (const [clientMessageId, content] of this.#outbox) this.#say(clientMessageId, content);
+    this.#sayOldest();
   }
 
   /** @param {ChatMessage} message */
@@ -218,7 +219,7 @@ export class ChatClient extends EventTarget {
   /** @param {{ clientMessageId: string, message: ChatMessage }} frame */
   #onAck({ clientMessageId, message }) {
     this.#accept(message);
-    if (this.#outbox.delete(clientMessageId)) this.#tellOutbox();
+    this.#settle(clientMessageId);
   }
 
   /** @param {Person & { roomId: string }} frame */
@@ -238,25 +239,32 @@ export class ChatClient extends EventTarget {
         this.#tell('status', { state: 'waiting', reason: message, retryMs: retryAfterMs });
       this.#after(retryAfterMs, again);
     } else if (content !== undefined) {
-      this.#outbox.delete(clientMessageId);
-      this.#tellOutbox();
+      this.#settle(clientMessageId);
       this.#tell('refused', { content, message });
     } else {
       this.#tell('refused', { content: undefined, message });
     }
   }
 
-  /** @param {string} clientMessageId */
-  #sayAgain(clientMessageId) {
-    const content = this.#outbox.get(clientMessageId);
-    if (content !== undefined && this.#joined) this.#say(clientMessageId, content);
+  /**
+   * Takes a message out of the outbox, so that it's the next one's turn.
+   * @param {string} clientMessageId
+   */
+  #settle(clientMessageId) {
+    if (!this.#outbox.delete(clientMessageId)) return;
+    this.#sayOldest();
+    this.#tellOutbox();
   }
 
-  /**
-   * @param {string} clientMessageId
-   * @param {string} content
-   */
-  #say(clientMessageId, content) {
+  /** @param {string} clientMessageId */
+  #sayAgain(clientMessageId) {
+    if (this.#outbox.has(clientMessageId)) this.#sayOldest();
+  }
+
+  #sayOldest() {
+    const [oldest] = this.#outbox;
+    if (!oldest || !this.#joined) return;
+    const [clientMessageId, content] = oldest;
     this.#write({ type: 'message', roomId: this.#roomId, content, clientMessageId });
   }
 
