@@ -134,13 +134,13 @@ class Performance:
         ended["at"] = self._now
         ended["args"] = [values.plain(arg) for arg in args]
 
-    def _fake(self, name: str, answers: list[dict[str, Any]]) -> Callable[..., Any]:
+    def _fake(self, name: str, serial: int, answers: list[dict[str, Any]]) -> Callable[..., Any]:
         in_order = _in_order(answers)
 
         def call(*args: Any, **named: Any) -> Any:
             all_args = [*args, *named.values()]
             shown = self._values.plain(all_args)
-            recorded = {"name": name, "at": self._now, "args": shown, "begun": self._begun}
+            recorded = {"name": name, "serial": serial, "at": self._now, "args": shown, "begun": self._begun}
             self.outcome["fakes"].append(recorded)
             index = self._find_fitting(answers, shown)
             if index is None:

@@ -78,7 +78,7 @@ def includes(value: Any, wanted: Any) -> bool:
 class Values:
     """The values of one scenario."""
 
-    def __init__(self, fake: Callable[[str, list[Any]], Callable[..., Any]]) -> None:
+    def __init__(self, fake: Callable[[str, int, list[Any]], Callable[..., Any]]) -> None:
         self._fake = fake
         self.given: dict[str, Any] = {}
         self._names: dict[int, str] = {}
@@ -153,7 +153,7 @@ class Values:
         return OSError(code, os.strerror(code))
 
     def _make_fake(self, value: dict[str, Any]) -> Any:
-        return self._fake(value["name"], value["answers"])
+        return self._fake(value["name"], value["serial"], value["answers"])
 
     def _make_method(self, value: dict[str, Any]) -> Any:
         return lambda *args: getattr(self.given[value["of"]], in_python(value["name"]))(*args)

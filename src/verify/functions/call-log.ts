@@ -19,7 +19,7 @@ export function callLogOf(scenario: Scenario, { fakes }: CallResults, spelling: 
   const own = new Set(ownCalls(scenario));
   const others = new Set(scenario.calls.filter((call) => !own.has(call)).map(({ name }) => name));
   const answers = answersIn(scenario);
-  const answersOf = ({ name }: FakeCall) => answers.get(name) ?? [];
+  const answersOf = ({ serial }: FakeCall) => answers.get(serial) ?? [];
   const inTurn = Map.groupBy(fakes, ({ begun }) => begun);
   // There can be many thousands, so only those that are shown are spelled.
   const events = scenario.calls.flatMap((call, index) => [
@@ -53,10 +53,10 @@ function spellFake({ name, args, answer }: FakeCall, answers: readonly Answer[],
   return returns === undefined ? call : `${call}, which returns ${spellValue(returns, spelling)}${later}`;
 }
 
-/** The answers of each fake, by its name. The list is empty if it only notes that it was called. */
-function answersIn(value: unknown, found = new Map<string, Answer[]>()): Map<string, Answer[]> {
+/** The answers of each fake, by its serial number. The list is empty if it only notes that it was called. */
+function answersIn(value: unknown, found = new Map<number, Answer[]>()): Map<number, Answer[]> {
   if (typeof value !== 'object' || value === null) return found;
-  if (isSpecial(value) && value.$ === 'fake') return found.set(value.name, value.answers);
+  if (isSpecial(value) && value.$ === 'fake') found.set(value.serial, value.answers);
   for (const item of value instanceof Map ? value.values() : Object.values(value)) answersIn(item, found);
   return found;
 }

@@ -45,7 +45,7 @@ export type Special =
    * `when` matches the arguments and whose `until` hasn't passed yet. Answers with neither are given in
    * order, and the last one repeats.
    */
-  | { $: 'fake'; name: string; answers: Answer[] }
+  | { $: 'fake'; name: string; serial: number; answers: Answer[] }
   /** A function that calls a method of a given object, which can be created later. */
   | { $: 'method'; of: string; name: string };
 
@@ -77,6 +77,8 @@ export interface CallResults {
 
 export interface FakeCall {
   name: string;
+  /** Which fake it was. Several in one scenario can have the same name. */
+  serial: number;
   /** Ms since the scenario began. */
   at: number;
   args: any[];
@@ -126,7 +128,14 @@ export const given = (name: string): Special => ({ $: 'given', name });
 
 export const systemError = (code: string): Special => ({ $: 'system', name: code });
 
-export const fake = (name: string, ...answers: Answer[]): Special => ({ $: 'fake', name, answers });
+let fakesMade = 0;
+
+export const fake = (name: string, ...answers: Answer[]): Special => ({
+  $: 'fake',
+  name,
+  serial: ++fakesMade,
+  answers,
+});
 
 export const method = (of: string, name: string): Special => ({ $: 'method', of, name });
 

@@ -76,6 +76,7 @@ function spell(value: unknown, language: Language): string {
   if (isSpecial(value)) {
     if (value.$ === 'float') return language === 'python' ? value.value.toFixed(1) : String(value.value);
     if (value.$ === 'new') return value.class.split('#')[1]!;
+    if (value.$ === 'system') return value.name;
     if (value.$ === 'data') return spell(value.fields, language);
     return spellName(value.name, language).replace(COMBINING, escaped);
   }

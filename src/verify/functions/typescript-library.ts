@@ -266,7 +266,7 @@ class Performance {
     if (value.$ === 'float') return value.value;
     if (value.$ === 'given') return this.#given.get(value.name);
     if (value.$ === 'system') return Object.assign(new Error(value.name), { code: value.name });
-    if (value.$ === 'fake') return this.#fake(value.name, value.answers);
+    if (value.$ === 'fake') return this.#fake(value);
     if (value.$ === 'method')
       return (...args: unknown[]) => (this.#given.get(value.of) as any)[value.name](...args);
     const [file, name] = value.class.split('#') as [string, string];
@@ -276,7 +276,7 @@ class Performance {
     return Object.assign(made, value.set);
   }
 
-  #fake(name: string, answers: readonly Answer[]): (...args: unknown[]) => unknown {
+  #fake({ name, serial, answers }: Extract<Special, { $: 'fake' }>): (...args: unknown[]) => unknown {
     const isFitted = ({ when, until }: Answer) => when !== undefined || until !== undefined;
     const inOrder = answers.filter((answer) => !isFitted(answer));
     let calls = 0;
@@ -289,7 +289,7 @@ class Performance {
     };
     return (...args) => {
       const shown = args.map((arg) => this.#plain(arg));
-      const call: FakeCall = { name, at: this.#now, args: shown, begun: this.#begun };
+      const call: FakeCall = { name, serial, at: this.#now, args: shown, begun: this.#begun };
       this.outcome.fakes.push(call);
       const fitting = answers.find((answer) => {
         const { when = [], until = Number.POSITIVE_INFINITY } = answer;
