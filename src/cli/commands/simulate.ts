@@ -17,6 +17,7 @@ import { commandLine, type OptionsOf } from '../program/program.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
 import { requireCode } from '../verify/plan.ts';
 import { EXIT_CODES } from '../verify/present.ts';
+import { recordVirtual } from '../verify/two-acts.ts';
 import { verifySummary } from '../verify/verdict-text.ts';
 
 const SEEDS = 100;
@@ -37,8 +38,10 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
     if (options.solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
     const simulation = await watched(target, options, context);
     const { result, runs } = simulation;
+    const isReplayable = result.verdict === 'fail' && !options.solution;
+    const recorded = isReplayable ? await recordVirtual(simulation, target) : undefined;
     if (options.json) context.print(JSON.stringify({ ...result, runs }));
-    else context.print(...report(simulation, target.lesson, options, context));
+    else context.print(...report(simulation, recorded, target.lesson, options, context));
     await context.written(); // A verdict that no one could read isn't a success.
     return EXIT_CODES[result.verdict];
   } finally {
@@ -80,9 +83,11 @@ async function watched(
 /**
  * What the learner sees: the first broken promise, as `dsc verify` explains it, or what the nodes went
  * through.
+ * @param run the id for `dsc replay`, if the run was recorded
  */
 function report(
   { result, runs }: Simulation,
+  run: string | undefined,
   lesson: Lesson,
   { solution, lang }: OptionsOf<'simulate'>,
   context: Context,
@@ -102,12 +107,12 @@ function report(
     height: (stdout as NodeJS.WriteStream).rows || Infinity,
     shownPath: (path) => shownPath(cwd, path),
     command: commandLine('simulate', { session: String(lesson.number), solution, lang }),
-    again: `--seed ${result.seed}`,
+    sameRun: `--seed ${result.seed}`,
     own: false,
     whole: true,
     nodesRun: false,
     next: [],
-    run: undefined,
+    run,
     book: undefined,
   });
 }

@@ -8,7 +8,7 @@ import type { VerifyResult } from '../../verify/verdict.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
-import { commandLine, type OptionsOf } from '../program/program.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { openStack, type SessionTarget } from '../session/session-target.ts';
 import type { CheckedNodes } from './checked-nodes.ts';
 import { Edits } from './edits.ts';
@@ -68,8 +68,9 @@ async function repeat(
     verifyOnce({ ...plan, seed }, context, { threads }),
   );
   context.stderr.write(`${runs - notPassed.length} of ${runs} runs passed.\n`);
+  const ids = plan.whole ? [] : [...plan.functions, ...plan.checks].map(({ id }) => id);
   for (const { verdict, seed } of notPassed) {
-    const again = commandLine('verify', { session: String(plan.target.lesson.number), seed });
+    const again = [plan.again, ...ids, `--seed ${seed}`].join(' ');
     context.stderr.write(`${paragraph(`  ${verdict}: `, again, context.widthOfErrors)}\n`);
   }
   return worst;

@@ -40,6 +40,8 @@ export interface Plan extends Wanted {
   junit: 'stdout' | { file: string } | undefined;
   /** The command as it was typed, but without its checks: `dsc verify 3 --runtime process`. */
   command: string;
+  /** The same with `--live` or `--simulated`, if that was typed. It repeats what this run has found. */
+  again: string;
 }
 
 /**
@@ -74,7 +76,8 @@ export async function planVerify(options: OptionsOf<'verify'>, cwd: string): Pro
   const checks = allChecks.filter(({ id }) => whole || ids.includes(id));
   const functions = allFunctions.filter((each) => whole || ids.some((name) => isCalled(each, name)));
   if (options.live && !checks.some(canBeLive)) throw needsVirtualTime(ids[0]!);
-  const { solution, lang, runtime, output } = options;
+  const { solution, lang, runtime, live, simulated, output } = options;
+  const typed = { session: String(number), solution, lang, runtime };
   return {
     target,
     solution: solution === true,
@@ -88,7 +91,8 @@ export async function planVerify(options: OptionsOf<'verify'>, cwd: string): Pro
     runtime,
     json: options.json === true,
     junit: options.reporter && (output ? { file: resolve(cwd, output) } : 'stdout'),
-    command: commandLine('verify', { session: String(number), solution, lang, runtime }),
+    command: commandLine('verify', typed),
+    again: commandLine('verify', { ...typed, live, simulated }),
   };
 }
 

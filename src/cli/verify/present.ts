@@ -55,7 +55,7 @@ export async function present(verified: Verified, plan: Plan, context: Context):
 
 async function summarize(
   { result, run, nodesRun, healed }: Verified,
-  { target, solution, whole, command }: Plan,
+  { target, solution, whole, command, again }: Plan,
   context: Context,
 ): Promise<void> {
   const lines = verifySummary(result, target.lesson, {
@@ -64,6 +64,7 @@ async function summarize(
     height: (context.stdout as NodeJS.WriteStream).rows || Infinity,
     shownPath: (path) => shownPath(context.cwd, path),
     command,
+    again,
     own: !solution,
     whole,
     nodesRun,

@@ -138,8 +138,8 @@ async function endWith(virtual: VirtualRun, { plan, context }: Verifying): Promi
  * Records a run, so that it can be replayed, and so that the panel shows its verdict.
  * @returns its id for `dsc replay`; undefined if the recording fails, which doesn't change the verdict
  */
-async function recordVirtual(
-  { events, failed }: VirtualRun,
+export async function recordVirtual(
+  { events, failed }: Pick<VirtualRun, 'events' | 'failed'>,
   target: SessionTarget,
 ): Promise<string | undefined> {
   const services = await serviceNames(composeFile(packagePath(), target.lesson));

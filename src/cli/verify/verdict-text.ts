@@ -24,8 +24,10 @@ export interface SummaryOptions extends StartFailuresPage {
   height: number;
   /** The command that was typed, without its checks: `dsc verify 3 --runtime process`. */
   command: string;
-  /** What to add to the command to repeat exactly this run. By default, the check's id and the seed. */
+  /** The command with the flags that choose the same act. By default, there are none. */
   again?: string;
+  /** What to add to that to repeat exactly this run. By default, the check's id and the seed. */
+  sameRun?: string;
   /** Whether this is the learner's code, rather than the course's solution. */
   own: boolean;
   /** Whether all checks of the session were requested. */
@@ -132,8 +134,8 @@ function afterFailure(check: CheckResult, result: VerifyResult, options: Summary
   const more = options.own ? ` ${paint.dim(`(more: dsc hint ${check.id})`)}` : '';
   const lines = ['', row('Hint', `${inline(check.hints[0], paint)}${more}`, options)];
   lines.push(row('Read', `${readCommand(check.chapter)} ${paint.dim('(--terminal: here)')}`, options));
-  const again = options.again ?? `--only ${check.id} --seed ${result.seed}`;
-  lines.push(row('Again', `${options.command} ${again}`, options));
+  const sameRun = options.sameRun ?? `--only ${check.id} --seed ${result.seed}`;
+  lines.push(row('Again', `${options.again ?? options.command} ${sameRun}`, options));
   if (options.run && !check.failure!.unwritten && !check.failure!.place) {
     lines.push(row('Replay', `dsc replay ${paint.dim('(step by step)')}`, options));
     if (options.book) lines.push(row('', replayAddress(options.book, options.run, check), options));
@@ -154,7 +156,7 @@ function undecided(check: CheckResult, page: SummaryOptions): string[] {
     paragraph('', what, page.width),
     row('Why', check.problem!.why, page),
     row('Next', check.problem!.next, page),
-    row('Again', page.command, page),
+    row('Again', page.again ?? page.command, page),
   ];
 }
 

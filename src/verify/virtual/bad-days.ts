@@ -1,6 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { loadChecks } from '../load-checks.ts';
+import type { JobResult } from '../pool/jobs.ts';
 import type { Code } from '../pool/prepare.ts';
+import type { VerifyEvent } from '../run.ts';
 import { trySeeds } from '../seeds.ts';
 import type { VerifyResult } from '../verdict.ts';
 import { type SimulatedOptions, unlessAborted, verifySimulated } from './virtual-act.ts';
@@ -17,6 +19,9 @@ export interface Simulation {
   /** The result of the first seed that didn't pass, or of the very first one if they all passed. */
   result: VerifyResult;
   runs: number;
+  /** The events of that seed's run, and its recording if it failed. */
+  events: VerifyEvent[];
+  failed: JobResult | undefined;
 }
 
 /** Runs the session's bad day with one seed after another, on all processors, until a promise breaks. */
@@ -24,8 +29,21 @@ export async function simulate(options: SimulateOptions): Promise<Simulation> {
   const { lesson, workers, firstSeed, seeds, onProgress, signal } = options;
   const began = performance.now();
   const check = (await loadChecks(lesson.number)).findLast(({ seeds }) => seeds !== undefined)!;
-  const explain = (seed: number) =>
-    verifySimulated({ ...options, checks: [{ ...check, seeds: 1 }], seed, all: false, onEvent: () => {} });
+  let events: VerifyEvent[] = [];
+  let failed: JobResult | undefined;
+  const explain = (seed: number) => {
+    events = [];
+    return verifySimulated({
+      ...options,
+      checks: [{ ...check, seeds: 1 }],
+      seed,
+      all: false,
+      onEvent: (event) => events.push(event),
+      onRecording(recorded) {
+        failed = recorded;
+      },
+    });
+  };
   let runs = 0;
   const onlyVerdict = async (seed: number) => {
     signal.throwIfAborted();
@@ -42,5 +60,5 @@ export async function simulate(options: SimulateOptions): Promise<Simulation> {
     // The same seed makes it happen again.
     if (broken) result = await explain(broken.seed);
   }
-  return { result: { ...result, ms: performance.now() - began }, runs };
+  return { result: { ...result, ms: performance.now() - began }, runs, events, failed };
 }

@@ -63,4 +63,6 @@ test("dsc simulate explains the learner's own mistake, and how to repeat that ru
   expect(told.exitCode).toBe(1);
   expect(told.stdout).toContain(results[0].failure.seen);
   expect(told.stdout).toContain(`dsc simulate 2 --seed ${seed}`);
+  const { check } = json(await dsc(['replay', '--json'], workspace));
+  expect(check.failure.timeline).toEqual(results[0].failure.timeline);
 });

@@ -1,0 +1,25 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+test.each([
+  ['--live', 'process'],
+  ['--simulated', 'simulated'],
+])('the commands that follow a failure with %s repeat it in the same act', async (flag, runtime) => {
+  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
+  await writeSolution(workspace, 1);
+  const inbox = join(workspace, 'typescript', 'messaging', 'inbox.ts');
+  await writeFile(inbox, (await readFile(inbox, 'utf8')).replace('return known;', 'void known;'));
+
+  const words = ['verify', '1', 'handled-once', flag, '--runtime', 'process', '--repeat', '2'];
+  const { stdout, stderr } = await dsc(words, workspace);
+  for (const printed of [/Again +dsc (.*)/.exec(stdout), /fail: dsc (.*)/.exec(stderr)]) {
+    const again = json(await dsc([...printed![1]!.split(' '), '--json'], workspace));
+    expect(again).toMatchObject({ runtime, results: [{ id: 'handled-once', verdict: 'fail' }] });
+    expect(again.acts).toHaveLength(1);
+  }
+});
