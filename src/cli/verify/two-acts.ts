@@ -171,7 +171,7 @@ async function onLiveNodes(live: LiveAct, nodes: CheckedNodes, verifying: Verify
   try {
     const healed = [...new Set((await nodes.stack.faults.ledger()).map(({ what }) => what))];
     const recorded = await judgeAndRecord(live, nodes.stack, verifying);
-    result = live.conclude(recorded.result);
+    result = recorded.result;
     await present({ result, run: recorded.run, nodesRun: isRestarted, healed }, plan, context);
     return result;
   } finally {
@@ -190,8 +190,9 @@ async function onLiveNodes(live: LiveAct, nodes: CheckedNodes, verifying: Verify
   }
 }
 
+/** @returns the result that counts, which includes the act in virtual time. The recording ends with it, too. */
 async function judgeAndRecord(
-  { checks }: LiveAct,
+  { checks, conclude }: LiveAct,
   stack: Stack,
   verifying: Verifying,
 ): Promise<Pick<Verified, 'result' | 'run'>> {
@@ -202,12 +203,12 @@ async function judgeAndRecord(
     ? undefined
     : await RunRecorder.begin(workspace, { stack, lesson, languages }).catch(() => undefined);
   const onEvent = (event: VerifyEvent) => {
-    recorder?.take(event);
+    recorder?.take(event.type === 'finished' ? { ...event, result: conclude(event.result) } : event);
     verifying.checklist.show(event);
   };
   try {
     const result = await verifyLive({ ...forBothActs(verifying), checks, seed, stack, onEvent });
-    return { result, run: recorder?.id };
+    return { result: conclude(result), run: recorder?.id };
   } finally {
     await recorder?.end();
   }

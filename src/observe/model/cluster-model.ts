@@ -39,7 +39,10 @@ export interface RunState {
   id: string;
   session: number;
   verdict: Verdict | 'running' | 'interrupted';
+  /** While it's running, those of the current act. Afterward, those of both. */
   checks: CheckState[];
+  /** How many promises it couldn't judge. They aren't among `checks`. */
+  notJudged: number;
 }
 
 /**
@@ -173,7 +176,7 @@ export class ClusterModel {
   #takeRun({ at, run: id, event }: RunEvent): void {
     if (event.type === 'started') {
       const checks = event.checks.map((check) => ({ ...check, verdict: 'waiting' as const }));
-      this.run = { id, session: event.session, verdict: 'running', checks };
+      this.run = { id, session: event.session, verdict: 'running', checks, notJudged: 0 };
       this.#tell(`dsc verify has started: ${checks.length} checks`, at);
     }
     const { run } = this;
@@ -189,8 +192,19 @@ export class ClusterModel {
       if (result.verdict === 'fail') this.#tell(`Check failed: ${result.promise}`, at);
     }
     if (event.type === 'finished') {
-      run.verdict = event.result.verdict;
-      this.#tell(`dsc verify: ${run.verdict === 'pass' ? 'all promises kept' : run.verdict}`, at);
+      const { verdict, results, notRun, notJudged = [] } = event.result;
+      run.verdict = verdict;
+      run.notJudged = notJudged.length;
+      run.checks = [
+        ...results.map((result) => ({
+          id: result.id,
+          promise: result.promise,
+          verdict: result.verdict,
+          result,
+        })),
+        ...notRun.map((check) => ({ ...check, verdict: 'waiting' as const })),
+      ];
+      this.#tell(`dsc verify: ${verdict === 'pass' ? keptWords(run) : verdict}`, at);
     }
     if (event.type === 'ended' && run.verdict === 'running') run.verdict = 'interrupted';
   }
@@ -272,6 +286,12 @@ const OUTCOMES: Readonly<Record<string, string>> = {
 export function fateWords({ outcome, status, faults }: MessageEvent): string {
   if (outcome === 'responded') return [String(status), ...faults].join(', ');
   return faults.length > 0 ? faults.join(', ') : (OUTCOMES[outcome] ?? outcome);
+}
+
+/** What a run that passed has shown: `all 22 promises kept`, `6 of 22 promises kept, and 16 not judged`. */
+export function keptWords({ checks: { length: kept }, notJudged }: RunState): string {
+  if (notJudged > 0) return `${kept} of ${kept + notJudged} promises kept, and ${notJudged} not judged`;
+  return kept === 1 ? 'the promise was kept' : `all ${kept} promises kept`;
 }
 
 /** A fault or note as it's shown in a list. */

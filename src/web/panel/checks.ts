@@ -1,4 +1,4 @@
-import type { CheckState, RunState } from '../../observe/model/cluster-model.ts';
+import { type CheckState, keptWords, type RunState } from '../../observe/model/cluster-model.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import { element, keyed, write } from '../widgets/dom.ts';
@@ -31,11 +31,9 @@ export class Checks {
   show(run: RunState | undefined): void {
     const { id = '', verdict, checks = [] } = run ?? {};
     const kept = checks.filter((check) => check.verdict === 'pass').length;
-    const state = verdict === 'pass' ? 'all kept' : verdict && WORDS[verdict];
-    write(
-      this.#summary,
-      run ? `${kept} of ${checks.length} kept · ${state}` : "You haven't run npx dsc verify yet.",
-    );
+    const state = `${kept} of ${checks.length} kept · ${verdict && WORDS[verdict]}`;
+    const summary = run?.verdict === 'pass' ? keptWords(run) : state;
+    write(this.#summary, run ? summary : "You haven't run npx dsc verify yet.");
     keyed(
       this.#list,
       checks,

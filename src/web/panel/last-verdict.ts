@@ -1,4 +1,4 @@
-import type { RunState } from '../../observe/model/cluster-model.ts';
+import { keptWords, type RunState } from '../../observe/model/cluster-model.ts';
 import { element } from '../widgets/dom.ts';
 
 /** How the last `dsc verify` ended, in a few lines that stay at the top of the panel. */
@@ -16,8 +16,9 @@ export class LastVerdict {
   }
 }
 
-function lines({ id, verdict, checks }: RunState): HTMLElement[] {
-  if (verdict === 'pass') return [element('p', {}, `✔ Last dsc verify: ${kept(checks.length)}`)];
+function lines(run: RunState): HTMLElement[] {
+  const { id, verdict, checks } = run;
+  if (verdict === 'pass') return [element('p', {}, `✔ Last dsc verify: ${keptWords(run)}`)];
   const first = checks.find(({ result }) => result && result.verdict !== 'pass')?.result;
   if (!first) return [element('p', {}, 'The last dsc verify was interrupted.')];
   const { failure, problem } = first;
@@ -30,8 +31,4 @@ function lines({ id, verdict, checks }: RunState): HTMLElement[] {
       ? [element('p', {}, element('a', { href: replay }, 'See what happened, step by step'))]
       : []),
   ];
-}
-
-function kept(promises: number): string {
-  return promises === 1 ? 'the promise was kept' : `all ${promises} promises kept`;
 }

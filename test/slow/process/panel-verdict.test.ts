@@ -1,0 +1,26 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { ClusterModel, keptWords } from '../../../src/observe/model/cluster-model.ts';
+import { listRuns, readRun } from '../../../src/observe/recording/runs.ts';
+import { dsc } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+test.each([
+  // Only the last of them goes to live nodes.
+  ['backoffMs handled-once killed-peer', 'all 3 promises kept'],
+  ['backoffMs handled-once --live', '1 of 2 promises kept, and 1 not judged'],
+])('after dsc verify %s, the panel counts the promises as the terminal does', async (words, expected) => {
+  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
+  await writeSolution(workspace, 1);
+  const { stdout } = await dsc(['verify', '1', ...words.split(' '), '--runtime', 'process'], workspace);
+  expect(stdout.replace(/ in [\d.]+ s/, '').toLowerCase()).toContain(expected);
+
+  const [run] = await listRuns(workspace);
+  const events = (await readRun(workspace, run!.id))!;
+  expect(events[0]).toMatchObject({ cluster: { runtime: 'process' } });
+  const model = new ClusterModel();
+  for (const event of events) model.take(event);
+  expect(keptWords(model.run!)).toBe(expected);
+});
