@@ -6,7 +6,7 @@ const LONGEST_VALUE = 40;
 /** Matches a field of a JSON object whose value is neither an object nor a list. A text's end can be missing. */
 const PLAIN_FIELD = /"(\w+)": ?(?:"((?:[^"\\]|\\.)*)|(-?[\d.]+|true|false|null)(?=[,}]))/g;
 
-/** A body's JSON value, or its text. Of an object whose end wasn't recorded, the plain fields that are still there. */
+/** A body's JSON value, or its text. If an object was cut off, this returns the plain fields that are left. */
 export function readBody(text: string): unknown {
   const value = parseBody(text);
   if (value !== text || !text.startsWith('{') || text.endsWith('}')) return value;
@@ -55,7 +55,7 @@ function asJson(value: unknown): string {
   try {
     return JSON.stringify(value) ?? '';
   } catch {
-    // It's nested more deeply than calls can be.
+    // It's nested so deeply that the stack overflows.
     return '...';
   }
 }

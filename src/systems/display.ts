@@ -1,4 +1,4 @@
-/** The data in which a system says what to show. The terminal and the browser lay it out, and know no system. */
+/** What a system wants shown, as data. The terminal and the browser lay it out without knowing the system. */
 
 /** What can be seen of a system, as a table, which the terminal and the browser lay out. */
 export interface SystemTable {

@@ -80,9 +80,8 @@ export function messageEvent(message: WireMessage, protocol: Protocol): MessageE
     body: message.body.slice(0, MAX_BODY),
     response: message.response?.slice(0, MAX_BODY) ?? null,
     label: frame ?? labelOf(what, body, !isCall),
-    summary: protocol.summarize(message, { evenIfRoutine: isCall }),
     topic: isCall ? what : (type ?? what),
-    routine: !isCall && protocol.isRoutine(message),
+    ...protocol.read(message, { isCall }),
   };
 }
 

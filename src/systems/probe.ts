@@ -50,7 +50,7 @@ export function number<Name extends string>(
   return typeof value === 'number' ? ({ [name]: value } as Record<Name, number>) : {};
 }
 
-/** Of the running nodes that say that they lead, the one with the latest term. */
+/** The running leader with the latest term. */
 export function latestLeader(nodes: readonly NodeState[]): NodeState | undefined {
   return nodes
     .filter(({ role, status }) => role === 'leader' && status === 'running')

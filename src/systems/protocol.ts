@@ -16,16 +16,19 @@ export class Protocol {
     this.routineTopics = this.#system.routineTopics(session);
   }
 
-  /** Whether nodes send such messages all the time, even if nothing is going on. */
-  isRoutine(message: Message): boolean {
-    return this.#isRoutine(parseMessage(message));
+  /**
+   * Whether nodes send such messages all the time, and what the message and its response say, in a word or two for
+   * a picture. Most routine messages get no words.
+   * @param isCall whether a client sent it, in which case it's never routine
+   */
+  read(message: Message, { isCall = false } = {}): { routine: boolean; summary: Summary } {
+    const parsed = parseMessage(message);
+    const routine = !isCall && this.#isRoutine(parsed);
+    const isQuiet = routine && !this.#system.deservesWords?.(parsed);
+    return { routine, summary: isQuiet ? NOTHING : this.#summarize(parsed) };
   }
 
-  /** What a message and its response say, in a word or two for a picture. Most routine messages get no words. */
-  summarize(message: Message, { evenIfRoutine = false } = {}): Summary {
-    const parsed = parseMessage(message);
-    const isQuiet = !evenIfRoutine && this.#isRoutine(parsed) && !this.#system.deservesWords?.(parsed);
-    if (isQuiet) return NOTHING;
+  #summarize(parsed: ParsedMessage): Summary {
     try {
       return this.#system.summarize(parsed);
     } catch {

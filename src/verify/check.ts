@@ -150,7 +150,7 @@ export interface Subject {
   nodes?: readonly (string | undefined)[];
   /** Texts in the paths and bodies of messages: keys, ids, values that were written. Default: the ids in `message`. */
   values?: readonly unknown[];
-  /** Fields that a message, its response, or a trace has all of, at any depth: `{ type: 'RequestVote', term: 3 }`. */
+  /** A message or a trace matches if it has all of these fields, at any depth: `{ type: 'RequestVote', term: 3 }`. */
   fields?: Readonly<Record<string, unknown>>;
   /** The response or the wire's message that's wrong. */
   message?: { seq: number; from?: string } | undefined;

@@ -45,7 +45,7 @@ export interface Run extends RunOptions {
   simulation?: Simulation;
 }
 
-/** What judging a promise has found. */
+/** The result of judging a promise. */
 export type Judgment = Omit<CheckResult, keyof Property>;
 
 /** What differs between virtual time and live nodes. */
@@ -67,7 +67,7 @@ export interface Judge<Judged extends Property> {
 }
 
 /**
- * Has the promises judged in order, and reports each result as soon as it's known.
+ * Judges the promises in order, and reports each result as soon as it's known.
  * @throws the signal's reason if it aborts
  */
 export async function judgeInOrder<Judged extends Property>(

@@ -26,24 +26,24 @@ test.each([
     "it's undefined",
   ],
 ])('a picture says %s', (_, protocol, sent, words) => {
-  expect(protocol.summarize(sent).request).toBe(words);
+  expect(protocol.read(sent).summary.request).toBe(words);
 });
 
 test("a message that can't be understood has no words", () => {
-  expect(store.summarize(message('POST', '/_replica/copy', { entries: 5 }))).toEqual({
+  expect(store.read(message('POST', '/_replica/copy', { entries: 5 })).summary).toEqual({
     request: '',
     response: '',
   });
-  expect(queue.summarize(message('POST', '/task/soup/complete')).request).toBe('');
+  expect(queue.read(message('POST', '/task/soup/complete')).summary.request).toBe('');
 });
 
 test("a heartbeat has words only if it's refused, however its JSON is spaced", () => {
   const heartbeat = message('POST', '/raft', { type: 'AppendEntries', data: { entries: [] } });
-  expect(raft.summarize(heartbeat)).toEqual({ request: '', response: '' });
+  expect(raft.read(heartbeat).summary).toEqual({ request: '', response: '' });
   const response = '{"term": 3, "data": {"success": false}}';
-  expect(raft.summarize({ ...heartbeat, response }).response).toBe('no, term 3');
+  expect(raft.read({ ...heartbeat, response }).summary.response).toBe('no, term 3');
 });
 
 test("a client's value doesn't make a message routine", () => {
-  expect(store.isRoutine(message('PUT', '/kv/list', { value: { entries: [] } }))).toBe(false);
+  expect(store.read(message('PUT', '/kv/list', { value: { entries: [] } })).routine).toBe(false);
 });

@@ -87,12 +87,12 @@ async function checksOf(
   session: number,
   cwd: string,
 ): Promise<{ id: string; promise: string; verdict: Verdict | null }[]> {
-  const { loadPromised } = await import('../verify/find-check.ts');
+  const { loadProperties } = await import('../verify/find-check.ts');
   const { readResults } = await import('../verify/saved-results.ts');
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
   const language = workspace ? (await readProgress(workspace)).languages[0] : undefined;
-  return (await loadPromised(session, language)).map(({ id, promise }) => ({
+  return (await loadProperties(session, language)).map(({ id, promise }) => ({
     id,
     promise,
     verdict: verdicts[id] ?? null,

@@ -171,6 +171,9 @@ function addOtherCommands(add: Add) {
   ] as const;
 }
 
+/** The declarations that `commandWords` looks up. They're built once, because a menu needs a dozen commands. */
+let declarations: Command | undefined;
+
 /**
  * The words after `dsc` that run a command with these arguments and options, for one command that starts another.
  * Options keep their order.
@@ -179,7 +182,8 @@ export function commandWords<Name extends CommandName>(
   name: Name,
   options: Partial<OptionsOf<Name>> = {},
 ): string[] {
-  const command = buildProgram(async () => {}).commands.find((each) => each.name() === name)!;
+  declarations ??= buildProgram(async () => {});
+  const command = declarations.commands.find((each) => each.name() === name)!;
   const given = new Map(Object.entries(options).filter(([, value]) => value !== undefined && value !== ''));
   const args = command.registeredArguments.flatMap((argument) => given.get(argument.name()) ?? []);
   const flags = [...given].flatMap(([key, value]) => {

@@ -26,7 +26,7 @@ export async function findCheck(
       (await loadFunctions(number, language)).find((candidate) => isCalled(candidate, id));
     if (check) return { session: number, check };
   }
-  const checks = session === 0 ? [] : await loadPromised(session, language);
+  const checks = session === 0 ? [] : await loadProperties(session, language);
   throw unknownCheck(id, session || 1, [
     ...checks.map((check) => check.id),
     ...sessions.map((number) => `session-${number}`),
@@ -34,7 +34,10 @@ export async function findCheck(
 }
 
 /** Everything that `dsc verify` judges in a session, in order: the learner's functions, and then the checks. */
-export async function loadPromised(session: number, language: Language = 'typescript'): Promise<Property[]> {
+export async function loadProperties(
+  session: number,
+  language: Language = 'typescript',
+): Promise<Property[]> {
   return [...(await loadFunctions(session, language)), ...(await loadChecks(session))];
 }
 

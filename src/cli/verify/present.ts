@@ -105,8 +105,8 @@ export async function prepareReport(file: string): Promise<void> {
     throw nameFile(error, file);
   });
   await rm(probe);
-  const present = await stat(file).catch(() => undefined);
-  if (!present?.isDirectory()) return;
+  const existing = await stat(file).catch(() => undefined);
+  if (!existing?.isDirectory()) return;
   throw new UserError(`${file} is a folder.`, {
     code: 'output-is-folder',
     fix: '--output takes the name of a file.',
@@ -116,6 +116,6 @@ export async function prepareReport(file: string): Promise<void> {
 
 /** Replaces a file in one step. Something like /dev/stdout can't be replaced, so it's written to directly. */
 async function writeReport(file: string, text: string): Promise<void> {
-  const present = await stat(file).catch(() => undefined);
-  await (present?.isFile() === false ? writeFile(file, text) : atomicWrite(file, text));
+  const existing = await stat(file).catch(() => undefined);
+  await (existing?.isFile() === false ? writeFile(file, text) : atomicWrite(file, text));
 }

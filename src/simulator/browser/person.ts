@@ -15,7 +15,7 @@ type MakeClient = new (options: {
 }) => Client;
 
 /** A message in the chat's room. */
-export interface Said {
+export interface ChatMessage {
   sequenceNumber: number;
   userId: string;
   content: string;
@@ -25,7 +25,7 @@ export interface Said {
 export interface Screen {
   /** `connecting`, `joined`, `waiting` */
   state: string;
-  messages: Said[];
+  messages: ChatMessage[];
   /** The others who are in the room, as far as the client knows. */
   present: string[];
   /** What hasn't been acknowledged yet. */

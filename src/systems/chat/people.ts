@@ -1,5 +1,5 @@
 /** What only a page knows about a chat: the people in its figure, and who has which of the room's messages. */
-import type { Said, Screen } from '../../simulator/browser/person.ts';
+import type { ChatMessage, Screen } from '../../simulator/browser/person.ts';
 import type { SimulatedService } from '../../simulator/runtime.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { Log, LogEntry, Logs, Person } from '../display.ts';
@@ -40,7 +40,7 @@ export async function findDetails(
     return screen ? { name, ...screen } : [];
   });
   // Without a sequencer, only people keep messages.
-  const kept = sequencer && (await asker.ask<Said[]>(sequencer, `/rooms/${roomId}/messages`));
+  const kept = sequencer && (await asker.ask<ChatMessage[]>(sequencer, `/rooms/${roomId}/messages`));
   return {
     copies: (await Promise.all(copies)).flat(),
     people: (await Promise.all(screens)).flat(),
@@ -55,7 +55,7 @@ function earlyAt(server: string, last: number, sent: readonly WireMessage[]): nu
   const numbers = sent
     .filter(isDelivery)
     .slice(-LATEST)
-    .flatMap((message): Said[] => parseMessage(message).request.messages ?? [])
+    .flatMap((message): ChatMessage[] => parseMessage(message).request.messages ?? [])
     .map(({ sequenceNumber }) => sequenceNumber);
   return numbers.filter((number) => number > last);
 }
@@ -103,7 +103,7 @@ export function roomLogs({ copies, people, kept }: ChatDetails, count: number): 
 
 /** @param isHeld whether a server holds it until it has the ones before */
 function entryOf(
-  { sequenceNumber: number, userId, content }: Said,
+  { sequenceNumber: number, userId, content }: ChatMessage,
   isThere: boolean,
   isHeld = false,
 ): LogEntry {

@@ -1,4 +1,4 @@
-import type { Said, Screen } from '../../simulator/browser/person.ts';
+import type { ChatMessage, Screen } from '../../simulator/browser/person.ts';
 import type { SystemTable } from '../display.ts';
 import { type Look, type Probe, responding } from '../probe.ts';
 
@@ -28,7 +28,7 @@ export interface ChatDetails {
   /** What each person sees. */
   people: (Screen & { name: string })[];
   /** The messages that the room's sequencer has. */
-  kept: Said[];
+  kept: ChatMessage[];
 }
 
 interface Room {

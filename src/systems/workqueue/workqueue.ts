@@ -16,7 +16,7 @@ const REPORT = /^\/task\/[^/]+\/\w+$/;
 /** Session 2: a broker that leases tasks to workers. */
 export const workqueue = {
   routineTopics: () => [],
-  isRoutine: (message) => isVainLease(message) || isExtension(message),
+  isRoutine: (message) => isEmptyLease(message) || isExtension(message),
   summarize,
   views: ['queue'],
   probe: () => new QueueProbe(),
@@ -30,7 +30,7 @@ export const workqueue = {
 } satisfies System<QueueView>;
 
 /** Whether a worker has asked for work and hasn't gotten any yet. */
-function isVainLease({ path, status }: ParsedMessage): boolean {
+function isEmptyLease({ path, status }: ParsedMessage): boolean {
   return path === '/lease' && status !== 200;
 }
 

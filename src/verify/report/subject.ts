@@ -34,7 +34,10 @@ export function isSameMessage(event: NodeEvent, message: Subject['message']): bo
   return event.type === 'message' && event.seq === message?.seq && event.from === (message.from ?? CLIENT);
 }
 
-/** @returns a point each for a value, the fields, and a node that an event shares with the subject; 0 for only a node */
+/**
+ * Scores events. A matching value is worth a point, and so are matching fields. If an event has either, one of the
+ * subject's nodes adds another.
+ */
 export function relevanceTo({ nodes = [], values = [], fields }: Subject): (event: NodeEvent) => number {
   const wanted = [...new Set(values)].filter(
     (value) => typeof value === 'string' && value !== '',
@@ -56,7 +59,7 @@ type Pair = [name: string, value: unknown];
 function contentsOf(event: Exclude<NodeEvent, { type: 'note' }>, part: 'request' | 'whole') {
   const texts: string[] = [];
   const pairs: Pair[] = [];
-  // A body can be nested more deeply than calls can.
+  // Recursion would overflow the stack on a deeply nested body.
   const open = event.type === 'log' ? [event.fields] : partsOf(event, part);
   for (let value = open.pop(); value !== undefined || open.length > 0; value = open.pop()) {
     if (typeof value === 'string') texts.push(value);
@@ -70,7 +73,7 @@ function contentsOf(event: Exclude<NodeEvent, { type: 'note' }>, part: 'request'
 }
 
 function partsOf({ path, body, response }: MessageEvent, part: 'request' | 'whole'): unknown[] {
-  const inPath = path.split(/[/?&=]/).map((part) => decode(part));
+  const inPath = path.split(/[/?&=]/).map((piece) => decode(piece));
   return [inPath, readBody(body), part === 'whole' ? readBody(response ?? '') : undefined];
 }
 

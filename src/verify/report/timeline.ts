@@ -89,8 +89,9 @@ function withoutOldLooks(events: readonly NodeEvent[], subject: Subject): NodeEv
 }
 
 /**
- * Essential are the faults that matter, the events about the subject, the check's last call, and the last change of
- * state at one of the subject's nodes. The newest of the others fill the remaining room. Messages that go on all the time are the last to get any.
+ * The essential events are the faults that matter, those about the subject, the check's last call, and the last
+ * change of state at one of the subject's nodes. The newest of the others fill the remaining room, routine
+ * messages last.
  */
 function chooseEvents(events: readonly NodeEvent[], subject: Subject, isRandom: boolean) {
   const lastLooks = new Map(events.filter(isLook).map((look) => [look.path, look]));

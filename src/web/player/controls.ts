@@ -14,7 +14,7 @@ const SPEEDS: readonly (readonly [name: string, speed: Speed])[] = [
 ];
 
 /** How long the button says that the link was copied, ms. */
-const PRAISE_MS = 2_000;
+const COPIED_MS = 2_000;
 
 /** Run, pause, step, go back, and choose a speed or a moment. */
 export class Controls {
@@ -70,7 +70,7 @@ export function linkButton(makeLink: () => Promise<string>, news: News): HTMLBut
       await navigator.clipboard.writeText(location.href);
       news.tell('The link to this moment was copied');
       made.textContent = 'Copied';
-      setTimeout(() => (made.textContent = 'Copy link'), PRAISE_MS);
+      setTimeout(() => (made.textContent = 'Copy link'), COPIED_MS);
     } catch {
       news.refuse("Your browser didn't copy the link. You can copy it from the address bar.");
     }

@@ -44,7 +44,7 @@ export class TimeSlider {
     const [node, method = '', path = '', body = ''] = args;
     const call = { method, path, body, status: null, response: null };
     const words: Record<string, string> = {
-      call: `${this.#protocol.summarize(call, { evenIfRoutine: true }).request} at ${node}`,
+      call: `${this.#protocol.read(call, { isCall: true }).summary.request} at ${node}`,
       say: `${node} says "${args.slice(1).join(' ')}"`,
     };
     return `${(at / 1_000).toFixed(2)} s: ${words[what] ?? `${what} ${args.join(' ')}`}`;
