@@ -2,17 +2,19 @@
  * Verifies every mutant and says which function or check catches it.
  *   node accuracy/mutants.ts [--session n] [--lang ts|py] [--only id] [--every n]
  *     [--runtime simulated|process|docker] [--write]
+ *   node accuracy/mutants.ts --show [--session n] [--lang ts|py] [--only id] [--every n] [--by function|check]
  *   node accuracy/mutants.ts --generate [--session n] [--lang ts|py] [--every n] [--write]
  * It begins with whatever caught the mutant last time. If that's no longer enough, it goes on like `dsc verify`,
  * and calls the functions first. With `--write`, every mutant goes through the functions and the checks, and the
  * results are written to results/mutants.json. Mutants that survive in virtual time are verified on local processes.
  * `--every 3` takes a third of the mutants (shard.ts says which). `--generate` verifies mutants that nobody chose
- * (generated/).
+ * (generated/). `--show` prints each failure as a learner sees it, and `--by` chooses mutants by what catches them.
  * Exits with 1 if a mutant survives.
  */
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
+import type { VerifyResult } from '../src/verify/verdict.ts';
 import { type Mutant, mutantsOf, nameOf, type Of } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import type { Catch } from './catches.ts';
@@ -20,12 +22,15 @@ import { CHOICE, choose } from './choose.ts';
 import { generateMutants } from './generated/generate.ts';
 import { verifyGenerated } from './generated/verify.ts';
 import { readCatches, writeCatches } from './results.ts';
+import { reportOf } from './screen.ts';
 import { endSimulations, type VerifySolutionOptions, verifySolution } from './verify-solution.ts';
 
 const { values: args } = parseArgs({
   options: {
     ...CHOICE,
     write: { type: 'boolean', default: false },
+    show: { type: 'boolean', default: false },
+    by: { type: 'string' },
     generate: { type: 'boolean', default: false },
   },
 });
@@ -38,6 +43,15 @@ if (args.generate) {
 }
 const catches = await readCatches();
 const chosen = await choose(mutantsOf, args);
+if (args.show) {
+  const catcherOf = (mutant: Of<Mutant>) => (catches.get(nameOf(mutant))?.function ? 'function' : 'check');
+  await sideBySide(
+    chosen.filter((mutant) => !args.by || catcherOf(mutant) === args.by),
+    showFailure,
+  );
+  await endSimulations();
+  process.exit(0);
+}
 let survived = 0;
 await sideBySide(chosen, async (mutant) => {
   const caught = await catchMutant(mutant);
@@ -77,24 +91,31 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
   return {};
 }
 
+async function showFailure(mutant: Of<Mutant>): Promise<void> {
+  const before = catches.get(nameOf(mutant));
+  let result = await verifyMutant(mutant, { runtime: 'simulated', only: before?.function ?? before?.check });
+  if (result.verdict !== 'fail') result = await verifyMutant(mutant, { runtime: 'simulated' });
+  console.log(
+    [`━━ session ${nameOf(mutant)}: ${mutant.mistake}`, ...(await reportOf(result)), ''].join('\n'),
+  );
+}
+
 /** Whether a mutant is caught in the same way as before, which is quicker to find out than what catches it. */
 async function isStillCaught(mutant: Of<Mutant>, { function: id, check, isLive }: Catch): Promise<boolean> {
   const runtime = !id && isLive ? 'process' : 'simulated';
   return (await firstFailure(mutant, { runtime, only: id ?? check })) !== undefined;
 }
 
+type How = Pick<VerifySolutionOptions, 'runtime' | 'checks' | 'functions' | 'only' | 'untilFailure'>;
+
 /** @returns the first check or function that fails, if there is one */
-async function firstFailure(
-  mutant: Of<Mutant>,
-  how: Pick<VerifySolutionOptions, 'runtime' | 'checks' | 'functions' | 'only' | 'untilFailure'>,
-): Promise<string | undefined> {
-  const { results } = await verifySolution({
-    untilFailure: true,
-    ...how,
-    session: mutant.session,
-    languages: [mutant.language],
-    alteration: mutant,
-  });
+async function firstFailure(mutant: Of<Mutant>, how: How): Promise<string | undefined> {
+  const { results } = await verifyMutant(mutant, how);
   // A mistake that keeps the nodes from starting is caught without any check.
   return results.find(({ failure }) => failure && !failure.notStarted)?.id;
+}
+
+function verifyMutant(mutant: Of<Mutant>, how: How): Promise<VerifyResult> {
+  const { session, language } = mutant;
+  return verifySolution({ untilFailure: true, ...how, session, languages: [language], alteration: mutant });
 }
