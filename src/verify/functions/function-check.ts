@@ -1,6 +1,6 @@
 import type { Arbitrary } from 'fast-check';
 import type { Hints, Property } from '../check.ts';
-import type { CallResults, Scenario } from './scenario.ts';
+import type { CallResults, FakeCall, Scenario } from './scenario.ts';
 
 /**
  * One of the functions that learners write, and how to find out whether it does what its docstring says. It's
@@ -25,11 +25,25 @@ export interface FunctionDescription extends Omit<Property, 'hints'> {
   rules?: Rules;
   /**
    * The parts of an outcome to compare, without anything that the contract, the task, and the docstring leave
-   * open. By default, what each call returns or throws, or nothing if there are `rules`.
+   * open. By default, what each call returns or throws, or nothing if there are `rules`. Learners read its keys,
+   * so each is a name from their code, or words that fit "... should be": `the messages that it sent`.
    */
   view?: (outcome: CallResults, scenario: Scenario) => unknown;
   hintFor?: HintFor;
+  /**
+   * What learners have to know about the state before the calls. By default, they see the data from which the given
+   * objects were created. They always see the arguments.
+   */
+  facts?: (scenario: Scenario) => Facts;
+  /** The names of fakes that a story leaves out, because they explain nothing. */
+  untold?: readonly string[];
 }
+
+/**
+ * Values by their label, which is a name from the code or a few words. A string is shown as words, without quotes, and
+ * undefined isn't shown: `{ maxRetries: 3, 'hash of "a"': 97, disk: 'takes 10 ms to sync' }`.
+ */
+export type Facts = Readonly<Record<string, unknown>>;
 
 /** A function's description with its hints. Its id and promise are spelled in the learner's language. */
 export interface FunctionCheck extends FunctionDescription, Property {
@@ -37,12 +51,19 @@ export interface FunctionCheck extends FunctionDescription, Property {
   hintTexts: HintTexts;
 }
 
-/** What's wrong, as a sentence in two parts. */
+/** What's wrong, as a short sentence in two parts. */
 export interface Violation {
   /** "majorityIndex([3, 1]) should return 1" */
   expected: string;
   /** "yours returns 3" */
   seen: string;
+  /**
+   * Where it shows: the index of one of the scenario's calls, or one of the outcome's `fakes`. The story is told around
+   * that. By default, it's the last call of the function.
+   */
+  about?: number | FakeCall | undefined;
+  /** The values that decide, if the sentence has no room for them. */
+  facts?: Facts;
   /** By default, learners get the function's own hints. */
   hint?: Hint | undefined;
 }

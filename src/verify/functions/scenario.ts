@@ -1,3 +1,5 @@
+import type { Place } from '../../simulator/index.ts';
+
 /**
  * Calls to a learner's functions, and what they need. It's plain data, so that either language can carry it
  * out: names are spelled as in TypeScript, and Python converts them. A value can be JSON, a Map, a Set, or a
@@ -24,6 +26,10 @@ export interface Call {
    * waits for them.
    */
   at?: number;
+  /** Set if it's only the check's way to look at the state. A story leaves it out, unless it shows what's wrong. */
+  probe?: true;
+  /** What a story says instead of the call, if that isn't the learner's: `the broker restarts`. */
+  says?: string;
 }
 
 /** A value that exists only once the scenario is running. */
@@ -95,12 +101,14 @@ export interface Ended {
   threw?: { error: string; message: string; [field: string]: any };
   /** Whether it threw one of the language's own errors, such as a TypeError, and not because a fake did. */
   crashed?: boolean;
+  /** The innermost line of the learner's code that the error came through. */
+  thrownAt?: Place;
   /** When it ended, in ms since the scenario began. */
   at?: number;
   /** Its arguments, as they were after the call. */
   args: any[];
   /** Set if the call seems to run forever: where, if that's known. */
-  endless?: { file: string; line: number } | true;
+  endless?: Place | true;
 }
 
 /** The functions in a folder. */
