@@ -75,6 +75,14 @@ export interface CheckResult {
   hints: Hints;
 }
 
+/**
+ * The nudge to show beside a failure. A function has one only if it was chosen for this mistake, because its general
+ * hint could lead away from the cause.
+ */
+export function nudgeOf({ failure, hints }: Pick<CheckResult, 'failure' | 'hints'>): string | undefined {
+  return failure?.place && !failure.hints ? undefined : hints[0];
+}
+
 /** Part of a run, either in virtual time or on live nodes. */
 export interface Act {
   runtime: string;

@@ -3,7 +3,7 @@ import { stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { readJson } from '../../machine/files/files.ts';
 import type { Hints } from '../../verify/check.ts';
-import type { CheckResult, Verdict } from '../../verify/verdict.ts';
+import { type CheckResult, nudgeOf, type Verdict } from '../../verify/verdict.ts';
 
 /** The verdicts from the last time `dsc verify` ran each check, in `.dsc/results.json`. */
 export interface Results {
@@ -11,7 +11,7 @@ export interface Results {
   session: number;
   /** By session and check, in the order of the checks. */
   sessions: Record<string, Record<string, Verdict>>;
-  /** Help with what failed last in this session, by check. */
+  /** The hints whose nudges were shown with this session's latest failures, by check. */
   hints?: Record<string, Hints>;
 }
 
@@ -30,12 +30,12 @@ export function readResults(workspace: string): Promise<Results | undefined> {
 export async function keepResults(
   workspace: string,
   session: number,
-  results: readonly Pick<CheckResult, 'id' | 'verdict' | 'hints'>[],
+  results: readonly Pick<CheckResult, 'id' | 'verdict' | 'hints' | 'failure'>[],
   whole: boolean,
 ): Promise<void> {
   const { sessions = {}, hints: before, session: latest } = (await readResults(workspace)) ?? {};
   const verdicts = Object.fromEntries(results.map(({ id, verdict }) => [id, verdict]));
-  const failed = results.filter(({ verdict }) => verdict === 'fail');
+  const failed = results.filter((result) => result.verdict === 'fail' && nudgeOf(result));
   const isOpen = ([id]: [string, unknown]) => !whole && latest === session && !(id in verdicts);
   const stillFailing = Object.entries(before ?? {}).filter(isOpen);
   const kept: Results = {

@@ -1,7 +1,7 @@
 import widthOf from 'fast-string-width';
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { CheckResult, NotJudged, VerifyResult } from '../../verify/verdict.ts';
+import { type CheckResult, type NotJudged, nudgeOf, type VerifyResult } from '../../verify/verdict.ts';
 import { inline } from '../output/inline.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
@@ -131,8 +131,7 @@ function heightOf(texts: readonly string[], width: number): number {
 /** Where to get help with a broken promise, and how to replay it. */
 function afterFailure(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
   const { paint } = options;
-  const more = options.own ? ` ${paint.dim(`(more: dsc hint ${check.id})`)}` : '';
-  const lines = ['', row('Hint', `${inline(check.hints[0], paint)}${more}`, options)];
+  const lines = ['', ...hintRow(check, options)];
   lines.push(row('Read', `${readCommand(check.chapter)} ${paint.dim('(--terminal: here)')}`, options));
   const sameRun = options.sameRun ?? `--only ${check.id} --seed ${result.seed}`;
   lines.push(row('Again', `${options.again ?? options.command} ${sameRun}`, options));
@@ -141,6 +140,13 @@ function afterFailure(check: CheckResult, result: VerifyResult, options: Summary
     if (options.book) lines.push(row('', replayAddress(options.book, options.run, check), options));
   }
   return lines;
+}
+
+function hintRow(check: CheckResult, options: SummaryOptions): string[] {
+  const { paint, own } = options;
+  const [nudge, command] = [nudgeOf(check), `dsc hint ${check.id}`];
+  if (!nudge) return own ? [row('Stuck?', command, options)] : [];
+  return [row('Hint', `${inline(nudge, paint)}${own ? ` ${paint.dim(`(more: ${command})`)}` : ''}`, options)];
 }
 
 function undecided(check: CheckResult, page: SummaryOptions): string[] {

@@ -64,7 +64,7 @@ export interface Violation {
   about?: number | FakeCall | undefined;
   /** The values that decide, if the sentence has no room for them. */
   facts?: Facts;
-  /** By default, learners get the function's own hints. */
+  /** Without one, the failure shows no hint. The function's general hint is only for `dsc hint`. */
   hint?: Hint | undefined;
 }
 
@@ -80,7 +80,7 @@ export type HintTexts = ReadonlyMap<string, Hints>;
 /**
  * Chooses the hint for a difference that the comparison has found.
  * @param path where the first difference is: `['effects', 'persist']`
- * @returns undefined if none fits better than the function's own
+ * @returns undefined unless one is sure to fit
  */
 export type HintFor = (
   seen: CallResults,

@@ -1,6 +1,6 @@
 import { type CheckState, keptWords, type RunState } from '../../observe/model/cluster-model.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
-import type { CheckResult } from '../../verify/verdict.ts';
+import { type CheckResult, nudgeOf } from '../../verify/verdict.ts';
 import { element, keyed, write } from '../widgets/dom.ts';
 import { timelineView } from './timeline.ts';
 
@@ -79,7 +79,7 @@ function why({ id, failure, problem, hints, chapter }: CheckResult, run: string)
         ['Expected', [failure.expected]],
         ['Seen', [failure.seen]],
         ['Evidence', failure.evidence],
-        ['Hint', [withNpx(hints[0] ?? '')]],
+        ['Hint', [withNpx(nudgeOf({ failure, hints }) ?? `dsc hint ${id}`)]],
       ]
     : [
         ['Why', [problem?.why ?? '']],
