@@ -12,11 +12,13 @@ export const lesson: Lesson = {
       "One connection on which both sides can talk, and how it dies; speakers who don't know their listeners",
     diagram: 'An upgrade, and the frames after it; the states of a connection; a topic and its subscribers',
     demo: 'The phones on the counter, and the megaphone',
-    exercise: 'join and leave, publish, onPing and sweep, onClose',
+    exercise: 'onPing and sweep, onClose, join and leave, publish',
     run: 'dsc verify; pause a client',
     summary: 'Two servers, and silence between them',
   },
   exercises: [
+    { id: 'heartbeat', title: 'Is anyone still there?', file: 'chat/heartbeat', symbol: 'sweep' },
+    { id: 'on-close', title: 'Clean up after a connection', file: 'chat/on-close', symbol: 'onClose' },
     { id: 'join-leave', title: 'Who is in which room', file: 'chat/rooms', symbol: 'join' },
     {
       id: 'publish',
@@ -24,8 +26,6 @@ export const lesson: Lesson = {
       file: 'chat/publish',
       symbol: 'publish',
     },
-    { id: 'heartbeat', title: 'Is anyone still there?', file: 'chat/heartbeat', symbol: 'sweep' },
-    { id: 'on-close', title: 'Clean up after a connection', file: 'chat/on-close', symbol: 'onClose' },
   ],
   tryNext: [
     {

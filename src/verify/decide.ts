@@ -1,12 +1,15 @@
 /** The main decision of `dsc verify`: which checks go to live nodes, and which result counts. */
 import type { Check, Property } from './check.ts';
 import { LIVE_ONLY } from './pool/jobs.ts';
-import { overall, type VerifyResult } from './verdict.ts';
+import { NOT_REACHED } from './run.ts';
+import { type CheckResult, type NotJudged, type VerifyResult, verdictOf } from './verdict.ts';
 
 /** What a learner wants judged. */
 export interface Wanted {
   functions: readonly Property[];
   checks: readonly Check[];
+  /** Whether these are all of the session's promises. */
+  whole: boolean;
   /** Whether live nodes are ruled out. */
   onlySimulated: boolean;
 }
@@ -16,8 +19,6 @@ export interface LiveAct {
   checks: readonly Check[];
   /** Whether the code has passed in virtual time, so that there's a verdict even if this act is put off. */
   canWait: boolean;
-  /** The result that counts, given that of the live nodes. */
-  conclude(live: VerifyResult): VerifyResult;
 }
 
 /** Whether live nodes can judge a check. One that needs many seeds would take them minutes. */
@@ -31,64 +32,66 @@ export function canBeLive({ seeds }: Check): boolean {
  * @returns undefined if live nodes aren't used, so that the result in virtual time counts
  */
 export function decideLiveAct(wanted: Wanted, virtual: VerifyResult | undefined): LiveAct | undefined {
-  if (!virtual) return alone(wanted);
-  if (wanted.onlySimulated) return undefined;
-  if (virtual.verdict === 'pass') return afterPass(wanted, virtual);
-  if (virtual.verdict === 'inconclusive') return insteadOfSimulation(wanted, virtual);
-  return undefined;
+  const possible = wanted.checks.filter(canBeLive);
+  if (!virtual) return { checks: possible, canWait: false };
+  if (wanted.onlySimulated || virtual.results.some((each) => each.verdict !== 'pass' && !isLiveOnly(each))) {
+    return undefined;
+  }
+  // If the nodes can't be simulated, live nodes get all they can judge. Otherwise, only the checks that need them.
+  const isSimulated = wanted.checks.every(({ id }) => isKept(entryOf(virtual, id)));
+  const checks = isSimulated ? possible.filter(({ live }) => live !== undefined) : possible;
+  return checks.length > 0 ? { checks, canWait: isSimulated } : undefined;
 }
 
-function alone({ functions, checks }: Wanted): LiveAct {
-  const why = '--live leaves out everything that needs virtual time.';
+/**
+ * The result that counts. Every report is made from it, so this is where each wanted promise gets its one entry,
+ * and where a session is passed.
+ * @param virtual undefined if that act was left out; at least one of the two is given
+ */
+export function conclude(
+  wanted: Wanted,
+  virtual: VerifyResult | undefined,
+  live: VerifyResult | undefined,
+): VerifyResult {
+  const entries = [...wanted.functions, ...wanted.checks].map((each) => decidingEntry(each, virtual, live));
+  const results = entries.filter((entry) => 'verdict' in entry);
+  const notJudged = entries.filter((entry) => 'reason' in entry);
+  const verdict = verdictOf({ results, notJudged });
+  const acts = [virtual, live].flatMap((act) => act?.acts ?? []);
+  const needLive = wanted.checks.filter((check) => check.live && !live && isKept(entryOf(virtual, check.id)));
   return {
-    checks: checks.filter(canBeLive),
-    canWait: false,
-    conclude: (live) => accountFor([...functions, ...checks], live, why),
-  };
-}
-
-/** Live nodes get only the checks that say why they need them. */
-function afterPass(wanted: Wanted, virtual: VerifyResult): LiveAct | undefined {
-  const checks = wanted.checks.filter(({ live }) => live !== undefined);
-  if (checks.length === 0) return undefined;
-  return { checks, canWait: true, conclude: (live) => combine(virtual, live) };
-}
-
-/** If the nodes can't be simulated, only the functions' results count, and live nodes get all they can judge. */
-function insteadOfSimulation({ functions, checks }: Wanted, virtual: VerifyResult): LiveAct | undefined {
-  const problem = virtual.results.find(({ problem }) => problem?.code === LIVE_ONLY)?.problem;
-  if (!problem || !checks.some(canBeLive)) return undefined;
-  const results = virtual.results.filter(({ id }) => functions.some((each) => each.id === id));
-  const acts = virtual.acts.map((act) => ({ ...act, checks: results.length }));
-  const why = `${problem.why} That rules out virtual time.`;
-  return {
-    checks: checks.filter(canBeLive),
-    canWait: false,
-    conclude: (live) => accountFor(checks, combine({ ...virtual, results, acts }, live), why),
-  };
-}
-
-/** If a promise belongs to both acts, the live one decides. */
-function combine(virtual: VerifyResult, live: VerifyResult): VerifyResult {
-  const judged = new Map([...virtual.results, ...live.results].map((result) => [result.id, result]));
-  for (const { id } of live.notJudged) judged.delete(id);
-  const results = [...judged.values()];
-  return {
-    ...live,
+    ...(live ?? virtual!),
+    verdict,
+    passed: wanted.whole && verdict === 'pass' && virtual !== undefined && live !== undefined,
+    ms: acts.reduce((sum, { ms }) => sum + ms, 0),
     results,
-    verdict: overall(results),
-    ms: virtual.ms + live.ms,
-    acts: [...virtual.acts, ...live.acts],
-    notRun: live.notRun.filter(({ id }) => !judged.has(id)),
-    notJudged: [...virtual.notJudged, ...live.notJudged],
+    acts,
+    notJudged,
+    needLive: needLive.map(({ id }) => id),
   };
 }
 
-/** Adds the promises that a result doesn't mention to those that weren't judged. */
-function accountFor(promises: readonly Property[], result: VerifyResult, why: string): VerifyResult {
-  const mentioned = new Set([...result.results, ...result.notRun, ...result.notJudged].map(({ id }) => id));
-  const others = promises
-    .filter(({ id }) => !mentioned.has(id))
-    .map(({ id, promise }) => ({ id, promise, why }));
-  return { ...result, notJudged: [...result.notJudged, ...others] };
+type Entry = CheckResult | NotJudged;
+
+/** If a promise belongs to both acts, the live one decides, unless it didn't get that far. */
+function decidingEntry({ id, promise }: Property, virtual?: VerifyResult, live?: VerifyResult): Entry {
+  const [first, second] = [entryOf(virtual, id), entryOf(live, id)];
+  if (second) return 'reason' in second && second.reason === 'not-reached' && isKept(first) ? first : second;
+  if (!virtual) return { id, promise, reason: 'left-out', why: '--live leaves out what needs virtual time.' };
+  if (!first) return { id, promise, ...NOT_REACHED };
+  if (!live || !('verdict' in first && isLiveOnly(first))) return first;
+  return { id, promise, reason: 'code', why: first.problem!.why, next: first.problem!.next };
+}
+
+function entryOf(act: VerifyResult | undefined, id: string): Entry | undefined {
+  return act && [...act.results, ...act.notJudged].find((entry) => entry.id === id);
+}
+
+function isKept(entry: Entry | undefined): entry is CheckResult & { verdict: 'pass' } {
+  return entry !== undefined && 'verdict' in entry && entry.verdict === 'pass';
+}
+
+/** Whether the code did something that only live nodes can judge. */
+export function isLiveOnly({ problem }: Pick<CheckResult, 'problem'>): boolean {
+  return problem?.code === LIVE_ONLY;
 }

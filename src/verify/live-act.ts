@@ -24,7 +24,8 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
     patience,
     async judge(check, earlier) {
       const judgment = await runCheck(check, { ...options, patience }, earlier.length === 0);
-      return judgment.problem?.code === NOT_ON_THIS_SYSTEM ? { why: judgment.problem.why } : judgment;
+      const { problem } = judgment;
+      return problem?.code === NOT_ON_THIS_SYSTEM ? { reason: 'platform', why: problem.why } : judgment;
     },
     endsRun({ verdict, failure }) {
       const isHopeless = verdict === 'environment' || failure?.notStarted !== undefined;

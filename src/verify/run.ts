@@ -5,8 +5,9 @@ import type { Stack } from '../stack/stack.ts';
 import type { NoteEvent } from '../systems/events.ts';
 import type { Check, Property, Simulation } from './check.ts';
 import { helpWith } from './report/help.ts';
+import { findToWrite } from './report/to-write.ts';
 import type { Patience } from './trial/patience.ts';
-import { type CheckResult, type NotJudged, overall, type VerifyResult } from './verdict.ts';
+import { type CheckResult, type NotJudged, type VerifyResult, verdictOf } from './verdict.ts';
 
 export type VerifyEvent =
   | {
@@ -48,20 +49,19 @@ export interface Run extends RunOptions {
 /** The result of judging a promise. */
 export type Judgment = Omit<CheckResult, keyof Property>;
 
+/** Why a promise has no judgment. */
+export type NoJudgment = Omit<NotJudged, 'id' | 'promise'>;
+
+export const NOT_REACHED: NoJudgment = { reason: 'not-reached', why: "An earlier promise isn't kept yet." };
+
 /** What differs between virtual time and live nodes. */
 export interface Judge<Judged extends Property> {
   runtime: string;
   patience: Patience;
-  /** Whether to leave out a promise whose turn has come. */
-  skips?(promise: Judged): boolean;
-  /**
-   * @param earlier the run's results so far
-   * @returns a judgment, or why there can't be one; undefined to leave the promise out
-   */
-  judge(
-    promise: Judged,
-    earlier: readonly CheckResult[],
-  ): Promise<Judgment | Pick<NotJudged, 'why'> | undefined>;
+  /** Whether a promise has to wait for a later run, given this run's results so far. */
+  waits?(promise: Judged, earlier: readonly CheckResult[]): boolean;
+  /** @param earlier the run's results so far */
+  judge(promise: Judged, earlier: readonly CheckResult[]): Promise<Judgment | NoJudgment>;
   /** Whether the run ends with this result. */
   endsRun(result: CheckResult): boolean;
 }
@@ -72,7 +72,7 @@ export interface Judge<Judged extends Property> {
  */
 export async function judgeInOrder<Judged extends Property>(
   promises: readonly Judged[],
-  { runtime, patience, skips, judge, endsRun }: Judge<Judged>,
+  { runtime, patience, waits, judge, endsRun }: Judge<Judged>,
   { lesson, languages, seed, onEvent, signal }: RunOptions,
 ): Promise<VerifyResult> {
   const began = performance.now();
@@ -80,23 +80,32 @@ export async function judgeInOrder<Judged extends Property>(
   onEvent({ type: 'started', session: lesson.number, runtime, seed, checks: names });
   const results: CheckResult[] = [];
   const notJudged: NotJudged[] = [];
-  let reached = 0;
+  let isOver = false;
   for (const each of promises) {
-    signal.throwIfAborted();
-    reached += 1;
-    if (skips?.(each)) continue;
     const { id, promise, chapter } = each;
-    onEvent({ type: 'check-started', id, promise });
-    const judgment = await judge(each, results);
-    if (!judgment) continue;
-    if ('why' in judgment) {
-      notJudged.push({ id, promise, why: judgment.why });
+    if (isOver || waits?.(each, results)) {
+      notJudged.push({ id, promise, ...NOT_REACHED });
       continue;
     }
-    const result = { id, promise, chapter, hints: helpWith(each, judgment.failure, languages), ...judgment };
+    signal.throwIfAborted();
+    onEvent({ type: 'check-started', id, promise });
+    const judgment = await judge(each, results);
+    if ('reason' in judgment) {
+      notJudged.push({ id, promise, ...judgment });
+      continue;
+    }
+    const { failure } = judgment;
+    const result: CheckResult = {
+      id,
+      promise,
+      chapter,
+      hints: helpWith(each, failure, languages),
+      ...judgment,
+    };
+    if (failure?.unwritten) result.toWrite = await findToWrite(failure.unwritten, lesson);
     results.push(result);
     onEvent({ type: 'check-finished', result });
-    if (endsRun(result)) break;
+    isOver = endsRun(result);
   }
   const ms = performance.now() - began;
   const result: VerifyResult = {
@@ -105,13 +114,14 @@ export async function judgeInOrder<Judged extends Property>(
     runtime,
     languages: [...languages],
     seed,
-    verdict: overall(results),
+    verdict: verdictOf({ results, notJudged }),
+    passed: false,
     ms,
     patience: patience.factor,
     results,
     acts: [{ runtime, checks: results.length, ms }],
-    notRun: names.slice(reached),
     notJudged,
+    needLive: [],
   };
   onEvent({ type: 'finished', result });
   return result;

@@ -73,6 +73,21 @@ export interface CheckResult {
   problem?: { why: string; next: string; code?: string };
   /** Those of the failure, if it has any, or else those of the check. */
   hints: Hints;
+  /** Set if the run ran into a function that isn't written yet. Then `fail` isn't shown as a failure. */
+  toWrite?: ToWrite;
+}
+
+/** A function that the learner still has to write. */
+export interface ToWrite {
+  name: string;
+  /** That of its exercise. */
+  title: string;
+  /** An absolute path and a line. */
+  place: string;
+  /** The section that teaches it: `fundamentals/02-message-passing.md#duplicates`. */
+  chapter: string;
+  /** Its exercise's position in the session, from 0. */
+  order: number;
 }
 
 /**
@@ -91,33 +106,81 @@ export interface Act {
   ms: number;
 }
 
+/** Each promise that was asked for appears exactly once, in `results` or in `notJudged`. */
 export interface VerifyResult {
   session: number;
   title: string;
   runtime: string;
   languages: string[];
   seed: number;
+  /** About what was asked for, which can be less than the session. */
   verdict: Verdict;
+  /** Whether the session is passed: both acts ran, and every promise that this platform can judge was kept. */
+  passed: boolean;
   ms: number;
   /** The factor by which waiting was extended because this machine is busy or slow; 1 on an idle one. */
   patience: number;
   results: CheckResult[];
   acts: Act[];
-  /** Checks that didn't run because an earlier one didn't pass. */
-  notRun: { id: string; promise: string }[];
-  /** Promises that this run couldn't judge. They count as neither kept nor broken. */
+  /** Promises that count as neither kept nor broken. */
   notJudged: NotJudged[];
+  /** The ids of promises that were kept in virtual time, but also need live nodes, which didn't run. */
+  needLive: string[];
 }
 
 export interface NotJudged {
   id: string;
   promise: string;
+  /**
+   * `not-reached`: the run ended earlier. `left-out`: the learner chose an act that can't judge it. `code`:
+   * something in the learner's code prevents it. `platform`: this operating system can't do it.
+   */
+  reason: 'not-reached' | 'left-out' | 'code' | 'platform';
   /** One or two sentences. */
   why: string;
+  /** What the learner can do about it, if the reason is `code`. */
+  next?: string;
 }
 
 /** The verdict of a whole run: `fail` outweighs everything, and `environment` outweighs `inconclusive`. */
 export function overall(results: readonly { verdict: Verdict }[]): Verdict {
   const order: Verdict[] = ['fail', 'environment', 'inconclusive', 'pass'];
   return order.find((verdict) => results.some((result) => result.verdict === verdict)) ?? 'inconclusive';
+}
+
+/** Like `overall`, but it isn't a pass if a promise that could have been judged wasn't. */
+export function verdictOf({ results, notJudged }: Pick<VerifyResult, 'results' | 'notJudged'>): Verdict {
+  const verdict = overall(results);
+  const isOpen = notJudged.some(({ reason }) => reason === 'code' || reason === 'not-reached');
+  return verdict === 'pass' && isOpen ? 'inconclusive' : verdict;
+}
+
+/** How a result is shown: code that isn't written yet hasn't failed. */
+export type Standing = Verdict | 'unwritten';
+
+export function standingOf({ verdict, toWrite }: Pick<CheckResult, 'verdict' | 'toWrite'>): Standing {
+  return toWrite ? 'unwritten' : verdict;
+}
+
+/** The result to explain: a broken promise, or else the next function to write, or else one without a verdict. */
+export function firstToExplain<Result extends Pick<CheckResult, 'verdict' | 'toWrite'>>(
+  results: readonly Result[],
+): Result | undefined {
+  const unwritten = results.filter(({ toWrite }) => toWrite);
+  return (
+    results.find((result) => standingOf(result) === 'fail') ??
+    unwritten.sort((one, other) => one.toWrite!.order - other.toWrite!.order)[0] ??
+    results.find(({ verdict }) => verdict !== 'pass')
+  );
+}
+
+/** What a run has kept: `all 22 promises kept`, `6 of 22 promises kept, and 16 not judged`. */
+export function keptWords({ results, notJudged, needLive }: VerifyResult): string {
+  const kept = results.filter(({ verdict }) => verdict === 'pass').length;
+  const all = results.length + notJudged.length;
+  const where = needLive.length > 0 ? ' in virtual time' : '';
+  const rest = notJudged.length > 0 ? `, and ${notJudged.length} not judged` : '';
+  if (kept < all) return `${kept} of ${all} promises kept${where}${rest}`;
+  if (all === 1) return `the promise was kept${where}`;
+  return where ? `${all} promises kept${where}` : `all ${all} promises kept`;
 }

@@ -68,11 +68,11 @@ export function walkthrough(session: StorySession, lang: 'ts' | 'py', runtime: R
       expect(nodes.every((node: any) => node.health.status === 'ok')).toBe(true);
     });
 
-    test('the unchanged starter fails, and the first failure names the function to write and its place', async () => {
+    test('the unchanged starter does not pass, and dsc names the function to write and its place', async () => {
       const verified = await dsc(['verify'], workspace);
       expect(verified.exitCode).toBe(1);
-      expect(verified.stdout).toMatch(new RegExp(`To write .*${language}/${system}/.*:\\d+`));
-      expect(verified.stdout).toContain('Hint');
+      expect(verified.stdout).toMatch(new RegExp(`Where .*${language}/${system}/.*:\\d+`));
+      expect(verified.stdout).not.toContain('✖');
       expect((await dsc(['hint'], workspace)).exitCode).toBe(0);
     });
 

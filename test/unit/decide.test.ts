@@ -1,8 +1,18 @@
+import { Chalk } from 'chalk';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { verifySummary } from '../../src/cli/verify/verdict-text.ts';
+import { loadLesson } from '../../src/course/lessons/sessions.ts';
+import { ClusterModel } from '../../src/observe/model/cluster-model.ts';
 import type { Check, Property } from '../../src/verify/check.ts';
-import { decideLiveAct, type Wanted } from '../../src/verify/decide.ts';
+import { conclude, decideLiveAct, type Wanted } from '../../src/verify/decide.ts';
 import { LIVE_ONLY } from '../../src/verify/pool/jobs.ts';
-import { type CheckResult, overall, type Verdict, type VerifyResult } from '../../src/verify/verdict.ts';
+import { junit } from '../../src/verify/report/reporters.ts';
+import { type Judgment, judgeInOrder, type NoJudgment } from '../../src/verify/run.ts';
+import { VIRTUAL_PATIENCE } from '../../src/verify/trial/patience.ts';
+import type { Verdict, VerifyResult } from '../../src/verify/verdict.ts';
+
+const lesson = await loadLesson(1);
 
 function promiseOf(id: string): Property {
   return { id, promise: `${id} holds`, chapter: 'promises/queue.md', hints: ['A nudge.', 'A place.'] };
@@ -18,40 +28,53 @@ const BAD_DAY = checkOf('bad-day', { seeds: 3 });
 const SESSION: Wanted = {
   functions: [promiseOf('backoff')],
   checks: [ECHO, SIGNAL, BAD_DAY],
+  whole: true,
   onlySimulated: false,
 };
 
-/** What an act says about each promise. */
-type Says = Record<string, Verdict | 'live only' | 'not run' | 'not judged'>;
+type Word = Verdict | 'live only' | NoJudgment['reason'];
 
-function actOf(runtime: string, says: Says): VerifyResult {
-  const act: Pick<VerifyResult, 'results' | 'notRun' | 'notJudged'> = {
-    results: [],
-    notRun: [],
-    notJudged: [],
-  };
-  const problem = { code: LIVE_ONLY, why: 'node1 starts a process.', next: '' };
-  for (const [id, word] of Object.entries(says)) {
-    const result: CheckResult = { ...promiseOf(id), verdict: 'inconclusive', ms: 1, attempts: 1, facts: [] };
-    if (word === 'not run') act.notRun.push(promiseOf(id));
-    else if (word === 'not judged') act.notJudged.push({ ...promiseOf(id), why: 'Not on this system.' });
-    else act.results.push(word === 'live only' ? { ...result, problem } : { ...result, verdict: word });
-  }
-  const acts = [{ runtime, checks: act.results.length, ms: 1 }];
-  const about = { session: 1, title: '', languages: [], seed: 1, patience: 1 };
-  return { ...about, ...act, runtime, acts, ms: 1, verdict: overall(act.results) };
+/** What an act says about each promise. */
+type Says = Record<string, Word>;
+
+function judgmentOf(word: Word): Judgment | NoJudgment {
+  const problem = { why: 'node1 starts a process (retry.ts:1).', next: 'Remove that line.' };
+  const judged = { ms: 1, attempts: 1, facts: [] };
+  const timeline = { began: 0, participants: [], rows: [], earlier: 0 };
+  const failure = { expected: 'one', seen: 'two', evidence: [], output: [], timeline };
+  if (word === 'pass') return { ...judged, verdict: word };
+  if (word === 'fail') return { ...judged, verdict: word, failure };
+  if (word === 'inconclusive' || word === 'environment') return { ...judged, verdict: word, problem };
+  if (word === 'live only')
+    return { ...judged, verdict: 'inconclusive', problem: { ...problem, code: LIVE_ONLY } };
+  return { reason: word, ...problem };
 }
 
-function saysOf({ results, notRun, notJudged }: VerifyResult): Says {
+function actOf(runtime: string, says: Says, all = true): Promise<VerifyResult> {
+  const code = { typescript: '', python: '' };
+  const { signal } = new AbortController();
+  return judgeInOrder(
+    Object.keys(says).map(promiseOf),
+    {
+      runtime,
+      patience: VIRTUAL_PATIENCE,
+      judge: async ({ id }) => judgmentOf(says[id]!),
+      endsRun: ({ verdict, problem }) => !all && verdict !== 'pass' && problem?.code !== LIVE_ONLY,
+    },
+    { lesson, checks: [], languages: ['typescript'], code, seed: 1, all, onEvent: () => {}, signal },
+  );
+}
+
+function saysOf({ results, notJudged }: VerifyResult): Says {
   return Object.fromEntries([
     ...results.map(({ id, verdict }) => [id, verdict]),
-    ...notRun.map(({ id }) => [id, 'not run']),
-    ...notJudged.map(({ id }) => [id, 'not judged']),
+    ...notJudged.map(({ id, reason }) => [id, reason]),
   ]);
 }
 
 const PASSED: Says = { backoff: 'pass', echo: 'pass', signal: 'pass', 'bad-day': 'pass' };
-const LEFT_SIMULATION: Says = { backoff: 'pass', echo: 'pass', signal: 'live only' };
+const LEFT_SIMULATION: Says = { backoff: 'pass', echo: 'pass', signal: 'live only', 'bad-day': 'code' };
+const ON_WINDOWS: Says = { backoff: 'pass', echo: 'platform', signal: 'platform', 'bad-day': 'platform' };
 
 test.each<[string, Partial<Wanted>, Says | undefined, string[] | undefined, boolean?]>([
   // what happened, what was wanted, virtual time, the checks for live nodes, whether they can wait
@@ -65,65 +88,149 @@ test.each<[string, Partial<Wanted>, Says | undefined, string[] | undefined, bool
   ['leaving it with --simulated', { onlySimulated: true }, LEFT_SIMULATION, undefined],
   ['leaving it, and a broken promise', {}, { echo: 'live only', signal: 'fail' }, undefined],
   ['leaving it on a bad day alone', { checks: [BAD_DAY] }, { 'bad-day': 'live only' }, undefined],
+  ["a platform that can't simulate", {}, ON_WINDOWS, ['echo', 'signal'], false],
   ['--live', {}, undefined, ['echo', 'signal'], false],
-])('which checks go to live nodes after %s', (_, wanted, virtual, checks, canWait) => {
-  const live = decideLiveAct({ ...SESSION, ...wanted }, virtual && actOf('simulated', virtual));
+])('which checks go to live nodes after %s', async (_, wanted, virtual, checks, canWait) => {
+  const live = decideLiveAct({ ...SESSION, ...wanted }, virtual && (await actOf('simulated', virtual)));
   expect([live?.checks.map(({ id }) => id), live?.canWait]).toEqual([checks, canWait]);
 });
 
-test.each<[string, Says | undefined, Says, Verdict, Says]>([
-  // what's shown, virtual time, live nodes, the verdict, what counts
-  ['a pass needs both acts', PASSED, { signal: 'pass' }, 'pass', PASSED],
-  ['live nodes overrule a pass', PASSED, { signal: 'fail' }, 'fail', { ...PASSED, signal: 'fail' }],
+const LIVE: Says = { echo: 'pass', signal: 'pass' };
+
+test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed', Says]>([
+  // what's shown, virtual time, live nodes, the outcome, how the entries differ from a pass
+  ['a session is passed in both acts', PASSED, { signal: 'pass' }, 'session passed', {}],
+  ["virtual time alone doesn't pass it", PASSED, undefined, 'pass', {}],
+  ["live nodes alone don't pass it", undefined, LIVE, 'pass', { backoff: 'left-out', 'bad-day': 'left-out' }],
+  ['live nodes overrule a pass', PASSED, { signal: 'fail' }, 'fail', { signal: 'fail' }],
   [
-    "a promise that live nodes can't judge isn't kept",
+    "a promise that live nodes can't judge here isn't kept",
     PASSED,
-    { signal: 'not judged' },
-    'pass',
-    { ...PASSED, signal: 'not judged' },
+    { signal: 'platform' },
+    'session passed',
+    { signal: 'platform' },
   ],
   [
     "a pass stands if live nodes didn't get that far",
     PASSED,
-    { echo: 'fail', signal: 'not run' },
+    { echo: 'fail', signal: 'not-reached' },
     'fail',
-    { ...PASSED, echo: 'fail' },
+    { echo: 'fail' },
+  ],
+  ["a platform's limit excuses the bad day", ON_WINDOWS, LIVE, 'session passed', { 'bad-day': 'platform' }],
+  ["a line of code doesn't", LEFT_SIMULATION, LIVE, 'inconclusive', { 'bad-day': 'code' }],
+  [
+    'not even if it affects nothing else',
+    { ...PASSED, 'bad-day': 'live only' },
+    LIVE,
+    'inconclusive',
+    { 'bad-day': 'code' },
   ],
   [
-    'of nodes that left the simulation, only the functions count',
-    LEFT_SIMULATION,
-    { echo: 'fail', signal: 'not run' },
-    'fail',
-    { backoff: 'pass', echo: 'fail', signal: 'not run', 'bad-day': 'not judged' },
+    "live nodes can judge what virtual time can't",
+    { ...PASSED, echo: 'live only' },
+    LIVE,
+    'session passed',
+    {},
   ],
   [
-    'nodes that left the simulation can pass',
-    LEFT_SIMULATION,
-    { echo: 'pass', signal: 'pass' },
-    'pass',
-    { ...PASSED, 'bad-day': 'not judged' },
+    "a function that can't be called keeps the session open",
+    { ...PASSED, backoff: 'code' },
+    LIVE,
+    'inconclusive',
+    { backoff: 'code' },
   ],
-  [
-    '--live names what it leaves out',
-    undefined,
-    { echo: 'pass', signal: 'pass' },
-    'pass',
-    { ...PASSED, backoff: 'not judged', 'bad-day': 'not judged' },
-  ],
-])('%s', (_, virtual, live, verdict, counted) => {
-  const result = decideLiveAct(SESSION, virtual && actOf('simulated', virtual))!.conclude(
-    actOf('process', live),
+])('%s', async (_, virtual, live, outcome, differences) => {
+  const result = conclude(
+    SESSION,
+    virtual && (await actOf('simulated', virtual)),
+    live && (await actOf('process', live)),
   );
-  expect([result.verdict, saysOf(result)]).toEqual([verdict, counted]);
+  expect([result.passed ? 'session passed' : result.verdict, saysOf(result)]).toEqual([
+    outcome,
+    { ...PASSED, ...differences },
+  ]);
 });
 
-test('the result says why virtual time was ruled out, and what each act judged', () => {
-  const live = decideLiveAct(SESSION, actOf('simulated', LEFT_SIMULATION))!;
-  expect(live.conclude(actOf('process', { echo: 'pass', signal: 'pass' }))).toMatchObject({
-    notJudged: [{ id: 'bad-day', why: 'node1 starts a process. That rules out virtual time.' }],
-    acts: [
-      { runtime: 'simulated', checks: 1 },
-      { runtime: 'process', checks: 2 },
-    ],
+const PAGE = {
+  paint: new Chalk({ level: 0 }),
+  width: Infinity,
+  height: Infinity,
+  shownPath: (path: string) => path,
+  command: 'dsc verify 1',
+  own: true,
+  nodesRun: true,
+  next: ['Next: dsc start session-2'],
+  run: undefined,
+  book: undefined,
+};
+
+const wordsFor = (ids: string[], ...rare: Word[]) => {
+  const word = fc.oneof(
+    { arbitrary: fc.constant<Word>('pass'), weight: 4 },
+    fc.constantFrom<Word>('fail', 'inconclusive', 'environment', 'platform', ...rare),
+  );
+  return fc.record(Object.fromEntries(ids.map((id) => [id, word])));
+};
+
+test('whatever the acts say, and in every mode, every report accounts for each promise once', async () => {
+  const ids = Object.keys(PASSED);
+  const runs = fc.record({
+    mode: fc.constantFrom('both', 'simulated', 'live'),
+    only: fc.option(fc.subarray(ids, { minLength: 1 }), { freq: 2 }),
+    all: fc.boolean(),
+    inVirtual: wordsFor(ids, 'live only', 'code'),
+    onLive: wordsFor(ids),
   });
+  const property = fc.asyncProperty(runs, async ({ mode, only, all, inVirtual, onLive }) => {
+    const asked = only ?? ids;
+    const isAsked = ({ id }: Property) => asked.includes(id);
+    const wanted = {
+      functions: SESSION.functions.filter(isAsked),
+      checks: SESSION.checks.filter(isAsked),
+      whole: !only,
+      onlySimulated: mode === 'simulated',
+    };
+    const pick = (says: Says, some: readonly string[]) =>
+      Object.fromEntries(some.map((id) => [id, says[id]!]));
+    const virtual = mode === 'live' ? undefined : await actOf('simulated', pick(inVirtual, asked), all);
+    const second = decideLiveAct(wanted, virtual)?.checks.map(({ id }) => id);
+    const live = second && (await actOf('process', pick(onLive, second), all));
+    const result = conclude(wanted, virtual, live);
+    const entries = [...result.results, ...result.notJudged];
+    expect(entries.map(({ id }) => id).sort()).toEqual(asked.toSorted());
+
+    // A session is passed exactly if both acts ran, and each promise was kept or excused in the last act that had it.
+    const isFine = (id: string) =>
+      ['pass', 'platform'].includes((second?.includes(id) ? onLive : inVirtual)[id]!);
+    const wasBroken = [...(virtual?.results ?? []), ...(live?.results ?? [])].some(
+      ({ verdict }) => verdict === 'fail',
+    );
+    const anyKept = result.results.length > 0;
+    expect(result.passed).toBe(
+      !only && mode === 'both' && live !== undefined && anyKept && ids.every(isFine),
+    );
+    expect(result.verdict === 'fail').toBe(wasBroken);
+
+    const xml = junit(result);
+    expect(xml.match(/<testcase /g)).toHaveLength(asked.length);
+    if (anyKept) expect(/<(failure|error) /.test(xml)).toBe(result.verdict !== 'pass');
+
+    const panel = new ClusterModel();
+    const about = { type: 'verify', at: 0, run: 'one' } as const;
+    panel.take({ ...about, event: { type: 'started', session: 1, runtime: '', seed: 1, checks: [] } });
+    panel.take({ ...about, event: { type: 'finished', result } });
+    expect(panel.run!.checks.map(({ id }) => id).sort()).toEqual(asked.toSorted());
+
+    const text = verifySummary(result, lesson, { ...PAGE, whole: !only }).join('\n');
+    expect(text.includes('session-2')).toBe(result.passed);
+    if (!only && !result.passed) expect(text).not.toMatch(/All \d/);
+    for (const { id, reason } of result.notJudged) {
+      if (reason !== 'not-reached') expect(text).toMatch(new RegExp(`Not judged.*${id}`, 's'));
+    }
+    if (result.verdict === 'pass') return;
+    const counts = /^(\d+ kept.*?) · /m.exec(text)![1]!.match(/\d+/g)!;
+    expect(counts.reduce((sum, count) => sum + Number(count), 0)).toBe(asked.length);
+  });
+  await fc.assert(property, { numRuns: 1_000, seed: 1 });
 });

@@ -60,7 +60,8 @@ const RESULT: VerifyResult = {
   ms: 10,
   patience: 1,
   acts: [],
-  notRun: [],
+  needLive: [],
+  passed: true,
   notJudged: [],
   results: [
     {
@@ -96,6 +97,11 @@ test.each<[string, Partial<SummaryOptions>, string[]]>([
     'nodes that are gone again',
     { nodesRun: false },
     ['solution 1 --diff', 'start session-1', 'start session-2'],
+  ],
+  [
+    'nodes in another language',
+    { nodesRun: false, flags: { lang: 'py' } },
+    ['solution 1 --diff --lang py', 'start session-1 --lang py', 'start session-2'],
   ],
   ['a single check', { whole: false }, ['verify 1 --runtime process']],
   ["the course's solution", { own: false }, []],

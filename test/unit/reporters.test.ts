@@ -31,7 +31,8 @@ function failing(seen: string): VerifyResult {
     patience: 1,
     results: [{ ...check, verdict: 'fail', failure: { ...failure, output: [] } }],
     acts: [],
-    notRun: [],
+    needLive: [],
+    passed: false,
     notJudged: [],
   };
 }

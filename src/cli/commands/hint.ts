@@ -43,7 +43,8 @@ async function firstFailing(workspace: string): Promise<{ session: number; id: s
   if (results) {
     const { session, sessions } = results;
     const failed = Object.entries(sessions[session] ?? {}).find(([, verdict]) => verdict === 'fail');
-    return failed && { session, id: failed[0] };
+    const id = failed?.[0] ?? results.toWrite;
+    return id === undefined ? undefined : { session, id };
   }
   throw new UserError("You haven't run dsc verify here yet.", {
     code: 'not-verified',

@@ -3,11 +3,12 @@ import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import type { Verdict } from '../../verify/verdict.ts';
+import type { Standing } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { type CourseEntry, courseEntries, nextStep } from '../menu/course-entries.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { inline } from '../output/inline.ts';
+import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { renderTable } from '../output/table.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -66,7 +67,7 @@ async function showSession(
     paint.bold('Chapters'),
     ...renderTable(read),
   );
-  const verified = checks.some(({ verdict }) => verdict !== null);
+  const verified = checks.some(({ verdict, why }) => verdict !== null || why);
   const when = verified ? 'in your last run' : 'not verified yet';
   context.print('', `${paint.bold('Checks')} ${paint.dim(`(${when})`)}`);
   const column = Math.max(...checks.map(({ id }) => id.length));
@@ -75,6 +76,8 @@ async function showSession(
       paragraph(`  ${markOf(verdict, context)} ${id.padEnd(column)}  `, inline(promise, paint), width),
     );
   }
+  const open = checks.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
+  context.print(...notJudgedSection(open, context));
   const next = entry.current
     ? await nextStep(entries, context)
     : [asTyped(`Next: dsc start session-${lesson.number}`)];
@@ -82,25 +85,26 @@ async function showSession(
   return ExitCode.ok;
 }
 
-/** The functions and checks of a session, in order, each with its last result; null if it hasn't run. */
+/** The functions and checks of a session, in order, each with its last result; null if there's none, and perhaps why. */
 async function checksOf(
   session: number,
   cwd: string,
-): Promise<{ id: string; promise: string; verdict: Verdict | null }[]> {
+): Promise<{ id: string; promise: string; verdict: Standing | null; why?: string }[]> {
   const { loadProperties } = await import('../verify/find-check.ts');
   const { readResults } = await import('../verify/saved-results.ts');
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
   const language = workspace ? (await readProgress(workspace)).languages[0] : undefined;
-  return (await loadProperties(session, language)).map(({ id, promise }) => ({
-    id,
-    promise,
-    verdict: verdicts[id] ?? null,
-  }));
+  return (await loadProperties(session, language)).map(({ id, promise }) => {
+    const saved = verdicts[id];
+    return typeof saved === 'object'
+      ? { id, promise, verdict: null, why: saved.why }
+      : { id, promise, verdict: saved ?? null };
+  });
 }
 
-function markOf(verdict: Verdict | null, { paint }: Context): string {
-  if (verdict === null) return paint.dim('·');
+function markOf(verdict: Standing | null, { paint }: Context): string {
+  if (verdict === null || verdict === 'unwritten') return paint.dim('·');
   if (verdict === 'pass') return paint.green('✔');
   return verdict === 'fail' ? paint.red('✖') : paint.yellow('?');
 }

@@ -68,10 +68,7 @@ function nothingToReplay(id: string, events: readonly ClusterEvent[], check: str
   }
   return new UserError("There's nothing to replay.", {
     code: 'nothing-to-replay',
-    why:
-      known.length > 0
-        ? `All ${known.length} checks in run ${id} passed.`
-        : `No check in run ${id} has a result.`,
+    why: known.length > 0 ? `No check in run ${id} failed.` : `No check in run ${id} has a result.`,
     fix: 'dsc replay --list',
     exitCode: ExitCode.usage,
   });

@@ -107,6 +107,7 @@ function report(
     height: (stdout as NodeJS.WriteStream).rows || Infinity,
     shownPath: (path) => shownPath(cwd, path),
     command: commandLine('simulate', { session: String(lesson.number), solution, lang }),
+    flags: { lang },
     sameRun: `--seed ${result.seed}`,
     own: false,
     whole: true,

@@ -69,7 +69,7 @@ async function choicesFor(
     { name: 'Verify', does: 'find out which promises your code keeps', command: commandLine('verify') },
     { name: 'Watch', does: 'verify again after every save', command: commandLine('verify', { watch: true }) },
   ];
-  if (verdicts.includes('fail')) {
+  if (verdicts.includes('fail') || verdicts.includes('unwritten')) {
     choices.push({
       name: 'Hint',
       does: 'help with the first check that failed',

@@ -4,10 +4,9 @@ import { loadLesson } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { UserError } from '../../machine/user-error.ts';
-import type { Property } from '../../verify/check.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
 import { loadChecks } from '../../verify/load-checks.ts';
-import type { Verdict } from '../../verify/verdict.ts';
+import type { Standing } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { findObserved } from '../session/session-target.ts';
@@ -24,7 +23,7 @@ export interface Situation {
   /** How many promises the session has. */
   promises: number;
   /** The results of the last run. */
-  verdicts: Verdict[];
+  verdicts: Standing[];
 }
 
 /** @returns undefined if no session has been started yet */
@@ -35,17 +34,13 @@ export async function findSituation(cwd: string): Promise<Situation | undefined>
   const results = await readResults(workspace);
   const verdicts = results?.sessions[progress.session] ?? {};
   const checks = await loadChecks(progress.session);
-  const isJudged = ({ id }: Property) => id in verdicts;
-  const functions = await loadFunctions(progress.session, progress.languages[0]!);
-  // Functions come first. If checks have been judged, those without a verdict can't be called separately.
-  const counted = checks.some(isJudged) ? functions.filter(isJudged) : functions;
-  const promises = [...counted, ...checks];
+  const promises = [...(await loadFunctions(progress.session, progress.languages[0]!)), ...checks];
   return {
     lesson: await loadLesson(progress.session),
     languages: spellLanguages(progress.languages),
     ...(await findNodes(workspace)),
     promises: promises.length,
-    verdicts: promises.flatMap(({ id }) => verdicts[id] ?? []),
+    verdicts: promises.map(({ id }) => verdicts[id]).filter((saved) => typeof saved === 'string'),
   };
 }
 

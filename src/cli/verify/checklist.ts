@@ -20,7 +20,8 @@ export interface Checklist {
 
 /**
  * Prints each check with its result. In a terminal, also shows the current one. All functions that work share
- * a line, except that in watch mode, the one that was just edited doesn't wait for the others.
+ * a line, except that in watch mode, the one that was just edited doesn't wait for the others. What isn't written
+ * yet is left to the summary.
  */
 export async function startChecklist(plan: Plan, context: Context): Promise<Checklist> {
   const { target, functions, checks, justEdited } = plan;
@@ -46,10 +47,13 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
       print('', paint.bold(act));
     } else if (event.type === 'check-started') {
       progress.step(inline(event.promise).replaceAll('`', ''));
+    } else if (event.type === 'finished') {
+      progress.stop();
+      showRight();
     } else if (event.type === 'check-finished') {
       const isRight = isFunction(event.result.id) && event.result.verdict === 'pass';
       if (isRight) right.push(event.result);
-      if (isRight && !endsLine.includes(event.result.id)) return;
+      if (event.result.toWrite || (isRight && !endsLine.includes(event.result.id))) return;
       progress.stop();
       showRight();
       if (isRight) return;

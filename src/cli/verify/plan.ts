@@ -24,8 +24,6 @@ export interface Plan extends Wanted {
   functions: readonly FunctionCheck[];
   /** In watch mode, the id of the function that the learner is working on. */
   justEdited?: string | undefined;
-  /** Whether these are all of the session's checks. */
-  whole: boolean;
   /** Whether to continue after a check that doesn't pass. */
   all: boolean;
   /** Decides all random choices of the run. */
@@ -42,6 +40,8 @@ export interface Plan extends Wanted {
   command: string;
   /** The same with `--live` or `--simulated`, if that was typed. It repeats what this run has found. */
   again: string;
+  /** The flags that other commands need to be about the same code and nodes. */
+  flags: Pick<OptionsOf<'verify'>, 'lang' | 'runtime'>;
 }
 
 /**
@@ -75,9 +75,10 @@ export async function planVerify(options: OptionsOf<'verify'>, cwd: string): Pro
   const whole = ids.length === 0;
   const checks = allChecks.filter(({ id }) => whole || ids.includes(id));
   const functions = allFunctions.filter((each) => whole || ids.some((name) => isCalled(each, name)));
-  if (options.live && !checks.some(canBeLive)) throw needsVirtualTime(ids[0]!);
   const { solution, lang, runtime, live, simulated, output } = options;
   const typed = { session: String(number), solution, lang, runtime };
+  if (live && !checks.some(canBeLive))
+    throw needsVirtualTime(ids[0]!, commandLine('verify', { ...typed, check: ids }));
   return {
     target,
     solution: solution === true,
@@ -93,14 +94,15 @@ export async function planVerify(options: OptionsOf<'verify'>, cwd: string): Pro
     junit: options.reporter && (output ? { file: resolve(cwd, output) } : 'stdout'),
     command: commandLine('verify', typed),
     again: commandLine('verify', { ...typed, live, simulated }),
+    flags: { lang, runtime },
   };
 }
 
-function needsVirtualTime(check: string): UserError {
+function needsVirtualTime(check: string, fix: string): UserError {
   return new UserError(`${check} can't be judged on live nodes.`, {
     code: 'needs-virtual-time',
     why: 'It takes many runs with random choices. On live nodes, that would take minutes.',
-    fix: `dsc verify ${check}`,
+    fix,
     exitCode: ExitCode.usage,
   });
 }

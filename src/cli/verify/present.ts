@@ -55,7 +55,7 @@ export async function present(verified: Verified, plan: Plan, context: Context):
 
 async function summarize(
   { result, run, nodesRun, healed }: Verified,
-  { target, solution, whole, command, again }: Plan,
+  { target, solution, whole, command, again, flags }: Plan,
   context: Context,
 ): Promise<void> {
   const lines = verifySummary(result, target.lesson, {
@@ -65,6 +65,7 @@ async function summarize(
     shownPath: (path) => shownPath(context.cwd, path),
     command,
     again,
+    flags,
     own: !solution,
     whole,
     nodesRun,
@@ -86,12 +87,12 @@ async function afterPassing(session: number, context: Context): Promise<string[]
 
 /** Saves the results for `dsc list`, `dsc hint`, `dsc progress`, and the menu. */
 async function remember(result: VerifyResult, { target, whole }: Plan): Promise<void> {
-  await keepResults(target.workspace, result.session, result.results, whole);
+  await keepResults(target.workspace, result.session, result.results, whole, result.notJudged);
   if (!whole) return;
   await updateProgress(target.workspace, (progress) => {
     const session = sessionProgress(progress, result.session);
     session.runs += 1;
-    if (result.verdict !== 'pass') return;
+    if (!result.passed) return;
     session.passedAt ??= new Date().toISOString();
     session.passedIn = [...new Set([...(session.passedIn ?? []), spellLanguages(target.languages)])];
   });

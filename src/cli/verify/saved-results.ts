@@ -3,14 +3,23 @@ import { stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { readJson } from '../../machine/files/files.ts';
 import type { Hints } from '../../verify/check.ts';
-import { type CheckResult, nudgeOf, type Verdict } from '../../verify/verdict.ts';
+import {
+  type CheckResult,
+  firstToExplain,
+  type NotJudged,
+  nudgeOf,
+  type Standing,
+  standingOf,
+} from '../../verify/verdict.ts';
 
 /** The verdicts from the last time `dsc verify` ran each check, in `.dsc/results.json`. */
 export interface Results {
   /** The session that was verified last. */
   session: number;
-  /** By session and check, in the order of the checks. */
-  sessions: Record<string, Record<string, Verdict>>;
+  /** By session and check, in the order of the checks: a verdict, or why there's none. */
+  sessions: Record<string, Record<string, Standing | Pick<NotJudged, 'reason' | 'why'>>>;
+  /** The function to write next, if that's what the last run asked for. */
+  toWrite?: string | undefined;
   /** The hints whose nudges were shown with this session's latest failures, by check. */
   hints?: Record<string, Hints>;
 }
@@ -30,16 +39,21 @@ export function readResults(workspace: string): Promise<Results | undefined> {
 export async function keepResults(
   workspace: string,
   session: number,
-  results: readonly Pick<CheckResult, 'id' | 'verdict' | 'hints' | 'failure'>[],
+  results: readonly Pick<CheckResult, 'id' | 'verdict' | 'hints' | 'failure' | 'toWrite'>[],
   whole: boolean,
+  notJudged: readonly NotJudged[] = [],
 ): Promise<void> {
   const { sessions = {}, hints: before, session: latest } = (await readResults(workspace)) ?? {};
-  const verdicts = Object.fromEntries(results.map(({ id, verdict }) => [id, verdict]));
-  const failed = results.filter((result) => result.verdict === 'fail' && nudgeOf(result));
+  const verdicts = Object.fromEntries([
+    ...results.map((result) => [result.id, standingOf(result)]),
+    ...notJudged.map(({ id, reason, why }) => [id, { reason, why }]),
+  ]);
+  const failed = results.filter((result) => standingOf(result) === 'fail' && nudgeOf(result));
   const isOpen = ([id]: [string, unknown]) => !whole && latest === session && !(id in verdicts);
   const stillFailing = Object.entries(before ?? {}).filter(isOpen);
   const kept: Results = {
     session,
+    toWrite: firstToExplain(results)?.toWrite?.name,
     sessions: { ...sessions, [session]: whole ? verdicts : { ...sessions[session], ...verdicts } },
     hints: {
       ...Object.fromEntries(stillFailing),

@@ -7,7 +7,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { keepRun, RunRecorder } from '../../observe/recording/recorder.ts';
 import { eventsOf } from '../../observe/recording/simulated-run.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { decideLiveAct, type LiveAct } from '../../verify/decide.ts';
+import { conclude, decideLiveAct, type LiveAct } from '../../verify/decide.ts';
 import { verifyLive } from '../../verify/live-act.ts';
 import type { JobResult } from '../../verify/pool/jobs.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
@@ -55,6 +55,11 @@ interface VirtualRun {
   failed: JobResult | undefined;
 }
 
+/** The live act, and the result of the act before it, if there was one. */
+interface SecondAct extends LiveAct {
+  virtual: VerifyResult | undefined;
+}
+
 /**
  * Judges the code in virtual time, and then on live nodes if `decideLiveAct` says so. Prints and saves the
  * result.
@@ -73,7 +78,9 @@ export async function verifyOnce(
     if (!live || (live.canWait && !(await beforeLive()))) return await endWith(virtual!, verifying);
     const nodes = await startNodes(verifying);
     onNodes?.(nodes);
-    return await nodes.stack.undisturbed('verify', () => onLiveNodes(live, nodes, verifying));
+    return await nodes.stack.undisturbed('verify', () =>
+      onLiveNodes({ ...live, virtual: virtual?.result }, nodes, verifying),
+    );
   } finally {
     verifying.checklist.end();
     if (solution) await removeFolder(target.home);
@@ -127,9 +134,10 @@ async function judgeSeed(
 
 /** Presents the result in virtual time. The learner's nodes aren't touched. */
 async function endWith(virtual: VirtualRun, { plan, context }: Verifying): Promise<VerifyResult> {
-  const { result } = virtual;
+  const result = conclude(plan, virtual.result, undefined);
+  const events = virtual.events.map((event) => (event.type === 'finished' ? { ...event, result } : event));
   const nodesRun = !plan.solution && (await openStack(plan.target.home)) !== undefined;
-  const run = plan.solution ? undefined : await recordVirtual(virtual, plan.target);
+  const run = plan.solution ? undefined : await recordVirtual({ ...virtual, events }, plan.target);
   await present({ result, run, nodesRun, healed: [] }, plan, context);
   return result;
 }
@@ -164,7 +172,11 @@ async function startNodes({ plan, context }: Verifying): Promise<CheckedNodes> {
 }
 
 /** Verifies live nodes, presents the result, and leaves the machine as it was. */
-async function onLiveNodes(live: LiveAct, nodes: CheckedNodes, verifying: Verifying): Promise<VerifyResult> {
+async function onLiveNodes(
+  live: SecondAct,
+  nodes: CheckedNodes,
+  verifying: Verifying,
+): Promise<VerifyResult> {
   const { plan, context, checklist } = verifying;
   const isRestarted = nodes.afterward === 'restart';
   let result: VerifyResult | undefined;
@@ -192,7 +204,7 @@ async function onLiveNodes(live: LiveAct, nodes: CheckedNodes, verifying: Verify
 
 /** @returns the result that counts, which includes the act in virtual time. The recording ends with it, too. */
 async function judgeAndRecord(
-  { checks, conclude }: LiveAct,
+  { checks, virtual }: SecondAct,
   stack: Stack,
   verifying: Verifying,
 ): Promise<Pick<Verified, 'result' | 'run'>> {
@@ -202,13 +214,14 @@ async function judgeAndRecord(
   const recorder = solution
     ? undefined
     : await RunRecorder.begin(workspace, { stack, lesson, languages }).catch(() => undefined);
+  const withVirtual = (live: VerifyResult) => conclude(verifying.plan, virtual, live);
   const onEvent = (event: VerifyEvent) => {
-    recorder?.take(event.type === 'finished' ? { ...event, result: conclude(event.result) } : event);
+    recorder?.take(event.type === 'finished' ? { ...event, result: withVirtual(event.result) } : event);
     verifying.checklist.show(event);
   };
   try {
     const result = await verifyLive({ ...forBothActs(verifying), checks, seed, stack, onEvent });
-    return { result: conclude(result), run: recorder?.id };
+    return { result: withVirtual(result), run: recorder?.id };
   } finally {
     await recorder?.end();
   }

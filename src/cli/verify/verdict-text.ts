@@ -1,12 +1,23 @@
 import widthOf from 'fast-string-width';
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { type CheckResult, type NotJudged, nudgeOf, type VerifyResult } from '../../verify/verdict.ts';
+import { isLiveOnly } from '../../verify/decide.ts';
+import {
+  type CheckResult,
+  firstToExplain,
+  keptWords,
+  nudgeOf,
+  standingOf,
+  type ToWrite,
+  type VerifyResult,
+} from '../../verify/verdict.ts';
 import { inline } from '../output/inline.ts';
+import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
 import { block, row, seconds, section } from '../output/rows.ts';
 import { renderTimeline } from '../output/timeline.ts';
+import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 
 export const MARKS = { pass: '✔', fail: '✖', inconclusive: '?', environment: '!' } as const;
@@ -26,7 +37,9 @@ export interface SummaryOptions extends StartFailuresPage {
   command: string;
   /** The command with the flags that choose the same act. By default, there are none. */
   again?: string;
-  /** What to add to that to repeat exactly this run. By default, the check's id and the seed. */
+  /** The flags that other commands need to be about the same code and nodes. */
+  flags?: Pick<OptionsOf<'verify'>, 'lang' | 'runtime'>;
+  /** What to add to `again` to repeat exactly this run. By default, the check's id and the seed. */
   sameRun?: string;
   /** Whether this is the learner's code, rather than the course's solution. */
   own: boolean;
@@ -47,44 +60,75 @@ export interface SummaryOptions extends StartFailuresPage {
  */
 export function verifySummary(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
   const { paint, width } = options;
+  const first = firstToExplain(result.results);
+  if (result.verdict === 'pass') return ['', ...passed(result, lesson, options)];
+  const sum = `${count(result)} · ${seconds(result.ms)} · seed ${result.seed}`;
+  const foot = ['', paint.dim(paragraph('', sum, width))];
+  if (!first || isLiveOnly(first)) return ['', ...unjudged(result, options), ...foot];
+  if (first.failure?.notStarted) return ['', ...broken(first, result, options), ...foot];
   const lines: string[] = [];
-  const first =
-    result.results.find((check) => check.verdict === 'fail') ??
-    result.results.find((check) => check.verdict !== 'pass');
-  if (result.notRun.length > 0 && !first?.failure?.notStarted) {
-    const more = `${result.notRun.length} more will be checked once this promise is kept (or now, with --all)`;
+  const { length: later } = result.notJudged.filter(({ reason }) => reason === 'not-reached');
+  if (later > 0 && !first.toWrite) {
+    const more = `${later} more will be checked once this promise is kept (or now, with --all)`;
     lines.push(paint.dim(paragraph('  · ', more, width)));
   }
-  lines.push('');
-  if (!first) return [...lines, ...passed(result, lesson, options)];
-  lines.push(...(first.failure ? broken(first, result, options) : undecided(first, options)));
-  const others = result.results.filter((check) => check !== first && check.verdict === 'fail');
+  lines.push(
+    ...notJudgedSection(
+      result.notJudged.filter(({ reason }) => reason !== 'not-reached'),
+      options,
+    ),
+  );
+  if (first.toWrite) {
+    // Right below the act's title, there's nothing to set it apart from.
+    const gap = lines.length > 0 || result.results.some(({ toWrite }) => !toWrite) ? [''] : [];
+    return [...lines, ...gap, ...toWrite(first.toWrite, options), ...foot];
+  }
+  lines.push('', ...(first.failure ? broken(first, result, options) : undecided(first, result, options)));
+  const others = result.results.filter((check) => check !== first && standingOf(check) === 'fail');
   if (others.length > 0) {
-    const [next] = others;
-    const note = paint.dim(`(dsc verify ${result.session} ${next!.id} says why)`);
+    const note = paint.dim(`(${sameRun(others[0]!, result, options)} says why)`);
     lines.push(row('Also', `${others.map(({ id }) => id).join(', ')} ${note}`, options));
   }
-  if (!first.failure?.notStarted) lines.push(...nodesToStart(lesson, options));
-  const kept = result.results.filter((check) => check.verdict === 'pass').length;
-  const sum = `${kept} kept, ${count(result)} · ${seconds(result.ms)} · seed ${result.seed}`;
-  lines.push('', paint.dim(paragraph('', sum, width)));
-  return lines;
+  return [...lines, ...nodesToStart(lesson, options), ...foot];
+}
+
+/** What to write, where, and where to read about it. */
+function toWrite({ name, title, place, chapter }: ToWrite, options: SummaryOptions): string[] {
+  return [
+    row('To write', `${options.paint.bold(name)}: ${title}`, options),
+    row('Where', unbroken(options.shownPath(place)), options),
+    readRow(chapter, options),
+  ];
+}
+
+function readRow(chapter: string, options: SummaryOptions): string {
+  const lang = options.flags?.lang ? ` --lang ${options.flags.lang}` : '';
+  return row('Read', `${readCommand(chapter)}${lang} ${options.paint.dim('(--terminal: here)')}`, options);
+}
+
+/** The command that judges this promise again, in exactly the same way. */
+function sameRun({ id }: CheckResult, { seed }: VerifyResult, options: SummaryOptions): string {
+  return `${options.again ?? options.command} ${options.sameRun ?? `--only ${id} --seed ${seed}`}`;
+}
+
+/** The command that asks for the same promises again, with a new seed. */
+function sameQuestion(
+  { results, notJudged }: VerifyResult,
+  command: string,
+  { whole }: SummaryOptions,
+): string {
+  return whole ? command : `${command} --only ${[...results, ...notJudged].map(({ id }) => id).join(',')}`;
 }
 
 function broken(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
   const { paint, width } = options;
   const failure = check.failure!;
   if (failure.notStarted) return startFailures(failure.notStarted, options);
-  if (failure.place && !failure.unwritten) return wrongFunction(check, result, options);
+  if (failure.place) return wrongFunction(check, result, options);
   const lines = [paint.red.bold(paragraph('✖ ', inline(check.promise, paint), width)), ''];
-  if (failure.unwritten) {
-    const file = unbroken(options.shownPath(failure.unwritten.file));
-    lines.push(row('To write', `${failure.unwritten.title}: ${file}`, options), '');
-  }
   lines.push(row('Expected', failure.expected, options), row('Seen', failure.seen, options));
   lines.push(...section('Evidence', failure.evidence, options));
   const next = afterFailure(check, result, options);
-  if (failure.unwritten) return [...lines, ...next];
   const printed = failure.output.map((line) => withShownPaths(line, options));
   const output = block('The nodes printed', printed, options);
   // The broken promise should still be on the screen when the report ends.
@@ -132,10 +176,8 @@ function heightOf(texts: readonly string[], width: number): number {
 function afterFailure(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
   const { paint } = options;
   const lines = ['', ...hintRow(check, options)];
-  lines.push(row('Read', `${readCommand(check.chapter)} ${paint.dim('(--terminal: here)')}`, options));
-  const sameRun = options.sameRun ?? `--only ${check.id} --seed ${result.seed}`;
-  lines.push(row('Again', `${options.again ?? options.command} ${sameRun}`, options));
-  if (options.run && !check.failure!.unwritten && !check.failure!.place) {
+  lines.push(readRow(check.chapter, options), row('Again', sameRun(check, result, options), options));
+  if (options.run && !check.failure!.place) {
     lines.push(row('Replay', `dsc replay ${paint.dim('(step by step)')}`, options));
     if (options.book) lines.push(row('', replayAddress(options.book, options.run, check), options));
   }
@@ -149,7 +191,7 @@ function hintRow(check: CheckResult, options: SummaryOptions): string[] {
   return [row('Hint', `${inline(nudge, paint)}${own ? ` ${paint.dim(`(more: ${command})`)}` : ''}`, options)];
 }
 
-function undecided(check: CheckResult, page: SummaryOptions): string[] {
+function undecided(check: CheckResult, result: VerifyResult, page: SummaryOptions): string[] {
   const what =
     check.verdict === 'environment'
       ? "This machine got in the way, so dsc can't tell whether your code keeps this promise."
@@ -162,34 +204,53 @@ function undecided(check: CheckResult, page: SummaryOptions): string[] {
     paragraph('', what, page.width),
     row('Why', check.problem!.why, page),
     row('Next', check.problem!.next, page),
-    row('Again', page.again ?? page.command, page),
+    row('Again', sameQuestion(result, page.again ?? page.command, page), page),
   ];
 }
 
+/** Nothing is broken, but the code or the platform kept some promises from being judged. */
+function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
+  const liveOnly = result.results.filter(isLiveOnly).map(({ id, problem }) => ({ id, ...problem! }));
+  const open = [...liveOnly, ...result.notJudged];
+  const title = `This run is inconclusive: dsc couldn't judge ${open.length === 1 ? 'a promise' : `${open.length} promises`}.`;
+  const steps = [...new Set(open.flatMap(({ next }) => next ?? []))];
+  return [
+    options.paint.yellow.bold(paragraph(`${MARKS.inconclusive} `, title, options.width)),
+    ...notJudgedSection(open, options),
+    '',
+    ...steps.map((step, index) => row(index === 0 ? 'Next' : '', step, options)),
+    row('Again', sameQuestion(result, options.again ?? options.command, options), options),
+  ];
+}
+
+/** Everything that was asked for was kept. That can be less than what it takes to pass the session. */
 function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
-  const { paint, own, whole, nodesRun, next } = options;
+  const { paint, own, whole, nodesRun, next, flags } = options;
   const facts = result.results.flatMap((check) => check.facts);
-  const count = result.results.length;
-  const all = count + result.notJudged.length;
-  const allKept = count === 1 ? 'The promise was kept' : `All ${count} promises kept`;
-  const kept = count === all ? allKept : `${count} of ${all} promises kept`;
-  const rest = count === all ? '' : `, and ${all - count} not judged`;
-  const lines = [paint.green.bold(`${kept} in ${seconds(result.ms)}${rest}.`)];
-  lines.push(...section('What this run showed', facts, options));
-  lines.push(...section('Not judged', byReason(result.notJudged), options));
+  const words = keptWords(result).replace(/^./, (letter) => letter.toUpperCase());
+  const isPart = result.needLive.length > 0 || result.notJudged.length > 0;
+  const title = isPart ? `${words} (${seconds(result.ms)}).` : `${words} in ${seconds(result.ms)}.`;
+  const color = result.passed || !(whole || isPart) ? paint.green : paint;
+  const lines = [color.bold(paragraph('', title, options.width))];
+  lines.push(
+    ...section('What this run showed', facts, options),
+    ...notJudgedSection(result.notJudged, options),
+  );
   if (!own) return lines;
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
-  lines.push('', row('Compare', `dsc solution ${lesson.number} --diff`, options));
+  if (!result.passed) {
+    const act = result.runtime === 'simulated' ? 'on live nodes' : 'in virtual time';
+    const missing = `To pass session ${lesson.number}, your code also has to be judged ${act}.`;
+    const both = `${options.command} ${paint.dim('(virtual time, and then live nodes)')}`;
+    return [...lines, '', paragraph('', missing, options.width), row('Next', both, options)];
+  }
+  const compare = commandLine('solution', { session: String(lesson.number), diff: true, lang: flags?.lang });
+  lines.push('', row('Compare', compare, options));
   const fault = lesson.tryNext[0];
   if (fault && nodesRun) {
     lines.push(row('Break it', `${unbroken(fault.command)}   ${paint.dim(fault.watch)}`, options));
   }
   return [...lines, ...nodesToStart(lesson, options), ...next];
-}
-
-function byReason(promises: readonly NotJudged[]): string[] {
-  const reasons = [...Map.groupBy(promises, ({ why }) => why)];
-  return reasons.map(([why, some]) => `${some.map(({ id }) => id).join(', ')}: ${why}`);
 }
 
 /**
@@ -199,20 +260,28 @@ function byReason(promises: readonly NotJudged[]): string[] {
 function nodesToStart({ number }: Lesson, options: SummaryOptions): string[] {
   if (options.nodesRun || !options.own) return [];
   const note = options.paint.dim("(your code isn't running now)");
-  return [row('Nodes', `dsc start session-${number} ${note}`, options)];
+  const start = commandLine('start', { session: `session-${number}`, ...options.flags });
+  return [row('Nodes', `${start} ${note}`, options)];
 }
 
-function count(result: VerifyResult): string {
+/** `3 kept, 1 broken, 18 not checked yet`. The numbers add up to all promises that were asked for. */
+function count({ results, notJudged }: VerifyResult): string {
   const words = {
+    pass: 'kept',
     fail: 'broken',
     inconclusive: 'inconclusive',
     environment: 'stopped by the machine',
-  } as const;
-  const parts = Object.entries(words).flatMap(([verdict, word]) => {
-    const number = result.results.filter((check) => check.verdict === verdict).length;
-    return number > 0 ? [`${number} ${word}`] : [];
+    unwritten: 'waiting for your code',
+    'not-reached': 'not checked yet',
+    other: 'not judged',
+  };
+  const kinds = [
+    ...results.map(standingOf),
+    ...notJudged.map(({ reason }) => (reason in words ? reason : 'other')),
+  ];
+  const parts = Object.entries(words).flatMap(([kind, word]) => {
+    const { length } = kinds.filter((each) => each === kind);
+    return length > 0 || kind === 'pass' ? [`${length} ${word}`] : [];
   });
-  if (result.notRun.length > 0) parts.push(`${result.notRun.length} not checked yet`);
-  if (result.notJudged.length > 0) parts.push(`${result.notJudged.length} not judged`);
   return parts.join(', ');
 }

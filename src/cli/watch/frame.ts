@@ -129,13 +129,13 @@ function checkLines({ run }: ClusterModel, most: number, { width, paint }: Frame
 
 function markOf({ verdict }: CheckState): string {
   if (verdict === 'running') return '…';
-  return verdict === 'waiting' ? '·' : MARKS[verdict];
+  return verdict in MARKS ? MARKS[verdict as keyof typeof MARKS] : '·';
 }
 
 function checkColor({ verdict }: CheckState, paint: ChalkInstance): ChalkInstance {
   if (verdict === 'pass') return paint.green;
   if (verdict === 'fail') return paint.red;
-  return verdict === 'waiting' ? paint.dim : paint.yellow;
+  return verdict === 'waiting' || verdict === 'unwritten' ? paint.dim : paint.yellow;
 }
 
 function happeningLines(

@@ -12,6 +12,7 @@ export interface Lesson {
   chapters: string[];
   /** What each part of the session is about. The chapters say how long it takes. */
   steps: Record<Exclude<Activity, 'quiz'>, string>;
+  /** In the order of the chapters' core exercises, which is how `dsc verify` asks for them. */
   exercises: Exercise[];
   /** Faults to try after all checks pass: a dsc command and what to watch for. */
   tryNext: { command: string; watch: string }[];

@@ -2,7 +2,7 @@ import type { FaultKind } from '../../stack/faults/fault.ts';
 import type { TimerView } from '../../systems/display.ts';
 import type { LogEvent, MessageEvent, NoteEvent } from '../../systems/events.ts';
 import type { SystemView } from '../../systems/systems.ts';
-import type { Verdict } from '../../verify/verdict.ts';
+import { firstToExplain, keptWords, type Standing, standingOf } from '../../verify/verdict.ts';
 import type { Cluster, ClusterEvent, FaultView, RunEvent } from './events.ts';
 import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';
@@ -30,19 +30,21 @@ export type Happening = MessageEvent | LogEvent | Mark;
 export interface CheckState {
   id: string;
   promise: string;
-  verdict: Verdict | 'waiting' | 'running';
+  verdict: Standing | 'waiting' | 'running' | 'not-judged';
   result?: Extract<RunEvent['event'], { type: 'check-finished' }>['result'];
+  /** Why it wasn't judged. */
+  why?: string;
 }
 
 /** A run of `dsc verify`. */
 export interface RunState {
   id: string;
   session: number;
-  verdict: Verdict | 'running' | 'interrupted';
-  /** While it's running, those of the current act. Afterward, those of both. */
+  verdict: Standing | 'running' | 'interrupted';
+  /** While it's running, those of the current act. Afterward, all that were asked for. */
   checks: CheckState[];
-  /** How many promises it couldn't judge. They aren't among `checks`. */
-  notJudged: number;
+  /** Once it's over, what it has kept: `all 22 promises kept`. */
+  kept?: string;
 }
 
 /**
@@ -176,7 +178,7 @@ export class ClusterModel {
   #takeRun({ at, run: id, event }: RunEvent): void {
     if (event.type === 'started') {
       const checks = event.checks.map((check) => ({ ...check, verdict: 'waiting' as const }));
-      this.run = { id, session: event.session, verdict: 'running', checks, notJudged: 0 };
+      this.run = { id, session: event.session, verdict: 'running', checks };
       this.#tell(`dsc verify has started: ${checks.length} checks`, at);
     }
     const { run } = this;
@@ -188,23 +190,29 @@ export class ClusterModel {
     if (event.type === 'check-started') decide({ id: event.id, verdict: 'running' });
     if (event.type === 'check-finished') {
       const { result } = event;
-      decide({ id: result.id, verdict: result.verdict, result });
-      if (result.verdict === 'fail') this.#tell(`Check failed: ${result.promise}`, at);
+      decide({ id: result.id, verdict: standingOf(result), result });
+      if (standingOf(result) === 'fail') this.#tell(`Check failed: ${result.promise}`, at);
     }
     if (event.type === 'finished') {
-      const { verdict, results, notRun, notJudged = [] } = event.result;
-      run.verdict = verdict;
-      run.notJudged = notJudged.length;
+      // An older dsc didn't record all of this.
+      const { verdict, results, notJudged = [], needLive = [] } = event.result;
+      run.verdict = firstToExplain(results)?.toWrite ? 'unwritten' : verdict;
+      run.kept = keptWords({ ...event.result, notJudged, needLive });
       run.checks = [
         ...results.map((result) => ({
           id: result.id,
           promise: result.promise,
-          verdict: result.verdict,
+          verdict: standingOf(result),
           result,
         })),
-        ...notRun.map((check) => ({ ...check, verdict: 'waiting' as const })),
+        ...notJudged.map(
+          ({ id, promise, reason, why }): CheckState =>
+            reason === 'not-reached'
+              ? { id, promise, verdict: 'waiting' }
+              : { id, promise, verdict: 'not-judged', why },
+        ),
       ];
-      this.#tell(`dsc verify: ${verdict === 'pass' ? keptWords(run) : verdict}`, at);
+      this.#tell(`dsc verify: ${verdict === 'pass' ? run.kept : run.verdict}`, at);
     }
     if (event.type === 'ended' && run.verdict === 'running') run.verdict = 'interrupted';
   }
@@ -286,12 +294,6 @@ const OUTCOMES: Readonly<Record<string, string>> = {
 export function fateWords({ outcome, status, faults }: MessageEvent): string {
   if (outcome === 'responded') return [String(status), ...faults].join(', ');
   return faults.length > 0 ? faults.join(', ') : (OUTCOMES[outcome] ?? outcome);
-}
-
-/** What a run that passed has shown: `all 22 promises kept`, `6 of 22 promises kept, and 16 not judged`. */
-export function keptWords({ checks: { length: kept }, notJudged }: RunState): string {
-  if (notJudged > 0) return `${kept} of ${kept + notJudged} promises kept, and ${notJudged} not judged`;
-  return kept === 1 ? 'the promise was kept' : `all ${kept} promises kept`;
 }
 
 /** A fault or note as it's shown in a list. */

@@ -1,5 +1,5 @@
 import { readDateStamp } from '../../machine/files/date-stamp.ts';
-import type { CheckResult, Verdict } from '../../verify/verdict.ts';
+import { type CheckResult, firstToExplain, type Standing } from '../../verify/verdict.ts';
 import type { ClusterEvent } from '../model/events.ts';
 import { stepsOf } from '../model/replay.ts';
 import { readRunFile, runIds } from './run-file.ts';
@@ -12,7 +12,7 @@ export interface RunSummary {
   session: number;
   title: string;
   /** Null if it wasn't finished, or is still running. */
-  verdict: Verdict | null;
+  verdict: Standing | null;
   /** Ids of the checks that didn't pass. */
   failed: string[];
 }
@@ -67,8 +67,13 @@ export function checkResults(events: readonly ClusterEvent[]): CheckResult[] {
 export function chosenCheck(events: readonly ClusterEvent[], id?: string): CheckResult | undefined {
   const results = checkResults(events);
   if (id !== undefined) return results.find((result) => result.id === id);
-  const open = results.filter(({ verdict }) => verdict !== 'pass');
+  const open = results.filter(isOpen);
   return open.find((result) => stepsOf(result).length > 0) ?? open[0];
+}
+
+/** Code that isn't written yet has nothing to replay. */
+function isOpen({ verdict, toWrite }: CheckResult): boolean {
+  return verdict !== 'pass' && !toWrite;
 }
 
 function summary(id: string, events: readonly ClusterEvent[]): RunSummary | undefined {
@@ -82,7 +87,9 @@ function summary(id: string, events: readonly ClusterEvent[]): RunSummary | unde
     at: readDateStamp(id),
     session: started?.session ?? cluster.session,
     title: finished?.result.title ?? cluster.title,
-    verdict: finished?.result.verdict ?? null,
-    failed: checkResults(events).flatMap(({ id: check, verdict }) => (verdict === 'pass' ? [] : [check])),
+    verdict: firstToExplain(checkResults(events))?.toWrite ? 'unwritten' : (finished?.result.verdict ?? null),
+    failed: checkResults(events)
+      .filter(isOpen)
+      .map((check) => check.id),
   };
 }

@@ -54,7 +54,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   run(args: string[], env: Record<string, string>): void {
     const program = this.#program;
     if (!program) {
-      this.#world.unsimulated ??= { node: this.name, what: 'Python on Windows' };
+      this.#world.unsimulated ??= { node: this.name, what: 'Python on Windows', isPlatformLimit: true };
       return;
     }
     const data = new DataFolder(this.#world.disk, env.DATA_DIR!, program.folder);

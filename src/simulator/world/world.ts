@@ -15,6 +15,8 @@ export interface Unsimulated {
   node: string;
   /** "a thread" */
   what: string;
+  /** Set if the operating system is the reason, rather than anything in the program. */
+  isPlatformLimit?: true;
   place?: Place;
 }
 

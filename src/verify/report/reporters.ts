@@ -1,31 +1,32 @@
-import type { CheckResult, VerifyResult } from '../verdict.ts';
+import { type CheckResult, standingOf, type VerifyResult } from '../verdict.ts';
 
 /**
- * JUnit XML for continuous integration servers. `inconclusive` and `environment` are errors, not failures.
+ * JUnit XML for continuous integration servers, with one test case for each promise. `inconclusive` and
+ * `environment` are errors, not failures, and so is a promise that the code keeps from being judged.
  */
-export function junit(result: VerifyResult): string {
-  const count = (verdicts: string[]) =>
-    result.results.filter((check) => verdicts.includes(check.verdict)).length;
-  const notRun = result.notRun.map((check) => ({ ...check, why: "an earlier check didn't pass" }));
-  const skipped = [...notRun, ...result.notJudged];
+export function junit({ session, results, notJudged, ms }: VerifyResult): string {
   const cases = [
-    ...result.results.map((check) => {
-      const open = `  <testcase classname="session-${result.session}" name="${escapeXml(check.promise)}" time="${(check.ms / 1000).toFixed(3)}"`;
-      if (check.verdict === 'pass') return `${open}/>`;
-      const tag = check.verdict === 'fail' ? 'failure' : 'error';
-      const message = check.failure?.seen ?? check.problem?.why ?? check.verdict;
-      return `${open}>\n    <${tag} type="${check.verdict}" message="${escapeXml(message)}">${escapeXml(details(check).join('\n'))}</${tag}>\n  </testcase>`;
+    ...results.map((check) => {
+      const { verdict, failure, problem } = check;
+      const tag = verdict === 'pass' ? undefined : verdict === 'fail' ? 'failure' : 'error';
+      const message = failure?.seen ?? problem?.why ?? verdict;
+      return { ...check, tag, type: standingOf(check), message, text: details(check).join('\n') };
     }),
-    ...skipped.map(
-      (check) =>
-        `  <testcase classname="session-${result.session}" name="${escapeXml(check.promise)}"><skipped message="${escapeXml(check.why)}"/></testcase>`,
-    ),
+    ...notJudged.map(({ promise, reason, why, next = '' }) => {
+      const tag = reason === 'code' ? 'error' : 'skipped';
+      return { promise, ms: 0, tag, type: 'inconclusive', message: why, text: next };
+    }),
   ];
-  const tests = result.results.length + skipped.length;
+  const count = (wanted: string) => cases.filter(({ tag }) => tag === wanted).length;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuite name="dsc session ${result.session}" tests="${tests}" failures="${count(['fail'])}" errors="${count(['inconclusive', 'environment'])}" skipped="${skipped.length}" time="${(result.ms / 1000).toFixed(3)}">`,
-    ...cases,
+    `<testsuite name="dsc session ${session}" tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${(ms / 1000).toFixed(3)}">`,
+    ...cases.map(({ promise, ms, tag, type, message, text }) => {
+      const open = `  <testcase classname="session-${session}" name="${escapeXml(promise)}" time="${(ms / 1000).toFixed(3)}"`;
+      if (!tag) return `${open}/>`;
+      if (tag === 'skipped') return `${open}><skipped message="${escapeXml(message)}"/></testcase>`;
+      return `${open}>\n    <${tag} type="${type}" message="${escapeXml(message)}">${escapeXml(text)}</${tag}>\n  </testcase>`;
+    }),
     '</testsuite>',
     '',
   ].join('\n');

@@ -1,9 +1,10 @@
 import type { Check } from '../check.ts';
+import { isLiveOnly } from '../decide.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
-import { type FinishedJob, type Job, type JobResult, LIVE_ONLY, NOT_CALLABLE } from '../pool/jobs.ts';
-import { type Judge, judgeInOrder } from '../run.ts';
+import { type FinishedJob, type Job, type JobResult, NOT_CALLABLE } from '../pool/jobs.ts';
+import { type Judge, judgeInOrder, NOT_REACHED } from '../run.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
-import { overall, type VerifyResult } from '../verdict.ts';
+import { standingOf, type VerifyResult } from '../verdict.ts';
 import { type Batch, handOut, isReview } from './hand-out.ts';
 import type { Reference } from './reference.ts';
 import { shrink } from './shrink.ts';
@@ -47,40 +48,39 @@ function virtualJudge(
   return {
     runtime: 'simulated',
     patience: VIRTUAL_PATIENCE,
-    skips: (promise) => review.signal.aborted && isReview(promise, options),
+    // The session's other functions are still judged, because learners can write them in any order.
+    waits: (promise, earlier) =>
+      !all &&
+      checks.length > 0 &&
+      earlier.some(({ toWrite }) => toWrite) &&
+      (!('scenarios' in promise) || isReview(promise, options)),
     async judge(promise, earlier) {
       jobs ??= await handOut(options, { all: over, review: AbortSignal.any([over, review.signal]) });
       const finished = await unlessAborted(jobs[promises.indexOf(promise)]!, signal);
       const { job, result } = finished;
-      if (checks.length > 0) {
-        if (result.failure?.unwritten) review.abort();
-        if (job.isFunction && isLeftToChecks(result)) return result.problem && { why: result.problem.why };
+      if (result.failure?.unwritten && !all && checks.length > 0) review.abort();
+      if (result.unsimulated?.isPlatformLimit) return { reason: 'platform', why: result.problem!.why };
+      // If the code doesn't even start, a check explains that better than a direct call.
+      const isLeftToChecks = job.isFunction && checks.length > 0;
+      if (isLeftToChecks && result.failure?.notStarted)
+        return { ...NOT_REACHED, why: "Your code doesn't start." };
+      // One result with a reason to use live nodes is enough. The remaining checks can still show a bug.
+      const isRepeated = isLiveOnly(result) && !all && earlier.some(isLiveOnly);
+      if (isRepeated || (isLeftToChecks && result.problem?.code === NOT_CALLABLE)) {
+        return { reason: 'code', why: result.problem!.why, next: result.problem!.next };
       }
-      // One reason to judge the code on live nodes is enough. The remaining checks can still show that it's wrong.
-      if (isLiveOnly(result) && !all && earlier.some(isLiveOnly)) return undefined;
       const final = await unlessAborted(confirmed(finished, options), signal);
       const { ms, verdict, facts, failure, problem, recording } = final;
-      if (verdict === 'fail' && overall(earlier) !== 'fail' && recording) onRecording?.(final);
+      const isFirst = !earlier.some((each) => standingOf(each) === 'fail');
+      if (verdict === 'fail' && isFirst && recording) onRecording?.(final);
       return { ms, attempts: 1, verdict, facts, ...(failure && { failure }), ...(problem && { problem }) };
     },
     endsRun(result) {
-      if (result.verdict === 'pass' || isLiveOnly(result)) return false;
+      const isFunction = !checks.some(({ id }) => id === result.id);
+      if (result.verdict === 'pass' || isLiveOnly(result) || (isFunction && result.toWrite)) return false;
       return !all || result.failure?.notStarted !== undefined;
     },
   };
-}
-
-function isLiveOnly({ problem }: Pick<JobResult, 'problem'>): boolean {
-  return problem?.code === LIVE_ONLY;
-}
-
-/**
- * Whether the checks can say more about a function than a direct call can, because it isn't written yet, the
- * learner has moved it, or the code doesn't even start.
- */
-function isLeftToChecks({ failure, problem }: JobResult): boolean {
-  const isWritten = !failure?.unwritten && !failure?.notStarted;
-  return !isWritten || problem?.code === NOT_CALLABLE;
 }
 
 /**

@@ -1,10 +1,19 @@
-import { type CheckState, keptWords, type RunState } from '../../observe/model/cluster-model.ts';
+import type { CheckState, RunState } from '../../observe/model/cluster-model.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import { type CheckResult, nudgeOf } from '../../verify/verdict.ts';
 import { element, keyed, write } from '../widgets/dom.ts';
 import { timelineView } from './timeline.ts';
 
-const MARKS = { pass: '✔', fail: '✖', inconclusive: '?', environment: '!', running: '…', waiting: '·' };
+const MARKS = {
+  pass: '✔',
+  fail: '✖',
+  inconclusive: '?',
+  environment: '!',
+  running: '…',
+  waiting: '·',
+  unwritten: '·',
+  'not-judged': '·',
+};
 const WORDS = {
   pass: 'kept',
   fail: 'broken',
@@ -12,6 +21,8 @@ const WORDS = {
   environment: 'stopped by this machine',
   running: 'running',
   waiting: 'not checked yet',
+  unwritten: 'waiting for your code',
+  'not-judged': 'not judged',
   interrupted: 'interrupted',
 };
 
@@ -32,7 +43,7 @@ export class Checks {
     const { id = '', verdict, checks = [] } = run ?? {};
     const kept = checks.filter((check) => check.verdict === 'pass').length;
     const state = `${kept} of ${checks.length} kept · ${verdict && WORDS[verdict]}`;
-    const summary = run?.verdict === 'pass' ? keptWords(run) : state;
+    const summary = run?.verdict === 'pass' ? run.kept! : state;
     write(this.#summary, run ? summary : "You haven't run npx dsc verify yet.");
     keyed(
       this.#list,
@@ -56,13 +67,13 @@ function make({ promise }: CheckState): HTMLElement {
   );
 }
 
-function update(item: HTMLElement, { verdict, result }: CheckState, run: string): void {
+function update(item: HTMLElement, { verdict, result, why: reason }: CheckState, run: string): void {
   if (item.dataset.verdict === verdict) return;
   item.dataset.verdict = verdict;
   write(item.querySelector('.ui-mark')!, MARKS[verdict]);
   const took = result ? `, ${(result.ms / 1000).toFixed(1)} s` : '';
-  write(item.querySelector('.ui-faint')!, `${WORDS[verdict]}${took}`);
-  if (result && verdict !== 'pass') item.append(why(result, run));
+  write(item.querySelector('.ui-faint')!, `${WORDS[verdict]}${reason ? `: ${reason}` : took}`);
+  if (result && verdict !== 'pass' && verdict !== 'unwritten') item.append(why(result, run));
 }
 
 /**
@@ -105,6 +116,6 @@ function why({ id, failure, problem, hints, chapter }: CheckResult, run: string)
 }
 
 /** The address of a page such as `consensus/13-raft.md#terms`. */
-function pageOf(chapter: string): string {
+export function pageOf(chapter: string): string {
   return `${path_to_root}${chapter.replace(/\.md(?=#|$)/, '.html')}`;
 }

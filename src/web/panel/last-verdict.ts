@@ -1,5 +1,7 @@
-import { keptWords, type RunState } from '../../observe/model/cluster-model.ts';
+import type { RunState } from '../../observe/model/cluster-model.ts';
+import { firstToExplain } from '../../verify/verdict.ts';
 import { element } from '../widgets/dom.ts';
+import { pageOf } from './checks.ts';
 
 /** How the last `dsc verify` ended, in a few lines that stay at the top of the panel. */
 export class LastVerdict {
@@ -18,9 +20,21 @@ export class LastVerdict {
 
 function lines(run: RunState): HTMLElement[] {
   const { id, verdict, checks } = run;
-  if (verdict === 'pass') return [element('p', {}, `✔ Last dsc verify: ${keptWords(run)}`)];
-  const first = checks.find(({ result }) => result && result.verdict !== 'pass')?.result;
-  if (!first) return [element('p', {}, 'The last dsc verify was interrupted.')];
+  if (verdict === 'pass') return [element('p', {}, `✔ Last dsc verify: ${run.kept}`)];
+  const first = firstToExplain(checks.flatMap(({ result }) => result ?? []));
+  if (!first && verdict === 'interrupted') return [element('p', {}, 'The last dsc verify was interrupted.')];
+  if (!first) {
+    const why = checks.find((check) => check.why)?.why ?? '';
+    return [element('p', {}, `? Last dsc verify: ${run.kept}`), element('p', {}, why)];
+  }
+  if (first.toWrite) {
+    const { name, title, place, chapter } = first.toWrite;
+    return [
+      element('p', {}, 'To write: ', element('b', {}, name), `. ${title}`),
+      element('p', {}, place.split(/[\\/]/).slice(-2).join('/')),
+      element('p', {}, element('a', { href: pageOf(chapter) }, 'Read about it')),
+    ];
+  }
   const { failure, problem } = first;
   const replay = `?${new URLSearchParams({ run: id, check: first.id })}`;
   return [

@@ -35,7 +35,7 @@ describe('on Windows, a course in TypeScript', () => {
 
   test('fails before anything is written', async () => {
     const { verdict, results } = json(await dsc(...VERIFY)) as VerifyResult;
-    expect([verdict, results.at(-1)?.failure?.unwritten?.exercise]).toEqual(['fail', 'enqueue']);
+    expect([verdict, results[0]?.toWrite?.name]).toEqual(['fail', 'enqueue']);
   });
 
   test('keeps as many promises as on Linux once it is', async () => {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { ClusterModel, keptWords } from '../../../src/observe/model/cluster-model.ts';
+import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
 import { listRuns, readRun } from '../../../src/observe/recording/runs.ts';
 import { dsc } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -22,5 +22,5 @@ test.each([
   expect(events[0]).toMatchObject({ cluster: { runtime: 'process' } });
   const model = new ClusterModel();
   for (const event of events) model.take(event);
-  expect(keptWords(model.run!)).toBe(expected);
+  expect(model.run!.kept).toBe(expected);
 });

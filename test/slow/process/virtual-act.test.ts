@@ -101,7 +101,7 @@ test("once a run has its verdict, it doesn't keep the workers busy", async () =>
 });
 
 test('code that Node cannot read fails with file and line, without any node', async () => {
-  const { results, notRun } = await judge(
+  const { results, notJudged } = await judge(
     ['says-it-is-there', 'echo-comes-back'],
     (source) => `const x = ;\n${source}`,
   );
@@ -110,7 +110,7 @@ test('code that Node cannot read fails with file and line, without any node', as
     message: 'SyntaxError: Expression expected',
     place: { line: 1, column: 11 },
   });
-  expect(notRun.map(({ id }) => id)).toEqual(['echo-comes-back']);
+  expect(notJudged).toMatchObject([{ id: 'echo-comes-back', reason: 'not-reached' }]);
 });
 
 test('of several seeds, the first one that fails is reported', async () => {
