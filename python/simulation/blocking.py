@@ -1,5 +1,6 @@
 """Calls that block a thread until they're done: `time.sleep` and syncing a file."""
 
+import asyncio
 import itertools
 import os
 import time
@@ -8,6 +9,7 @@ from typing import Any
 
 from simulation.channel import Channel
 from simulation.clock import Clock
+from simulation.unsimulated import Guard
 
 # How long it takes to pass work to a thread and get its result back, in s.
 HANDOVER_S = 1e-4
@@ -29,12 +31,17 @@ class BlockingCalls:
     its result.
     """
 
-    def __init__(self, clock: Clock, channel: Channel) -> None:
+    def __init__(self, clock: Clock, channel: Channel, guard: Guard) -> None:
         self._clock = clock
         self._channel = channel
+        self._guard = guard
         self._syncs = itertools.count(1)
         # The job whose code is running.
         self._job: Job | None = None
+
+    @property
+    def is_in_thread(self) -> bool:
+        return self._job is not None
 
     def install(self) -> None:
         time.sleep = self._sleep
@@ -45,11 +52,13 @@ class BlockingCalls:
 
     def run(self, job: Job, code: Callable[[], Any]) -> Any:
         """Runs a thread's code, and notes in the job how long it would have been blocked."""
-        self._job = job
+        self._job, loop = job, asyncio.get_running_loop()
+        asyncio._set_running_loop(None)
         try:
             return code()
         finally:
             self._job = None
+            asyncio._set_running_loop(loop)
 
     def sync(self, files: list[tuple[int, int]]) -> int:
         """Has these files written to the disk. Returns the number that the result will have."""
@@ -61,6 +70,9 @@ class BlockingCalls:
         if seconds < 0:
             raise ValueError("sleep length must be non-negative")
         if self._job is not None:
+            # It's probably waiting for something to change, but nothing can until its code has ended.
+            if self._job.blocked_s > HANDOVER_S:
+                self._guard.notice("a thread that keeps running")
             self._job.blocked_s += seconds
         else:
             self._channel.block(until=self._clock.now + seconds)

@@ -1,7 +1,7 @@
 """The conversation between a node and the simulation.
 
 It runs over two pipes. Each side writes one line of JSON and then waits for the other's line, so
-only one of them ever computes. The simulation goes first:
+only one of them ever computes. The simulation goes first, and a node's line can begin with spaces:
 
     simulation -> node   [now, events]           what happens to the node at this time
     node -> simulation   [now, until, actions]   what it has done, and the latest time at which to continue
@@ -46,6 +46,8 @@ Event = list[Any]
 
 # How inexact a time can be after it was sent through the pipes, in s.
 PRECISION_S = 1e-9
+# Adding to a text takes longer the longer it is, so one with this many characters is complete.
+LONG_TEXT = 10_000
 
 _encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
 _decode = json.JSONDecoder().raw_decode
@@ -104,8 +106,8 @@ class Channel:
         self._actions.append(list(action))
 
     def print(self, text: str) -> None:
-        """Adds output. Consecutive pieces become a single action."""
-        if self._actions and self._actions[-1][0] == "print":
+        """Adds output. Short pieces in a row become a single action."""
+        if self._actions and self._actions[-1][0] == "print" and len(self._actions[-1][1]) < LONG_TEXT:
             self._actions[-1][1] += text
         else:
             self.do("print", text)
@@ -138,6 +140,7 @@ class Channel:
         return self._listen()
 
     def _speak(self, until: float | None) -> None:
+        self.is_listening = True
         latest = None if until is None else until * 1000
         actions, self._actions = self._actions, []
         self._simulation.hear(self._clock.now * 1000, latest, actions)

@@ -1,8 +1,10 @@
 """The virtual clock, and everything in Python that reads a clock."""
 
 import datetime
+import logging
 import time
 from collections.abc import Callable
+from types import FunctionType
 from typing import Any
 
 # How long it takes to read the clock, in s. If it took no time, busy waiting would never end.
@@ -18,6 +20,12 @@ class Clock:
         self.epoch = 0.0
         """When the simulation began, in s since 1970."""
 
+    def begin(self, epoch: float) -> None:
+        self.epoch = epoch
+        # For `relativeCreated`. From Python 3.13 on, it's in ns.
+        is_ns = isinstance(logging._startTime, int)  # type: ignore[attr-defined]
+        logging._startTime = int(epoch * 1e9) if is_ns else float(epoch)  # type: ignore[attr-defined]
+
     def advance(self, now: float) -> None:
         """Sets the clock forward, but never back: the node may be ahead of the simulation."""
         self.now = max(self.now, now)
@@ -32,7 +40,7 @@ class Clock:
             setattr(time, name, self.read)
             setattr(time, f"{name}_ns", lambda: int(self.read() * 1e9))
         time.time = lambda: self.epoch + self.read()
-        time.time_ns = lambda: int(self.epoch) * 10**9 + int(self.read() * 1e9)
+        time.time_ns = lambda: round(self.epoch * 1000) * 10**6 + int(self.read() * 1e9)
         time.clock_gettime = lambda clock: time.time() if clock == time.CLOCK_REALTIME else self.read()
         time.clock_gettime_ns = lambda clock: (
             time.time_ns() if clock == time.CLOCK_REALTIME else time.monotonic_ns()
@@ -41,6 +49,10 @@ class Clock:
             setattr(time, name, _at_this_time(getattr(time, name)))
         time.asctime = _at_this_local_time(time.asctime, position=0)
         time.strftime = _at_this_local_time(time.strftime, position=1)
+        for name, function in list(vars(time).items()):
+            # Like a built-in function, it mustn't become a method: `logging.Formatter.converter = time.gmtime`.
+            if isinstance(function, FunctionType):
+                setattr(time, name, staticmethod(function))
         datetime.date = _Date  # type: ignore[misc]
         datetime.datetime = _DateTime  # type: ignore[misc]
 

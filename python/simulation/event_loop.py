@@ -6,14 +6,14 @@ import signal
 import socket
 from collections.abc import Callable
 from functools import partial
-from typing import Any, NoReturn
+from typing import Any
 
 from simulation.blocking import HANDOVER_S, BlockingCalls, Job
 from simulation.channel import Channel
 from simulation.clock import Clock
 from simulation.identity import Future, Task
 from simulation.transport import HOST, Server, Transport, network_error
-from simulation.unsimulated import Guard
+from simulation.unsimulated import Guard, refuse_the_rest
 
 # How much virtual time one round of the loop takes, in s. Without it, callbacks that schedule each
 # other would stop the clock.
@@ -137,11 +137,14 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         protocol_factory: Callable[[], asyncio.BaseProtocol],
         host: Any = None,
         port: Any = None,
-        **_: Any,
+        **options: Any,
     ) -> Server:
+        if options.get("ssl") or not int(port or 0):
+            self._guard.notice("TLS" if options.get("ssl") else "a socket of its own")
+        port = int(port)
         if port in self._servers:
             raise network_error("EADDRINUSE")
-        server = self._servers[port] = Server(self, port, protocol_factory, self._stop_listening)
+        server = self._servers[port] = Server(self, port, protocol_factory, self._stop_listening, self._guard)
         self._listening[port] = self.create_future()
         self._channel.do("listen", port)
         try:
@@ -192,6 +195,9 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         self.call_soon(self._run_job, future, partial(func, *args))
         return future
 
+    def set_default_executor(self, executor: Any) -> None:
+        """Does nothing, because no executor's threads are used."""
+
     def add_signal_handler(  # type: ignore[override]
         self, sig: int, callback: Callable[..., Any], *args: Any
     ) -> None:
@@ -212,7 +218,7 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
             raise
 
     def _open_transport(self, protocol: Any, number: int, ports: tuple[int, int], room: int) -> Transport:
-        transport = Transport(self, self._channel, number, ports, room, self._forget)
+        transport = Transport(self, self._channel, number, ports, room, self._forget, self._guard)
         self._transports[number] = transport
         transport.set_protocol(protocol)
         self.call_soon(protocol.connection_made, transport)
@@ -245,25 +251,8 @@ def _settle(future: asyncio.Future[Any], result: Any, error: str | Exception | N
         future.set_exception(network_error(error) if isinstance(error, str) else error)
 
 
-def _refuse(what: str) -> Callable[..., NoReturn]:
-    def method(self: VirtualEventLoop, *_: object, **__: object) -> NoReturn:
-        self._guard.notice(what)
+# What asyncio's base class does without the system.
+_INHERITED = """call_.*|create_task|run_forever|run_until_complete|stop|close|is_.*|shutdown_.*
+    |[gs]et_(debug|exception_handler|task_factory)|default_exception_handler"""
 
-    return method
-
-
-for _name, _what in {
-    "add_reader": "a socket of its own",
-    "add_writer": "a socket of its own",
-    "sock_recv": "a socket of its own",
-    "sock_sendall": "a socket of its own",
-    "sock_accept": "a socket of its own",
-    "create_datagram_endpoint": "UDP",
-    "create_unix_server": "a Unix socket",
-    "create_unix_connection": "a Unix socket",
-    "subprocess_exec": "a child process",
-    "subprocess_shell": "a child process",
-    "connect_read_pipe": "a pipe",
-    "connect_write_pipe": "a pipe",
-}.items():
-    setattr(VirtualEventLoop, _name, _refuse(_what))
+refuse_the_rest(VirtualEventLoop, asyncio.AbstractEventLoop, _INHERITED, "loop")

@@ -4,9 +4,11 @@
 
 This process loads the course's packages. On request, it forks one that loads a learner's program,
 which in turn forks the nodes. A request is a line of JSON with the paths of two named pipes,
-`inbox` and `outbox`, and the arguments of `Node.load` or `Node.run`. The process that gets it
+`inbox` and `outbox`, and the arguments of `Node.use` or `Node.run`. The process that gets it
 creates the pipes, and responds with a line that has the id of the new process. Requests for
 programs come from stdin. The folder is for the pipes, and is removed at the end.
+
+A program's process first writes `true`. If it was to load its modules `inAdvance`, it might end instead: see `loading`.
 
 A request with `pin` has the arguments of that function instead. Its response is `null`.
 """
@@ -16,10 +18,12 @@ import json
 import os
 import shutil
 import signal
+import tempfile
 from os import _exit as end_process
 from typing import IO, Any
 
 from simulation.affinity import pin
+from simulation.loading import load_packages
 from simulation.node import Node
 
 # How long the other side has to open a new process's pipes, in s.
@@ -31,13 +35,20 @@ def main(folder: str) -> None:
     # This way, the system cleans up processes that have ended.
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     node = Node()
-    node.load_packages()
+    load_packages()
+    # What programs leave there is removed at the end.
+    tempfile.tempdir = folder
     forked = fork_on_request(requests, responses)
     if forked is None:
         shutil.rmtree(folder, ignore_errors=True)
         return
     requests, responses, program = forked
-    node.load(**program)
+    node.use(program["folder"], program["modules"])
+    os.chdir(program["folder"])
+    if program["inAdvance"]:
+        node.load(responses)
+    responses.write(b"true\n")
+    responses.flush()
     forked = fork_on_request(requests, responses)
     if forked is None:
         end_process(0)

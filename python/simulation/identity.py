@@ -37,7 +37,14 @@ def number_objects() -> None:
 
 
 def _numbered(made: Any) -> Any:
-    if made.__hash__ is object.__hash__ and not issubclass(made, type):
+    if not hasattr(made, "__mro__") or getattr(made, "_is_protocol", False):
+        return made
+    if made.__hash__ is _number:
+        # A numbered mixin must not hide the hash of a later base class.
+        hashes = (vars(base).get("__hash__", _number) for base in made.__mro__[:-1])
+        if (inherited := next((each for each in hashes if each is not _number), _number)) is not _number:
+            made.__hash__ = inherited
+    elif made.__hash__ is object.__hash__ and not issubclass(made, type):
         with contextlib.suppress(TypeError):  # Some classes refuse any change.
             made.__hash__ = _number
     return made

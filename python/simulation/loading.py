@@ -1,39 +1,63 @@
-"""Loads the learner's code once for all nodes, unless each node has to load it separately.
+"""Loads the learner's code as a live node would, but only once for all nodes, if they can't tell the difference.
 
-That's the case if a module uses the clock, the environment, or randomness while it's being loaded.
-Otherwise, all nodes would get the same value at every start.
+They can if a module uses the clock, the environment, the event loop, or randomness while it's being loaded, or if
+it prints something or fails. Then each node loads the code itself.
 """
 
+import contextlib
 import importlib
 import os
+import pkgutil
 import random
-import signal
 import sys
 from collections.abc import Sequence
-from typing import Any, NoReturn
+from typing import Any
 
 from simulation.clock import Clock
 from simulation.entropy import Entropy
 
-# The course's packages.
-PACKAGES = ("aiohttp.web", "websockets.asyncio.server", "websockets.asyncio.client")
-# Modules that need more CPU time than this to load (in s) aren't loaded in advance. Each node loads
-# them itself, under a watchdog.
-MAX_CPU_S = 2
+
+def load_packages() -> None:
+    """Loads the course's packages, which takes up most of the startup time. If one is missing, the nodes say so."""
+    with contextlib.suppress(ImportError):
+        importlib.import_module("aiohttp.web")
+        # A live node loads this for its first thread.
+        importlib.import_module("concurrent.futures.thread")
+        in_every_node = set(sys.modules)
+        importlib.import_module("websockets.asyncio.server")
+        importlib.import_module("websockets.asyncio.client")
+        # Otherwise, `import importlib` would be enough to use `importlib.metadata`, but only here.
+        for name in set(sys.modules) - in_every_node:
+            parent, _, child = name.rpartition(".")
+            if parent in in_every_node:
+                vars(sys.modules[parent]).pop(child, None)
+                del sys.modules[name]
 
 
-def load_in_advance(folder: str, modules: Sequence[str], clock: Clock, entropy: Entropy) -> None:
-    """Loads these modules from the learner's folder. If that fails, the nodes will say why."""
+def find_shadowing(folder: str) -> str | None:
+    """A file of the learner's, like `queue.py`, that a live node would load in place of a module that's loaded here."""
+    for _, name, is_package in pkgutil.iter_modules([folder]):
+        spec = getattr(sys.modules.get(name), "__spec__", None)
+        if spec and spec.origin not in ("built-in", "frozen"):
+            return f"{name}/__init__.py" if is_package else f"{name}.py"
+    return None
+
+
+def load_in_advance(modules: Sequence[str], clock: Clock, entropy: Entropy) -> bool:
+    """Loads these modules. Returns whether that's the same for all nodes. If not, this process is of no use."""
     environment = _Environment(os.environ._data)  # type: ignore[attr-defined]
     os.environ._data = environment  # type: ignore[attr-defined]
-    args, sys.argv = sys.argv, []
+    # Each node has its own, so a module that reads them has to fail.
+    del sys.argv
     before = _what_differs(clock, entropy)
-    for module in modules:
-        _load_module(module)
-    if environment.was_read or _what_differs(clock, entropy) != before:
-        forget_modules(folder)
-    sys.argv = args
+    try:
+        for module in modules:
+            importlib.import_module(module)
+    except BaseException:
+        return False
+    sys.argv = ["main.py"]
     os.environ._data = dict(environment)  # type: ignore[attr-defined]
+    return not environment.was_used and _what_differs(clock, entropy) == before
 
 
 def forget_modules(folder: str) -> None:
@@ -44,33 +68,21 @@ def forget_modules(folder: str) -> None:
 
 
 class _Environment(dict[Any, Any]):
-    was_read = False
+    was_used = False
 
     def __getitem__(self, name: Any) -> Any:
-        self.was_read = True
+        self.was_used = True
         return super().__getitem__(name)
 
+    def __setitem__(self, name: Any, value: Any) -> None:
+        self.was_used = True
+        super().__setitem__(name, value)
+
     def __iter__(self) -> Any:
-        self.was_read = True
+        self.was_used = True
         return super().__iter__()
 
 
 def _what_differs(clock: Clock, entropy: Entropy) -> object:
     """What changes when a module reads the clock or a random number."""
     return clock.now, entropy.state, random.getstate()
-
-
-def _load_module(name: str) -> None:
-    """Loads a module, unless that fails or takes too long."""
-    signal.signal(signal.SIGPROF, _give_up)
-    signal.setitimer(signal.ITIMER_PROF, MAX_CPU_S)
-    try:
-        importlib.import_module(name)
-    except BaseException:
-        pass
-    finally:
-        signal.setitimer(signal.ITIMER_PROF, 0)
-
-
-def _give_up(*_: object) -> NoReturn:
-    raise TimeoutError

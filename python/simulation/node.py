@@ -1,6 +1,7 @@
 """A node: the learner's program, and what it gets in place of an operating system."""
 
 import asyncio
+import atexit
 import contextlib
 import gc
 import importlib
@@ -9,9 +10,10 @@ import json
 import os
 import runpy
 import sys
+import tempfile
 import traceback
 import warnings
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from types import FrameType
 from typing import IO, Any, NoReturn
 
@@ -24,12 +26,16 @@ from simulation.entropy import Entropy
 from simulation.event_loop import VirtualEventLoop
 from simulation.functions import Functions
 from simulation.identity import number_objects
-from simulation.loading import PACKAGES, forget_modules, load_in_advance
+from simulation.loading import find_shadowing, forget_modules, load_in_advance
+from simulation.output import Output
 from simulation.unsimulated import Guard
 from simulation.values import NotCallable
-from simulation.watchdog import MAX_CPU_S, Watchdog
+from simulation.watchdog import MAX_CPU_S, OnStuck, Watchdog
 
 _end_process = os._exit
+
+BLOCKS = "a call that blocks outside the simulation"
+SHADOWS = "a module with the same name as one that dsc needs"
 
 # How much CPU time one list of scenarios can take, in s. The watchdog gets the first chance, because it names the line.
 SCENARIOS_CPU_S = MAX_CPU_S + 2
@@ -44,9 +50,13 @@ class Node:
         self._folder = ""
         self._clock = Clock()
         self._channel = Channel(self._clock)
-        self._blocking = BlockingCalls(self._clock, self._channel)
-        self._entropy = Entropy()
         self._guard = Guard()
+        self._blocking = BlockingCalls(self._clock, self._channel, self._guard)
+        self._entropy = Entropy()
+        self._output = Output(self._guard)
+        self._shadowing: str | None = None
+        self._modules: Sequence[str] = ()
+        self._is_loading = False
         self._install()
 
     def _install(self) -> None:
@@ -56,36 +66,43 @@ class Node:
         self._clock.install()
         self._entropy.install()
         self._blocking.install()
+        self._output.install()
         self._guard.install()
         os._exit = self._exit
         with warnings.catch_warnings(action="ignore"):
             policy: Any = asyncio.get_event_loop_policy()
-        policy._loop_factory = lambda: VirtualEventLoop(
-            self._clock, self._channel, self._blocking, self._guard
-        )
+        policy._loop_factory = self._create_loop
 
-    def load_packages(self) -> None:
-        """Loads the course's packages, which takes up most of the startup time."""
-        for package in PACKAGES:
-            # If it's missing, the nodes will say so.
-            with contextlib.suppress(ImportError):
-                importlib.import_module(package)
+    def _create_loop(self) -> VirtualEventLoop:
+        if self._blocking.is_in_thread or self._is_loading:
+            self._guard.notice("a second event loop")
+        return VirtualEventLoop(self._clock, self._channel, self._blocking, self._guard)
 
-    def use(self, folder: str) -> None:
-        """Makes imports find the learner's code in this folder."""
-        self._folder = sys.path[0] = folder
-
-    def load(self, folder: str, modules: Sequence[str]) -> None:
-        """Loads modules of the learner's code, for all nodes that will run it.
+    def use(self, folder: str, modules: Sequence[str]) -> None:
+        """Makes imports find the learner's code.
 
         Args:
-            folder: The learner's code.
+            modules: What a live node imports first.
         """
-        self.use(folder)
-        os.chdir(folder)
-        self._guard.is_active = True
-        load_in_advance(folder, modules, self._clock, self._entropy)
-        self._guard.is_active = False
+        self._folder = sys.path[0] = folder
+        self._modules = modules
+        self._shadowing = find_shadowing(folder)
+
+    def load(self, outbox: IO[bytes]) -> None:
+        """Loads the modules for all nodes. Ends the process if each node has to do that itself."""
+
+        def give_up(_: object) -> NoReturn:
+            _end_process(0)
+
+        watchdog = Watchdog(self._channel, outbox, give_up, give_up)
+        watchdog.start()
+        self._guard.report = self._output.print = give_up
+        self._is_loading = True
+        if not load_in_advance(self._modules, self._clock, self._entropy):
+            give_up(None)
+        self._is_loading = False
+        self._guard.report = None
+        watchdog.stop()
 
     def run(
         self,
@@ -104,43 +121,49 @@ class Node:
             args: The command line of the learner's `main.py`.
             epoch: When the simulation began, in s since 1970.
         """
-        self._clock.epoch = epoch
+        self._clock.begin(epoch)
         self._entropy.begin(seed)
         os.environ.clear()
         os.environ.update(env)
         sys.argv = ["main.py", *args]
-        sys.stdout = sys.stderr = Output(self._channel)
-        self._guard.report = self._report_unsimulated
-        self._guard.is_active = True
+        self._output.print = self._channel.print
+        if "DATA_DIR" in env:
+            self._guard.own_paths.append(os.path.abspath(env["DATA_DIR"]))
+        status = 0
         try:
             self._channel.open(Pipes(inbox, outbox))
-            Watchdog(self._channel, self._report_endless, self._report_blocked).start()
+            self._watch(outbox, self._report_endless, lambda *why: self._end("unsimulated", *why))
+            if self._shadowing:
+                self._end("unsimulated", SHADOWS, self._shadowing, 1)
             runpy.run_module("main", run_name="__main__", alter_sys=True)
         except SimulationEnded:
             _end_process(0)
         except SystemExit as exit:
             if exit.code is not None and not isinstance(exit.code, int):
                 print(exit.code)
-            self._exit(exit.code if isinstance(exit.code, int) else int(exit.code is not None))
+            status = exit.code if isinstance(exit.code, int) else int(exit.code is not None)
         except BaseException as error:
             place = error.__traceback__
             # Print only the program's own frames, as Python would if it ran the program itself.
             while place and place.tb_next and not self._is_learners(place.tb_frame.f_code.co_filename):
                 place = place.tb_next
             traceback.print_exception(error.with_traceback(place))
-            self._exit(1)
-        self._exit(0)
+            status = 1
+        atexit._run_exitfuncs()
+        self._exit(status)
 
     def perform(self, inbox: IO[bytes], outbox: IO[bytes], epoch: float) -> NoReturn:
         """Calls the program's functions until the inbox is closed, and then ends the process.
 
         Args:
             inbox: Has a list of scenarios on each line, as JSON. `null` makes the modules load again.
-            outbox: Gets a line of JSON for each list: `outcomes`, and `endless` or `notCallable` if not all
-                scenarios have ended. In that case, the process ends.
+            outbox: Gets a line of JSON for each list: `outcomes`, and `endless`, `unsimulated`, or
+                `notCallable` if not all scenarios have ended. In that case, the process ends.
         """
-        sys.stdout = sys.stderr = output = io.StringIO()
-        self._clock.epoch = epoch
+        output = io.StringIO()
+        self._output.print = output.write
+        self._clock.begin(epoch)
+        os.environ.update(NODE_ID="node1", DATA_DIR=os.path.join(tempfile.gettempdir(), "dsc-data"))
         functions = Functions(self._clock, self._entropy, output)
 
         def answer(**why: Any) -> None:
@@ -156,23 +179,25 @@ class Node:
             _end_process(0)
 
         def report_endless(frame: FrameType | None) -> NoReturn:
+            if self._is_loading:
+                self._guard.notice("a module that never finishes loading")
             give_up(endless=self._learners_place(frame))
 
-        self._guard.report = lambda what: give_up(notCallable=what)
-        self._guard.is_active = True
         self._channel.is_listening = True
-        watchdog = Watchdog(self._channel, report_endless, report_endless)
-        watchdog.start()
+        watchdog = self._watch(outbox, report_endless, lambda *why: give_up(unsimulated=why))
         for scenarios in map(json.loads, inbox):
             if scenarios is None:
                 forget_modules(self._folder)
                 continue
+            if self._shadowing:
+                give_up(unsimulated=(SHADOWS, self._shadowing, 1))
             # A loop that lets time pass, like one with `time.sleep` or `asyncio.sleep(0)`, always ends its turn.
             watchdog.limit(SCENARIOS_CPU_S, lambda _: give_up(notCallable="it takes too long"))
             self._channel.open(Alone())
             try:
                 # Only for now, because Windows can't delete a folder that a process is in.
                 with contextlib.chdir(self._folder):
+                    self._load_for_functions()
                     functions.perform(scenarios)
             except NotCallable as error:
                 give_up(notCallable=str(error))
@@ -181,6 +206,43 @@ class Node:
             gc.collect(0)
         _end_process(0)
 
+    def _watch(
+        self, outbox: IO[bytes], on_endless: OnStuck, leave: Callable[[str, str | None, int | None], NoReturn]
+    ) -> Watchdog:
+        """Starts the watchdog and the guard.
+
+        Args:
+            leave: Called with what isn't simulated, and the file and line that use it.
+        """
+
+        def report(what: str) -> NoReturn:
+            leave(what, *self._learners_place(sys._getframe()))
+
+        def on_busy(frame: FrameType | None) -> None:
+            # A real thread wouldn't hold up the others.
+            report("a thread that keeps running") if self._blocking.is_in_thread else on_endless(frame)
+
+        watchdog = Watchdog(self._channel, outbox, on_busy, lambda _: report(BLOCKS))
+        watchdog.start()
+        self._guard.report = report
+        return watchdog
+
+    def _load_for_functions(self) -> None:
+        """Loads the modules in the same order as a node, and while an event loop is running."""
+        if all(module in sys.modules for module in self._modules):
+            return
+        loop: Any = self._create_loop()
+        # Each scenario has a loop of its own.
+        loop._check_closed = loop.create_future = lambda: self._guard.notice("a global event loop")
+        self._is_loading = True
+        asyncio._set_running_loop(loop)
+        # The function's own module might load anyway.
+        with contextlib.suppress(Exception, SystemExit):
+            for module in self._modules:
+                importlib.import_module(module)
+        asyncio._set_running_loop(None)
+        self._is_loading = False
+
     def _exit(self, status: int) -> NoReturn:
         self._end("exit", status)
 
@@ -188,12 +250,6 @@ class Node:
         self._channel.do(*action)
         self._channel.leave()
         _end_process(0)
-
-    def _report_unsimulated(self, what: str) -> NoReturn:
-        self._end("unsimulated", what, *self._learners_place(sys._getframe()))
-
-    def _report_blocked(self, frame: FrameType | None) -> NoReturn:
-        self._end("unsimulated", "a call that blocks outside the simulation", *self._learners_place(frame))
 
     def _report_endless(self, frame: FrameType | None) -> NoReturn:
         frames = [each for each in traceback.extract_stack(frame) if self._is_learners(each.filename)]
@@ -212,17 +268,3 @@ class Node:
 
     def _is_learners(self, file: str) -> bool:
         return file.startswith(self._folder + os.sep) and "site-packages" not in file.split(os.sep)
-
-
-class Output(io.TextIOBase):
-    """stdout and stderr."""
-
-    def __init__(self, channel: Channel) -> None:
-        self._channel = channel
-
-    def writable(self) -> bool:
-        return True
-
-    def write(self, text: str) -> int:
-        self._channel.print(text)
-        return len(text)

@@ -4,10 +4,12 @@ import asyncio
 import errno
 import os
 import socket
+from asyncio.trsock import TransportSocket
 from collections.abc import Callable
 from typing import Any
 
 from simulation.channel import Channel
+from simulation.unsimulated import Guard, refuse_the_rest
 
 HOST = "127.0.0.1"
 # How many bytes a transport buffers before it tells its protocol to wait, as in asyncio.
@@ -31,6 +33,7 @@ class Transport(asyncio.Transport):
         ports: tuple[int, int],
         room: int,
         on_lost: Callable[[int], None],
+        guard: Guard,
     ) -> None:
         """
         Args:
@@ -39,7 +42,9 @@ class Transport(asyncio.Transport):
             on_lost: Called with the connection's number once it's gone.
         """
         own, other = ports
-        super().__init__({"sockname": (HOST, own), "peername": (HOST, other), "socket": Socket(own, other)})
+        sock = Socket(own, other, guard)
+        super().__init__({"sockname": (HOST, own), "peername": (HOST, other), "socket": sock})
+        self._guard = guard
         self._loop = loop
         self._channel = channel
         self._number = number
@@ -181,7 +186,8 @@ class Socket:
     type = socket.SOCK_STREAM
     proto = socket.IPPROTO_TCP
 
-    def __init__(self, own: int, other: int) -> None:
+    def __init__(self, own: int, other: int, guard: Guard) -> None:
+        self._guard = guard
         self._own = own
         self._other = other
 
@@ -204,6 +210,7 @@ class Server(asyncio.AbstractServer):
         port: int,
         factory: Callable[[], asyncio.BaseProtocol],
         on_close: Callable[[int], None],
+        guard: Guard,
     ) -> None:
         """
         Args:
@@ -213,8 +220,9 @@ class Server(asyncio.AbstractServer):
         self._loop = loop
         self._port = port
         self._on_close = on_close
+        self._guard = guard
         self.factory = factory
-        self.sockets: tuple[Socket, ...] = (Socket(port, 0),)
+        self.sockets: tuple[Socket, ...] = (Socket(port, 0, guard),)
 
     def get_loop(self) -> asyncio.AbstractEventLoop:
         return self._loop
@@ -238,3 +246,8 @@ class Server(asyncio.AbstractServer):
 
     async def wait_closed(self) -> None:
         await asyncio.sleep(0)
+
+
+refuse_the_rest(Transport, asyncio.Transport, "get_extra_info", "transport")
+refuse_the_rest(Socket, TransportSocket, "", "socket")
+refuse_the_rest(Server, asyncio.AbstractServer, "", "server")

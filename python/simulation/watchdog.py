@@ -2,34 +2,39 @@
 
 import _thread
 import faulthandler
+import os
 import signal
 import sys
 import time
 from collections.abc import Callable
 from types import FrameType
+from typing import IO
 
 from simulation.channel import Channel
 
 if sys.platform != "win32":
     import resource
 
-# The real clocks, saved before the virtual clock replaces them.
+# The real functions, saved before the simulation replaces them.
 _cpu_time = time.process_time
-_real_time = time.monotonic
+_write, _end_process = os.write, os._exit
 _sleep = time.sleep
+_interrupt_main = _thread.interrupt_main
 
 # Time between two checks of the node, in s.
-EVERY_S = 0.5
+EVERY_S = 0.25
 # How much CPU time a turn can take, in s.
 MAX_CPU_S = 3
 # While a library computes, Python can't run this watchdog. In that case, the system ends the
 # process after this much CPU time, in s.
 LAST_CPU_S = 6
 # Windows can't do that, so the process ends after this much real time, in s.
-LAST_REAL_S = 30
-# How long a turn can take without computing before it counts as blocked, in s.
-MAX_IDLE_S = 20
-IDLE_CPU_S = 0.1
+LAST_REAL_S = 60
+# A turn is blocked if this many checks in a row find that it hasn't computed. Counting checks is safer than
+# measuring time: a process that's suspended, or waiting for a busy CPU, doesn't get to make any.
+MAX_IDLE_CHECKS = 40
+# Less CPU time than this between two checks, in s, is the watchdog's own.
+IDLE_CPU_S = 0.002
 
 OnStuck = Callable[[FrameType | None], object]
 
@@ -37,19 +42,21 @@ OnStuck = Callable[[FrameType | None], object]
 class Watchdog:
     """Checks on the running node now and then, without slowing it down."""
 
-    def __init__(self, channel: Channel, on_endless: OnStuck, on_blocked: OnStuck) -> None:
+    def __init__(self, channel: Channel, outbox: IO[bytes], on_endless: OnStuck, on_blocked: OnStuck) -> None:
         """
         Args:
+            outbox: The pipe to dsc. It gets spaces during a long turn, because dsc can't stop while it's reading.
             on_endless: Called with the frame that never stops computing.
             on_blocked: Called with the frame that's waiting for something outside the simulation.
         """
         self._channel = channel
+        self._outbox = outbox.fileno()
         self._on_endless = on_endless
         self._on_blocked = on_blocked
-        # The current turn, and the CPU time and real time when the watchdog first saw it.
+        # The current turn, and the CPU time when the watchdog first and last saw it.
         self._turn = -1
-        self._cpu_s = 0.0
-        self._real_s = 0.0
+        self._first_cpu_s = self._last_cpu_s = 0.0
+        self._idle_checks = 0
         # The CPU time at which the current work must be done, and what to call if it isn't.
         self._limit: tuple[float, OnStuck] | None = None
 
@@ -60,6 +67,13 @@ class Watchdog:
         else:
             signal.signal(signal.SIGALRM, self._look)
             signal.setitimer(signal.ITIMER_REAL, EVERY_S, EVERY_S)
+
+    def stop(self) -> None:
+        """Leaves nothing behind that a forked process would inherit."""
+        signal.setitimer(signal.ITIMER_REAL, 0)
+        signal.signal(signal.SIGALRM, signal.SIG_DFL)
+        _, hard = resource.getrlimit(resource.RLIMIT_CPU)
+        resource.setrlimit(resource.RLIMIT_CPU, (hard, hard))
 
     def limit(self, cpu_s: float, on_exceeded: OnStuck) -> None:
         """Limits the CPU time of all turns from now on, in s."""
@@ -72,16 +86,24 @@ class Watchdog:
         faulthandler.cancel_dump_traceback_later()
 
     def _look(self, _: int, frame: FrameType | None) -> None:
-        cpu_s, real_s = _cpu_time(), _real_time()
+        cpu_s = _cpu_time()
         if sys.platform != "win32":
             _, hard = resource.getrlimit(resource.RLIMIT_CPU)
             resource.setrlimit(resource.RLIMIT_CPU, (int(cpu_s) + LAST_CPU_S, hard))
+        if not self._channel.is_listening:
+            try:
+                _write(self._outbox, b" ")
+            except OSError:
+                _end_process(0)
         if self._channel.is_listening or self._channel.turns != self._turn:
-            self._turn, self._cpu_s, self._real_s = self._channel.turns, cpu_s, real_s
-        elif cpu_s - self._cpu_s > MAX_CPU_S:
-            self._on_endless(frame)
-        elif real_s - self._real_s > MAX_IDLE_S and cpu_s - self._cpu_s < IDLE_CPU_S:
-            self._on_blocked(frame)
+            self._turn, self._first_cpu_s, self._idle_checks = self._channel.turns, cpu_s, 0
+        else:
+            self._idle_checks = self._idle_checks + 1 if cpu_s - self._last_cpu_s < IDLE_CPU_S else 0
+            if cpu_s - self._first_cpu_s > MAX_CPU_S:
+                self._on_endless(frame)
+            elif self._idle_checks >= MAX_IDLE_CHECKS:
+                self._on_blocked(frame)
+        self._last_cpu_s = cpu_s
         if self._limit and cpu_s > self._limit[0]:
             self._limit[1](frame)
 
@@ -90,4 +112,4 @@ def _keep_interrupting(number: signal.Signals) -> None:
     """Stands in for the timer that Windows doesn't have."""
     while True:
         _sleep(EVERY_S)
-        _thread.interrupt_main(number)
+        _interrupt_main(number)

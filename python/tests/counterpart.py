@@ -1,5 +1,6 @@
 """The other end of a simulated node's pipes, for tests that decide what happens."""
 
+import io
 import itertools
 import json
 import os
@@ -25,13 +26,16 @@ class Node:
         self.until: float | None = None
         """The latest time at which the node wants to continue."""
         self.output = ""
+        self.line = b""
+        """The last line that the node sent."""
         self._inbox = inbox
         self._outbox = outbox
 
     def turn(self, *events: list[Any], at: float | None = None) -> list[Any]:
         """Tells the node what happens, and returns what it does in response, except for what it prints."""
         self._inbox.write(json.dumps([self.now if at is None else at, events]).encode() + b"\n")
-        self.now, self.until, actions = json.loads(self._outbox.readline())
+        self.line = self._outbox.readline()
+        self.now, self.until, actions = json.loads(self.line)
         self.output += "".join(action[1] for action in actions if action[0] == "print")
         return [action for action in actions if action[0] != "print"]
 
@@ -60,14 +64,31 @@ class Host:
             stdout=subprocess.PIPE,
             bufsize=0,
         )
+        self._program: tuple[IO[bytes], IO[bytes]] = io.BytesIO(), io.BytesIO()
+        self.load(folder, modules)
+
+    def load(self, folder: Path, modules: Sequence[str]) -> None:
+        """Replaces the program."""
         assert self._interpreter.stdin and self._interpreter.stdout
-        program = {"folder": os.path.realpath(folder), "modules": modules}
-        self._program = self._fork(self._interpreter.stdin, self._interpreter.stdout, program)
+        for in_advance in (True, False):
+            for pipe in self._program:
+                pipe.close()
+            program = {"folder": os.path.realpath(folder), "modules": modules, "inAdvance": in_advance}
+            self._program = self._fork(self._interpreter.stdin, self._interpreter.stdout, program)
+            if self._program[1].readline().strip():
+                break
 
     def start(self, *args: str, env: dict[str, str] | None = None, seed: int = 1) -> Node:
         return Node(
             *self._fork(*self._program, {"args": args, "env": env or {}, "seed": seed, "epoch": EPOCH})
         )
+
+    def call(self, module: str, name: str) -> Any:
+        """Calls a function directly, in a new process. Returns the response."""
+        inbox, outbox = self._fork(*self._program, {"epoch": EPOCH})
+        with inbox, outbox:
+            inbox.write(json.dumps([{"calls": [{"of": module, "name": name, "args": []}]}]).encode() + b"\n")
+            return json.loads(outbox.readline())
 
     def close(self) -> None:
         for pipe in self._program:

@@ -113,8 +113,8 @@ class Unsimulated(unittest.TestCase):
         for code, what in {
             "import threading\nthreading.Thread(target=print).start()": "a thread",
             "import subprocess\nsubprocess.run(['true'])": "a child process",
-            "import os\nos.system('true')": "a child process",
-            "import multiprocessing as m\nm.get_context('fork').Process().start()": "a child process",
+            "import os\nos.system('true')": "os.system",
+            "import multiprocessing as m\nm.get_context('fork').Process().start()": "os.fork",
             "import urllib.request\nurllib.request.urlopen('http://127.0.0.1:1/')": "a socket of its own",
             "import socket\nsocket.socket().connect(('127.0.0.1', 1))": "a socket of its own",
             "import sqlite3\nsqlite3.connect(':memory:')": "an SQLite database",

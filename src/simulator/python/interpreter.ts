@@ -16,6 +16,11 @@ export const ENVIRONMENT = { PATH: process.env.PATH, ...PYTHON_SETTINGS, PYTHONH
 
 const THREAD_ID = threadId();
 
+/** What a node of this system imports first. */
+export function firstModules(folder: string, system: string): string[] {
+  return existsSync(join(folder, system, 'main.py')) ? [`${system}.main`] : [];
+}
+
 /** A learner's program whose functions can be called. */
 export interface Callable {
   /** Starts over with freshly loaded modules. See `perform` in python/simulation/node.py. */
@@ -49,7 +54,7 @@ export class PythonChild {
   exchange(message: unknown): unknown {
     const line = Buffer.from(`${JSON.stringify(message)}\n`);
     for (let sent = 0; sent < line.length; ) sent += writeSync(this.#inbox, line, sent);
-    return this.#receive();
+    return this.receive();
   }
 
   /** @param hasExited whether the process has already exited, or will as soon as its pipes are closed */
@@ -59,8 +64,11 @@ export class PythonChild {
     closeSync(this.#outbox);
   }
 
-  /** Reads one line. Nothing follows it, because the process then waits for a message. */
-  #receive(): unknown {
+  /**
+   * Reads one line. Nothing follows it, because the process then waits for a message. A slow process sends spaces
+   * first, because this thread can only be terminated between two reads.
+   */
+  receive(): unknown {
     const parts: Buffer[] = [];
     for (;;) {
       const size = readSync(this.#outbox, buffer, 0, buffer.length, null);
@@ -106,8 +114,15 @@ export class PythonInterpreter {
    */
   load(code: string, system: string): PythonProgram {
     const folder = realpathSync(code);
-    const modules = existsSync(join(folder, system, 'main.py')) ? [`${system}.main`] : [];
-    return new PythonProgram(this, this.fork(this.#process, { folder, modules }));
+    const program = { folder, modules: firstModules(folder, system) };
+    let child = this.fork(this.#process, { ...program, inAdvance: true });
+    if (!child.receive()) {
+      // Each node has to load the modules itself. See python/simulation/loading.py.
+      child.end(true);
+      child = this.fork(this.#process, { ...program, inAdvance: false });
+      child.receive();
+    }
+    return new PythonProgram(this, child);
   }
 
   /** Keeps a process and this thread on one CPU. See `pin` in python/simulation/affinity.py. */

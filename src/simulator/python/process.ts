@@ -123,7 +123,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     print: (text: string) => {
       const lines = (this.#line + text).split('\n');
       this.#line = lines.pop()!;
-      this.output.push(...lines);
+      for (const line of lines) this.output.push(line);
     },
     exit: (code: number) => {
       this.#hasExited = true;

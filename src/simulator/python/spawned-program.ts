@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { packagePath } from '../../machine/package-root.ts';
 import { EPOCH } from '../world/clock.ts';
-import { type Callable, type Caller, ENVIRONMENT } from './interpreter.ts';
+import { type Callable, type Caller, ENVIRONMENT, firstModules } from './interpreter.ts';
 
 /**
  * A learner's functions on a system that can't fork. Starting Python takes about a second there, so callers
@@ -19,9 +19,11 @@ export class SpawnedProgram implements Callable {
   /**
    * @param python path of an interpreter that has the course's packages
    * @param code absolute path of the learner's folder
+   * @param system the system that runs: `store`
    */
-  constructor(python: string, code: string) {
-    this.#command = [python, ['-m', 'simulation.calling', realpathSync(code), String(EPOCH / 1_000)]];
+  constructor(python: string, code: string, system: string) {
+    const args = [realpathSync(code), String(EPOCH / 1_000), ...firstModules(code, system)];
+    this.#command = [python, ['-m', 'simulation.calling', ...args]];
   }
 
   startCaller(): Caller {
@@ -42,7 +44,7 @@ export class SpawnedProgram implements Callable {
     child.stdin.write(`${JSON.stringify(message)}\n`);
     const { value, done } = await lines.next();
     const response = done ? undefined : JSON.parse(value);
-    if (done || 'endless' in response || 'notCallable' in response) this.close();
+    if (done || ['endless', 'unsimulated', 'notCallable'].some((why) => why in response)) this.close();
     return response;
   }
 

@@ -1,4 +1,4 @@
-import type { Callable, Caller, Place } from '../../simulator/index.ts';
+import { type Callable, type Caller, LeftSimulation, type Place } from '../../simulator/index.ts';
 import {
   type CallResults,
   isSpecial,
@@ -12,6 +12,8 @@ interface Response {
   outcomes: CallResults[];
   /** Where the last scenario hangs. */
   endless?: [file: string, line: number] | [null, null];
+  /** What the last scenario used that isn't simulated, and where. */
+  unsimulated?: [what: string, file: string, line: number] | [what: string, null, null];
   notCallable?: string;
 }
 
@@ -28,7 +30,11 @@ export class PythonLibrary implements Library {
     this.#caller ??= this.#program.startCaller();
     const response = (await this.#caller.exchange(scenarios.map(withoutMaps))) as Response | undefined;
     if (!response) throw new NotCallable('Python exited');
-    const { outcomes, endless, notCallable } = response;
+    const { outcomes, endless, unsimulated, notCallable } = response;
+    if (unsimulated) {
+      const [what, file, line] = unsimulated;
+      throw new LeftSimulation({ node: 'node1', what, ...(file !== null && { place: { file, line } }) });
+    }
     if (notCallable !== undefined) throw new NotCallable(notCallable);
     if (endless) outcomes.at(-1)!.calls[0]!.endless = placeOf(endless);
     return outcomes;

@@ -96,7 +96,9 @@ async function prepare(
 
 function loadPython({ python, code, lesson }: Setup): Callable | undefined {
   if (!python) return undefined;
-  return interpreter ? interpreter.load(code.python, lesson.system) : new SpawnedProgram(python, code.python);
+  return interpreter
+    ? interpreter.load(code.python, lesson.system)
+    : new SpawnedProgram(python, code.python, lesson.system);
 }
 
 async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined): Promise<JobResult> {

@@ -59,10 +59,24 @@ test.runIf(process.platform === 'linux')(
   },
 );
 
+test('a server on threads can only be judged live, even if it starts while its module loads', async () => {
+  const server = 'import http.server as h; h.ThreadingHTTPServer(("", 0), h.BaseHTTPRequestHandler)';
+  const by = (source: string) => `${server}\n${source}`;
+  workers.setUp(await simulatedSolution(1, { languages: ['python'], change: { file: FILE, by } }));
+  expect(await workers.judge({ id: 'echo-comes-back', seed: 1 })).toMatchObject({
+    verdict: 'inconclusive',
+    unsimulated: { what: 'a socket of its own', place: { file: FILE, line: 1 } },
+  });
+});
+
 test('an endless loop is a failure that names its line', async () => {
   const { verdict, failure } = await judgeWith('while True: pass');
   expect(verdict).toBe('fail');
   expect(failure!.evidence.join('\n')).toContain(FILE);
+});
+
+test('a node can print very many lines at once', async () => {
+  expect(await judgeWith('print("x\\n" * 200_000)')).toMatchObject({ verdict: 'pass' });
 });
 
 test('a loop that yields without end fails', async () => {
