@@ -1,16 +1,19 @@
 """Calls functions in the learner's code, as described in src/verify/functions/scenario.ts."""
 
 import asyncio
+import inspect
 import io
 import math
+import os
 import random
+import traceback
 import warnings
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from simulation.clock import Clock
 from simulation.entropy import Entropy
-from simulation.values import NotCallable, Values, find, in_python, includes
+from simulation.values import NotCallable, Values, find, in_python, includes, parameter_names
 
 # A call that hasn't ended after this much virtual time, in s, never will.
 FOREVER_S = 30
@@ -48,9 +51,10 @@ class Functions:
             self._clock.now, self._clock.epoch = 0.0, self._epoch
             self._entropy.begin(SEED)
             self._chances.fix(scenario.get("chance"))
-            performance = Performance(scenario, self._clock)
+            performance = Performance(scenario, self._clock, self._output)
             self.outcomes.append(performance.outcome)
             self._run(performance)
+            performance.note_prints()
             if self._output.tell() > 0:
                 performance.outcome["printed"] = self._output.getvalue()
                 self._output.seek(0)
@@ -78,35 +82,66 @@ def _warn(message: Warning | str, category: type[Warning], *_: object) -> None:
 class Performance:
     """A scenario in progress."""
 
-    def __init__(self, scenario: Any, clock: Clock) -> None:
+    def __init__(self, scenario: Any, clock: Clock, output: io.StringIO) -> None:
         self._calls = scenario["calls"]
         self._set_back_s = scenario.get("setBackMs", 0) / 1000
         self._given = scenario.get("given", {})
         self._clock = clock
-        self._values = Values(self._fake)
+        self._output = output
+        self._characters_noted = 0
+        self._folder = os.getcwd() + os.sep
+        self._is_watched = scenario.get("isWatched", False)
+        self._steps: list[tuple[str, int | str, float]] = []
+        read: list[str] = []
+        self._values = Values(self._fake, read if self._is_watched else None)
         self._thrown_by_fakes: list[Exception] = []
         self._begun = 0
         self.last_s = next((call["at"] for call in reversed(self._calls) if "at" in call), 0) / 1000
         """When the last timed call begins, in s."""
-        self.outcome: dict[str, Any] = {"calls": [{"args": []} for _ in self._calls], "fakes": []}
+        self.outcome: dict[str, Any] = {
+            "calls": [{"args": []} for _ in self._calls],
+            "fakes": [],
+            "steps": self._steps,
+            "read": read,
+        }
 
     async def run(self) -> None:
         asyncio.get_running_loop().call_later(SET_BACK_AT_S, self._set_back)
         for name, value in self._given.items():
             self._values.give(name, self._values.make(value))
         running: list[asyncio.Task[None]] = []
-        for call, ended in zip(self._calls, self.outcome["calls"], strict=True):
+        for index, call in enumerate(self._calls):
             if "at" not in call:
                 await _finish(running)
                 self._begun += 1
-                await self._run(call, ended)
+                await self._run(call, index)
                 continue
             if call["at"] > self._now:
                 await asyncio.sleep((call["at"] - self._now) / 1000)
             self._begun += 1
-            running.append(asyncio.create_task(self._run(call, ended)))
+            running.append(asyncio.create_task(self._run(call, index)))
         await _finish(running)
         await asyncio.sleep(AFTERWARD_S)
+
+    def note_prints(self) -> None:
+        """Adds the lines that were printed since the last step."""
+        if self._output.tell() > self._characters_noted:
+            self._output.seek(self._characters_noted)
+            at = self._steps[-1][2] if self._steps else 0
+            self._steps += [("print", line, at) for line in self._output.read().splitlines()]
+            self._characters_noted = self._output.tell()
+
+    def _note(self, kind: str, index: int) -> None:
+        self.note_prints()
+        self._steps.append((kind, index, self._now))
+
+    def _place_of(self, error: BaseException) -> dict[str, Any] | None:
+        """The innermost line of the learner's code that an error came through."""
+        for frame, line in reversed(list(traceback.walk_tb(error.__traceback__))):
+            file = frame.f_code.co_filename
+            if file.startswith(self._folder) and "site-packages" not in file.split(os.sep):
+                return {"file": file.removeprefix(self._folder).replace(os.sep, "/"), "line": line}
+        return None
 
     def _set_back(self) -> None:
         self._clock.epoch -= self._set_back_s
@@ -115,10 +150,13 @@ class Performance:
     def _now(self) -> float:
         return self._clock.now * 1000
 
-    async def _run(self, call: dict[str, Any], ended: dict[str, Any]) -> None:
-        values = self._values
+    async def _run(self, call: dict[str, Any], index: int) -> None:
+        values, ended = self._values, self.outcome["calls"][index]
         function = find(values.given.get(call["of"], call["of"]), in_python(call["name"]))
         args = values.make_args(function, call["args"]) if callable(function) else []
+        if self._is_watched and inspect.isroutine(function):
+            ended["parameters"] = parameter_names(function)
+        self._note("begin", index)
         try:
             returned = function(*args) if callable(function) else function
             if asyncio.iscoroutine(returned) or asyncio.isfuture(returned):
@@ -130,7 +168,11 @@ class Performance:
             fields = values.plain(vars(error))
             ended["threw"] = {**fields, "error": type(error).__name__, "message": str(error)}
             is_built_in = type(error).__module__ == "builtins"
-            ended["crashed"] = is_built_in and not any(error is each for each in self._thrown_by_fakes)
+            is_from_fake = any(error is each for each in self._thrown_by_fakes)
+            ended["crashed"] = is_built_in and not is_from_fake
+            if not is_from_fake and (place := self._place_of(error)):
+                ended["thrownAt"] = place
+        self._note("end", index)
         ended["at"] = self._now
         ended["args"] = [values.plain(arg) for arg in args]
 
@@ -141,6 +183,7 @@ class Performance:
             all_args = [*args, *named.values()]
             shown = self._values.plain(all_args)
             recorded = {"name": name, "serial": serial, "at": self._now, "args": shown, "begun": self._begun}
+            self._note("fake", len(self.outcome["fakes"]))
             self.outcome["fakes"].append(recorded)
             index = self._find_fitting(answers, shown)
             if index is None:

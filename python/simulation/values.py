@@ -78,8 +78,13 @@ def includes(value: Any, wanted: Any) -> bool:
 class Values:
     """The values of one scenario."""
 
-    def __init__(self, fake: Callable[[str, int, list[Any]], Callable[..., Any]]) -> None:
+    def __init__(self, fake: Callable[[str, int, list[Any]], Callable[..., Any]], read: list[str] | None) -> None:
+        """
+        Args:
+            read: Gets the names of the fields that the code reads in dataclasses, unless it's None.
+        """
         self._fake = fake
+        self._read = read
         self.given: dict[str, Any] = {}
         self._names: dict[int, str] = {}
 
@@ -167,6 +172,8 @@ class Values:
                 # What's undefined in TypeScript is missing in JSON.
                 if outside in value or is_optional
             }
+            if self._read is not None:
+                _watch(typing.get_origin(hint) or hint, self._read)
             return hint(**given)
         origin = typing.get_origin(hint)
         if isinstance(origin, type) and issubclass(origin, Mapping):
@@ -175,6 +182,21 @@ class Values:
         if any(isinstance(each, dict) and each.get("$") == "fake" for each in value.values()):
             return types.SimpleNamespace(**{in_python(key): self.make(each) for key, each in value.items()})
         return value
+
+
+def _watch(kind: Any, read: list[str]) -> None:
+    """Makes a class note which fields are read outside of this file. That lasts until its module is loaded again."""
+
+    def get(self: Any, name: str) -> Any:
+        if sys._getframe(1).f_code.co_filename != __file__ and in_scenario(name) not in read:
+            read.append(in_scenario(name))
+        return object.__getattribute__(self, name)
+
+    kind.__getattribute__ = get
+
+
+def parameter_names(function: Any) -> list[str]:
+    return list(inspect.signature(function, **_AS_TEXT).parameters)
 
 
 @functools.cache

@@ -54,8 +54,34 @@ export interface Failure extends Required<Pick<Broken, 'expected' | 'seen' | 'ev
   notStarted?: readonly StartFailure[];
   /** If a single function failed, where it begins: an absolute path and a line. */
   place?: string;
+  /** If a single function failed, what it was called with and what it did. `evidence` has the same as text. */
+  account?: Account;
   /** The exercise that isn't written yet, if that's the cause. */
   unwritten?: { exercise: string; title: string; file: string };
+}
+
+export interface Account {
+  /** The values that decide, most important first. */
+  facts: Fact[];
+  /** Empty if there's nothing to tell but the call. */
+  story: StoryEvent[];
+}
+
+export interface Fact {
+  label: string;
+  text: string;
+}
+
+export interface StoryEvent {
+  /** Ms since the scenario began. */
+  at: number;
+  text: string;
+  /** Where there's no room for all events, those with the lowest ranks are shown. */
+  rank: number;
+  /** Set if the violation shows here. */
+  isMarked?: boolean;
+  /** How many events right before this one are left out. */
+  skipped?: number;
 }
 
 export interface CheckResult {
@@ -95,7 +121,7 @@ export interface ToWrite {
  * hint could lead away from the cause.
  */
 export function nudgeOf({ failure, hints }: Pick<CheckResult, 'failure' | 'hints'>): string | undefined {
-  return failure?.place && !failure.hints ? undefined : hints[0];
+  return failure?.account && !failure.hints ? undefined : hints[0];
 }
 
 /** Part of a run, either in virtual time or on live nodes. */

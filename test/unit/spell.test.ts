@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { spellValue } from '../../src/verify/functions/spell.ts';
+import { spellValue } from '../../src/verify/functions/spell-value.ts';
 
 test('values that are not the same never look the same', () => {
   expect(spellValue({ a: -0 }, { language: 'typescript' })).toBe('{a: -0}');

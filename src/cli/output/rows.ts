@@ -1,4 +1,5 @@
 import type { ChalkInstance } from 'chalk';
+import widthOf from 'fast-string-width';
 import { type Page, paragraph } from './paragraph.ts';
 
 const INDENT = '    ';
@@ -28,6 +29,12 @@ export function block(title: string, lines: readonly string[], { paint }: Pick<P
 
 function titled(title: string, lines: string[], paint: ChalkInstance): string[] {
   return lines.length === 0 ? [] : ['', `  ${paint.bold(title)}`, ...lines];
+}
+
+/** The number of lines these texts take up on a terminal, which wraps long ones. */
+export function heightOf(texts: readonly string[], width: number): number {
+  const lines = texts.flatMap((text) => text.split('\n'));
+  return lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / width)), 0);
 }
 
 export function seconds(ms: number): string {

@@ -1,4 +1,3 @@
-import widthOf from 'fast-string-width';
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { isLiveOnly } from '../../verify/decide.ts';
@@ -15,10 +14,11 @@ import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
-import { block, row, seconds, section } from '../output/rows.ts';
+import { block, heightOf, row, seconds, section } from '../output/rows.ts';
 import { renderTimeline } from '../output/timeline.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
+import { wrongFunction } from './wrong-function.ts';
 
 export const MARKS = { pass: '✔', fail: '✖', inconclusive: '?', environment: '!' } as const;
 
@@ -29,6 +29,8 @@ const LEAST_EVENTS = 6;
  * prompt.
  */
 const OTHER_LINES = 9;
+/** What comes after a function's failure: an empty line, the summary, and the prompt. */
+const LAST_LINES = 3;
 
 export interface SummaryOptions extends StartFailuresPage {
   /** The terminal's height in lines; Infinity if there's no terminal. */
@@ -124,7 +126,12 @@ function broken(check: CheckResult, result: VerifyResult, options: SummaryOption
   const { paint, width } = options;
   const failure = check.failure!;
   if (failure.notStarted) return startFailures(failure.notStarted, options);
-  if (failure.place) return wrongFunction(check, result, options);
+  if (failure.account) {
+    const place = row('Look at', unbroken(options.shownPath(failure.place!)), options);
+    const footer = ['', place, ...afterFailure(check, result, options).slice(1)];
+    const room = options.height - LAST_LINES - (options.nodesRun ? 0 : 1) - heightOf(footer, width);
+    return [...wrongFunction(failure, failure.account, room, options), ...footer];
+  }
   const lines = [paint.red.bold(paragraph('✖ ', inline(check.promise, paint), width)), ''];
   lines.push(row('Expected', failure.expected, options), row('Seen', failure.seen, options));
   lines.push(...section('Evidence', failure.evidence, options));
@@ -137,23 +144,6 @@ function broken(check: CheckResult, result: VerifyResult, options: SummaryOption
   return [...lines, ...block('Timeline', timeline, options), ...output, ...next];
 }
 
-/** Says in one sentence what the function should return, and what it does return. */
-function wrongFunction(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
-  const { expected, seen, evidence, output, place } = check.failure!;
-  return [
-    options.paint.red.bold(paragraph('✖ ', `${expected}, ${seen}`, options.width)),
-    ...section('What happened', evidence, options),
-    ...block(
-      'Your code printed',
-      output.map((line) => withShownPaths(line, options)),
-      options,
-    ),
-    '',
-    row('Look at', unbroken(options.shownPath(place!)), options),
-    ...afterFailure(check, result, options).slice(1),
-  ];
-}
-
 /** Shortens paths in a traceback as everywhere else, so that the learner's files stand out. */
 function withShownPaths(line: string, { shownPath }: SummaryOptions): string {
   return line.replace(
@@ -164,12 +154,6 @@ function withShownPaths(line: string, { shownPath }: SummaryOptions): string {
       return shown === path ? written : shown;
     },
   );
-}
-
-/** The number of lines these texts take up on a terminal, which wraps long ones. */
-function heightOf(texts: readonly string[], width: number): number {
-  const lines = texts.flatMap((text) => text.split('\n'));
-  return lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / width)), 0);
 }
 
 /** Where to get help with a broken promise, and how to replay it. */

@@ -1,5 +1,5 @@
 import { SourceMap } from 'node:module';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import type { Place } from '../world/world.ts';
 import type { Program } from './program.ts';
 
@@ -31,6 +31,19 @@ export function currentPlace(): Place | undefined {
   const places = calls.flatMap((call) => originOf(call) ?? []);
   const { file, line } = places.find((place) => !place.file.includes('node_modules/')) ?? places[0] ?? {};
   return file && line ? { file, line } : undefined;
+}
+
+/** The innermost place in the learner's own code that an error came from. Undefined if its stack has none. */
+export function placeOfError(error: unknown): Place | undefined {
+  const folders = [...programs.values()].map(({ program }) => program.folder + sep);
+  for (const [, path, line] of String((error as Error)?.stack).matchAll(
+    /^ +at (?:\S+ \()?(.+\.[mc]?ts):(\d+):/gm,
+  )) {
+    const folder = folders.find((each) => path!.startsWith(each));
+    const file = folder && path!.slice(folder.length).replaceAll(sep, '/');
+    if (file && !file.includes('node_modules/')) return { file, line: Number(line) };
+  }
+  return undefined;
 }
 
 /** Where a call is in the learner's files. Undefined for other code. */

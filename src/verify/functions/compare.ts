@@ -1,7 +1,10 @@
 import { inLanguage } from '../../course/derive/stub.ts';
+import type { Fact } from '../verdict.ts';
 import { type FunctionDescription, firstViolation, type Hint, type Violation } from './function-check.ts';
-import { type CallResults, type Ended, resultsOf, type Scenario } from './scenario.ts';
-import { type Spelling, sameName, spellCall, spellName, spellValue } from './spell.ts';
+import { type CallResults, type Ended, mapFields, resultsOf } from './scenario.ts';
+import { spellName } from './spell.ts';
+import { type Spelling, spellError, spellValue, throwVerb } from './spell-value.ts';
+import { lastCallOf, type Telling, titleOf } from './story.ts';
 
 /** How much two results of a calculation can differ. */
 const GRAIN = 0.01;
@@ -13,8 +16,11 @@ const DATE_GRAIN_MS = 3;
 /** If a call ends this much too early, the explanation says so, ms. */
 const NOTICEABLE_MS = 20;
 
-/** Returned values with fewer characters than this are shown whole. */
-const SHORT = 60;
+/** Two values with up to this many characters together are in the sentence. Longer ones get rows of their own. */
+const IN_SENTENCE = 64;
+
+/** Two results with up to this many characters each are shown whole, even if only a part of them differs. */
+const WHOLE = 32;
 
 interface Difference {
   path: string[];
@@ -23,25 +29,28 @@ interface Difference {
 }
 
 /** What a function did, and what our solution does in the same scenario. */
-export interface Pair {
-  scenario: Scenario;
+export interface Pair extends Telling {
+  check: FunctionDescription;
   expected: CallResults;
-  seen: CallResults;
 }
 
-/** Says what's wrong with a result, in the learner's language. @returns undefined if nothing is */
-export function findViolation(
-  check: FunctionDescription,
-  pair: Pair,
-  spelling: Spelling,
-): Violation | undefined {
-  const { scenario, expected, seen } = pair;
+/** A violation in the learner's language. */
+export interface Finding extends Violation {
+  /** The expected value and the learner's, already spelled, if they're too long for the sentence. */
+  rows?: Fact[];
+  /** Where the compared values differ. */
+  path?: readonly string[];
+}
+
+/** Says what's wrong with a result. @returns undefined if nothing is */
+export function findViolation(pair: Pair): Finding | undefined {
+  const { check, scenario, expected, seen, language } = pair;
   const crash = seen.calls.findIndex(({ crashed }) => crashed);
   // If our solution passes on an error of the operating system, others can throw one of their own.
   const ours = expected.calls[crash]?.threw;
-  if (crash >= 0 && !(ours && ours.error in globalThis)) return describeCall(crash, pair, spelling);
+  if (crash >= 0 && !(ours && ours.error in globalThis)) return describeCrash(crash, pair);
   const view = check.view ?? (check.rules ? () => undefined : (outcome) => ({ calls: resultsOf(outcome) }));
-  const right = view(expected, scenario);
+  let views = [view(expected, scenario)];
   let difference: Difference | undefined;
   let hint: Hint | undefined;
   try {
@@ -49,24 +58,48 @@ export function findViolation(
     if (violation)
       return {
         ...violation,
-        expected: inLanguage(violation.expected, spelling.language),
-        seen: inLanguage(violation.seen, spelling.language),
+        expected: spellSentence(violation.expected, language),
+        seen: spellSentence(violation.seen, language),
       };
-    difference = findDifference(right, view(seen, scenario));
+    views.push(view(seen, scenario));
+    difference = findDifference(views[0], views[1]);
     hint = difference && check.hintFor?.(seen, expected, scenario, difference.path);
   } catch (error) {
     // Something that every solution has is missing, such as a field of a message, so the check can't go on.
-    difference = findDifference(everythingIn(expected), everythingIn(seen));
+    // Fields that the view leaves out come last, because they might exist in only one language.
+    const [all, compared] = [[expected, seen].map(everythingIn), fieldsIn(views[0])];
+    views = all.map((each) => mapFields(each, (part) => only(compared, part)));
+    difference = findDifference(views[0], views[1]);
+    if (!difference) [views, difference] = [all, findDifference(all[0], all[1])];
     if (!difference) throw error;
   }
-  return difference && { ...describe(difference, check, pair, spelling), hint };
+  return difference && { ...describe(difference, views, pair), path: difference.path, hint };
+}
+
+/** A rule's words in the learner's language, with long strings shortened. */
+function spellSentence(words: string, language: Spelling['language']): string {
+  return inLanguage(words, language).replace(/"([^"\\]*)"/g, (_, text) => spellValue(text, { language }));
 }
 
 /** What the calls returned, the fields of the last one's arguments, which it may have changed, and what it called. */
-function everythingIn(outcome: CallResults): unknown {
+function everythingIn(outcome: CallResults): object {
   const fields = Object.assign({}, ...outcome.calls.at(-1)!.args.filter((each) => typeof each === 'object'));
   const called = outcome.fakes.map(({ name, args }) => ({ name, args }));
-  return { ...fields, calls: resultsOf(outcome), called };
+  return { ...fields, calls: resultsOf(outcome), 'what it called': called };
+}
+
+function fieldsIn(value: unknown, found = new Set<string>()): Set<string> {
+  if (typeof value !== 'object' || value === null) return found;
+  for (const [key, item] of Object.entries(value)) fieldsIn(item, found.add(key));
+  return found;
+}
+
+/** A value whose records have only these fields, unless they have none of them. */
+function only(fields: ReadonlySet<string>, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item) => only(fields, item));
+  const kept = Object.entries(value).filter(([key]) => fields.has(key));
+  return kept.length === 0 ? value : mapFields(Object.fromEntries(kept), (item) => only(fields, item));
 }
 
 /**
@@ -90,64 +123,111 @@ function findDifference(expected: any, seen: any): Difference | undefined {
   return undefined;
 }
 
-function describe(
-  { path, expected, seen }: Difference,
-  { id }: FunctionDescription,
-  pair: Pair,
-  { language, fields }: Spelling,
-): Violation {
-  const { calls } = pair.scenario;
-  // The field that differs matters in the arguments, too, because a wrong value can come from there.
-  const spelling = { language, fields: fields && new Set([...fields, ...path]) };
-  const index = Number(path[1]);
-  if (path[0] === 'calls' && path.length > 1) {
-    const whole = spellValue(pair.expected.calls[index]!.returned, spelling);
-    const inside = path.slice(3).map((part) => spellName(part, language));
-    if (path[2] !== 'returned' || inside.length === 0 || whole.length < SHORT)
-      return describeCall(index, pair, spelling);
-    return {
-      expected: `in the result of ${spellCall(calls[index]!, spelling)}, ${inside.join('.')} should be ${spellValue(expected, spelling, seen)}`,
-      seen: `yours is ${spellValue(seen, spelling, expected)}`,
-    };
+/** @param views the two values that were compared */
+function describe({ path }: Difference, views: readonly unknown[], pair: Pair): Finding {
+  const { scenario, language } = pair;
+  const isOfCall = path[0] === 'calls' && path.length > 1;
+  const about = isOfCall ? Number(path[1]) : lastCallOf(pair);
+  // How many parts of the path lead to a call's result.
+  const start = isOfCall ? 3 : path[0] === 'returned' ? 1 : 0;
+  const valuesAt = (end: number) =>
+    views.map((view) => path.slice(0, end).reduce((value: any, key) => value?.[key], view));
+  if (isOfCall) {
+    const results = [pair.expected, pair.seen].map(({ calls }) => calls[about]!.returned);
+    const areShort = spellBoth(results, pair).every((text) => text.length <= WHOLE);
+    if (path[2] !== 'returned' || path.length === start || areShort) return describeCall(about, pair);
   }
-  const isInResult = path[0] === 'returned' && path.length > 1;
-  const [where, parts] = isInResult ? ['in the result of', path.slice(1)] : ['after', path];
-  // Some views name a place in words: `votedFor in what it wrote to disk`.
-  const [first = '', ...others] = parts.map((part) =>
-    part.includes(' ') ? part : spellName(part, language),
-  );
-  const isInWords = first.includes(' ') && others.length > 0;
-  const place = isInWords ? `${others.join('.')} in ${first}` : [first, ...others].join('.');
-  const call = calls.findLast(({ name }) => sameName(name, id)) ?? calls.at(-1)!;
+  // A view can sort or filter a list, so a position in it means nothing to the learner. The items are shown instead.
+  const list = path.findIndex((_, n) => n >= start && Array.isArray(valuesAt(n)[0]));
+  const inner = path.findLastIndex((_, n) => Array.isArray(valuesAt(n)[0]));
+  const isInItem = list >= 0 && inner === list && list < path.length - 1;
+  const end = isInItem || list < 0 ? path.length : list;
+  const call = titleOf(about, pair);
+  const outer = spellPlace(path.slice(start, list < 0 ? end : list), language);
+  const whole = start === 0 ? outer : `${outer && `${outer} in `}the result of ${call}`;
+  const place = isInItem ? `${spellPlace(path.slice(list + 1), language)} in an item of ${whole}` : whole;
+  const isOnly = scenario.calls.filter(({ probe }) => !probe).length === 1;
+  const when = start > 0 ? '' : isOnly ? `after ${call}, ` : 'in the end, ';
+  const values = valuesAt(end);
+  const [right, wrong] = spellBoth(values, pair);
+  const found = { about: start > 0 ? about : undefined };
+  if (right.length + wrong.length <= IN_SENTENCE) {
+    const rows = isInItem ? rowsOf(spellBoth(valuesAt(list + 1), pair)) : [];
+    return { ...found, expected: `${when}${place} should be ${right}`, seen: `yours is ${wrong}`, rows };
+  }
+  const rows = rowsOf([right, wrong]);
+  const [count, yours] = values.map((value) => (Array.isArray(value) ? value.length : undefined));
+  if (count === yours || count === undefined || yours === undefined)
+    return { ...found, expected: `${when}${place} should be as shown below`, seen: 'yours differs', rows };
+  const items = `${count} item${count === 1 ? '' : 's'}`;
+  return { ...found, expected: `${when}${place} should have ${items}`, seen: `yours has ${yours}`, rows };
+}
+
+/** Fields are joined by dots. Some views name a place in words: `votedFor in what it wrote to disk`. */
+function spellPlace(path: readonly string[], language: Spelling['language']): string {
+  const words = path.findLastIndex((part) => part.includes(' '));
+  const fields = path
+    .slice(words + 1)
+    .map((part) => spellName(part, language))
+    .join('.');
+  if (words < 0) return fields;
+  const places = [fields, inLanguage(path[words]!, language), spellPlace(path.slice(0, words), language)];
+  return places.filter(Boolean).join(' in ');
+}
+
+function spellBoth([right, wrong]: readonly unknown[], { language }: Spelling): [string, string] {
+  return [spellValue(right, { language }, wrong), spellValue(wrong, { language }, right)];
+}
+
+function rowsOf([right, wrong]: readonly [string, string]): Fact[] {
+  return [
+    { label: 'Expected', text: right },
+    { label: 'Yours', text: wrong },
+  ];
+}
+
+function describeCrash(about: number, pair: Pair): Finding {
+  const [verb, threw] = [throwVerb(pair), pair.seen.calls[about]!.threw!];
+  const error = spellError(threw, pair);
+  const isShort = error.length <= IN_SENTENCE;
   return {
-    expected: `${where} ${spellCall(call, spelling)}, ${place} should be ${spellValue(expected, spelling, seen)}`,
-    seen: `yours is ${spellValue(seen, spelling, expected)}`,
+    about,
+    expected: `${titleOf(about, pair)} shouldn't crash`,
+    seen: `yours ${verb}s ${isShort ? error : threw.error}`,
+    rows: isShort ? [] : [{ label: 'Error', text: error }],
   };
 }
 
-function describeCall(index: number, { scenario, expected, seen }: Pair, spelling: Spelling): Violation {
-  const [right, wrong] = [expected.calls[index]!, seen.calls[index]!];
-  const began = scenario.calls[index]!.at ?? expected.calls[index - 1]?.at ?? 0;
+function describeCall(about: number, pair: Pair): Finding {
+  const { scenario, expected, seen } = pair;
+  const [right, wrong] = [expected.calls[about]!, seen.calls[about]!];
+  const { at, probe } = scenario.calls[about]!;
+  const began = at ?? expected.calls[about - 1]?.at ?? 0;
   // Code that gives up too early looks right if you don't know how long it waited.
   const isEarly = wrong.at! < right.at! - NOTICEABLE_MS;
   const when = ({ at }: Ended) => (isEarly ? ` after ${Math.round(at! - began)} ms` : '');
+  const [one, other] = [spellEnd(right, wrong, pair), spellEnd(wrong, right, pair)];
+  const fits = one.text.length + other.text.length <= IN_SENTENCE;
+  const isAlike = one.verb === other.verb && one.inShort === other.inShort;
+  const [what, yours] = fits
+    ? [one.text, other.text]
+    : isAlike
+      ? ['what is shown below', 'something else']
+      : [one.inShort, other.inShort];
   return {
-    expected: `${spellCall(scenario.calls[index]!, spelling)} should ${spellEnd(right, spelling, wrong).join(' ')}${when(right)}`,
-    seen: `yours ${spellEnd(wrong, spelling, right).join('s ')}${when(wrong)}`,
+    about,
+    expected: `${probe ? 'afterward, ' : ''}${titleOf(about, pair)} should ${one.verb} ${what}${when(right)}`,
+    seen: `yours ${other.verb}s ${yours}${when(wrong)}`,
+    rows: fits ? [] : rowsOf([one.text, other.text]).filter(({ text }) => text !== what && text !== yours),
   };
 }
 
-/** @returns the verb, and what follows it */
-function spellEnd(
-  { returned, threw, at }: Ended,
-  spelling: Spelling,
-  other: Ended,
-): [verb: string, what: string] {
-  if (at === undefined) return ['wait', 'forever'];
-  if (!threw) return ['return', spellValue(returned, spelling, other.returned)];
-  const { error, message, details: _, ...fields } = threw;
-  const shown = message ? fields : { ...fields, message };
-  const text = message && `: ${message}`;
-  const own = Object.keys(fields).length > 0 ? ` ${spellValue(shown, spelling)}` : text;
-  return [spelling.language === 'python' ? 'raise' : 'throw', `${error}${own}`];
+/** How a call ended: the verb, what follows it, and a shorter way to say that. */
+function spellEnd({ returned, threw, at }: Ended, other: Ended, { language }: Spelling) {
+  if (at === undefined) return { verb: 'wait', text: 'forever', inShort: 'forever' };
+  if (threw)
+    return { verb: throwVerb({ language }), text: spellError(threw, { language }), inShort: threw.error };
+  const text = spellValue(returned, { language }, other.returned);
+  const count = Array.isArray(returned) && `${returned.length} item${returned.length === 1 ? '' : 's'}`;
+  return { verb: 'return', text, inShort: text.length <= WHOLE ? text : count || 'a value' };
 }

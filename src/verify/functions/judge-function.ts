@@ -1,12 +1,13 @@
 import * as fc from 'fast-check';
 import type { Language } from '../../course/lessons/languages.ts';
-import { LeftSimulation, realNow } from '../../simulator/index.ts';
+import { LeftSimulation, type Place } from '../../simulator/index.ts';
 import type { Half } from '../pool/jobs.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
-import { findViolation } from './compare.ts';
+import type { Account } from '../verdict.ts';
+import { type Finding, findViolation, type Pair } from './compare.ts';
 import type { FunctionDescription, Violation } from './function-check.ts';
-import { type CallResults, type Library, NotCallable, ownCalls, type Scenario } from './scenario.ts';
-import { spellCall } from './spell.ts';
+import { type CallResults, type Library, NotCallable, type Scenario } from './scenario.ts';
+import { accountOf } from './story.ts';
 import type { TypeScriptLibrary } from './typescript-library.ts';
 
 /**
@@ -15,11 +16,15 @@ import type { TypeScriptLibrary } from './typescript-library.ts';
  */
 const AT_ONCE = 25;
 
-/** How many times to look for a smaller input that still shows a violation. */
-const MAX_ROUNDS = 40;
+/**
+ * How much work may go into looking for a smaller input, in steps of scenarios. Time would be simpler to measure, but
+ * then a seed would give another example on a busy machine.
+ */
+const SHRINK_STEPS = 40_000;
 
-/** When to stop looking for a smaller input, in real ms. Only very slow functions take this long. */
-const SHRINK_MS = 4_000;
+/** What else costs about as much as this many steps. */
+const STEPS_PER_SCENARIO = 8;
+const STEPS_PER_PROCESS = 300;
 
 export interface Judging {
   library: Library;
@@ -27,8 +32,6 @@ export interface Judging {
   reference: TypeScriptLibrary;
   language: Language;
   seed: number;
-  /** See Spelling. */
-  fields?: ReadonlySet<string>;
   inputs: number;
   /** Which half of the work to do. Default: both. */
   half?: Half;
@@ -38,6 +41,9 @@ export interface Judging {
 export interface Counterexample extends Violation {
   scenario: Scenario;
   outcome: CallResults;
+  account: Account;
+  /** The line that crashed or never ended, if that's what's wrong. */
+  place?: Place;
   /** The exercise's id, if it isn't written yet. */
   unwritten?: string;
 }
@@ -57,34 +63,85 @@ export async function judgeFunction(
     found = await firstFailing(check, inputs, judging);
     if (found) break;
   }
-  if (found && !found.isFinal) found = await simplest(check, found, judging);
-  return found?.counterexample;
+  if (!found) return undefined;
+  return found.isFinal ? tell(found, []) : simplest(check, found, judging);
 }
 
-/** Looks for a smaller input that reveals a violation, too, and leaves out the fields that don't matter. */
-async function simplest(check: FunctionDescription, first: Found, judging: Judging): Promise<Found> {
-  const tryInNewProcess = (inputs: fc.Value<Scenario>[], fields?: ReadonlySet<string>) => {
+/** Looks for a smaller input that reveals a violation, too. */
+async function simplest(check: FunctionDescription, first: Found, judging: Judging): Promise<Counterexample> {
+  const work = { steps: 0 };
+  let found = first;
+  for (let next: Found | undefined = first; next; ) {
+    found = next;
+    if (found.isFinal) return tell(found, []);
     // What earlier scenarios have left in the learner's modules must not affect the example.
     judging.library.reset();
     judging.reference.reset();
-    return firstFailing(check, inputs, { ...judging, ...(fields && { fields }) }).catch((error) => {
-      // A violation has been found already, so it doesn't matter if other inputs can't be tried.
-      if (error instanceof NotCallable || error instanceof LeftSimulation) return undefined;
-      throw error;
-    });
-  };
-  const deadline = realNow() + SHRINK_MS;
-  let found = first;
-  for (let round = 0; round < MAX_ROUNDS && realNow() < deadline; round++) {
-    const { value_: scenario, context } = found.input;
-    const next = await tryInNewProcess(take(AT_ONCE, check.scenarios.shrink(scenario, context)));
-    if (!next) break;
-    if (next.isFinal) return next;
-    found = next;
+    work.steps += STEPS_PER_PROCESS;
+    next = await firstSmaller(check, found, judging, work).catch(ignoreIfNotCallable);
   }
-  return (
-    (await tryInNewProcess([found.input], await judging.reference.fieldsRead(found.input.value))) ?? found
+  const watched: CallResults[] = [];
+  for (const library of [judging.library, judging.reference]) {
+    library.reset();
+    const performed = library.perform([{ ...found.input.value, isWatched: true }]);
+    watched.push((await performed.catch(ignoreIfNotCallable))?.[0] ?? { calls: [], fakes: [] });
+  }
+  return tell(found, watched);
+}
+
+/** A violation has been found already, so it doesn't matter if other inputs can't be tried. */
+function ignoreIfNotCallable(error: unknown): undefined {
+  if (error instanceof NotCallable || error instanceof LeftSimulation) return undefined;
+  throw error;
+}
+
+async function firstSmaller(
+  check: FunctionDescription,
+  { input }: Found,
+  judging: Judging,
+  work: { steps: number },
+): Promise<Found | undefined> {
+  const smaller = check.scenarios.shrink(input.value_, input.context)[Symbol.iterator]();
+  // Often, one of the first few fails, and the others would be tried in vain.
+  for (let count = 4; work.steps < SHRINK_STEPS; count = Math.min(AT_ONCE, 2 * count)) {
+    const inputs = take(count, smaller);
+    if (inputs.length === 0) break;
+    const found = await firstFailing(check, inputs, judging, work);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** @param watched the same scenario once more, in the learner's code and in ours, to see which fields matter */
+function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly CallResults[]): Counterexample {
+  const { scenario, seen } = pair;
+  const fields = new Set([...watched.flatMap(({ read }) => read ?? []), ...(finding.path ?? [])]);
+  const parameters = scenario.calls.map(
+    (_, n) => watched.find(({ calls }) => calls[n]?.parameters)?.calls[n]?.parameters,
   );
+  for (const [n, ended] of seen.calls.entries()) {
+    const again = watched[0]?.calls[n];
+    if (again?.thrownAt && again.threw?.error === ended.threw?.error) ended.thrownAt ??= again.thrownAt;
+  }
+  const telling = { ...pair, fields, parameters };
+  const { rows = [], path: _, ...violation } = isFinal ? finding : findViolation(telling)!;
+  const { facts, story } = accountOf(violation, telling);
+  const endless = seen.calls.find((call) => call.endless)?.endless;
+  const [ended, ours] = [seen, pair.expected].map(({ calls }) => calls[Number(violation.about)]);
+  const place = (endless !== true && endless) || (ended?.crashed && ended.thrownAt);
+  if (ended?.thrownAt && !place && !ours?.threw) {
+    const label = pair.language === 'python' ? 'Raised at' : 'Thrown at';
+    rows.push({ label, text: `${ended.thrownAt.file}:${ended.thrownAt.line}` });
+  }
+  const account = { facts: [...rows, ...facts], story };
+  return {
+    ...violation,
+    scenario,
+    outcome: seen,
+    account,
+    ...(place && { place }),
+    ...(unwritten && { unwritten }),
+  };
 }
 
 /** Generates a few inputs at a time. Together, the two halves get the same ones as a single job would. */
@@ -105,7 +162,9 @@ async function* generateInputs(
 
 interface Found {
   input: fc.Value<Scenario>;
-  counterexample: Counterexample;
+  pair: Pair;
+  finding: Finding;
+  unwritten?: string;
   /** Whether there's no point in trying smaller inputs. */
   isFinal: boolean;
 }
@@ -113,28 +172,27 @@ interface Found {
 async function firstFailing(
   check: FunctionDescription,
   inputs: fc.Value<Scenario>[],
-  { library, reference, ...spelling }: Judging,
+  { library, reference, language }: Judging,
+  work = { steps: 0 },
 ): Promise<Found | undefined> {
   const scenarios = inputs.map(({ value }) => value);
   const all = await library.perform(scenarios);
   const expected = await reference.perform(scenarios.slice(0, all.length));
+  for (const { steps = [] } of all) work.steps += STEPS_PER_SCENARIO + steps.length;
   for (const [index, seen] of all.entries()) {
     const input = inputs[index]!;
-    const scenario = input.value;
-    const found = (violation: Omit<Counterexample, 'scenario' | 'outcome'>, isFinal: boolean): Found => {
-      return { input, counterexample: { ...violation, scenario, outcome: seen }, isFinal };
-    };
+    const pair = { check, scenario: input.value, expected: expected[index]!, seen, language };
     const unwritten = unwrittenIn(seen);
-    if (unwritten) return found({ expected: '', seen: '', unwritten }, true);
+    if (unwritten) return { input, pair, finding: { expected: '', seen: '' }, unwritten, isFinal: true };
     const endless = seen.calls.find((call) => call.endless)?.endless;
     if (endless) {
       const where = endless === true ? '' : ` (${endless.file}:${endless.line})`;
-      const call = spellCall(ownCalls(scenario).at(-1)!, spelling);
-      const what = scenario === check.largest ? 'takes too long' : 'is stuck in a loop';
-      return found({ expected: `${call} should finish`, seen: `yours ${what}${where}` }, true);
+      const what = pair.scenario === check.largest ? 'takes too long' : 'is stuck in a loop';
+      const finding = { expected: `${check.id} should finish`, seen: `yours ${what}${where}` };
+      return { input, pair, finding, isFinal: true };
     }
-    const violation = findViolation(check, { scenario, expected: expected[index]!, seen }, spelling);
-    if (violation) return found(violation, false);
+    const finding = findViolation(pair);
+    if (finding) return { input, pair, finding, isFinal: false };
   }
   return undefined;
 }
@@ -147,9 +205,9 @@ function unwrittenIn({ calls }: CallResults): string | undefined {
   return undefined;
 }
 
-function take<T>(count: number, items: Iterable<T>): T[] {
+function take<T>(count: number, items: Iterator<T>): T[] {
   const taken: T[] = [];
-  for (const item of items) if (taken.push(item) === count) break;
+  for (let next = items.next(); !next.done && taken.push(next.value) < count; ) next = items.next();
   return taken;
 }
 

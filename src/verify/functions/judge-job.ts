@@ -5,10 +5,9 @@ import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Callable } from '../../simulator/index.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
 import { type Job, type JobResult, NOT_CALLABLE, type Setup } from '../pool/jobs.ts';
-import { findUnwritten, newestOf } from '../report/explain.ts';
+import { findUnwritten } from '../report/explain.ts';
 import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
-import { callLogOf } from './call-log.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { lookUpHint } from './hints.ts';
 import { type Counterexample, judgeFunction } from './judge-function.ts';
@@ -62,7 +61,7 @@ export async function judgeFunctionJob(
 
 async function explain(
   { id, file, hintTexts }: FunctionCheck,
-  { expected, seen, hint, scenario, outcome, unwritten }: Counterexample,
+  { expected, seen, hint, scenario, account, place, unwritten }: Counterexample,
   language: Language,
   { lesson, code }: Setup,
 ): Promise<Failure> {
@@ -76,10 +75,16 @@ async function explain(
     seen: found ? 'it throws "not implemented"' : seen,
     // In a mixed cluster, only the function's own language counts.
     ...(hint && { hints: helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]) }),
-    evidence: callLogOf(scenario, outcome, { language }),
-    place: `${path}:${definitionLine(lines, spellName(name, language))}`,
+    evidence: [
+      ...account.facts.map(({ label, text }) => `${label}: ${text}`),
+      ...account.story.map(({ at, text }) => (at < 1 ? text : `after ${Math.round(at)} ms: ${text}`)),
+    ],
+    account,
+    place: place
+      ? `${join(code[language], place.file)}:${place.line}`
+      : `${path}:${definitionLine(lines, spellName(name, language))}`,
     timeline: { began: Date.now(), participants: [], rows: [], earlier: 0 },
-    output: newestOf(outcome.printed?.trimEnd().split('\n') ?? []),
+    output: [],
     ...(found && { unwritten: found }),
   };
 }

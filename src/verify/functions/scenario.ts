@@ -13,6 +13,8 @@ export interface Scenario {
   chance?: number;
   /** How far somebody sets the wall clock back right after the beginning, ms. */
   setBackMs?: number;
+  /** Set to find out what's only needed to explain a failure, because that's slow: `read` and `parameters`. */
+  isWatched?: true;
 }
 
 export interface Call {
@@ -79,7 +81,16 @@ export interface CallResults {
   fakes: FakeCall[];
   /** What the code printed. */
   printed?: string;
+  /** Everything in the order in which it happened. */
+  steps?: Step[];
+  /** The names of the fields that the code read in the scenario's data. */
+  read?: string[];
 }
+
+/** A call begins or ends, a fake is called, or a line is printed. Numbers are indexes, and `at` is in ms. */
+export type Step =
+  | [kind: 'begin' | 'end' | 'fake', index: number, at: number]
+  | [kind: 'print', line: string, at: number];
 
 export interface FakeCall {
   name: string;
@@ -107,6 +118,8 @@ export interface Ended {
   at?: number;
   /** Its arguments, as they were after the call. */
   args: any[];
+  /** The names of the function's parameters. One that's destructured has an empty name. */
+  parameters?: string[];
   /** Set if the call seems to run forever: where, if that's known. */
   endless?: Place | true;
 }

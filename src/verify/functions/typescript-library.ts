@@ -1,5 +1,5 @@
 import type { CompiledProgram, Program } from '../../simulator/index.ts';
-import { compile, drive, NodeProcess, type Place, World } from '../../simulator/index.ts';
+import { compile, drive, NodeProcess, type Place, placeOfError, World } from '../../simulator/index.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
 import {
   type Answer,
@@ -13,6 +13,7 @@ import {
   NotCallable,
   type Scenario,
   type Special,
+  type Step,
 } from './scenario.ts';
 
 /** A call that hasn't ended after this much virtual time never will, ms. */
@@ -54,13 +55,6 @@ export class TypeScriptLibrary implements Library {
     this.#program = compile(program);
     this.#counter = counter;
     this.#hanging = hanging;
-  }
-
-  /** @returns which fields of their arguments the called functions read */
-  async fieldsRead(scenario: Scenario): Promise<ReadonlySet<string>> {
-    const fields = new Set<string>();
-    await (await Stage.open(this.#program)).perform([scenario], new Int32Array(1), fields);
-    return fields;
   }
 
   async perform(scenarios: readonly Scenario[]): Promise<CallResults[]> {
@@ -119,13 +113,12 @@ class Stage {
   async perform(
     scenarios: readonly Scenario[],
     counter: Int32Array<ArrayBufferLike>,
-    fieldsRead?: Set<string>,
   ): Promise<CallResults[]> {
     const outcomes: CallResults[] = [];
     const all = async () => {
       for (const scenario of scenarios) {
         counter[0]!++;
-        outcomes.push(await this.#performNext(scenario, fieldsRead));
+        outcomes.push(await this.#performNext(scenario));
         if (!this.isAlive) return;
       }
     };
@@ -134,7 +127,7 @@ class Stage {
   }
 
   /** Each scenario begins at the same virtual time, and gets the same random numbers. */
-  async #performNext(scenario: Scenario, fieldsRead?: Set<string>): Promise<CallResults> {
+  async #performNext(scenario: Scenario): Promise<CallResults> {
     const { scheduler } = this.#world;
     // Drop the events that earlier scenarios left behind.
     while (scheduler.next());
@@ -143,7 +136,6 @@ class Stage {
     const seeded = seededRandom(SEED);
     this.#random = () => scenario.chance ?? seeded();
     const performance = new Performance(scenario, (file) => this.#load(file), this.#process);
-    performance.fieldsRead = fieldsRead;
     const last = scenario.calls.findLast(({ at }) => at !== undefined)?.at ?? 0;
     const { output } = this.#process;
     output.length = 0;
@@ -151,14 +143,19 @@ class Stage {
       this.#process.after(0, () => performance.run().then(resolve, reject));
       scheduler.after(last + FOREVER_MS, undefined, resolve);
     });
+    performance.notePrints();
     return { ...performance.outcome, ...(output.length > 0 && { printed: output.join('\n') }) };
   }
 }
 
 /** A scenario in progress. */
 class Performance {
-  readonly outcome: CallResults = { calls: [], fakes: [] };
-  fieldsRead: Set<string> | undefined;
+  readonly outcome: CallResults & { steps: Step[]; read: string[] } = {
+    calls: [],
+    fakes: [],
+    steps: [],
+    read: [],
+  };
   readonly #scenario: Scenario;
   readonly #load: Load;
   readonly #process: NodeProcess;
@@ -166,6 +163,7 @@ class Performance {
   readonly #names = new Map<unknown, string>();
   readonly #thrownByFakes = new Set<unknown>();
   #begun = 0;
+  #linesNoted = 0;
 
   constructor(scenario: Scenario, load: Load, process: NodeProcess) {
     this.#scenario = scenario;
@@ -190,12 +188,25 @@ class Performance {
       if (call.at === undefined && running.length > 0) await Promise.all(running.splice(0));
       if (call.at !== undefined && call.at > this.#now) await this.#pass(call.at - this.#now);
       this.#begun = index + 1;
-      const ended = this.#run(call, this.outcome.calls[index]!);
+      const ended = this.#run(call, index);
       if (call.at === undefined) await ended;
       else running.push(ended);
     }
     await Promise.all(running);
     await this.#pass(AFTERWARD_MS);
+  }
+
+  /** Adds the lines that were printed since the last step. */
+  notePrints(): void {
+    const { steps } = this.outcome;
+    const { output } = this.#process;
+    while (this.#linesNoted < output.length)
+      steps.push(['print', output[this.#linesNoted++]!, steps.at(-1)?.[2] ?? 0]);
+  }
+
+  #note(kind: 'begin' | 'end' | 'fake', index: number): void {
+    this.notePrints();
+    this.outcome.steps.push([kind, index, this.#now]);
   }
 
   get #now(): number {
@@ -206,19 +217,25 @@ class Performance {
     return new Promise((resolve) => this.#process.after(ms, resolve));
   }
 
-  async #run({ of, name, args }: Call, ended: Ended): Promise<void> {
+  async #run({ of, name, args }: Call, index: number): Promise<void> {
+    const ended = this.outcome.calls[index]!;
     const target = (this.#given.get(of) ?? this.#find(of)) as Record<string, any>;
     if (!(name in target)) throw new NotCallable(`${of} has no ${name}`);
-    const made = args.map((arg) => this.#watched(this.#make(arg)));
+    const made = args.map((arg) => this.#make(arg));
+    if (this.#scenario.isWatched) ended.parameters = parametersOf(target[name]);
+    this.#note('begin', index);
     try {
       const returned = await (typeof target[name] === 'function' ? target[name](...made) : target[name]);
-      this.fieldsRead = undefined;
       ended.returned = this.#plain(returned);
     } catch (error) {
       ended.threw = this.#describe(error);
       const isBuiltIn = (error as Error)?.constructor === Reflect.get(globalThis, ended.threw.error);
       ended.crashed = isBuiltIn && !this.#thrownByFakes.has(error);
+      // Mapping a stack to the learner's files is slow, and our own solution throws many errors on purpose.
+      const place = (ended.crashed || this.#scenario.isWatched) && placeOfError(error);
+      if (place && !this.#thrownByFakes.has(error)) ended.thrownAt = place;
     }
+    this.#note('end', index);
     ended.at = this.#now;
     ended.args = made.map((arg) => this.#plain(arg));
   }
@@ -231,15 +248,19 @@ class Performance {
     }
   }
 
-  /** Notes which fields of its arguments a function reads, if the caller asked for them. */
-  #watched(made: any): any {
-    if (!this.fieldsRead || made?.constructor !== Object) return made;
-    return new Proxy(made, {
-      get: (target, key) => {
-        this.fieldsRead?.add(String(key));
-        return target[key];
-      },
-    });
+  /** Notes which of its fields are read. A Proxy would be simpler, but `structuredClone` refuses those. */
+  #watched(record: Record<string, unknown>): Record<string, unknown> {
+    const { read } = this.outcome;
+    const watched = {};
+    for (const key of Object.keys(record)) {
+      const get = () => {
+        if (!read.includes(key)) read.push(key);
+        return record[key];
+      };
+      const set = (value: unknown) => Reflect.set(record, key, value);
+      Object.defineProperty(watched, key, { get, set, enumerable: true, configurable: true });
+    }
+    return watched;
   }
 
   #describe(error: unknown): NonNullable<Ended['threw']> {
@@ -258,7 +279,8 @@ class Performance {
     if (value instanceof Set) return new Set([...value].map((item) => this.#make(item)));
     if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, this.#make(item)]));
     if (isSpecial(value)) return this.#bringToLife(value);
-    return mapFields(value, (item) => this.#make(item));
+    const made = mapFields(value, (item) => this.#make(item));
+    return this.#scenario.isWatched ? this.#watched(made) : made;
   }
 
   #bringToLife(value: Special): unknown {
@@ -290,7 +312,7 @@ class Performance {
     return (...args) => {
       const shown = args.map((arg) => this.#plain(arg));
       const call: FakeCall = { name, serial, at: this.#now, args: shown, begun: this.#begun };
-      this.outcome.fakes.push(call);
+      this.#note('fake', this.outcome.fakes.push(call) - 1);
       const fitting = answers.find((answer) => {
         const { when = [], until = Number.POSITIVE_INFINITY } = answer;
         return isFitted(answer) && this.#now < until && includes(shown, when);
@@ -317,12 +339,25 @@ class Performance {
     if (value instanceof Promise) return 'a promise that was never awaited';
     if (value instanceof Set) return [...value].map((item) => this.#plain(item)).sort();
     const fields: Record<string, unknown> = {};
-    for (const [key, item] of value instanceof Map ? value : Object.entries(value)) {
+    const readByCode = this.outcome.read.length;
+    const entries = value instanceof Map ? value : Object.entries(value);
+    this.outcome.read.length = readByCode;
+    for (const [key, item] of entries) {
       const shown = this.#plain(item);
       if (shown !== undefined) fields[key] = shown;
     }
     return fields;
   }
+}
+
+/** The names in a function's list of parameters. */
+function parametersOf(callable: unknown): string[] {
+  const list = /\(([^)]*)\)/.exec(typeof callable === 'function' ? String(callable) : '')?.[1] ?? '';
+  // The bundler adds a number to a name that another module uses, too.
+  return list
+    .replace(/\{[^}]*\}|\[[^\]]*\]/g, '')
+    .split(',')
+    .map((each) => /^\s*([a-z_]*)/i.exec(each)![1]!);
 }
 
 /** Whether a value contains everything in `wanted`. */

@@ -1,0 +1,93 @@
+/** Lays out a function's failure, so that its sentence is still on the screen when the report ends. */
+import widthOf from 'fast-string-width';
+import type { Account, Fact, Failure, StoryEvent } from '../../verify/verdict.ts';
+import { type Page, paragraph, unbroken, wrap } from '../output/paragraph.ts';
+import { heightOf } from '../output/rows.ts';
+
+/** Labels are padded to the longest one, within these limits. */
+const LABEL = { least: 9, most: 16 };
+
+/** The story gets at least this many lines, however small the terminal is. */
+const LEAST_LINES = 3;
+
+/**
+ * One sentence that says what's wrong, the values that decide, and as much of the story as there's room for.
+ * @param room how many lines it may take; Infinity if there's no limit
+ */
+export function wrongFunction(
+  { expected, seen }: Failure,
+  { facts, story }: Account,
+  room: number,
+  page: Page,
+): string[] {
+  const top = [page.paint.red.bold(paragraph('✖ ', `${expected}, ${seen}`, page.width))];
+  const forStory = story.length === 0 ? 0 : LEAST_LINES + 1;
+  top.push(...rows(facts, room - heightOf(top, page.width) - forStory, page));
+  if (story.length === 0) return top;
+  const left = Math.max(LEAST_LINES, room - heightOf(top, page.width) - 1);
+  const whole = storyLines(story, new Set(story), new Set(story), page);
+  const title = `  ${page.paint.bold('What happened')}`;
+  if (whole.length <= left) return [...top, title, ...whole];
+  const note = page.paint.dim('(shortened; add "| more" to the command to see all of it)');
+  return [...top, `${title} ${note}`, ...fitted(story, left, page)];
+}
+
+/** If there's too little room, the last facts are cut to two lines, because they matter least. */
+function rows(facts: readonly Fact[], room: number, { paint, width }: Page): string[] {
+  const lengths = facts.map(({ label }) => label.length).filter((length) => length <= LABEL.most);
+  const all = facts.map(({ label, text }) => {
+    const lead = `  ${paint.bold(label.padEnd(Math.max(LABEL.least, ...lengths)))} `;
+    return paragraph(lead, text.replaceAll(': ', unbroken), width).split('\n');
+  });
+  for (const lines of all.toReversed()) {
+    const keep = Math.max(2, lines.length - (all.flat().length - room));
+    if (keep < lines.length) lines.splice(keep - 1, lines.length, cut(lines[keep - 1]!, width));
+  }
+  return all.flat();
+}
+
+const cut = (text: string, width: number) => `${text.slice(0, width - 4)} ...`;
+
+/** Takes the events that matter most. Those next to the violation are whole, and others are cut to a line if need be. */
+function fitted(story: readonly StoryEvent[], room: number, page: Page): string[] {
+  const byRank = story.toSorted((a, b) => a.rank - b.rank);
+  const [shown, whole] = [new Set(byRank.slice(0, 1)), new Set(byRank.slice(0, 1))];
+  const tryToAdd = (event: StoryEvent, to: Set<StoryEvent>) => {
+    if (to.has(event)) return;
+    to.add(event);
+    if (storyLines(story, shown, whole, page).length > room) to.delete(event);
+  };
+  for (const [n, event] of byRank.entries()) {
+    tryToAdd(event, shown);
+    if (n === 1) tryToAdd(event, whole);
+  }
+  for (const event of byRank) tryToAdd(event, whole);
+  return storyLines(story, shown, whole, page);
+}
+
+/** A line or more for each event that's shown. */
+function storyLines(
+  story: readonly StoryEvent[],
+  shown: ReadonlySet<StoryEvent>,
+  whole: ReadonlySet<StoryEvent>,
+  { paint, width }: Page,
+): string[] {
+  const times = story.map(({ at }) => (story.at(-1)!.at < 1 ? '' : `${Math.round(at)} ms  `));
+  const column = Math.max(...times.map((time) => time.length));
+  const lines: string[] = [];
+  let [skipped, lastTime] = [0, ''];
+  const noteGap = () => skipped > 0 && lines.push(paint.dim(`    ${' '.repeat(column)}... ${skipped} more`));
+  for (const [n, event] of story.entries()) {
+    skipped += (event.skipped ?? 0) + (shown.has(event) ? 0 : 1);
+    if (!shown.has(event)) continue;
+    noteGap();
+    const time = times[n] === lastTime ? '' : times[n]!;
+    const lead = `  ${event.isMarked ? paint.red('>') : ' '} ${paint.dim(time.padStart(column))}`;
+    const text = event.text.replaceAll(': ', unbroken);
+    const [first, ...rest] = wrap(text, Math.max(20, width - widthOf(lead) - 2), { hard: true }).split('\n');
+    if (!whole.has(event) && rest.length > 0) lines.push(lead + cut(event.text, width - widthOf(lead)));
+    else lines.push(lead + first, ...rest.map((line) => ' '.repeat(widthOf(lead) + 2) + line));
+    [skipped, lastTime] = [0, times[n]!];
+  }
+  return lines;
+}

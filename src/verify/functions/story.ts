@@ -1,0 +1,281 @@
+/** Tells a function's failure: the values that it was called with, and the events around the violation. */
+import { inLanguage } from '../../course/derive/stub.ts';
+import type { Account, Fact, StoryEvent } from '../verdict.ts';
+import type { Facts, FunctionDescription, Violation } from './function-check.ts';
+import {
+  type Answer,
+  type CallResults,
+  type FakeCall,
+  isSpecial,
+  ownCalls,
+  type Scenario,
+  type Step,
+} from './scenario.ts';
+import { sameName, spellName } from './spell.ts';
+import { type Spelling, spellBriefly, spellError, spellValue, throwVerb } from './spell-value.ts';
+
+/** No story has more events, even where there's room for any number of lines. */
+const MAX_EVENTS = 40;
+
+/** Arguments move out of a call, longest first, until they take up no more characters than this. */
+const ARGUMENTS_ROOM = 44;
+/** That's only worth it if the name is shorter by more than this. */
+const LEAST_SAVING = 8;
+
+/** A fact with up to this many characters shares a row with others. */
+const SHORT_FACT = 32;
+
+/** How many events are told after the call of a fake that shows the violation. */
+const AFTER_A_FAKE = 3;
+
+/** How many characters are shown of a printed line. */
+const MAX_PRINTED = 200;
+
+/** A scenario, what the learner's code did in it, and how to spell that. */
+export interface Telling extends Spelling {
+  check: Pick<FunctionDescription, 'id' | 'facts' | 'untold'>;
+  scenario: Scenario;
+  seen: CallResults;
+  /** For each call, the names of its parameters, as far as they're known. */
+  parameters?: readonly (readonly string[] | undefined)[];
+}
+
+/** An argument that has a row of its own. */
+interface Moved extends Fact {
+  value: unknown;
+}
+
+/** The index of the last call of the function that's judged. */
+export function lastCallOf({ check, scenario }: Telling): number {
+  const index = scenario.calls.findLastIndex(({ name }) => sameName(name, check.id));
+  return index < 0 ? scenario.calls.indexOf(ownCalls(scenario).at(-1)!) : index;
+}
+
+/** How a sentence refers to a call: `onVote(node, 3)`, or if others look the same, `the 2nd call of lease`. */
+export function titleOf(index: number, telling: Telling): string {
+  const { text } = callOf(index, telling);
+  const isAlike = (other: number) => other !== index && callOf(other, telling).text === text;
+  const isAmbiguous = !telling.scenario.calls[index]!.probe && namesakesOf(index, telling).some(isAlike);
+  return isAmbiguous ? countedCall(index, telling) : text;
+}
+
+/** The indexes of all calls of the same function. */
+function namesakesOf(index: number, { scenario: { calls } }: Telling): number[] {
+  return [...calls.keys()].filter((n) => calls[n]!.name === calls[index]!.name && !calls[n]!.probe);
+}
+
+function countedCall(index: number, telling: Telling): string {
+  const all = namesakesOf(index, telling);
+  const name = spellName(telling.scenario.calls[index]!.name, telling.language);
+  return all.length > 1 && all.includes(index)
+    ? `the ${ordinal(all.indexOf(index) + 1)} call of ${name}`
+    : name;
+}
+
+function ordinal(n: number): string {
+  return n + ((Math.floor(n / 10) % 10 !== 1 && ['th', 'st', 'nd', 'rd'][n % 10]) || 'th');
+}
+
+/**
+ * A call with the names of its parameters in place of long arguments, and those arguments.
+ * @param named by default, any argument can be replaced by a name; otherwise, only these
+ */
+function callOf(index: number, telling: Telling, named?: readonly Fact[]): { text: string; moved: Moved[] } {
+  const { scenario, language, parameters } = telling;
+  const { of, name, args } = scenario.calls[index]!;
+  const texts = args.map((arg) => spellBriefly(arg, telling));
+  const moved: Moved[] = [];
+  for (const n of [...args.keys()].sort((a, b) => texts[b]!.length - texts[a]!.length)) {
+    const [arg, text] = [args[n], texts[n]!];
+    const object = isSpecial(arg) && arg.$ === 'given' ? scenario.given![arg.name] : undefined;
+    if (isSpecial(object) && object.$ === 'data')
+      moved[n] = { label: text, text: spellBriefly(object, telling), value: object };
+    const label = spellName(parameters?.[index]?.[n] || `arg${n + 1}`, language);
+    const isLong = texts.join(', ').length > ARGUMENTS_ROOM && text.length > label.length + LEAST_SAVING;
+    if (!isLong && text === spellValue(arg, { language })) continue;
+    if (holdsData(arg) && named?.every((each) => each.text !== text)) continue;
+    if (holdsData(arg)) moved[n] = { label, text, value: arg };
+    texts[n] = label;
+  }
+  // Without arguments, only its object says what a call is about: `bob1.silent_ms()`.
+  const object = args.length === 0 && !of.includes('/') ? `${of}.` : '';
+  return { text: `${spellName(object + name, language)}(${texts.join(', ')})`, moved: moved.flat() };
+}
+
+/** Whether there's anything to learn from a value: it's more than fakes, or a record that's yet to be filled. */
+function holdsData(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return Boolean(value) || value === 0;
+  if (isSpecial(value)) return value.$ === 'data';
+  if (Array.isArray(value)) return value.length > 0;
+  return value instanceof Map || value instanceof Set ? value.size > 0 : Object.values(value).some(holdsData);
+}
+
+/** Everything that's shown below the sentence that says what's wrong. */
+export function accountOf({ expected, about, facts = {} }: Violation, telling: Telling): Account {
+  const { check, scenario } = telling;
+  const shownBy = typeof about === 'object' ? about.begun - 1 : (about ?? lastCallOf(telling));
+  const own = new Set(ownCalls(scenario));
+  const call = scenario.calls.findLastIndex((each, n) => n <= shownBy && own.has(each) && !each.probe);
+  const before = factsOf(check.facts?.(scenario) ?? {}, telling);
+  const short = before.filter(({ label, text }) => label.length + text.length <= SHORT_FACT);
+  const given = short.length > 1 ? short.map(({ label, text }) => `${label}: ${text}`).join(', ') : '';
+  const moved = call < 0 ? [] : callOf(call, telling).moved;
+  const story = storyOf({ about, shownBy, call }, { ...telling, moved, answers: answersIn(scenario) });
+  const isInSentence = story.length === 1 && story[0]!.at < 1 && expected.includes(titleOf(shownBy, telling));
+  return {
+    facts: [
+      ...factsOf(facts, telling),
+      ...moved.map(({ label, text }) => ({ label, text })),
+      ...(given
+        ? [{ label: 'Given', text: given }, ...before.filter((fact) => !short.includes(fact))]
+        : before),
+      ...(check.facts ? [] : createdFrom(telling)),
+    ],
+    story: isInSentence ? [] : story,
+  };
+}
+
+function factsOf(facts: Facts, spelling: Spelling): Fact[] {
+  return Object.entries(facts).flatMap(([label, value]) => {
+    if (value === undefined) return [];
+    const text =
+      typeof value === 'string' ? inLanguage(value, spelling.language) : spellBriefly(value, spelling);
+    return { label: inLanguage(label, spelling.language), text };
+  });
+}
+
+/** The records and lists that the given objects were created from. */
+function createdFrom(telling: Telling): Fact[] {
+  return Object.entries(telling.scenario.given ?? {}).flatMap(([name, object]) => {
+    const all = isSpecial(object) && object.$ === 'new' ? [...object.args, object.set] : [];
+    const isRead = (arg: object) => Object.keys(arg).some((key) => telling.fields?.has(key));
+    const data = all.filter(
+      (arg) => arg instanceof Object && holdsData(arg) && (Symbol.iterator in arg || isRead(arg)),
+    );
+    const text = data.map((arg) => spellBriefly(arg, telling)).join(', ');
+    return text ? { label: spellName(name, telling.language), text: `created with ${text}` } : [];
+  });
+}
+
+/** Where a story's violation is. */
+interface Focus {
+  about: Violation['about'];
+  /** The call that shows it, which can be a probe. */
+  shownBy: number;
+  /** The last call up to that one that isn't a probe. */
+  call: number;
+}
+
+interface Storytelling extends Telling {
+  moved: readonly Moved[];
+  answers: ReadonlyMap<number, Answer[]>;
+}
+
+/** The steps that belong in a story: not the check's own calls, and no ends that say nothing. */
+function toldSteps({ shownBy, about }: Focus, { check, scenario, seen }: Telling): Step[] {
+  const own = new Set(ownCalls(scenario));
+  const untold = new Set(check.untold);
+  for (const call of scenario.calls) if (!own.has(call)) untold.add(call.name);
+  const beganAt: number[] = [];
+  let isProbing = false;
+  return (seen.steps ?? []).filter(([kind, what, at]) => {
+    if (kind === 'print') return !isProbing;
+    if (kind === 'fake') return !untold.has(seen.fakes[what]!.name);
+    const call = scenario.calls[what]!;
+    const isTold = own.has(call) && (what === shownBy || !call.probe);
+    isProbing = kind === 'begin' && !isTold;
+    beganAt[what] ??= at;
+    if (!isTold || kind === 'begin' || what === about) return isTold;
+    const { returned, threw } = seen.calls[what]!;
+    return threw || (!call.says && ((returned ?? null) !== null || at - beganAt[what] >= 1));
+  });
+}
+
+function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
+  const { about, call } = where;
+  const { scenario, seen } = telling;
+  const steps = toldSteps(where, telling);
+  const find = (kind: Step[0], index: number) =>
+    steps.findIndex(([is, what]) => is === kind && what === index);
+  const began = find('begin', call);
+  const marked =
+    typeof about === 'object' ? find('fake', seen.fakes.indexOf(about)) : find('end', about ?? -1);
+  const focus = marked < 0 ? steps.length - 1 : marked;
+  // What a call has returned can't depend on what comes later.
+  steps.splice(focus + 1 + (typeof about === 'object' ? AFTER_A_FAKE : 0));
+  const ranks = steps.map(([kind], position) => {
+    // What earlier calls did matters much less than that they were made.
+    const weight = kind === 'begin' || kind === 'print' ? 1 : position < began ? 8 : 2;
+    return position === began ? 1 : Math.abs(position - focus) * weight;
+  });
+  // There can be many thousands, so only those that are shown are spelled.
+  const limit = ranks.toSorted((a, b) => a - b)[MAX_EVENTS] ?? Number.POSITIVE_INFINITY;
+  const events: StoryEvent[] = [];
+  let skipped = 0;
+  for (let position = 0; position < steps.length; position++) {
+    const [kind, what, at] = steps[position]!;
+    const [nextKind, nextWhat, nextAt = 0] = steps[position + 1] ?? [];
+    // A call and its end share a line if nothing happens in between.
+    const isWhole = kind === 'begin' && nextKind === 'end' && nextWhat === what;
+    const rank = Math.min(ranks[position]!, isWhole ? ranks[++position]! : limit);
+    if (rank >= limit) {
+      skipped += 1;
+      continue;
+    }
+    let text: string;
+    if (kind === 'print') text = `it prints: ${what.slice(0, MAX_PRINTED)}`;
+    else if (kind === 'fake') text = spellFake(seen.fakes[what]!, telling);
+    else if (kind === 'end') text = `${countedCall(what, telling)} ${spellEnd(what, 0, telling)}`;
+    else {
+      const { says } = scenario.calls[what]!;
+      text = says ? inLanguage(says, telling.language) : callOf(what, telling, telling.moved).text;
+      if (isWhole) text += `${says ? ', which' : ''} ${spellEnd(what, nextAt - at, telling)}`;
+    }
+    events.push({
+      at,
+      text,
+      rank,
+      ...(position === marked && { isMarked: true }),
+      ...(skipped > 0 && { skipped }),
+    });
+    skipped = 0;
+  }
+  if (scenario.setBackMs) {
+    const text = `somebody sets the wall clock back by ${scenario.setBackMs} ms`;
+    events.splice(events.findLastIndex(({ at }) => at < 1) + 1, 0, { at: 1, text, rank: 0 });
+  }
+  return events;
+}
+
+function spellEnd(index: number, tookMs: number, telling: Storytelling): string {
+  const { returned, threw } = telling.seen.calls[index]!;
+  const later = tookMs < 1 ? '' : ` after ${Math.round(tookMs)} ms`;
+  if (threw) return `${throwVerb(telling)}s ${spellError(threw, telling)}${later}`;
+  // Python can't tell a function that returns None from one that returns nothing.
+  return `returns ${(returned ?? null) === null ? 'nothing' : spellOutput(returned, telling)}${later}`;
+}
+
+function spellFake(call: FakeCall, telling: Storytelling): string {
+  const args = call.args.map((arg) => spellOutput(arg, telling));
+  const text = `it calls ${spellName(call.name, telling.language)}(${args.join(', ')})`;
+  const { throws, returns, after } = telling.answers.get(call.serial)?.[call.answer ?? -1] ?? {};
+  const ms = after === 'timeout' ? call.args.at(-1) : after;
+  const later = (word: string) => (ms === undefined ? '' : `${word} ${Math.round(ms)} ms`);
+  if (throws) return `${text}, which ${throwVerb(telling)}s ${spellValue(throws, telling)}${later(' after')}`;
+  if (returns === undefined) return text + later(', which takes');
+  return `${text}, which returns ${spellBriefly(returns, telling)}${later(' after')}`;
+}
+
+/** Spells what the learner's code has produced, with all its fields. An argument that it passes on has its name. */
+function spellOutput(value: unknown, { language, moved }: Storytelling): string {
+  const argument = moved.find((each) => JSON.stringify(each.value) === JSON.stringify(value));
+  return argument?.label ?? spellValue(value, { language });
+}
+
+/** The answers of each fake, by its serial number. The list is empty if it only notes that it was called. */
+function answersIn(value: unknown, found = new Map<number, Answer[]>()): Map<number, Answer[]> {
+  if (typeof value !== 'object' || value === null) return found;
+  if (isSpecial(value) && value.$ === 'fake') found.set(value.serial, value.answers);
+  for (const item of value instanceof Map ? value.values() : Object.values(value)) answersIn(item, found);
+  return found;
+}
