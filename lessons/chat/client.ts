@@ -347,9 +347,9 @@ export class ChatClient {
   #seenSince(from: number): string {
     const others = this.socket.frames.slice(from).filter(({ body }) => body?.type !== 'pong');
     const last = others.at(-1);
-    return last
-      ? `${others.length} other frames, the last one: ${describeFrame(last.body)}`
-      : 'nothing arrived';
+    if (!last) return 'nothing arrived';
+    const which = others.length === 1 ? 'only this arrived' : `${others.length} other frames, the last one`;
+    return `${which}: ${describeFrame(last.body)}`;
   }
 }
 

@@ -86,7 +86,8 @@ export class Queue {
     const lost = ids.filter((id) => !tasks.has(id));
     this.#trial.expect(lost.length === 0, () => ({
       expected: `${when}, the broker has all ${ids.length} tasks that got a 201`,
-      seen: `${lost.length} of them are gone, for example ${lost[0]}`,
+      seen:
+        lost.length === 1 ? `${lost[0]} is gone` : `${lost.length} of them are gone, for example ${lost[0]}`,
       about: { values: [lost[0]] },
       conclusive: true,
     }));

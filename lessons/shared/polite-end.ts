@@ -5,9 +5,13 @@ const WITHIN_MS = 2_000;
 /** Expects a node to exit by itself soon after a SIGTERM, with code 0. Returns how long that took, ms. */
 export async function expectPoliteEnd(trial: Trial, node: string): Promise<number> {
   const { exitCode, ms } = await trial.terminate(node);
+  const withoutCode =
+    ms < WITHIN_MS
+      ? "the signal ended it on the spot, as it does if there's no handler"
+      : `it was still running ${Math.round(ms / 1000)} s later, so dsc killed it`;
   trial.expect(exitCode === 0, {
     expected: `after a SIGTERM, ${node} exits by itself with code 0`,
-    seen: exitCode === null ? 'the signal or a SIGKILL ended it' : `exit code ${exitCode}`,
+    seen: exitCode === null ? withoutCode : `exit code ${exitCode}`,
     about: { nodes: [node] },
   });
   trial.expect(ms <= WITHIN_MS + trial.slackMs, {

@@ -228,7 +228,7 @@ test('for long lists, only the difference is described', () => {
   const log = Array.from({ length: 30 }, (_, index) => ({ index: index + 1, term: 1 }));
   const wrong = log.map((entry) => (entry.index === 7 ? { ...entry, term: 2 } : entry));
   expect(describeDifference(wrong, log, 'the log')).toEqual({
-    expected: 'the log has 30 items, and item 7 is {"index":7,"term":1}',
+    expected: 'the log: 30 items, and item 7 is {"index":7,"term":1}',
     seen: '30 items, and item 7 is {"index":7,"term":2}',
   });
   expect(describeDifference(log.slice(0, 29), log, 'the log').seen).toBe(

@@ -84,7 +84,7 @@ async function neverBack(trial: Trial, queue: Queue, open: string[]): Promise<ne
   const tasks = await Promise.all(open.map((id) => queue.task(id)));
   return trial.broken({
     expected: `a failed task comes back after at most ${MAX_MS} ms, ${MAX_RETRIES} times (MAX_RETRIES)`,
-    seen: `${open.length} tasks didn't come back for ${trial.patience(4_000)} ms`,
+    seen: `${open.length} of the tasks didn't come back for ${trial.patience(4_000)} ms`,
     evidence: tasks.map(({ id, status, retries }) => `${id} is ${status}, retries ${retries}`),
   });
 }

@@ -1,23 +1,30 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Broken } from '../check.ts';
 
-/** Lists are shown whole if their text has fewer characters than this. */
-const SHORT = 160;
+/** Values are shown whole if their text has fewer characters than this. */
+const SHORT = 120;
 
 /**
- * Says how two JSON values differ. For long lists, it shows only the first item that differs.
+ * Says how two JSON values differ. Of long lists and objects, it shows only what differs.
  * @param what names the value
  */
-export function describeDifference(actual: unknown, expected: unknown, what: string): Broken {
+export function describeDifference(actual: any, expected: any, what: string): Broken {
   const [wanted, seen] = [JSON.stringify(expected), JSON.stringify(actual) ?? 'nothing'];
-  if (!Array.isArray(actual) || !Array.isArray(expected) || Math.max(wanted.length, seen.length) < SHORT) {
-    return { expected: `${what} is ${wanted}`, seen };
+  const areAlike =
+    [actual, expected].every((value) => typeof value === 'object' && value !== null) &&
+    Array.isArray(actual) === Array.isArray(expected);
+  if (!areAlike || Math.max(wanted.length, seen.length) < SHORT)
+    return { expected: `${what}: ${wanted}`, seen };
+  const keys = Object.keys({ ...expected, ...actual }).filter(
+    (key) => !isDeepStrictEqual(actual[key], expected[key]),
+  );
+  if (!Array.isArray(actual)) {
+    const fields = (value: any) =>
+      keys.map((key) => `${key} ${JSON.stringify(value[key]) ?? 'missing'}`).join(', ');
+    return { expected: `${what}: ${fields(expected)}`, seen: fields(actual) };
   }
-  const index = actual.findIndex((item, at) => !isDeepStrictEqual(item, expected[at]));
-  const at = index < 0 ? Math.min(actual.length, expected.length) : index;
-  const item = (list: unknown[]) => (at < list.length ? JSON.stringify(list[at]) : 'nothing more');
-  return {
-    expected: `${what} has ${expected.length} items, and item ${at + 1} is ${item(expected)}`,
-    seen: `${actual.length} items, and item ${at + 1} is ${item(actual)}`,
-  };
+  const at = Number(keys[0]);
+  const items = (list: unknown[]) =>
+    `${list.length} items, and item ${at + 1} is ${JSON.stringify(list[at]) ?? 'missing'}`;
+  return { expected: `${what}: ${items(expected)}`, seen: items(actual) };
 }

@@ -241,7 +241,9 @@ export class StackTrial implements Trial {
   }
 
   unique(prefix: string): string {
-    return `${prefix}-${this.record.began.toString(36).slice(-5)}${++this.#count}`;
+    // Live nodes can still have data from earlier checks.
+    const run = this.#simulation ? '' : this.record.began.toString(36).slice(-5);
+    return `${prefix}-${run}${++this.#count}`;
   }
 
   random(stream = ''): number {
