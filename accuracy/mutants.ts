@@ -93,8 +93,9 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
 
 async function showFailure(mutant: Of<Mutant>): Promise<void> {
   const before = catches.get(nameOf(mutant));
-  let result = await verifyMutant(mutant, { runtime: 'simulated', only: before?.function ?? before?.check });
-  if (result.verdict !== 'fail') result = await verifyMutant(mutant, { runtime: 'simulated' });
+  const how = { runtime: 'simulated', explains: true } as const;
+  let result = await verifyMutant(mutant, { ...how, only: before?.function ?? before?.check });
+  if (result.verdict !== 'fail') result = await verifyMutant(mutant, how);
   console.log(
     [`━━ session ${nameOf(mutant)}: ${mutant.mistake}`, ...(await reportOf(result)), ''].join('\n'),
   );
@@ -106,7 +107,7 @@ async function isStillCaught(mutant: Of<Mutant>, { function: id, check, isLive }
   return (await firstFailure(mutant, { runtime, only: id ?? check })) !== undefined;
 }
 
-type How = Pick<VerifySolutionOptions, 'runtime' | 'checks' | 'functions' | 'only' | 'untilFailure'>;
+type How = Omit<VerifySolutionOptions, 'session' | 'languages'>;
 
 /** @returns the first check or function that fails, if there is one */
 async function firstFailure(mutant: Of<Mutant>, how: How): Promise<string | undefined> {

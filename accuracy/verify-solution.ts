@@ -8,6 +8,7 @@ import { loadChecks } from '../src/verify/load-checks.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import type { RunOptions, VerifyEvent } from '../src/verify/run.ts';
 import type { VerifyResult } from '../src/verify/verdict.ts';
+import { Reference } from '../src/verify/virtual/reference.ts';
 import { type SimulatedOptions, verifySimulated } from '../src/verify/virtual/virtual-act.ts';
 import { type Solution, withCode } from './solution.ts';
 
@@ -26,6 +27,8 @@ export interface VerifySolutionOptions extends Solution {
   only?: string | string[] | undefined;
   /** How many inputs each function gets. Default: as many as in `dsc verify`. */
   inputs?: number;
+  /** Whether to confirm and shrink a check's failure, and to find its place, as `dsc verify` does. */
+  explains?: boolean;
   onEvent?: (event: VerifyEvent) => void;
 }
 
@@ -58,7 +61,13 @@ export function verifySolution(options: VerifySolutionOptions): Promise<VerifyRe
     if (runtime === 'simulated') {
       const hasFunctions = options.code === undefined && options.functions !== false;
       const functions = hasFunctions ? (await loadFunctions(session, languages[0]!)).filter(isWanted) : [];
-      return simulate({ ...run, functions, ...(inputs && { inputs }) });
+      const reference = options.explains ? new Reference() : undefined;
+      return simulate({
+        ...run,
+        functions,
+        ...(inputs && { inputs }),
+        ...(reference && { reference }),
+      }).finally(() => reference?.close());
     }
     const project = `dsc-accuracy-${process.pid}-${++clusters}`;
     return verifyOnOwnStack({ ...run, home: join(home, '.dsc'), project, runtime, report: () => {} });

@@ -44,6 +44,11 @@ export class CheckEnded extends Error {
 export interface Failure extends Required<Pick<Broken, 'expected' | 'seen' | 'evidence'>> {
   /** Help that fits this cause better than the check's own hints. */
   hints?: Hints;
+  /**
+   * The check's settings: `LEASE_MS=300 MAX_RETRIES=3`. They explain, for example, why an election takes 150 ms although
+   * the Compose file says a second.
+   */
+  settings?: string;
   timeline: Timeline;
   /** The last lines the nodes printed during the check, with the node's name in front. */
   output: string[];
@@ -52,10 +57,12 @@ export interface Failure extends Required<Pick<Broken, 'expected' | 'seen' | 'ev
    * help.
    */
   notStarted?: readonly StartFailure[];
-  /** If a single function failed, where it begins: an absolute path and a line. */
+  /** Where the mistake is, if dsc can tell: an absolute path, and usually a line. */
   place?: string;
   /** If a single function failed, what it was called with and what it did. `evidence` has the same as text. */
   account?: Account;
+  /** One sentence that says how dsc found that place, unless it's the function that was called. */
+  blame?: string;
   /** The exercise that isn't written yet, if that's the cause. */
   unwritten?: { exercise: string; title: string; file: string };
 }

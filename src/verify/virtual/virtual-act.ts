@@ -1,17 +1,18 @@
 import type { Check } from '../check.ts';
 import { isLiveOnly } from '../decide.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
-import { type FinishedJob, type Job, type JobResult, NOT_CALLABLE } from '../pool/jobs.ts';
+import { type FinishedJob, type JobResult, NOT_CALLABLE } from '../pool/jobs.ts';
 import { type Judge, judgeInOrder, NOT_REACHED } from '../run.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import { standingOf, type VerifyResult } from '../verdict.ts';
+import { findCulprit } from './culprit.ts';
 import { type Batch, handOut, isReview } from './hand-out.ts';
 import type { Reference } from './reference.ts';
 import { shrink } from './shrink.ts';
 
 export interface SimulatedOptions extends Batch {
-  /** Confirms failures. Without it, every failure counts. */
-  reference?: Pick<Reference, 'passes'>;
+  /** Confirms failures, and finds their place. Without it, every failure counts. */
+  reference?: Pick<Reference, 'passes' | 'passesWith'>;
   /** Called with the first run that fails, and its recording. */
   onRecording?: (failed: JobResult) => void;
 }
@@ -69,9 +70,9 @@ function virtualJudge(
       if (isRepeated || (isLeftToChecks && result.problem?.code === NOT_CALLABLE)) {
         return { reason: 'code', why: result.problem!.why, next: result.problem!.next };
       }
-      const final = await unlessAborted(confirmed(finished, options), signal);
-      const { ms, verdict, facts, failure, problem, recording } = final;
       const isFirst = !earlier.some((each) => standingOf(each) === 'fail');
+      const final = await unlessAborted(confirmed(finished, isFirst, options), signal);
+      const { ms, verdict, facts, failure, problem, recording } = final;
       if (verdict === 'fail' && isFirst && recording) onRecording?.(final);
       return { ms, attempts: 1, verdict, facts, ...(failure && { failure }), ...(problem && { problem }) };
     },
@@ -85,19 +86,28 @@ function virtualJudge(
 
 /**
  * A failure counts only if the course's own solution passes in the same world.
+ * @param isFirst whether it's the failure that the report explains, so that its place is worth looking for
  * @returns the shortest run found that shows the failure
  */
-async function confirmed(failed: FinishedJob, options: SimulatedOptions): Promise<JobResult> {
-  const { reference, lesson, composeFile, workers } = options;
+async function confirmed(
+  failed: FinishedJob,
+  isFirst: boolean,
+  options: SimulatedOptions,
+): Promise<JobResult> {
+  const { reference, workers } = options;
   const { job, result } = failed;
   const { failure, steps = [] } = result;
   if (!reference || !failure || failure.unwritten || failure.notStarted || job.isFunction) return result;
-  const isConfirmed = (run: Job) => reference.passes(run, lesson, composeFile);
+  const withCulprit = async ({ job, result }: FinishedJob): Promise<JobResult> => {
+    const culprit =
+      isFirst && (await findCulprit(options, (swap) => reference.passesWith(swap, job, options)));
+    return { ...result, failure: { ...result.failure!, ...culprit } };
+  };
   if (steps.length > 0) {
     const shorter = await shrink(failed, (run) => workers.judge(run));
-    if (shorter !== failed && (await isConfirmed(shorter.job))) return shorter.result;
+    if (shorter !== failed && (await reference.passes(shorter.job, options))) return withCulprit(shorter);
   }
-  if (await isConfirmed(job)) return result;
+  if (await reference.passes(job, options)) return withCulprit(failed);
   const { failure: _, ...rest } = result;
   const why = "Our own solution fails this check with this seed, too. That's a bug in dsc, not in your code.";
   return {

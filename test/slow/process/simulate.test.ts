@@ -31,7 +31,12 @@ test.each([1, 2, 5, 7, 10])('the solution for session %i survives its bad days',
 test('a failure counts only if our solution passes with the same seed', async () => {
   const code = await writtenSolution(2, { change: FORGETFUL });
   const judge = (passes: boolean) =>
-    simulate({ ...code, ...options, seeds: 50, reference: { passes: async () => passes } });
+    simulate({
+      ...code,
+      ...options,
+      seeds: 50,
+      reference: { passes: async () => passes, passesWith: async () => false },
+    });
   const { result } = await judge(true);
   expect(result.verdict).toBe('fail');
   expect(result.results[0]?.failure?.seen).toBeTruthy();

@@ -50,15 +50,18 @@ const forgetful = (source: string) => source.replace(/\.get\((\w+(?:\.\w+)?)\)/,
 
 test('a failure counts only if our own solution passes in the same world', async () => {
   const asked: unknown[] = [];
-  const passes = (passed: boolean) => async (job: unknown) => {
-    asked.push(job);
-    return passed;
-  };
+  const reference = (passed: boolean) => ({
+    async passes(job: unknown) {
+      asked.push(job);
+      return passed;
+    },
+    passesWith: async () => false,
+  });
   const failed = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
-    reference: { passes: passes(true) },
+    reference: reference(true),
   });
   expect(failed.results.map(({ verdict }) => verdict)).toEqual(['pass', 'fail']);
-  const unclear = await judge(['paused-peer'], forgetful, { reference: { passes: passes(false) } });
+  const unclear = await judge(['paused-peer'], forgetful, { reference: reference(false) });
   expect(unclear.verdict).toBe('inconclusive');
   expect(unclear.results[0]!.problem!.why).toContain('bug in dsc');
   expect(asked).toEqual([
