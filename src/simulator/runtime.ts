@@ -64,6 +64,8 @@ export class SimulatedRuntime implements Runtime {
   readonly #world: World;
   readonly #makeNode: MakeNode;
   readonly #nodes = new Map<string, SimulatedNode>();
+  /** All processes that have run, oldest first. */
+  readonly #started: SimulatedNode[] = [];
   readonly #options: Options;
   #network: Network | undefined;
 
@@ -108,6 +110,7 @@ export class SimulatedRuntime implements Runtime {
     await this.kill(name);
     const node = this.#makeNode(this.#world, service, this.#outputOf(name));
     this.#nodes.set(name, node);
+    this.#started.push(node);
     this.#note(name, 'running');
     node.onEnd(() => this.#note(name, 'exited'));
     const { host, port } = this.toldToListen(service, placement);
@@ -176,9 +179,9 @@ export class SimulatedRuntime implements Runtime {
   }
 
   async *logs(service: string, { tail }: LogOptions): AsyncIterable<LogLine> {
-    const lines = this.#outputOf(service);
-    for (const text of tail === undefined ? lines : lines.slice(-tail))
-      yield { node: service, at: null, text };
+    const times = this.#started.flatMap(({ name, printedAt }) => (name === service ? printedAt : []));
+    const lines = this.#outputOf(service).map((text, n) => ({ node: service, at: EPOCH + times[n]!, text }));
+    yield* tail === undefined ? lines : lines.slice(-tail);
   }
 
   async markLog(service: string): Promise<number> {

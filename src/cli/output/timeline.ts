@@ -1,19 +1,21 @@
 import type { ChalkInstance } from 'chalk';
+import { CLIENT } from '../../systems/events.ts';
 import { isWrite, type Timeline, type TimelineRow } from '../../verify/report/timeline.ts';
 import { cut } from './cut.ts';
+import { wrap } from './paragraph.ts';
 
 /** The width of a lane, which must be even. */
 const WIDEST_LANE = 12;
 const NARROWEST_LANE = 6;
 
 /** The width of the time and of the gap before the label. */
-const BESIDE = 11;
+const BESIDE = 9;
 
 /** The width without a terminal. Labels can contain whole requests. */
 const WIDEST = 96;
 
 /** Lanes shrink until there's this much room for labels. */
-const LEAST_LABEL = 20;
+const LEAST_LABEL = 42;
 
 /** How many faults are shown, however little room there is. */
 const KEPT_FAULTS = 3;
@@ -22,7 +24,8 @@ const KEPT_FAULTS = 3;
  * Draws a space-time diagram as text: a column for each participant, time running down, and an arrow for each
  * message.
  * @param columns the terminal's width; labels are cut to fit
- * @param most the maximum number of events; the least important ones are left out
+ * @param most the maximum number of events; the least important ones are left out, prints stay whole, and the
+ * decisive label can have two lines. By default, each row is exactly one line.
  */
 export function renderTimeline(
   timeline: Timeline,
@@ -39,23 +42,29 @@ export function renderTimeline(
   const lane = Math.max(NARROWEST_LANE, Math.min(WIDEST_LANE, fitting - (fitting % 2)));
   const lines = headers(participants, lane).map((header) => paint.dim(header));
   if (earlier > 0)
-    lines.push(paint.dim(`${''.padStart(8)}  ... ${earlier} earlier ${earlier === 1 ? 'event' : 'events'}`));
+    lines.push(paint.dim(`${''.padStart(6)}  ... ${earlier} earlier ${earlier === 1 ? 'event' : 'events'}`));
   const room = Math.max(0, width - BESIDE - participants.length * lane);
+  const isExact = most === Infinity;
   for (const row of rows) {
-    const lanes = drawLanes(row, participants, lane);
-    lines.push(
-      color(
-        row,
-        paint,
-      )(`${String(Math.round(row.at - began)).padStart(8)}  ${lanes} ${cut(row.label, room)}`.trimEnd()),
-    );
+    const time = String(Math.round(row.at - began)).padStart(6);
+    if (row.kind === 'print') {
+      lines.push(`${time}  ${cut(`${row.from} | ${row.label}`, isExact ? width - BESIDE : Infinity)}`);
+      continue;
+    }
+    const [label, ...rest] =
+      row.decisive && !isExact && room > 0 ? wrap(row.label, room, { hard: true }).split('\n') : [row.label];
+    const draw = (start: string, lanes: string, text: string) =>
+      lines.push(color(row, paint)(`${start}  ${lanes} ${cut(text, room)}`.trimEnd()));
+    draw(time, drawLanes(row, participants, lane), label!);
+    if (rest.length > 0)
+      draw(''.padStart(6), drawLanes({ kind: 'note' }, participants, lane), rest.join(' '));
   }
   return lines;
 }
 
 /**
  * Leaves out fillers first, then other rows, and then the client's writes, oldest first in each group. The
- * decisive row and the last faults stay.
+ * decisive row, the last faults, and what the nodes printed stay.
  */
 function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[] {
   const faults = rows.filter(({ kind }) => kind === 'fault').slice(-KEPT_FAULTS);
@@ -64,26 +73,31 @@ function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[
     if (row.isFiller) return 0;
     return isWrite(row.event) ? 2 : 1;
   };
-  const kept = new Set(rows.toSorted((one, other) => rank(one) - rank(other)).slice(-most));
-  return rows.filter((row) => kept.has(row));
+  const events = rows.filter(({ kind }) => kind !== 'print');
+  const kept = new Set(events.sort((one, other) => rank(one) - rank(other)).slice(-most));
+  return rows.filter((row) => kept.has(row) || row.kind === 'print');
 }
 
 /** The names above their lanes. If one is too long for its lane, every other name goes on a second line. */
 function headers(participants: readonly string[], lane: number): string[] {
-  const count = participants.every((name) => name.length < lane) ? 1 : 2;
+  const count = participants.every((name) => name.length < lane || name === CLIENT) ? 1 : 2;
   return Array.from({ length: count }, (_, line) => {
     const cells = [...' '.repeat((participants.length + 1) * lane)];
     for (const [index, name] of participants.entries()) {
-      const shown = name.slice(0, count * lane - 1);
+      const shown = name === CLIENT ? name : name.slice(0, count * lane - 1);
       const middle = index * lane + lane / 2;
-      const start = Math.max(0, middle - Math.floor((shown.length - 1) / 2));
+      const start = Math.max(0, middle - Math.floor(shown.length / 2));
       if (index % count === line) cells.splice(start, shown.length, ...shown);
     }
-    return `${(line === 0 ? 'ms' : '').padStart(8)}  ${cells.join('')}`.trimEnd();
+    return `${(line === 0 ? 'ms' : '').padStart(6)}  ${cells.join('')}`.trimEnd();
   });
 }
 
-function drawLanes(row: TimelineRow, participants: readonly string[], lane: number): string {
+function drawLanes(
+  row: Pick<TimelineRow, 'kind' | 'from' | 'to'>,
+  participants: readonly string[],
+  lane: number,
+): string {
   const cells = [...' '.repeat(participants.length * lane)];
   const middle = (name: string) => participants.indexOf(name) * lane + lane / 2;
   for (const name of participants) cells[middle(name)] = '│';

@@ -14,22 +14,15 @@ import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
-import { block, heightOf, row, seconds, section } from '../output/rows.ts';
-import { renderTimeline } from '../output/timeline.ts';
+import { heightOf, row, seconds, section } from '../output/rows.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
+import { brokenPromise } from './broken-promise.ts';
 import { wrongFunction } from './wrong-function.ts';
 
 export const MARKS = { pass: '✔', fail: '✖', inconclusive: '?', environment: '!' } as const;
 
-/** At least this many events are shown, however small the terminal is, because fewer don't tell a story. */
-const LEAST_EVENTS = 6;
-/**
- * The rest of the screen: the timeline's title, head, and count of earlier events, the summary, and the
- * prompt.
- */
-const OTHER_LINES = 9;
-/** What comes after a function's failure: an empty line, the summary, and the prompt. */
+/** What comes after a failure: an empty line, the summary, and the prompt. */
 const LAST_LINES = 3;
 
 export interface SummaryOptions extends StartFailuresPage {
@@ -126,42 +119,23 @@ function broken(check: CheckResult, result: VerifyResult, options: SummaryOption
   const { paint, width } = options;
   const failure = check.failure!;
   if (failure.notStarted) return startFailures(failure.notStarted, options);
-  if (failure.account) {
-    const place = row('Look at', unbroken(options.shownPath(failure.place!)), options);
-    const footer = ['', place, ...afterFailure(check, result, options).slice(1)];
-    const room = options.height - LAST_LINES - (options.nodesRun ? 0 : 1) - heightOf(footer, width);
-    return [...wrongFunction(failure, failure.account, room, options), ...footer];
-  }
-  const lines = [paint.red.bold(paragraph('✖ ', inline(check.promise, paint), width)), ''];
-  lines.push(row('Expected', failure.expected, options), row('Seen', failure.seen, options));
-  lines.push(...section('Evidence', failure.evidence, options));
-  const next = afterFailure(check, result, options);
-  const printed = failure.output.map((line) => withShownPaths(line, options));
-  const output = block('The nodes printed', printed, options);
-  // The broken promise should still be on the screen when the report ends.
-  const room = options.height - OTHER_LINES - heightOf([...lines, ...output, ...next], width);
-  const timeline = renderTimeline(failure.timeline, paint, width - 4, Math.max(LEAST_EVENTS, room));
-  return [...lines, ...block('Timeline', timeline, options), ...output, ...next];
-}
-
-/** Shortens paths in a traceback as everywhere else, so that the learner's files stand out. */
-function withShownPaths(line: string, { shownPath }: SummaryOptions): string {
-  return line.replace(
-    /(?:file:\/\/)?(\/?\b[a-z]:[\\/]|\/)([^\s"'():]+)/gi,
-    (written, root: string, rest: string) => {
-      const path = root.replace(/^\/(?=.:)/, '') + rest;
-      const shown = shownPath(path);
-      return shown === path ? written : shown;
-    },
-  );
+  const { place, blame, account } = failure;
+  const footer = [
+    ...(place ? [row('Look at', unbroken(options.shownPath(place)), options)] : []),
+    ...(blame ? [row('', inline(blame, paint), options)] : []),
+    ...afterFailure(check, result, options),
+  ];
+  const room = options.height - LAST_LINES - (options.nodesRun ? 0 : 1) - heightOf(footer, width);
+  if (account) return [...wrongFunction(failure, account, room - 1, options), '', ...footer];
+  return [...brokenPromise(check.promise, failure, room, options), ...footer];
 }
 
 /** Where to get help with a broken promise, and how to replay it. */
 function afterFailure(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
   const { paint } = options;
-  const lines = ['', ...hintRow(check, options)];
+  const lines = hintRow(check, options);
   lines.push(readRow(check.chapter, options), row('Again', sameRun(check, result, options), options));
-  if (options.run && !check.failure!.place) {
+  if (options.run && !check.failure!.account) {
     lines.push(row('Replay', `dsc replay ${paint.dim('(step by step)')}`, options));
     if (options.book) lines.push(row('', replayAddress(options.book, options.run, check), options));
   }

@@ -21,6 +21,8 @@ export class SimulatedProcess implements Owner {
   readonly random: () => number;
   /** The lines it has printed. */
   readonly output: string[];
+  /** When it printed each of its own lines, virtual ms. */
+  readonly printedAt: number[] = [];
   exit: Exit | undefined;
   /** How far somebody has set its wall clock back, ms. */
   setBackMs = 0;
@@ -60,7 +62,11 @@ export class SimulatedProcess implements Owner {
 
   /** Prints text, with or without a line break at its end. */
   print(text: string): void {
-    if (this.isAlive) this.output.push(...text.replace(/\n$/, '').split('\n'));
+    if (!this.isAlive) return;
+    for (const line of text.replace(/\n$/, '').split('\n')) {
+      this.output.push(line);
+      this.printedAt.push(this.scheduler.now);
+    }
   }
 
   /** Handles an error that its program didn't catch. */

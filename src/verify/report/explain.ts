@@ -8,7 +8,7 @@ import { describeExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import { parseTrace } from '../../stack/trace-line.ts';
-import { FRAME, messageEvent, type NodeEvent, traceEvent } from '../../systems/events.ts';
+import { FRAME, type LogEvent, messageEvent, type NodeEvent, traceEvent } from '../../systems/events.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import type { Broken } from '../check.ts';
 import type { Run } from '../run.ts';
@@ -37,7 +37,7 @@ const SHOWN_TRACES = ['timeout', 'state', 'apply', 'deliver'];
 export async function explain(
   error: PromiseBroken | NodeDidNotStart,
   trial: StackTrial,
-  { lesson, code, languages }: Pick<Run, 'lesson' | 'code' | 'languages'>,
+  { lesson, code, languages, simulation }: Pick<Run, 'lesson' | 'code' | 'languages' | 'simulation'>,
 ): Promise<Failure> {
   const { record, stack } = trial;
   if (error instanceof NodeDidNotStart && trial.begunAt === undefined)
@@ -54,11 +54,15 @@ export async function explain(
     expected: how.expected,
     seen: how.seen,
     ...(how.hints && { hints: how.hints }),
-    evidence: [...(await troubleIn(outputs, trial)), ...(how.evidence ?? []), ...settingsOf(trial)],
+    evidence: [...(await troubleIn(outputs, trial)), ...(how.evidence ?? [])],
+    settings: spellSettings(trial.settings),
     timeline: buildTimeline({
       began: record.began,
       nodes: stack.services,
-      events: await eventsOf(trial, lines, new Protocol(lesson.system, lesson.number)),
+      events: [
+        ...(await eventsOf(trial, lines, new Protocol(lesson.system, lesson.number))),
+        ...(simulation ? await printsOf(trial) : []),
+      ],
       about: how.about,
       until: how.at,
       isRandom: record.isRandom,
@@ -76,13 +80,16 @@ export function newestOf(lines: readonly string[]): string[] {
   return own.slice(-MAX_OUTPUT_LINES).map((line) => line.slice(0, LONGEST_LINE));
 }
 
-/**
- * Lists the check's settings. They explain, for example, why an election takes 150 ms although the Compose
- * file says a second.
- */
-function settingsOf({ settings }: StackTrial): string[] {
-  const words = spellSettings(settings);
-  return words === '' ? [] : [`the check started the nodes with ${words}`];
+/** What the nodes printed after they had started. Only virtual time knows exactly when. */
+async function printsOf({ stack, services, begunAt = 0 }: StackTrial): Promise<LogEvent[]> {
+  const prints: LogEvent[] = [];
+  for (const service of services) {
+    for await (const { at, node, text } of stack.logs(service)) {
+      if (at === null || at <= begunAt || parseTrace(text) || INTERNAL.test(text)) continue;
+      prints.push({ type: 'log', at, node, text: text.slice(0, LONGEST_LINE) });
+    }
+  }
+  return prints;
 }
 
 /**

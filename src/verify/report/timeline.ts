@@ -1,4 +1,10 @@
-import { CLIENT, type MessageEvent, type NodeEvent, responseWords } from '../../systems/events.ts';
+import {
+  CLIENT,
+  type LogEvent,
+  type MessageEvent,
+  type NodeEvent,
+  responseWords,
+} from '../../systems/events.ts';
 import type { Subject } from '../check.ts';
 import { completeSubject, isSameMessage, relevanceTo } from './subject.ts';
 
@@ -6,7 +12,7 @@ import { completeSubject, isSameMessage, relevanceTo } from './subject.ts';
 export interface TimelineRow {
   /** Epoch ms. */
   at: number;
-  kind: 'message' | 'lost' | 'response' | 'fault' | 'note';
+  kind: 'message' | 'lost' | 'response' | 'fault' | 'note' | 'print';
   /** The ends of an arrow; a fault or note has at most `from`. */
   from?: string;
   to?: string;
@@ -48,6 +54,10 @@ const MAX_RANDOM_FAULTS = 8;
 const MAX_WRITE_ROWS = 4;
 const MAX_RELEVANT_ROWS = 12;
 
+/** How many printed lines are shown: from the nodes that the failure is about, and from the others. */
+const MAX_PRINTS = 12;
+const MAX_OTHER_PRINTS = 3;
+
 /**
  * How many of the check's latest GET requests are shown. Earlier ones only repeat that all was well, unless
  * they asked for something that the failure is about.
@@ -57,7 +67,8 @@ const MAX_LOOKS = 2;
 /** Builds the timeline that led to a failure: the last events, and earlier ones about its subject. */
 export function buildTimeline(sources: TimelineSources): Timeline {
   const { began, nodes, until = Infinity, isRandom = false } = sources;
-  const happened = sources.events.filter(({ at }) => at <= until).sort((one, other) => one.at - other.at);
+  const all = sources.events.filter(({ at }) => at <= until).sort((one, other) => one.at - other.at);
+  const happened = all.filter((event) => !isPrint(event));
   const subject = completeSubject(sources.about, happened, nodes);
   const events = withoutOldLooks(happened, subject);
   const { essential, fillers } = chooseEvents(events, subject, isRandom);
@@ -68,11 +79,24 @@ export function buildTimeline(sources: TimelineSources): Timeline {
     .sort(inOrder);
   const decisive = findDecisive(rows, subject);
   if (decisive) decisive.decisive = true;
+  const earlier = countRows(events) - rows.length;
+  rows.push(...choosePrints(all, subject).flatMap(rowsOf));
+  rows.sort(inOrder);
   const seen = new Set(rows.flatMap((row) => [row.from ?? [], row.to ?? []].flat()));
   // Named clients, as in a chat, go side by side before the nodes.
   const named = [...seen].filter((name) => name !== CLIENT && !nodes.includes(name)).sort();
   const participants = [CLIENT, ...named, ...nodes].filter((name) => seen.has(name));
-  return { began, participants, rows, earlier: countRows(events) - rows.length };
+  return { began, participants, rows, earlier };
+}
+
+function choosePrints(events: readonly NodeEvent[], { nodes = [] }: Subject): NodeEvent[] {
+  const prints = events.filter(isPrint);
+  const others = prints.filter(({ node }) => !nodes.includes(node)).slice(-MAX_OTHER_PRINTS);
+  const chosen = new Set([
+    ...prints.filter(({ node }) => nodes.includes(node)).slice(-MAX_PRINTS),
+    ...others,
+  ]);
+  return prints.filter((print) => chosen.has(print));
 }
 
 /** Leaves out the check's own GET requests, except for the latest ones, and the last of each that's relevant. */
@@ -180,7 +204,7 @@ function endOf({ outcome, sentAt, deliveredAt, respondedAt, returnedAt }: Messag
 function rowsOf(event: NodeEvent): TimelineRow[] {
   const { at } = event;
   if (event.type !== 'message') {
-    const kind = event.type === 'note' ? event.kind : 'note';
+    const kind = event.type === 'note' ? event.kind : isPrint(event) ? 'print' : 'note';
     return [{ at, kind, ...(event.node && { from: event.node }), label: event.text, event }];
   }
   const { from, to, faults } = event;
@@ -198,6 +222,11 @@ function inOrder(one: TimelineRow, other: TimelineRow): number {
   const isLate = ({ event }: TimelineRow) =>
     Number(event.type === 'note' && (event.isRestart ?? event.fault?.kind === 'kill'));
   return one.at - other.at || isLate(one) - isLate(other);
+}
+
+/** Whether it's a line that a node printed for people. */
+function isPrint(event: NodeEvent): event is LogEvent & { trace?: never } {
+  return event.type === 'log' && event.trace === undefined;
 }
 
 /** Whether it's one of the check's own requests. */

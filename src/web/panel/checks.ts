@@ -90,6 +90,7 @@ function why({ id, failure, problem, hints, chapter }: CheckResult, run: string)
         ['Expected', [failure.expected]],
         ['Seen', [failure.seen]],
         ['Evidence', failure.evidence],
+        ['Settings', failure.settings ? [failure.settings] : []],
         ['Hint', [withNpx(nudgeOf({ failure, hints }) ?? `dsc hint ${id}`)]],
       ]
     : [

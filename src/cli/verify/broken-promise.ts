@@ -1,0 +1,61 @@
+/** Lays out a check's failure. The story comes first, so that the verdict is on the screen when the report ends. */
+import type { Failure } from '../../verify/verdict.ts';
+import { inline } from '../output/inline.ts';
+import { type Page, paragraph } from '../output/paragraph.ts';
+import { block, heightOf, row, section } from '../output/rows.ts';
+import { renderTimeline } from '../output/timeline.ts';
+
+/** How many events are shown, whatever the terminal's size. Fewer don't tell a story. */
+const EVENTS = { least: 6, most: 40 };
+
+/** The timeline's title, its head, its count of earlier events, and the second line of its decisive label. */
+const TIMELINE_LINES = 4;
+
+interface ReportPage extends Page {
+  shownPath(path: string): string;
+}
+
+/**
+ * What led to a broken promise, and then what was expected and what was seen.
+ * @param room how many lines it should take from the timeline on; Infinity if there's no limit
+ */
+export function brokenPromise(promise: string, failure: Failure, room: number, page: ReportPage): string[] {
+  const { paint, width } = page;
+  const { settings, timeline, output, evidence, expected, seen } = failure;
+  const verdict = [
+    ...section('Evidence', evidence.map(spaced), page),
+    '',
+    paint.red.bold(paragraph('✖ ', inline(promise, paint), width)),
+    row('Expected', spaced(expected), page),
+    row('Seen', spaced(seen), page),
+  ];
+  const events = Math.min(
+    EVENTS.most,
+    Math.max(EVENTS.least, room - TIMELINE_LINES - heightOf(verdict, width)),
+  );
+  const shown = (lines: string[]) => lines.map((line) => withShownPaths(line, page));
+  const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
+  return [
+    ...section('The check started the nodes with', settings ? [settings] : [], page),
+    ...block('The nodes printed', hasPrints ? [] : shown(output), page),
+    ...block('Timeline', shown(renderTimeline(timeline, paint, width - 4, events)), page),
+    ...verdict,
+  ].slice(1);
+}
+
+/** Puts spaces between the fields of JSON, so that it can wrap. */
+function spaced(text: string): string {
+  return text.replace(/,(?=\{?"\w+":)/g, ', ');
+}
+
+/** Shortens paths in a traceback as everywhere else, so that the learner's files stand out. */
+function withShownPaths(line: string, { shownPath }: ReportPage): string {
+  return line.replace(
+    /(?:file:\/\/)?(\/?\b[a-z]:[\\/]|\/)([^\s"'():]+)/gi,
+    (written, root: string, rest: string) => {
+      const path = root.replace(/^\/(?=.:)/, '') + rest;
+      const shown = shownPath(path);
+      return shown === path ? written : shown;
+    },
+  );
+}

@@ -1,0 +1,75 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { mutantsOf } from '../../../accuracy/alteration.ts';
+import { reportOf, SCREEN } from '../../../accuracy/screen.ts';
+import { withCode } from '../../../accuracy/solution.ts';
+import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
+import { loadChecks } from '../../../src/verify/load-checks.ts';
+import { Workers } from '../../../src/verify/pool/workers.ts';
+import { Reference } from '../../../src/verify/virtual/reference.ts';
+import { verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
+
+const [workers, reference] = [new Workers(1), new Reference()];
+afterAll(() => Promise.all([workers.close(), reference.close()]));
+
+test.each(LANGUAGES)(
+  'a broken promise points at the mistake, not at harmless changes (%s)',
+  async (language) => {
+    const mutants = await mutantsOf(5);
+    const alteration = mutants.find(
+      (each) => each.language === language && each.id === 'eventual-asks-the-leader',
+    )!;
+    const [extension, comment] = language === 'python' ? ['py', '# mine\n'] : ['ts', '// mine\n'];
+    await withCode({ session: 5, languages: [language], alteration }, async (code) => {
+      const mistake = join(code.code[language], alteration.file);
+      for (const path of [mistake, join(code.code[language], `shared/trace.${extension}`)])
+        await writeFile(path, `${await readFile(path, 'utf8')}${comment}`);
+      const checks = (await loadChecks(5)).filter(({ id }) => id === 'eventual-reads-alone');
+      const signal = new AbortController().signal;
+      const result = await verifySimulated({
+        ...code,
+        checks,
+        seed: 1,
+        all: false,
+        onEvent() {},
+        signal,
+        workers,
+        reference,
+      });
+      const [, path, line] = /^(.*):(\d+)$/.exec(result.results[0]!.failure!.place!)!;
+      expect(path).toBe(mistake);
+      const blamed = (await readFile(mistake, 'utf8')).split('\n')[Number(line) - 1]!;
+      expect(alteration.replace.map(([, by]) => by).join('\n')).toContain(blamed.trim());
+      // One line is for the prompt.
+      const screen = (await reportOf(result)).slice(1 - SCREEN.height).join('\n');
+      for (const part of ['✖', 'Expected', 'Seen', 'Look at', 'dsc hint', 'Replay'])
+        expect(screen).toContain(part);
+    });
+  },
+);
+
+test("a node's prints are in the timeline, between the events around them", async () => {
+  const mutants = await mutantsOf(2);
+  const mutant = mutants.find(({ id }) => id === 'long-poll-responds-at-once')!;
+  const replace = mutant.replace.map(([from, by]) => [from, `console.log('no task') || ${by}`] as const);
+  await withCode(
+    { session: 2, languages: ['typescript'], alteration: { ...mutant, replace } },
+    async (code) => {
+      const checks = (await loadChecks(2)).filter(({ id }) => id === 'long-poll');
+      const signal = new AbortController().signal;
+      const result = await verifySimulated({
+        ...code,
+        checks,
+        seed: 1,
+        all: false,
+        onEvent() {},
+        signal,
+        workers,
+      });
+      expect((await reportOf(result)).join('\n')).toMatch(
+        /POST \/lease worker=patient.*\n.*broker \| no task\n.*204/,
+      );
+    },
+  );
+});
