@@ -18,6 +18,8 @@ export type VerifyEvent =
       checks: { id: string; promise: string }[];
     }
   | { type: 'check-started'; id: string; promise: string }
+  /** The nodes that the current check needs are responding, and all others are stopped. */
+  | { type: 'nodes-ready'; services: readonly string[] }
   | { type: 'check-finished'; result: CheckResult }
   /** A fault or note from a check, as it happens. */
   | NoteEvent

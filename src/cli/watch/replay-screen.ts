@@ -1,6 +1,6 @@
-import { modelAt } from '../../observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import { decisiveStep, messageParts, placeOfRun, stepsOf } from '../../observe/model/replay.ts';
+import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
@@ -79,11 +79,11 @@ export class ReplayScreen {
   /** The nodes and the timeline at the current step. */
   #situation({ width, height }: Size): string[] {
     const { paint } = this.#context;
-    const model = modelAt(this.#events, this.#steps[this.#step]!.at);
+    const { model, tableAge = '' } = clusterAtStep(this.#events, this.#steps, this.#step);
     const head = [
       ...nodeLines(model, { width, paint }),
       ...(model.view ? systemLines(model.view, width) : []).slice(0, Math.floor(height / 4)),
-      '',
+      paint.dim(cut(tableAge, width)),
     ];
     const foot = [
       cut(this.#step >= this.#decisive ? `Seen: ${this.#check.failure!.seen}` : '', width),

@@ -142,13 +142,15 @@ export class StackObserver {
 
   async #lookAtNodes(): Promise<void> {
     const { stack, languages } = this.#observed;
+    // The states are read first. Waiting for a silent node's /health takes a while.
+    const at = Date.now();
     const status = await stack.status();
     for (const { name, health } of status) {
       if (health) this.#health.set(name, health);
       else this.#health.delete(name);
     }
     this.#nodes = status.map((node, index) => nodeView(node, languageOf(languages, index)));
-    this.#tellState('nodes', { nodes: this.#nodes });
+    this.#tellState('nodes', { nodes: this.#nodes }, at);
   }
 
   async #lookAtFaults(): Promise<void> {
@@ -209,11 +211,11 @@ export class StackObserver {
   }
 
   /** Reports states that have changed. */
-  #tellState(type: 'nodes' | 'faults' | 'system', state: object): void {
+  #tellState(type: 'nodes' | 'faults' | 'system', state: object, at = Date.now()): void {
     const text = JSON.stringify(state);
     if (this.#emitted.get(type) === text) return;
     this.#emitted.set(type, text);
-    this.#tell({ type, at: Date.now(), ...state } as ClusterEvent);
+    this.#tell({ type, at, ...state } as ClusterEvent);
   }
 }
 

@@ -7,14 +7,8 @@ import { Protocol } from '../../systems/protocol.ts';
 import type { Inside, Inspector } from '../../systems/system.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
 import type { Cluster, ClusterEvent, TimersEvent } from '../model/events.ts';
+import { KnownNodes, logEvents, type NodeChange, roleChanges, statusChange } from '../model/known-nodes.ts';
 import type { NodeView } from '../model/node-view.ts';
-import {
-  logEvents,
-  type NodeChange,
-  roleChanges,
-  SimulatedNodes,
-  statusChange,
-} from '../recording/simulated-nodes.ts';
 
 /** What a node prints that no reader needs: the trace of a message, which the wire reports, too, and places in bundled code. */
 const NOISE = /"event":"(send|recv)"|^\s+at\b/;
@@ -28,7 +22,7 @@ export interface RunPlan extends ClusterPlan {
 export class PageObserver {
   readonly #plan: RunPlan;
   readonly #cluster: PageCluster;
-  readonly #nodes: SimulatedNodes;
+  readonly #nodes: KnownNodes;
   readonly #inspector: Inspector<SystemView>;
   readonly #protocol: Protocol;
   #lastSeq = 0;
@@ -40,7 +34,7 @@ export class PageObserver {
     const { about } = plan;
     this.#plan = plan;
     this.#cluster = cluster;
-    this.#nodes = new SimulatedNodes(about);
+    this.#nodes = new KnownNodes(about);
     this.#inspector = systemNamed(about.system).inspector(insideOf(plan, cluster));
     this.#protocol = new Protocol(about.system, about.session);
   }

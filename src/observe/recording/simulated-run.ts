@@ -6,7 +6,7 @@ import { Protocol } from '../../systems/protocol.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { showsInState } from '../model/cluster-model.ts';
 import type { Cluster, ClusterEvent, FaultView } from '../model/events.ts';
-import { logEvents, roleChanges, SimulatedNodes, statusChange } from './simulated-nodes.ts';
+import { KnownNodes, logEvents, roleChanges, statusChange } from '../model/known-nodes.ts';
 
 /** A check's run in virtual time. */
 export interface SimulatedRun {
@@ -66,7 +66,7 @@ function faultsEvents(events: readonly VerifyEvent[]): ClusterEvent[] {
 
 /** Reports all nodes whenever the state or role of one has changed. */
 function nodesEvents(cluster: Cluster, { states, output }: Recording): ClusterEvent[] {
-  const nodes = new SimulatedNodes(cluster);
+  const nodes = new KnownNodes(cluster);
   const roles = Object.entries(output).flatMap(([node, lines]) => roleChanges(node, lines));
   const changes = [...states.map(statusChange), ...roles].sort((one, other) => one.at - other.at);
   return changes.map((change) => nodes.change(change));

@@ -33,7 +33,7 @@ export async function attemptCheck(check: Check, run: Run, fresh: boolean): Prom
   });
   const pauses = new PauseMonitor();
   try {
-    const outcome = await play(trial, fresh, signal).catch((error: unknown) => {
+    const outcome = await play(trial, fresh, run).catch((error: unknown) => {
       signal.throwIfAborted();
       const pause = pauses.longest;
       if (pause && mayComeFromPause(error)) return inconclusive(explainPause(pause), 'Run dsc verify again.');
@@ -53,10 +53,15 @@ export async function attemptCheck(check: Check, run: Run, fresh: boolean): Prom
   }
 }
 
-async function play(trial: StackTrial, fresh: boolean, signal: AbortSignal): Promise<AttemptResult> {
+async function play(
+  trial: StackTrial,
+  fresh: boolean,
+  { signal, simulation, onEvent }: Run,
+): Promise<AttemptResult> {
   // What the learner broke by hand isn't the code's fault.
   if (fresh) await trial.stack.faults.heal();
   await trial.begin(fresh || trial.check.fresh === true, signal);
+  if (!simulation) onEvent({ type: 'nodes-ready', services: trial.services });
   await trial.check.run(trial);
   await expectNoNodeDied(trial);
   return { verdict: 'pass', facts: trial.record.facts };

@@ -1,5 +1,6 @@
-import { type ClusterModel, modelAt } from '../../observe/model/cluster-model.ts';
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { decisiveStep, placeOfRun, stepsOf } from '../../observe/model/replay.ts';
+import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { RecordedCheck } from './backend.ts';
@@ -17,6 +18,7 @@ export class Replay {
   readonly #show: (model: ClusterModel, moment: number) => void;
   readonly #mark: (index: number) => void;
   readonly #words = element('p', { role: 'status' });
+  readonly #tableAge = element('p', { class: 'ui-faint' });
   readonly #play = button('Play', () => this.#togglePlay());
   readonly #stage: ReplayStage;
   #step = 0;
@@ -61,6 +63,7 @@ export class Replay {
       this.#words,
       element('div', { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' }, list),
       element('p', {}, element('a', { href: location.pathname }, 'Back to the live cluster')),
+      this.#tableAge,
     );
   }
 
@@ -76,7 +79,8 @@ export class Replay {
     if (!step) return;
     this.#mark(this.#step);
     write(this.#words, `Step ${this.#step + 1} of ${steps.length}: ${step.label}`);
-    const model = modelAt(this.#recorded.events, step.at);
+    const { model, tableAge = '' } = clusterAtStep(this.#recorded.events, steps, this.#step);
+    write(this.#tableAge, tableAge);
     this.#stage.show(model, step);
     this.#show(model, step.at);
   }

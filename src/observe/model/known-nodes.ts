@@ -1,8 +1,8 @@
 import type { StateChange } from '../../simulator/index.ts';
-import { parseTrace, type TraceLine } from '../../stack/trace-line.ts';
+import { parseTrace } from '../../stack/trace-line.ts';
 import { type LogEvent, traceEvent } from '../../systems/events.ts';
-import type { Cluster, NodesEvent } from '../model/events.ts';
-import type { NodeView } from '../model/node-view.ts';
+import type { Cluster, NodesEvent } from './events.ts';
+import type { NodeView } from './node-view.ts';
 
 /** Something new about a node, and when it happened, epoch ms. */
 export interface NodeChange {
@@ -11,8 +11,8 @@ export interface NodeChange {
   now: Partial<NodeView>;
 }
 
-/** What's known about simulated nodes, built up from changes in the order in which they happened. */
-export class SimulatedNodes {
+/** What's known about the nodes, built up from changes in the order in which they happened. */
+export class KnownNodes {
   readonly #absent: readonly NodeView[];
   #nodes: NodeView[];
 
@@ -35,6 +35,8 @@ export class SimulatedNodes {
   change({ at, node, now }: NodeChange): NodesEvent {
     this.#nodes = this.#nodes.map((view, index) => {
       if (view.name !== node) return view;
+      // A line with a role can be dated after the end of its process.
+      if (view.status === 'exited' && !now.status) return view;
       // A new process doesn't know the role of the one before it.
       return view.status === 'exited' ? { ...this.#absent[index]!, ...now } : { ...view, ...now };
     });
@@ -51,11 +53,12 @@ export function statusChange({ at, node, status }: StateChange): NodeChange {
 export function roleChanges(node: string, lines: readonly string[]): NodeChange[] {
   return lines.flatMap((line) => {
     const trace = parseTrace(line);
-    return trace?.event === 'state' ? [{ at: trace.ts, node, now: roleIn(trace) }] : [];
+    return trace?.event === 'state' ? [{ at: trace.ts, node, now: roleIn(trace.more) }] : [];
   });
 }
 
-function roleIn({ more: { role, term, leader } }: TraceLine): Partial<NodeView> {
+/** What the fields of a `state` trace say about the node. */
+export function roleIn({ role, term, leader }: Record<string, unknown>): Partial<NodeView> {
   return {
     ...(typeof role === 'string' && { role }),
     ...(typeof term === 'number' && { term }),

@@ -1,0 +1,97 @@
+import type { NoteEvent } from '../../systems/events.ts';
+import type { TimelineRow } from '../../verify/report/timeline.ts';
+import { type ClusterModel, modelAt, showsInState } from './cluster-model.ts';
+import type { ClusterEvent, FaultView } from './events.ts';
+import { KnownNodes, type NodeChange, roleIn, statusChange } from './known-nodes.ts';
+
+/** The cluster at a step of a replay. */
+export interface Replayed {
+  model: ClusterModel;
+  /** Says when the system's table was taken, if that was before the step. */
+  tableAge?: string;
+}
+
+/**
+ * The cluster as it was at a step. Live nodes are polled only a few times a second, and a whole check can fit
+ * between two polls, so what the check did and what the nodes said correct the polls.
+ */
+export function clusterAtStep(
+  events: readonly ClusterEvent[],
+  steps: readonly TimelineRow[],
+  index: number,
+): Replayed {
+  const { at: moment } = steps[index]!;
+  const model = modelAt(events, moment);
+  if (!model.cluster || model.cluster.runtime === 'simulated') return { model };
+  const past = [...events, ...steps.map(({ event }) => event)].filter(({ at }) => at <= moment);
+  const began =
+    past.findLast((event) => event.type === 'verify' && event.event.type === 'nodes-ready')?.at ?? 0;
+  const nodes = new KnownNodes(model.cluster);
+  /** Nodes that the check has killed or paused. A poll might have seen them just before that took effect. */
+  const held = new Set<string>();
+  const changes = past.flatMap((event) => changesIn(event, model.cluster!.services));
+  for (const change of changes.filter(({ at }) => at <= moment).sort((one, other) => one.at - other.at)) {
+    const { node, now, by } = change;
+    if (by === 'heal' ? nodes.get(node)?.status !== 'paused' : by === undefined && held.has(node)) continue;
+    if (by && now.status === 'running') held.delete(node);
+    else if (by) held.add(node);
+    nodes.change(change);
+  }
+  model.nodes = [...nodes.all];
+  model.faults = faultsInForce(events, began, moment);
+  const lookedAt = past.findLast(({ type }) => type === 'system')?.at ?? 0;
+  // An earlier table is about the nodes of another check.
+  if (lookedAt < began) model.view = undefined;
+  if (!model.view) return { model };
+  return { model, tableAge: `The table is from ${Math.round(moment - lookedAt)} ms before this step.` };
+}
+
+/** `by` is set if the check caused the change. Otherwise, it was only observed. */
+type Change = NodeChange & { by?: 'check' | 'heal' };
+
+function changesIn(event: ClusterEvent, services: readonly string[]): Change[] {
+  const { at } = event;
+  const running = (node: string, when = at) => statusChange({ at: when, node, status: 'running' });
+  if (event.type === 'nodes') return event.nodes.map((now) => ({ at, node: now.name, now }));
+  if (event.type === 'log')
+    return event.trace === 'state' ? [{ at, node: event.node, now: roleIn(event.fields!) }] : [];
+  if (event.type === 'message') {
+    const { from, to, status, respondedAt } = event;
+    return [running(from), ...(status !== null && respondedAt !== null ? [running(to, respondedAt)] : [])];
+  }
+  if (event.type === 'verify' && event.event.type === 'nodes-ready') {
+    const ready = event.event.services;
+    const stopped = (node: string): NodeChange => ({ at, node, now: { status: 'absent', responds: false } });
+    return services.map((node) => ({
+      ...(ready.includes(node) ? running(node) : stopped(node)),
+      by: 'check',
+    }));
+  }
+  if (event.type !== 'note' || event.kind !== 'fault') return [];
+  const { node, fault, isRestart } = event;
+  if (!fault && !isRestart)
+    return (node ? [node] : services).map((each) => ({ ...running(each), by: 'heal' }));
+  const status = isRestart
+    ? 'running'
+    : fault!.kind === 'kill'
+      ? 'exited'
+      : fault!.kind === 'pause' && 'paused';
+  return node && status ? [{ ...statusChange({ at, node, status }), by: 'check' }] : [];
+}
+
+/** The faults that the check has injected since it began or last healed them, except those that a node's state shows. */
+function faultsInForce(events: readonly ClusterEvent[], began: number, moment: number): FaultView[] {
+  const notes = events.filter(
+    (event): event is NoteEvent =>
+      event.type === 'note' && event.kind === 'fault' && event.at >= began && event.at <= moment,
+  );
+  const polled = events.flatMap((event) => (event.type === 'faults' ? event.faults : []));
+  return notes
+    .slice(notes.findLastIndex(({ fault, node }) => !fault && !node) + 1)
+    .flatMap(({ at, fault, node, text: what }) =>
+      fault
+        ? [polled.find(({ id }) => id === fault.id) ?? { ...fault, at, nodes: node ? [node] : [], what }]
+        : [],
+    )
+    .filter((fault) => !showsInState(fault));
+}
