@@ -14,6 +14,8 @@ export interface StackRecord {
   settings?: Record<string, string>;
   /** For each started service, the variables that differ from the Compose file. */
   started: Record<string, Record<string, string>>;
+  /** For each service, the `codeVersion` of the code that it was started with. */
+  code?: Record<string, string>;
 }
 
 /**

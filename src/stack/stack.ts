@@ -3,6 +3,7 @@ import { basename, dirname } from 'node:path';
 import { cacheFolder } from '../machine/files/cache-folder.ts';
 import { withLock } from '../machine/files/lock.ts';
 import { UserError } from '../machine/user-error.ts';
+import { codeVersion } from './code-version.ts';
 import type { ComposeModel, Service } from './compose/model.ts';
 import { unknownNode } from './faults/fault-arguments.ts';
 import { Faults, noWire } from './faults/faults.ts';
@@ -72,17 +73,19 @@ export class Stack {
   /** What each node has printed since it started. */
   readonly #outputs = new Map<string, Output>();
   readonly #started: StackRecord['started'];
+  readonly #code: Record<string, string>;
   #overrides: Readonly<Record<string, Readonly<Record<string, string>>>> = {};
 
   private constructor(
     home: string | undefined,
     model: ComposeModel,
-    { placement, started, settings = {} }: Pick<StackRecord, 'placement' | 'started' | 'settings'>,
+    { placement, started, settings = {}, code = {} }: Omit<StackRecord, 'runtime' | 'model'>,
     runtime: Runtime,
   ) {
     this.#home = home;
     this.model = model;
     this.#started = started;
+    this.#code = code;
     this.settings = settings;
     this.#runtime = runtime;
     this.placement = placement;
@@ -107,6 +110,7 @@ export class Stack {
     await removeRemains(home);
     await registerStack({ project: model.project, home, runtime: runtime.name });
     try {
+      const code = await versionsOf(model.services);
       await runtime.prepare(model, report);
       const place = async () => {
         const placement = await runtime.place(model, findLinks(model));
@@ -117,7 +121,7 @@ export class Stack {
       const placement = await withLock(cacheFolder(), 'start', place, PLACING);
       report('starting the proxy between the nodes');
       await runtime.startWire(model, placement);
-      const stack = new Stack(home, model, { placement, started: {}, settings }, runtime);
+      const stack = new Stack(home, model, { placement, started: {}, settings, code }, runtime);
       await stack.#save();
       return stack;
     } catch (error) {
@@ -230,7 +234,16 @@ export class Stack {
 
   /** Rebuilds the code after a change. Running nodes keep the old code until they're restarted. */
   async prepare(report: Report): Promise<void> {
+    const code = await versionsOf(this.model.services);
     await this.#runtime.prepare(this.model, report);
+    Object.assign(this.#code, code);
+  }
+
+  /** The nodes whose files have changed since they were started. Empty for nodes that were started by hand. */
+  async withOldCode(): Promise<string[]> {
+    if (this.isByHand) return [];
+    const now = await versionsOf(this.model.services);
+    return this.services.filter((name) => name in this.#code && this.#code[name] !== now[name]);
   }
 
   /**
@@ -382,6 +395,8 @@ export class Stack {
   async #start(name: string, settings: Readonly<Record<string, string>>): Promise<void> {
     const definition = this.#definition(this.#service(name), settings);
     this.#outputs.set(name, await this.outputFromNow(name));
+    // A process reads its files when it starts, but a container gets those of the last build.
+    if (this.runtimeName === 'process') Object.assign(this.#code, await versionsOf([definition]));
     await this.#runtime.start(this.model, definition, this.placement);
     this.#started[name] = { ...settings };
     await this.faults.forget(name);
@@ -425,8 +440,25 @@ export class Stack {
     const { name: runtime } = this.#runtime;
     if (!this.#wire || this.#home === undefined) return;
     const { model, placement, settings } = this;
-    await writeStackRecord(this.#home, { runtime, model, placement, settings, started: this.#started });
+    await writeStackRecord(this.#home, {
+      runtime,
+      model,
+      placement,
+      settings,
+      started: this.#started,
+      code: this.#code,
+    });
   }
+}
+
+/** The `codeVersion` of each service that's built from a folder, by name. */
+async function versionsOf(services: readonly Service[]): Promise<Record<string, string>> {
+  const versions: Record<string, string> = {};
+  for (const [folder, same] of Map.groupBy(services, ({ build }) => build?.context)) {
+    const version = folder && (await codeVersion(folder));
+    if (version) for (const { name } of same) versions[name] = version;
+  }
+  return versions;
 }
 
 /** @param urls where the nodes are expected; a container that was started by hand knows better */

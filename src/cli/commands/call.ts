@@ -6,8 +6,10 @@ import { httpRequest, NoResponse } from '../../stack/http.ts';
 import { parseBody } from '../../systems/message.ts';
 import type { Context } from '../context.ts';
 import { exitCodeOf, showError } from '../output/error.ts';
+import { paragraph } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { parseItems } from '../program/request-items.ts';
+import { oldCodeNote } from '../session/old-code.ts';
 import { requireStack } from '../session/session-target.ts';
 
 /** Longer than any deadline or long poll of the course's nodes, ms. */
@@ -25,8 +27,15 @@ export async function run(options: OptionsOf<'call'>, context: Context): Promise
     throw misused('--every needs --repeat.', 'Add --repeat 100.');
   const everyMs = options.every === undefined ? undefined : parseDuration(options.every);
   const first = requestOf(options, 1);
-  const { stack } = await requireStack(context.cwd);
+  const { stack, target } = await requireStack(context.cwd);
   const origin = await stack.ownUrl(options.node);
+  if (
+    (await stack.withOldCode()).includes(options.node) &&
+    (await stack.state(options.node)).status === 'running'
+  ) {
+    const note = paragraph('', oldCodeNote([options.node], stack, target), context.widthOfErrors);
+    context.stderr.write(`${context.paintError.yellow(note)}\n`);
+  }
   await import('undici'); // Loading it mustn't count as the first response's time.
   const { signal } = context;
   setMaxListeners(0, signal);

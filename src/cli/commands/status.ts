@@ -5,16 +5,21 @@ import type { NodeStatus } from '../../stack/stack.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { oldCodeNote } from '../session/old-code.ts';
 import { requireStack } from '../session/session-target.ts';
 
 /** `dsc status`: shows the state of each node, and the faults in force. */
 export async function run(options: OptionsOf<'status'>, context: Context): Promise<ExitCode> {
   const { target, stack } = await requireStack(context.cwd);
-  const [nodes, faults, wired] = await Promise.all([
+  const [nodes, faults, wired, changed] = await Promise.all([
     stack.status(),
     stack.faults.ledger(),
     stack.wireResponds().catch(() => false),
+    stack.withOldCode(),
   ]);
+  const oldCode = nodes
+    .filter(({ name, state }) => changed.includes(name) && ['running', 'paused'].includes(state.status))
+    .map(({ name }) => name);
   if (options.json) {
     const { number } = target.lesson;
     context.print(
@@ -25,6 +30,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
         wired,
         nodes,
         faults,
+        oldCode,
       }),
     );
     return ExitCode.ok;
@@ -43,6 +49,8 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
   }
   if (faults.length > 0)
     context.say('', 'Undo: dsc chaos heal (and dsc chaos restart <node> for a killed node)');
+  if (oldCode.length > 0)
+    context.print('', paint.yellow(paragraph('', oldCodeNote(oldCode, stack, target), context.width)));
   return ExitCode.ok;
 }
 
