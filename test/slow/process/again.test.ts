@@ -23,3 +23,17 @@ test.each([
     expect(again.acts).toHaveLength(1);
   }
 });
+
+test('after several failures, each command repeats the act, the language, and the seed', async () => {
+  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
+  await writeSolution(workspace, 1);
+  const inbox = join(workspace, 'typescript', 'messaging', 'inbox.ts');
+  await writeFile(inbox, (await readFile(inbox, 'utf8')).replace('return known;', 'void known;'));
+  const how = ['--lang', 'ts', '--simulated'];
+  const { stdout } = await dsc(
+    ['verify', '1', 'receive,handled-once', '--all', '--seed', '5', ...how],
+    workspace,
+  );
+  expect(stdout).toContain(`(dsc verify 1 ${how.join(' ')} --only handled-once --seed 5 says why)`);
+  expect(stdout).toContain('dsc start session-1 --lang ts');
+});

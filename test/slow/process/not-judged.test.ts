@@ -1,10 +1,14 @@
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { readProgress } from '../../../src/course/workspace/progress.ts';
+import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { NOT_ON_THIS_SYSTEM, UserError } from '../../../src/machine/user-error.ts';
+import { ExitCode, NOT_ON_THIS_SYSTEM, UserError } from '../../../src/machine/user-error.ts';
 import { replaceIn } from '../../support/checkout.ts';
-import { dsc } from '../../support/dsc.ts';
+import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { smallStack, verifyAll } from '../../support/verify-one.ts';
 
@@ -16,13 +20,62 @@ async function solvedCourse(): Promise<string> {
   return course;
 }
 
-test("if the nodes can't be simulated, the functions still count, and the bad day isn't judged", async () => {
+test("a line that can't be simulated makes the run inconclusive, and live nodes judge what they can", async () => {
   const course = await solvedCourse();
   const unsimulated = "$& process.getBuiltinModule('dgram').createSocket('udp4').close();";
   await replaceIn(join(course, 'typescript/messaging/node.ts'), "case 'echo':", unsimulated);
-  const { stdout } = await dsc(VERIFY, course);
-  expect(stdout).toMatch(/2 of 3 promises kept in .*, and 1 not judged/);
-  expect(stdout).toMatch(/Not judged\s+bad-day: node\d uses dgram\.createSocket/);
+  const { stdout, exitCode } = await dsc(VERIFY, course);
+  expect(exitCode).toBe(ExitCode.inconclusive);
+  expect(stdout).toMatch(/Not judged\s+bad-day: node\d uses dgram\.createSocket \(messaging\/node\.ts:\d+/);
+  expect(stdout).toMatch(/Again +dsc verify 1 --runtime process --only backoffMs,echo-comes-back,bad-day/);
+  expect(stdout).toContain('2 kept, 1 not judged');
+});
+
+test("such a line at the top of a file doesn't make its functions vanish", async () => {
+  const course = await solvedCourse();
+  const file = join(course, 'typescript/messaging/retry.ts');
+  const line = "process.getBuiltinModule('child_process').execSync('exit 0');";
+  await writeFile(file, `${line}\n${await readFile(file, 'utf8')}`);
+  const { verdict, notJudged } = json(await dsc([...VERIFY, '--json'], course));
+  expect(verdict).toBe('inconclusive');
+  const named = { reason: 'code', why: expect.stringContaining('messaging/retry.ts:1') };
+  expect(notJudged).toMatchObject([
+    { id: 'backoffMs', ...named },
+    { id: 'bad-day', ...named },
+  ]);
+});
+
+test("a renamed function isn't judged, and dsc list says so, too", async () => {
+  const course = await solvedCourse();
+  const file = join(course, 'typescript/messaging/retry.ts');
+  await writeFile(file, (await readFile(file, 'utf8')).replaceAll('backoffMs', 'pauseMs'));
+  const { stdout, exitCode } = await dsc([...VERIFY, '--simulated'], course);
+  expect(exitCode).toBe(ExitCode.inconclusive);
+  expect(stdout).toMatch(/Not judged\s+backoffMs: .*has no backoffMs/);
+  const { checks } = json(await dsc(['list', '1', '--json'], course));
+  expect(checks[0]).toMatchObject({ verdict: null, why: expect.stringContaining('has no backoffMs') });
+});
+
+test('--simulated names the command that completes it, and only that one passes the session', async () => {
+  const course = await solvedCourse();
+  const passedAt = async () => (await readProgress(course)).sessions[1]?.passedAt;
+  const { stdout, exitCode } = await dsc(['verify', '1', '--runtime', 'process', '--simulated'], course);
+  expect([exitCode, await passedAt()]).toEqual([0, undefined]);
+  expect(stdout).toMatch(/\n\d+ promises kept in virtual time/);
+  const next = /Next +dsc (.*) \(/.exec(stdout)![1]!.split(' ');
+  expect(json(await dsc([...next, '--json'], course))).toMatchObject({ passed: true, notJudged: [] });
+  expect(await passedAt()).toBeDefined();
+});
+
+test("a starter gets its first function to write, in the chapter's order, and no failure", async () => {
+  const course = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
+  await scaffold(course, await loadLesson(6), ['typescript'], { fresh: false });
+  const { stdout, exitCode } = await dsc(['verify', '6'], course);
+  expect(exitCode).toBe(ExitCode.checksFailed);
+  expect(stdout).toMatch(
+    /To write +onPing: .*\n +Where +\S+heartbeat\.ts:\d+\n +Read +dsc book 8#the-heartbeat/,
+  );
+  expect(stdout).not.toMatch(/✖|broken|Expected/);
 });
 
 test('--live says what it leaves out', async () => {
