@@ -4,7 +4,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Callable } from '../../simulator/index.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
-import { type Job, type JobResult, NOT_CALLABLE, type Setup } from '../pool/jobs.ts';
+import { type Job, type JobResult, leftSimulation, NOT_CALLABLE, type Setup } from '../pool/jobs.ts';
 import { findUnwritten } from '../report/explain.ts';
 import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
@@ -52,9 +52,11 @@ export async function judgeFunctionJob(
     }
     return judged({ verdict: 'pass' });
   } catch (error) {
-    if (!(error instanceof NotCallable || error instanceof LeftSimulation)) throw error;
+    if (error instanceof LeftSimulation)
+      return judged({ verdict: 'inconclusive', problem: leftSimulation(error.by, true) });
+    if (!(error instanceof NotCallable)) throw error;
     const why = `dsc can't call ${check.id} separately: ${error.message}.`;
-    const next = 'dsc verify judges it as part of your nodes.';
+    const next = 'Keep each function in its file and under its name, as in the starter code.';
     return judged({ verdict: 'inconclusive', problem: { code: NOT_CALLABLE, why, next } });
   }
 }
@@ -71,8 +73,8 @@ async function explain(
     unwritten && (await findUnwritten([`not implemented: ${unwritten}`], lesson, code, [language]));
   const { name } = scenario.calls.find((call) => sameName(call.name, id)) ?? { name: id };
   return {
-    expected: found ? `${id} is written` : expected,
-    seen: found ? 'it throws "not implemented"' : seen,
+    expected: unwritten ? `${id} is written` : expected,
+    seen: unwritten ? `it throws "not implemented: ${unwritten}"` : seen,
     // In a mixed cluster, only the function's own language counts.
     ...(hint && { hints: helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]) }),
     evidence: [

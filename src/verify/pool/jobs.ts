@@ -61,6 +61,25 @@ export const LIVE_ONLY = 'live-only';
 /** The problem's code if a function can't be judged on its own, usually because the learner has moved it. */
 export const NOT_CALLABLE = 'not-callable';
 
+/**
+ * Why a promise has no verdict after a program left the simulation, and what the learner can do about it.
+ * @param isFunction whether the promise is about a function, which live nodes can't judge
+ */
+export function leftSimulation(
+  { node, what, place }: Unsimulated,
+  isFunction = false,
+): NonNullable<JobResult['problem']> {
+  const line = place && `${place.file}:${place.line}`;
+  const uses = `uses ${what}${line ? ` (${line})` : ''}`;
+  return {
+    code: isFunction ? NOT_CALLABLE : LIVE_ONLY,
+    why: isFunction
+      ? `Your code ${uses}, so dsc can't call your functions on their own.`
+      : `${node} ${uses}, which can only be judged live.`,
+    next: `Change ${line ?? 'your code'} to do without ${what}, so that dsc can judge every promise.`,
+  };
+}
+
 /** The result of a job. */
 export interface JobResult extends AttemptResult {
   /** How long it took, in real ms. */

@@ -14,7 +14,7 @@ import type { VerifyEvent } from '../run.ts';
 import { type AttemptResult, attemptCheck } from '../trial/attempt.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import type { Endless } from './endless.ts';
-import { type Job, type JobResult, LIVE_ONLY, type NodeProgram, type Setup } from './jobs.ts';
+import { type Job, type JobResult, leftSimulation, type NodeProgram, type Setup } from './jobs.ts';
 
 /** Runs a check once, in a world of its own. The same seed gives the same run, down to the last byte. */
 export async function judgeCheck(
@@ -48,7 +48,7 @@ export async function judgeCheck(
     };
     return attemptCheck(check, run, true);
   };
-  const outcome = await cluster.run(attempt).catch((error) => liveOnly(error, check));
+  const outcome = await cluster.run(attempt).catch(liveOnly);
   // The best explanation comes first.
   outcome.failure?.evidence.unshift(...describeEndless(world, endless));
   const recording = (record || outcome.verdict === 'fail') && { recording: cluster.recording() };
@@ -72,15 +72,7 @@ function describeEndless({ endless }: World, known: readonly Endless[]): string[
 }
 
 /** If a program leaves the simulation, only live nodes can show whether it's correct. */
-function liveOnly(error: unknown, { seeds }: Check): AttemptResult & Pick<JobResult, 'unsimulated'> {
+function liveOnly(error: unknown): AttemptResult & Pick<JobResult, 'unsimulated'> {
   if (!(error instanceof LeftSimulation)) throw error;
-  const { node, what, place } = error.by;
-  const where = place ? ` (${place.file}:${place.line})` : '';
-  const why = `${node} uses ${what}${where}, which can only be judged live.`;
-  const next =
-    seeds === undefined
-      ? 'dsc verify --live judges it on live nodes.'
-      : 'This promise needs virtual time, but dsc verify judges the others on live nodes.';
-  const problem = { code: LIVE_ONLY, why, next };
-  return { verdict: 'inconclusive', facts: [], problem, unsimulated: error.by };
+  return { verdict: 'inconclusive', facts: [], problem: leftSimulation(error.by), unsimulated: error.by };
 }

@@ -12,7 +12,7 @@ import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { smallStack, verifyAll } from '../../support/verify-one.ts';
 
-const VERIFY = ['verify', '1', '--runtime', 'process', '--only', 'backoffMs,echo-comes-back,bad-day'];
+const VERIFY = ['verify', '1', '--runtime', 'process', '--only', 'backoffMs,adds-up,bad-day'];
 
 async function solvedCourse(): Promise<string> {
   const course = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
@@ -23,11 +23,11 @@ async function solvedCourse(): Promise<string> {
 test("a line that can't be simulated makes the run inconclusive, and live nodes judge what they can", async () => {
   const course = await solvedCourse();
   const unsimulated = "$& process.getBuiltinModule('dgram').createSocket('udp4').close();";
-  await replaceIn(join(course, 'typescript/messaging/node.ts'), "case 'echo':", unsimulated);
+  await replaceIn(join(course, 'typescript/messaging/node.ts'), "case 'add':", unsimulated);
   const { stdout, exitCode } = await dsc(VERIFY, course);
   expect(exitCode).toBe(ExitCode.inconclusive);
   expect(stdout).toMatch(/Not judged\s+bad-day: node\d uses dgram\.createSocket \(messaging\/node\.ts:\d+/);
-  expect(stdout).toMatch(/Again +dsc verify 1 --runtime process --only backoffMs,echo-comes-back,bad-day/);
+  expect(stdout).toMatch(/Again +dsc verify 1 --runtime process --only backoffMs,adds-up,bad-day/);
   expect(stdout).toContain('2 kept, 1 not judged');
 });
 
