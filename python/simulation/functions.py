@@ -55,10 +55,6 @@ class Functions:
             self.outcomes.append(performance.outcome)
             self._run(performance)
             performance.note_prints()
-            if self._output.tell() > 0:
-                performance.outcome["printed"] = self._output.getvalue()
-                self._output.seek(0)
-                self._output.truncate()
 
     def _run(self, performance: "Performance") -> None:
         """Runs a scenario until it ends or its time is up. The outcome says which calls haven't ended."""
@@ -88,7 +84,6 @@ class Performance:
         self._given = scenario.get("given", {})
         self._clock = clock
         self._output = output
-        self._characters_noted = 0
         self._folder = os.getcwd() + os.sep
         self._is_watched = scenario.get("isWatched", False)
         self._steps: list[tuple[str, int | str, float]] = []
@@ -125,11 +120,11 @@ class Performance:
 
     def note_prints(self) -> None:
         """Adds the lines that were printed since the last step."""
-        if self._output.tell() > self._characters_noted:
-            self._output.seek(self._characters_noted)
+        if self._output.tell() > 0:
             at = self._steps[-1][2] if self._steps else 0
-            self._steps += [("print", line, at) for line in self._output.read().splitlines()]
-            self._characters_noted = self._output.tell()
+            self._steps += [("print", line, at) for line in self._output.getvalue().splitlines()]
+            self._output.seek(0)
+            self._output.truncate()
 
     def _note(self, kind: str, index: int) -> None:
         self.note_prints()

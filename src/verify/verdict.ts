@@ -83,7 +83,9 @@ export interface StoryEvent {
   /** Ms since the scenario began. */
   at: number;
   text: string;
-  /** Where there's no room for all events, those with the lowest ranks are shown. */
+  /** How the text goes on, with what came of it: ` returns 3`. It matters more than the end of the text. */
+  result: string;
+  /** Where there's no room for all events, those with the lowest ranks are shown. Rank 0 always is. */
   rank: number;
   /** Set if the violation shows here. */
   isMarked?: boolean;

@@ -8,7 +8,7 @@ import { heightOf } from '../output/rows.ts';
 const LABEL = { least: 9, most: 16 };
 
 /** The story gets at least this many lines, however small the terminal is. */
-const LEAST_LINES = 3;
+const LEAST_LINES = 4;
 
 /**
  * One sentence that says what's wrong, the values that decide, and as much of the story as there's room for.
@@ -48,19 +48,25 @@ function rows(facts: readonly Fact[], room: number, { paint, width }: Page): str
 
 const cut = (text: string, width: number) => `${text.slice(0, width - 4)} ...`;
 
-/** Takes the events that matter most. Those next to the violation are whole, and others are cut to a line if need be. */
+/** An event on a single line. Its result gets up to two thirds of it, or all that the text leaves. */
+function onOneLine({ text, result }: StoryEvent, width: number): string {
+  const within = (part: string, room: number) => (part.length <= room ? part : cut(part, room));
+  const end = within(result, Math.max(width - text.length, Math.floor((2 * width) / 3)));
+  return within(text, width - end.length) + end;
+}
+
+/** Takes the events that matter most, and cuts them to a line each if need be. */
 function fitted(story: readonly StoryEvent[], room: number, page: Page): string[] {
   const byRank = story.toSorted((a, b) => a.rank - b.rank);
-  const [shown, whole] = [new Set(byRank.slice(0, 1)), new Set(byRank.slice(0, 1))];
+  const shown = new Set(story.filter(({ rank }) => rank === 0));
+  const whole = new Set<StoryEvent>();
   const tryToAdd = (event: StoryEvent, to: Set<StoryEvent>) => {
     if (to.has(event)) return;
     to.add(event);
     if (storyLines(story, shown, whole, page).length > room) to.delete(event);
   };
-  for (const [n, event] of byRank.entries()) {
-    tryToAdd(event, shown);
-    if (n === 1) tryToAdd(event, whole);
-  }
+  for (const event of story) if (event.isMarked) tryToAdd(event, whole);
+  for (const event of byRank) tryToAdd(event, shown);
   for (const event of byRank) tryToAdd(event, whole);
   return storyLines(story, shown, whole, page);
 }
@@ -83,9 +89,9 @@ function storyLines(
     noteGap();
     const time = times[n] === lastTime ? '' : times[n]!;
     const lead = `  ${event.isMarked ? paint.red('>') : ' '} ${paint.dim(time.padStart(column))}`;
-    const text = event.text.replaceAll(': ', unbroken);
+    const text = (event.text + event.result).replaceAll(': ', unbroken);
     const [first, ...rest] = wrap(text, Math.max(20, width - widthOf(lead) - 2), { hard: true }).split('\n');
-    if (!whole.has(event) && rest.length > 0) lines.push(lead + cut(event.text, width - widthOf(lead)));
+    if (!whole.has(event) && rest.length > 0) lines.push(lead + onOneLine(event, width - widthOf(lead)));
     else lines.push(lead + first, ...rest.map((line) => ' '.repeat(widthOf(lead) + 2) + line));
     [skipped, lastTime] = [0, times[n]!];
   }

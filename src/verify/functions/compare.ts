@@ -228,6 +228,8 @@ function spellEnd({ returned, threw, at }: Ended, other: Ended, { language }: Sp
   if (threw)
     return { verb: throwVerb({ language }), text: spellError(threw, { language }), inShort: threw.error };
   const text = spellValue(returned, { language }, other.returned);
-  const count = Array.isArray(returned) && `${returned.length} item${returned.length === 1 ? '' : 's'}`;
+  const count =
+    [returned, other.returned].every(Array.isArray) &&
+    `${returned.length} item${returned.length === 1 ? '' : 's'}`;
   return { verb: 'return', text, inShort: text.length <= WHOLE ? text : count || 'a value' };
 }

@@ -123,7 +123,7 @@ function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly Ca
     const again = watched[0]?.calls[n];
     if (again?.thrownAt && again.threw?.error === ended.threw?.error) ended.thrownAt ??= again.thrownAt;
   }
-  const telling = { ...pair, fields, parameters };
+  const telling = { ...pair, fields, parameters, path: finding.path };
   const { rows = [], path: _, ...violation } = isFinal ? finding : findViolation(telling)!;
   const { facts, story } = accountOf(violation, telling);
   const endless = seen.calls.find((call) => call.endless)?.endless;

@@ -79,7 +79,9 @@ async function explain(
     ...(hint && { hints: helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]) }),
     evidence: [
       ...account.facts.map(({ label, text }) => `${label}: ${text}`),
-      ...account.story.map(({ at, text }) => (at < 1 ? text : `after ${Math.round(at)} ms: ${text}`)),
+      ...account.story.map(
+        ({ at, text, result }) => `${at < 1 ? '' : `after ${Math.round(at)} ms: `}${text}${result}`,
+      ),
     ],
     account,
     place: place

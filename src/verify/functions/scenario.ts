@@ -79,8 +79,6 @@ export interface CallResults {
   calls: Ended[];
   /** The calls of fakes, in order. */
   fakes: FakeCall[];
-  /** What the code printed. */
-  printed?: string;
   /** Everything in the order in which it happened. */
   steps?: Step[];
   /** The names of the fields that the code read in the scenario's data. */

@@ -73,6 +73,7 @@ export function spellError(threw: { error: string; message: string }, spelling: 
 export const throwVerb = ({ language }: Spelling): string => (language === 'python' ? 'raise' : 'throw');
 
 function spellKey(key: string, language: Language): string {
+  if (language === 'python' && key === 'from') return 'from_';
   if (CAMEL_CASE.test(key)) return spellName(key, language);
   return /^\w+$/.test(key) ? key : spellString(key);
 }

@@ -31,11 +31,16 @@ const AFTER_A_FAKE = 3;
 /** How many characters are shown of a printed line. */
 const MAX_PRINTED = 200;
 
+/** A line of a printed stack trace, in either language. They would push out the rest of a story. */
+const STACK_FRAME = /^ +(at .*(:\d+:\d+|<anonymous>)\)?|File ".*", line \d+.*|[~^]+)$/;
+
 /** A scenario, what the learner's code did in it, and how to spell that. */
 export interface Telling extends Spelling {
   check: Pick<FunctionDescription, 'id' | 'facts' | 'untold'>;
   scenario: Scenario;
   seen: CallResults;
+  /** Where the compared values differ, if a comparison found the violation. */
+  path?: readonly string[] | undefined;
   /** For each call, the names of its parameters, as far as they're known. */
   parameters?: readonly (readonly string[] | undefined)[];
 }
@@ -179,7 +184,7 @@ function toldSteps({ shownBy, about }: Focus, { check, scenario, seen }: Telling
   const beganAt: number[] = [];
   let isProbing = false;
   return (seen.steps ?? []).filter(([kind, what, at]) => {
-    if (kind === 'print') return !isProbing;
+    if (kind === 'print') return !isProbing && what.trim() !== '' && !STACK_FRAME.test(what);
     if (kind === 'fake') return !untold.has(seen.fakes[what]!.name);
     const call = scenario.calls[what]!;
     const isTold = own.has(call) && (what === shownBy || !call.probe);
@@ -203,10 +208,15 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
   const focus = marked < 0 ? steps.length - 1 : marked;
   // What a call has returned can't depend on what comes later.
   steps.splice(focus + 1 + (typeof about === 'object' ? AFTER_A_FAKE : 0));
-  const ranks = steps.map(([kind], position) => {
+  const ranks = steps.map(([kind, what], position) => {
+    const distance = Math.abs(position - focus);
+    if (position === began) return 0;
+    if (kind === 'begin' || kind === 'print') return distance;
     // What earlier calls did matters much less than that they were made.
-    const weight = kind === 'begin' || kind === 'print' ? 1 : position < began ? 8 : 2;
-    return position === began ? 1 : Math.abs(position - focus) * weight;
+    if (position < began) return 8 * distance;
+    // What the code was told explains more than what it did next.
+    const { returns, throws } = kind === 'fake' ? answerTo(seen.fakes[what]!, telling) : {};
+    return throws || holdsData(returns) || returns === false ? distance / 2 : 3 * distance;
   });
   // There can be many thousands, so only those that are shown are spelled.
   const limit = ranks.toSorted((a, b) => a - b)[MAX_EVENTS] ?? Number.POSITIVE_INFINITY;
@@ -222,18 +232,21 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
       skipped += 1;
       continue;
     }
-    let text: string;
+    let [text, result] = ['', ''];
     if (kind === 'print') text = `it prints: ${what.slice(0, MAX_PRINTED)}`;
-    else if (kind === 'fake') text = spellFake(seen.fakes[what]!, telling);
-    else if (kind === 'end') text = `${countedCall(what, telling)} ${spellEnd(what, 0, telling)}`;
+    else if (kind === 'fake') [text, result] = spellFake(seen.fakes[what]!, telling);
     else {
       const { says } = scenario.calls[what]!;
-      text = says ? inLanguage(says, telling.language) : callOf(what, telling, telling.moved).text;
-      if (isWhole) text += `${says ? ', which' : ''} ${spellEnd(what, nextAt - at, telling)}`;
+      if (says) text = inLanguage(says, telling.language);
+      else text = kind === 'end' ? countedCall(what, telling) : callOf(what, telling, telling.moved).text;
+      const end =
+        (kind === 'end' || isWhole) && spellEnd(what, isWhole ? nextAt - at : 0, what === about, telling);
+      if (end) result = `${says ? ', which' : ''} ${end}`;
     }
     events.push({
       at,
       text,
+      result,
       rank,
       ...(position === marked && { isMarked: true }),
       ...(skipped > 0 && { skipped }),
@@ -242,28 +255,36 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
   }
   if (scenario.setBackMs) {
     const text = `somebody sets the wall clock back by ${scenario.setBackMs} ms`;
-    events.splice(events.findLastIndex(({ at }) => at < 1) + 1, 0, { at: 1, text, rank: 0 });
+    events.splice(events.findLastIndex(({ at }) => at < 1) + 1, 0, { at: 1, text, result: '', rank: 0 });
   }
   return events;
 }
 
-function spellEnd(index: number, tookMs: number, telling: Storytelling): string {
+/** @param isWrong whether the violation is about this call */
+function spellEnd(index: number, tookMs: number, isWrong: boolean, telling: Storytelling): string {
   const { returned, threw } = telling.seen.calls[index]!;
   const later = tookMs < 1 ? '' : ` after ${Math.round(tookMs)} ms`;
   if (threw) return `${throwVerb(telling)}s ${spellError(threw, telling)}${later}`;
   // Python can't tell a function that returns None from one that returns nothing.
-  return `returns ${(returned ?? null) === null ? 'nothing' : spellOutput(returned, telling)}${later}`;
+  if ((returned ?? null) === null) return `returns nothing${later}`;
+  const fields = new Set(telling.path);
+  return `returns ${isWrong ? spellBriefly(returned, { ...telling, fields }) : spellOutput(returned, telling)}${later}`;
 }
 
-function spellFake(call: FakeCall, telling: Storytelling): string {
+function spellFake(call: FakeCall, telling: Storytelling): [text: string, result: string] {
   const args = call.args.map((arg) => spellOutput(arg, telling));
   const text = `it calls ${spellName(call.name, telling.language)}(${args.join(', ')})`;
-  const { throws, returns, after } = telling.answers.get(call.serial)?.[call.answer ?? -1] ?? {};
-  const ms = after === 'timeout' ? call.args.at(-1) : after;
+  const { throws, returns, after } = answerTo(call, telling);
+  const ms = after === 'timeout' ? Math.max(0, call.args.at(-1)) : after;
   const later = (word: string) => (ms === undefined ? '' : `${word} ${Math.round(ms)} ms`);
-  if (throws) return `${text}, which ${throwVerb(telling)}s ${spellValue(throws, telling)}${later(' after')}`;
-  if (returns === undefined) return text + later(', which takes');
-  return `${text}, which returns ${spellBriefly(returns, telling)}${later(' after')}`;
+  if (throws)
+    return [text, `, which ${throwVerb(telling)}s ${spellValue(throws, telling)}${later(' after')}`];
+  if (returns === undefined) return [text, later(', which takes')];
+  return [text, `, which returns ${spellBriefly(returns, telling)}${later(' after')}`];
+}
+
+function answerTo({ serial, answer = -1 }: FakeCall, { answers }: Storytelling): Answer {
+  return answers.get(serial)?.[answer] ?? {};
 }
 
 /** Spells what the learner's code has produced, with all its fields. An argument that it passes on has its name. */

@@ -144,7 +144,8 @@ class Stage {
       scheduler.after(last + FOREVER_MS, undefined, resolve);
     });
     performance.notePrints();
-    return { ...performance.outcome, ...(output.length > 0 && { printed: output.join('\n') }) };
+    if (!this.isAlive) performance.noteCrash();
+    return performance.outcome;
   }
 }
 
@@ -202,6 +203,18 @@ class Performance {
     const { output } = this.#process;
     while (this.#linesNoted < output.length)
       steps.push(['print', output[this.#linesNoted++]!, steps.at(-1)?.[2] ?? 0]);
+  }
+
+  /** An error that nobody caught has ended the process, and with it, the first call that was still running. */
+  noteCrash(): void {
+    const { output } = this.#process;
+    const first = output.findLastIndex((line) => /^\w*Error\b/.test(line));
+    const thrownAt = first >= 0 && placeOfError({ stack: output.slice(first).join('\n') });
+    const running = this.outcome.calls.slice(0, this.#begun).find(({ at }) => at === undefined);
+    if (!thrownAt || !running) return;
+    const [error, ...message] = output[first]!.split(': ');
+    const threw = { error: `an uncaught ${error}`, message: message.join(': ') };
+    Object.assign(running, { threw, thrownAt, crashed: true, at: this.outcome.steps.at(-1)![2] });
   }
 
   #note(kind: 'begin' | 'end' | 'fake', index: number): void {
