@@ -18,5 +18,6 @@ for (const session of await availableSessions()) {
     await cp(packagePath(path), packagePath('dist', path), { recursive: true });
   }
 }
+await cp(packagePath('lessons/shared/slips.md'), packagePath('dist/lessons/shared/slips.md'));
 await rm(packagePath('dist', 'book'), { recursive: true, force: true });
 await buildBook({ source: bookSource(), report: console.log, complain: console.error });

@@ -26,8 +26,9 @@ from simulation.entropy import Entropy
 from simulation.event_loop import VirtualEventLoop
 from simulation.functions import Functions
 from simulation.identity import number_objects
-from simulation.loading import find_shadowing, forget_modules, load_in_advance
+from simulation.loading import find_shadowing, load_in_advance
 from simulation.output import Output
+from simulation.sources import use_sources
 from simulation.unsimulated import Guard
 from simulation.values import NotCallable
 from simulation.watchdog import MAX_CPU_S, OnStuck, Watchdog
@@ -156,7 +157,8 @@ class Node:
         """Calls the program's functions until the inbox is closed, and then ends the process.
 
         Args:
-            inbox: Has a list of scenarios on each line, as JSON. `null` makes the modules load again.
+            inbox: Has a list of scenarios on each line, as JSON. `null` makes the modules load again,
+                and an object makes them load from its texts (see `use_sources`).
             outbox: Gets a line of JSON for each list: `outcomes`, and `endless`, `unsimulated`, or
                 `notCallable` if not all scenarios have ended. In that case, the process ends.
         """
@@ -187,7 +189,11 @@ class Node:
         watchdog = self._watch(outbox, report_endless, lambda *why: give_up(unsimulated=why))
         for scenarios in map(json.loads, inbox):
             if scenarios is None:
-                forget_modules(self._folder)
+                use_sources(self._folder, {})
+                continue
+            if isinstance(scenarios, dict):
+                use_sources(self._folder, scenarios)
+                answer()
                 continue
             if self._shadowing:
                 give_up(unsimulated=(SHADOWS, self._shadowing, 1))

@@ -63,6 +63,8 @@ export interface Failure extends Required<Pick<Broken, 'expected' | 'seen' | 'ev
   account?: Account;
   /** One sentence that says how dsc found that place, unless it's the function that was called. */
   blame?: string;
+  /** If a single function failed, the id of the one to correct. That can be another one, which it relies on. */
+  culprit?: string;
   /** The exercise that isn't written yet, if that's the cause. */
   unwritten?: { exercise: string; title: string; file: string };
 }

@@ -33,6 +33,7 @@ const READS: Readonly<Record<string, string>> = {
   'src/stack/startup/': 'errors of Node and Python',
   'src/verify/report/explain.ts': 'what a stub of the starter throws, and errors of Node and Python',
   'src/verify/functions/prepare-functions.ts': 'source code',
+  'src/verify/functions/slips.ts': 'source code, and errors of Node and Python',
   'src/verify/report/not-implemented.ts': 'what a stub of the starter throws',
 };
 

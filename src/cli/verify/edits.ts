@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { definitionLine } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
-import { definitionLine } from '../../verify/functions/spell.ts';
 import type { SessionTarget } from '../session/session-target.ts';
 
 /** Notices which function a learner is working on, by comparing their files with what the last run found. */

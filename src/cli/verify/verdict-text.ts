@@ -144,7 +144,7 @@ function afterFailure(check: CheckResult, result: VerifyResult, options: Summary
 
 function hintRow(check: CheckResult, options: SummaryOptions): string[] {
   const { paint, own } = options;
-  const [nudge, command] = [nudgeOf(check), `dsc hint ${check.id}`];
+  const [nudge, command] = [nudgeOf(check), `dsc hint ${check.failure?.culprit ?? check.id}`];
   if (!nudge) return own ? [row('Stuck?', command, options)] : [];
   return [row('Hint', `${inline(nudge, paint)}${own ? ` ${paint.dim(`(more: ${command})`)}` : ''}`, options)];
 }

@@ -35,6 +35,27 @@ export function dropUnusedImports(source: string, complete: string, language: La
     .replaceAll(DROPPED, '');
 }
 
+/**
+ * The imports that a learner's file lacks, because they removed those that their own code doesn't need.
+ *
+ * @param complete our version of the file
+ */
+export function missingImports(source: string, complete: string, language: Language): string {
+  const namesIn = (text: string) =>
+    new Set(
+      text
+        .match(ANY_IMPORT)
+        ?.join(' ')
+        .replace(/\bfrom \S+|\S+ as /g, '')
+        .match(/\w+/g),
+    );
+  const present = namesIn(source);
+  const missing = [...namesIn(complete)].filter((name) => !present.has(name));
+  const all = complete.match(ANY_IMPORT)?.map((statement) => `${statement}\n`) ?? [];
+  return dropUnusedImports(all.join(''), missing.join(' '), language);
+}
+
+const ANY_IMPORT = /^(?:import|from) (?:[^\n{(]*[{(][^})]*)?.*/gm;
 const TYPESCRIPT_IMPORT = /^import (type )?\{([^}]*)\} from '([^']*)';\n/gm;
 /** Marks a dropped statement. If a whole group is dropped, so is the blank line before it. */
 const DROPPED = '\0';

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { definitionLine, type Sources } from '../../course/derive/our-versions.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Callable } from '../../simulator/index.ts';
@@ -8,26 +9,30 @@ import { type Job, type JobResult, leftSimulation, NOT_CALLABLE, type Setup } fr
 import { findUnwritten } from '../report/explain.ts';
 import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
+import { diagnose } from './diagnose.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { lookUpHint } from './hints.ts';
 import { type Counterexample, judgeFunction } from './judge-function.ts';
+import { rebuild } from './prepare-functions.ts';
 import { PythonLibrary } from './python-library.ts';
 import { type Library, NotCallable } from './scenario.ts';
-import { definitionLine, sameName, spellName } from './spell.ts';
+import { sameName, spellName } from './spell.ts';
 import { TypeScriptLibrary } from './typescript-library.ts';
 
 /**
  * Judges one of the learner's functions, in each language that the nodes run.
+ * @param functions those of the session
  * @param counter see TypeScriptLibrary
  */
 export async function judgeFunctionJob(
-  check: FunctionCheck,
+  functions: readonly FunctionCheck[],
   job: Job,
   setup: Setup,
   python: Callable | undefined,
   counter: Int32Array<ArrayBufferLike>,
 ): Promise<JobResult> {
   const began = realNow();
+  const check = functions.find(({ id }) => id === job.id)!;
   counter[0] = 0;
   const hanging = new Map(job.endless?.map(({ event, place }) => [event, place]));
   const { own, reference } = setup.functions!;
@@ -48,7 +53,15 @@ export async function judgeFunctionJob(
         language,
       };
       const found = await judgeFunction(check, judging).finally(() => library.reset());
-      if (found) return judged({ verdict: 'fail', failure: await explain(check, found, language, setup) });
+      if (!found) continue;
+      const libraryWith = async (changed: Sources) =>
+        language === 'python'
+          ? new PythonLibrary(python!, changed)
+          : new TypeScriptLibrary(await rebuild(setup, changed), counter, hanging);
+      let failure = await explain(check, found, language, setup);
+      if (!found.unwritten)
+        failure = await diagnose(failure, check, found, { ...judging, functions, libraryWith }, setup);
+      return judged({ verdict: 'fail', failure });
     }
     return judged({ verdict: 'pass' });
   } catch (error) {

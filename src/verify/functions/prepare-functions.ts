@@ -1,9 +1,10 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
+import type { Sources } from '../../course/derive/our-versions.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { buildLibrary, type Program } from '../../simulator/node/program.ts';
-import type { FunctionPrograms } from '../pool/jobs.ts';
+import type { FunctionPrograms, Setup } from '../pool/jobs.ts';
 import type { Code } from '../pool/prepare.ts';
 
 /** Solutions by session. They can be reused, because they never change. */
@@ -24,8 +25,17 @@ export async function prepareFunctions({ lesson, languages, code }: Code): Promi
   const present = modules.filter((name) => existsSync(join(folder, `${name}.ts`)));
   // If Node can't parse the code, the checks say so.
   const own = await buildLibrary(folder, present).catch(() => undefined);
-  return { own, reference: program };
+  return { own, reference: program, modules: present };
 }
+
+/** The learner's functions in TypeScript, with other texts in place of some files. */
+export function rebuild({ code, functions }: Setup, changed: Sources): Promise<Program> {
+  const folder = realpathSync(code.typescript);
+  const read = (path: string) => changed.get(nameIn(folder, path)) ?? readFileSync(path, 'utf8');
+  return buildLibrary(folder, functions!.modules!, read);
+}
+
+const nameIn = (folder: string, path: string) => relative(folder, path).replaceAll(sep, '/');
 
 async function buildReference(session: number): Promise<Reference> {
   const tree = await deriveTree('typescript', { session, kind: 'snapshot' });
@@ -34,7 +44,7 @@ async function buildReference(session: number): Promise<Reference> {
     .filter((name) => !needsPackage(`${name}.ts`, tree));
   // This folder has the same files, but as they are at the end of the course.
   const folder = packagePath('solutions');
-  const read = (path: string) => tree.get(relative(folder, path).replaceAll(sep, '/')) ?? '';
+  const read = (path: string) => tree.get(nameIn(folder, path)) ?? '';
   return { program: await buildLibrary(folder, modules, read), modules };
 }
 

@@ -1,3 +1,4 @@
+import type { Sources } from '../../course/derive/our-versions.ts';
 import { type Callable, type Caller, LeftSimulation, type Place } from '../../simulator/index.ts';
 import {
   type CallResults,
@@ -20,14 +21,18 @@ interface Response {
 /** The Python functions in a folder. python/simulation/functions.py calls them. */
 export class PythonLibrary implements Library {
   readonly #program: Callable;
+  readonly #changed: Sources | undefined;
   #caller: Caller | undefined;
 
-  constructor(program: Callable) {
+  /** @param changed texts to import in place of some files */
+  constructor(program: Callable, changed?: Sources) {
     this.#program = program;
+    this.#changed = changed;
   }
 
   async perform(scenarios: readonly Scenario[]): Promise<CallResults[]> {
     this.#caller ??= this.#program.startCaller();
+    if (this.#changed) await this.#caller.exchange(Object.fromEntries(this.#changed));
     const response = (await this.#caller.exchange(scenarios.map(withoutMaps))) as Response | undefined;
     if (!response) throw new NotCallable('Python exited');
     const { outcomes, endless, unsimulated, notCallable } = response;

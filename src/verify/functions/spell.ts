@@ -12,9 +12,3 @@ export function spellName(name: string, language: Language): string {
 export function sameName(one: string, other: string): boolean {
   return spellName(one, 'python') === spellName(other, 'python');
 }
-
-/** The line on which a function or method begins, from 1. It's 0 if there's no such function. */
-export function definitionLine(lines: readonly string[], name: string): number {
-  const definition = new RegExp(`^\\s*(export )?(async )?((function|def) )?${name}(<.*>)?\\((?!.*;$)`);
-  return lines.findIndex((line) => definition.test(line)) + 1;
-}

@@ -34,6 +34,8 @@ export interface FunctionPrograms {
   own: Program | undefined;
   /** The course's own solution. */
   reference: Program;
+  /** The modules of the learner's program: `messaging/retry`. */
+  modules?: readonly string[];
 }
 
 export type Half = 'first' | 'second';

@@ -105,7 +105,7 @@ async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined
   const { setup, checks, functions, python } = await ready!;
   const isIt = ({ id }: Property) => id === job.id;
   // A function's inputs go to Python in batches, so there are hardly any turns to speed up.
-  if (job.isFunction) return judgeFunctionJob(functions.find(isIt)!, job, setup, python, workerData);
+  if (job.isFunction) return judgeFunctionJob(functions, job, setup, python, workerData);
   const whole = { ...setup, ...cluster! };
   const forks = python instanceof PythonProgram ? python : undefined;
   const run = () => judgeCheck(checks.find(isIt)!, job, whole, nodesOf(whole, forks));

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
+import { definitionLine } from '../../course/derive/our-versions.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
-import { definitionLine } from '../functions/spell.ts';
 import type { Failure, ToWrite } from '../verdict.ts';
 
 /**

@@ -91,7 +91,7 @@ function why({ id, failure, problem, hints, chapter }: CheckResult, run: string)
         ['Seen', [failure.seen]],
         ['Evidence', failure.evidence],
         ['Settings', failure.settings ? [failure.settings] : []],
-        ['Hint', [withNpx(nudgeOf({ failure, hints }) ?? `dsc hint ${id}`)]],
+        ['Hint', [withNpx(nudgeOf({ failure, hints }) ?? `dsc hint ${failure.culprit ?? id}`)]],
       ]
     : [
         ['Why', [problem?.why ?? '']],

@@ -1,0 +1,40 @@
+import { readFile } from 'node:fs/promises';
+import { afterAll, describe, expect, test } from 'vitest';
+import { exerciseFile, LANGUAGES } from '../../../src/course/lessons/languages.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import { parseHints } from '../../../src/verify/functions/hints.ts';
+import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import { Workers } from '../../../src/verify/pool/workers.ts';
+import { helpWith } from '../../../src/verify/report/help.ts';
+import { SLIPS } from '../../support/slips.ts';
+import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
+
+const workers = new Workers(1);
+afterAll(() => workers.close());
+
+const texts = parseHints(await readFile(packagePath('lessons/shared/slips.md'), 'utf8'));
+
+describe.each(LANGUAGES)('a slip in %s', (language) => {
+  /** The heading of the slip that has this nudge, with its gaps filled. */
+  const headingOf = (nudge = '') =>
+    [...texts].find(([, hints]) => {
+      const parts = helpWith({ hints }, undefined, [language])[0].split(/\$\{\w+\}/);
+      return parts.every((part) => nudge.includes(part));
+    })?.[0];
+
+  test.each(SLIPS[language])(
+    'session %d, %s: %j as %j has the hint %s',
+    async (session, id, text, by, hint) => {
+      const check = (await loadFunctions(session, language)).find((each) => each.id === id)!;
+      const change = {
+        file: exerciseFile(check.file, language),
+        by: (source: string) => source.replaceAll(text, by),
+      };
+      const code = await writtenSolution(session, { languages: [language], change });
+      const all = await judgeFunctions(code, [check], workers);
+      const { failure } = all.results[0]!;
+      expect(failure?.culprit).toBe(id);
+      expect(headingOf(failure!.hints?.[0])).toBe(hint && `#${hint}`);
+    },
+  );
+});
