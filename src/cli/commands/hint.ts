@@ -1,11 +1,15 @@
+import { deriveTree } from '../../course/derive/derive-tree.ts';
+import { dedent, findFunction } from '../../course/derive/our-versions.ts';
+import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Property } from '../../verify/check.ts';
+import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { helpWith } from '../../verify/report/help.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
-import { paragraph } from '../output/paragraph.ts';
+import { paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { findCheck } from '../verify/find-check.ts';
@@ -13,7 +17,7 @@ import { readResults } from '../verify/saved-results.ts';
 
 /**
  * `dsc hint`: gives a nudge, and the second time, says where to look. If the check has just failed, its report has
- * already given the nudge.
+ * already given the nudge. For a function, the last hint is our version of it, which takes `--solution`.
  */
 export async function run(options: OptionsOf<'hint'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
@@ -26,11 +30,16 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
   }
   const progress = await readProgress(workspace);
   const { session, check } = await findCheck(wanted.id, wanted.session, progress.languages[0]);
+  if (options.solution) {
+    context.print(...(await renderSolution(check, session, progress.languages, context)));
+    return ExitCode.ok;
+  }
   const results = await readResults(workspace);
-  const failed = (results?.session === session && results.hints) || {};
+  const shown =
+    results?.session === session ? (results.hints?.[wanted.id] ?? results.hints?.[check.id]) : undefined;
   const before = sessionProgress(progress, session).hints[check.id];
-  const given = before === undefined && !failed[check.id] ? 1 : 2;
-  const hints = failed[check.id] ?? helpWith(check, undefined, progress.languages);
+  const given = before === undefined && !shown ? 1 : 2;
+  const hints = shown ?? helpWith(check, undefined, progress.languages);
   context.print(...renderHint({ ...check, hints }, given, context));
   await updateProgress(workspace, (progress) => {
     sessionProgress(progress, session).hints[check.id] = given;
@@ -41,7 +50,8 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
 async function firstFailing(workspace: string): Promise<{ session: number; id: string } | undefined> {
   const results = await readResults(workspace);
   if (results) {
-    const { session, sessions } = results;
+    const { session, sessions, latest } = results;
+    if (latest) return { session, id: latest };
     const failed = Object.entries(sessions[session] ?? {}).find(([, verdict]) => verdict === 'fail');
     const id = failed?.[0] ?? results.toWrite;
     return id === undefined ? undefined : { session, id };
@@ -67,7 +77,48 @@ function renderHint(check: Property, given: 1 | 2, context: Context): string[] {
       paragraph('  ', inline(place, paint), width),
       '',
       paragraph('', `Read: ${readCommand(check.chapter)}`, width),
+      ...(isFunction(check)
+        ? [
+            paragraph(
+              '',
+              `Still stuck? See our version: ${unbroken(`dsc hint ${check.id} --solution`)}`,
+              width,
+            ),
+          ]
+        : []),
     );
   else lines.push('', paint.dim(paragraph('', `Where to look: dsc hint ${check.id}`, width)));
   return lines;
+}
+
+const isFunction = (check: Property): check is FunctionCheck => 'scenarios' in check;
+
+/** @throws UserError if the check isn't a function */
+async function renderSolution(
+  check: Property,
+  session: number,
+  languages: readonly Language[],
+  { paint, width }: Context,
+): Promise<string[]> {
+  if (!isFunction(check))
+    throw new UserError(`${check.id} checks whole nodes, so there's no single function to show.`, {
+      code: 'not-a-function',
+      fix: `To compare all of your code with ours: dsc solution ${session} --diff`,
+      exitCode: ExitCode.usage,
+    });
+  const { highlight } = await import('../output/highlight.ts');
+  const lines: string[] = [];
+  for (const language of new Set(languages)) {
+    const { name, text } = findFunction(
+      await deriveTree(language, { session, kind: 'snapshot' }),
+      check,
+      language,
+    )!;
+    const title = `Our version of ${name}, from ${language}/${exerciseFile(check.file, language)}`;
+    lines.push(paint.bold(paragraph('', title, width)), '', highlight(dedent(text), language, paint), '');
+  }
+  return [
+    ...lines,
+    paragraph('', "Your file hasn't changed. Compare the two, and then run dsc verify.", width),
+  ];
 }

@@ -68,7 +68,10 @@ function addCourseCommands(add: Add) {
       .option('--seed <n>', 'repeat the random choices of an earlier run', wholeNumber)
       .option('--seeds <n>', 'try this many seeds in virtual time', wholeNumber)
       .option('--repeat <n>', 'run this many times and print the pass rate', wholeNumber),
-    add('hint [check]', 'where to look after a failure', 'dsc hint'),
+    add('hint [check]', 'where to look after a failure', 'dsc hint').option(
+      '--solution',
+      'show our version of just this function',
+    ),
     add('book [chapter]', 'read the book in the browser, or here', 'dsc book 1 --terminal')
       .option('--terminal', 'read it here')
       .option('--with-solution', 'in the terminal, also show the code that you write')

@@ -22,6 +22,8 @@ export interface Results {
   toWrite?: string | undefined;
   /** The hints whose nudges were shown with this session's latest failures, by check. */
   hints?: Record<string, Hints>;
+  /** The check or function that the last run's report was about, if one failed. */
+  latest?: string | undefined;
 }
 
 /** @returns undefined if nothing has been verified here yet */
@@ -43,13 +45,15 @@ export async function keepResults(
   whole: boolean,
   notJudged: readonly NotJudged[] = [],
 ): Promise<void> {
-  const { sessions = {}, hints: before, session: latest } = (await readResults(workspace)) ?? {};
+  const { sessions = {}, hints: before, session: last } = (await readResults(workspace)) ?? {};
   const verdicts = Object.fromEntries([
     ...results.map((result) => [result.id, standingOf(result)]),
     ...notJudged.map(({ id, reason, why }) => [id, { reason, why }]),
   ]);
-  const failed = results.filter((result) => standingOf(result) === 'fail' && nudgeOf(result));
-  const isOpen = ([id]: [string, unknown]) => !whole && latest === session && !(id in verdicts);
+  const failed = results.flatMap((result) =>
+    standingOf(result) === 'fail' ? { ...result, id: result.failure?.culprit ?? result.id } : [],
+  );
+  const isOpen = ([id]: [string, unknown]) => !whole && last === session && !(id in verdicts);
   const stillFailing = Object.entries(before ?? {}).filter(isOpen);
   const kept: Results = {
     session,
@@ -57,8 +61,12 @@ export async function keepResults(
     sessions: { ...sessions, [session]: whole ? verdicts : { ...sessions[session], ...verdicts } },
     hints: {
       ...Object.fromEntries(stillFailing),
-      ...Object.fromEntries(failed.map(({ id, hints }) => [id, hints])),
+      // If two failures have the same culprit, the first one was shown.
+      ...Object.fromEntries(
+        failed.toReversed().flatMap((each) => (nudgeOf(each) ? [[each.id, each.hints]] : [])),
+      ),
     },
+    latest: failed[0]?.id,
   };
   await mkdir(stateFolder(workspace), { recursive: true });
   await atomicWrite(fileOf(workspace), `${JSON.stringify(kept, null, 2)}\n`);
