@@ -1,8 +1,10 @@
-"""Calls that block a thread until they're done: `time.sleep` and syncing a file."""
+"""Calls that block a thread until they're done: `time.sleep`, syncing a file, and taking a lock."""
 
+import _thread
 import asyncio
 import itertools
 import os
+import threading
 import time
 from collections.abc import Callable
 from typing import Any
@@ -24,6 +26,28 @@ class Job:
         self.blocked_s = HANDOVER_S
         self.synced: list[tuple[int, int]] = []
         """Inode and size of each file that it synced."""
+
+
+class _Lock:
+    """Never waits, because no other thread is running that could release it."""
+
+    _guard: Guard
+
+    def __init__(self) -> None:
+        self._real = _thread.allocate_lock()
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._real, name)
+
+    def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if blocking and timeout != 0 and self._real.locked():
+            self._guard.notice("a threading.Lock that's already locked")
+        return self._real.acquire(blocking=False)
+
+    __enter__ = acquire
+
+    def __exit__(self, *_: object) -> None:
+        self._real.release()
 
 
 class BlockingCalls:
@@ -49,6 +73,7 @@ class BlockingCalls:
         if hasattr(os, "fdatasync"):
             os.fdatasync = self._sync_file
         os.sync = lambda: None
+        threading.Lock = type("Lock", (_Lock,), {"_guard": self._guard})  # type: ignore[assignment]
 
     def run(self, job: Job, code: Callable[[], Any]) -> Any:
         """Runs a thread's code, and notes in the job how long it would have been blocked."""

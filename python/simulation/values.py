@@ -78,7 +78,9 @@ def includes(value: Any, wanted: Any) -> bool:
 class Values:
     """The values of one scenario."""
 
-    def __init__(self, fake: Callable[[str, int, list[Any]], Callable[..., Any]], read: list[str] | None) -> None:
+    def __init__(
+        self, fake: Callable[[str, int, list[Any]], Callable[..., Any]], read: list[str] | None
+    ) -> None:
         """
         Args:
             read: Gets the names of the fields that the code reads in dataclasses, unless it's None.

@@ -222,6 +222,7 @@ class Leaving(unittest.TestCase):
             "socket.socket().listen()": SOCKET,
             "threading.Timer(1, print).start()": "a thread",
             "import queue; queue.Queue().get()": WAITS,
+            "(lock := threading.Lock()).acquire(); lock.acquire()": "a threading.Lock that's already locked",
             "asyncio.SelectorEventLoop()": "a selector or an event loop of its own",
             "signal.signal(signal.SIGALRM, print)": "SIGALRM",
             "os.times()": "os.times",
@@ -252,7 +253,7 @@ class Leaving(unittest.TestCase):
     def test_follows_a_call_that_blocks_and_dsc_hears_from_it_until_then(self) -> None:
         write(
             "import simulation.watchdog as w; w.MAX_IDLE_CHECKS = 2",
-            "(lock := threading.Lock()).acquire(); lock.acquire()",
+            "os.read(os.pipe()[0], 1)",
         )
         self.assert_leaves("a call that blocks outside the simulation", BODY)
         node = host.start()
@@ -318,7 +319,7 @@ print(json.dumps([real, unfinished, left]))
 """
 # None of these may stay real: they read a clock, wait, draw random numbers, or reach another process or machine.
 REACHES_OUT = (
-    r"time\.(?!mktime|strptime|clock_getres|get_clock_info)|select\.|random\.|threading\.(?!get_|stack_size|[a-z]*hook|Lock)"
+    r"time\.(?!mktime|strptime|clock_getres|get_clock_info)|select\.|random\.|threading\.(?!get_|stack_size|[a-z]*hook)"
     r"|os\.(fork|exec|spawn|posix_spawn|system|kill|wait(?!status)|times|.*random|.*sync|getp.?id|abort|timerfd|write$)"
     r"|socket\.(gethostby|getnameinfo)|signal\.(alarm|.*itimer|pause|.*wait|.*kill)"
 )
