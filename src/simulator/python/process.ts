@@ -64,7 +64,6 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     this.onEnd(() => {
       child.end(this.#hasExited);
       data.close();
-      if (this.#line) this.print(this.#line);
     });
     this.#actions.sync = (number: number, files: [inode: number, bytes: number][]) => {
       const written = files.map(([inode, bytes]) => data.sync(inode, bytes));
@@ -75,6 +74,11 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
       });
     };
     this.#takeTurn();
+  }
+
+  override end(exitCode: number | null, signal: string | null = null): void {
+    if (this.#line) this.print(this.#line);
+    super.end(exitCode, signal);
   }
 
   terminate(): void {
@@ -123,7 +127,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     print: (text: string) => {
       const lines = (this.#line + text).split('\n');
       this.#line = lines.pop()!;
-      for (const line of lines) this.output.push(line);
+      for (const line of lines) this.print(line);
     },
     exit: (code: number) => {
       this.#hasExited = true;

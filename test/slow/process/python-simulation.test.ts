@@ -75,6 +75,12 @@ test('an endless loop is a failure that names its line', async () => {
   expect(failure!.evidence.join('\n')).toContain(FILE);
 });
 
+test('what a node logs is in the timeline of a failure, and so is its last, unfinished line', async () => {
+  const code = '__import__("logging").error("whole"); print("half", end=""); __import__("os")._exit(1)';
+  const { failure } = await judgeWith(code);
+  expect(JSON.stringify(failure!.timeline)).toMatch(/ERROR:root:whole.*half/);
+});
+
 test('a node can print very many lines at once', async () => {
   expect(await judgeWith('print("x\\n" * 200_000)')).toMatchObject({ verdict: 'pass' });
 });
