@@ -188,11 +188,11 @@ class Performance:
             recorded["answer"], answer = index, answers[index]
             if "after" not in answer:
                 return self._give(answer)
-            later = self._give_later(
-                answer, all_args[-1] if answer["after"] == "timeout" else answer["after"]
-            )
+            recorded["isNeverAwaited"] = True
+            ms = all_args[-1] if answer["after"] == "timeout" else answer["after"]
+            later = self._give_later(answer, ms, recorded)
             # If the learner's code forgets to await it, Python's warning has this name.
-            later.__qualname__ = name  # type: ignore[attr-defined]
+            later.__qualname__ = in_python(name)  # type: ignore[attr-defined]
             return later
 
         return call
@@ -216,7 +216,8 @@ class Performance:
             raise error
         return values.make(answer.get("returns"))
 
-    async def _give_later(self, answer: dict[str, Any], ms: float) -> Any:
+    async def _give_later(self, answer: dict[str, Any], ms: float, recorded: dict[str, Any]) -> Any:
+        del recorded["isNeverAwaited"]
         await asyncio.sleep(ms / 1000)
         return self._give(answer)
 

@@ -71,6 +71,13 @@ test('a story leaves out probes, except for the one that shows the violation', (
   expect(titleOf(2, told)).toBe('the 2nd call of send_it');
 });
 
+test('among many calls, those about the same key are told', () => {
+  const calls = [send('x'), ...Array.from({ length: 500 }, (_, n) => send(`k${n}`)), send('x')];
+  const steps = calls.map((_, n): Step => ['begin', n, 0]);
+  const lines = linesOf(accountOf({ expected: '', seen: '' }, telling({ calls }, { steps })));
+  expect(lines.slice(0, 2)).toEqual(['send_it("x")', expect.stringMatching(/k4\d\d/)]);
+});
+
 test.each([6, 9, 14, 30])('in %i lines, a long story still has its call and its violation', (room) => {
   const attempt = fake('attempt', { throws: create('shared/rpc-client#NoAnswer', 'silence'), after: 1 });
   const fakes = Array.from({ length: 50_000 }, (_, n) => callOf(attempt, 10 * n));

@@ -48,10 +48,10 @@ function rows(facts: readonly Fact[], room: number, { paint, width }: Page): str
 
 const cut = (text: string, width: number) => `${text.slice(0, width - 4)} ...`;
 
-/** An event on a single line. Its result gets up to two thirds of it, or all that the text leaves. */
+/** An event on a single line. Its result gets half of it, or all that the text leaves. */
 function onOneLine({ text, result }: StoryEvent, width: number): string {
   const within = (part: string, room: number) => (part.length <= room ? part : cut(part, room));
-  const end = within(result, Math.max(width - text.length, Math.floor((2 * width) / 3)));
+  const end = within(result, Math.max(width - text.length, Math.floor(width / 2)));
   return within(text, width - end.length) + end;
 }
 

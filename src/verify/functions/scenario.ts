@@ -101,6 +101,8 @@ export interface FakeCall {
   begun: number;
   /** The index of the answer that it got. Absent if the fake has none. */
   answer?: number;
+  /** Set if that answer is a coroutine of Python's, and nobody has started it. */
+  isNeverAwaited?: boolean;
 }
 
 /** How a call ended. If it never did, it has neither `returned` nor `threw`. */

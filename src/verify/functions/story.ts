@@ -25,6 +25,9 @@ const LEAST_SAVING = 8;
 /** A fact with up to this many characters shares a row with others. */
 const SHORT_FACT = 32;
 
+/** A string that's in more calls than this doesn't set any of them apart. */
+const MAX_RELATED = 8;
+
 /** How many events are told after the call of a fake that shows the violation. */
 const AFTER_A_FAKE = 3;
 
@@ -196,6 +199,14 @@ function toldSteps({ shownBy, about }: Focus, { check, scenario, seen }: Telling
   });
 }
 
+/** The few calls that are about the same thing as this one, such as a key or an id. Many others can be in between. */
+function relatedCalls(index: number, { calls }: Scenario): Set<number> {
+  const texts = calls.map(({ args }) => JSON.stringify(args));
+  const strings = new Set(texts[index]?.match(/(?<=[[:,])"[\w -]{1,40}"(?!:)/g));
+  const sharing = [...strings].map((each) => [...calls.keys()].filter((n) => texts[n]!.includes(each)));
+  return new Set(sharing.filter((some) => some.length <= MAX_RELATED).flat());
+}
+
 function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
   const { about, call } = where;
   const { scenario, seen } = telling;
@@ -208,9 +219,11 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
   const focus = marked < 0 ? steps.length - 1 : marked;
   // What a call has returned can't depend on what comes later.
   steps.splice(focus + 1 + (typeof about === 'object' ? AFTER_A_FAKE : 0));
+  const related = relatedCalls(where.shownBy, scenario);
   const ranks = steps.map(([kind, what], position) => {
     const distance = Math.abs(position - focus);
     if (position === began) return 0;
+    if (kind === 'begin' && related.has(what)) return Math.min(1, distance);
     if (kind === 'begin' || kind === 'print') return distance;
     // What earlier calls did matters much less than that they were made.
     if (position < began) return 8 * distance;
@@ -274,13 +287,20 @@ function spellEnd(index: number, tookMs: number, isWrong: boolean, telling: Stor
 function spellFake(call: FakeCall, telling: Storytelling): [text: string, result: string] {
   const args = call.args.map((arg) => spellOutput(arg, telling));
   const text = `it calls ${spellName(call.name, telling.language)}(${args.join(', ')})`;
-  const { throws, returns, after } = answerTo(call, telling);
+  if (call.isNeverAwaited) return [text, ', but never awaits it'];
+  const { throws, returns, after, does } = answerTo(call, telling);
   const ms = after === 'timeout' ? Math.max(0, call.args.at(-1)) : after;
   const later = (word: string) => (ms === undefined ? '' : `${word} ${Math.round(ms)} ms`);
-  if (throws)
-    return [text, `, which ${throwVerb(telling)}s ${spellValue(throws, telling)}${later(' after')}`];
-  if (returns === undefined) return [text, later(', which takes')];
-  return [text, `, which returns ${spellBriefly(returns, telling)}${later(' after')}`];
+  let result = later(', which takes');
+  if (throws) result = `, which ${throwVerb(telling)}s ${spellValue(throws, telling)}${later(' after')}`;
+  else if (returns !== undefined)
+    result = `, which returns ${spellBriefly(returns, telling)}${later(' after')}`;
+  if (!does) return [text, result];
+  const other = does.args.map((arg) => spellBriefly(arg, telling)).join(', ');
+  return [
+    text,
+    `${result ? `${result}, and` : ', which'} calls ${spellName(does.name, telling.language)}(${other})`,
+  ];
 }
 
 function answerTo({ serial, answer = -1 }: FakeCall, { answers }: Storytelling): Answer {

@@ -102,6 +102,12 @@ test("an error that nobody catches is a crash, and isn't mistaken for a long wai
   expect(failure.seen).toBe('yours throws an uncaught RangeError: late');
 });
 
+test("in Python, a fake that isn't awaited doesn't seem to have answered", async () => {
+  const mutant = (await mutantsOf(4)).find((each) => nameOf(each) === '4 python forgets-to-await')!;
+  const { failure } = await screenOf(4, 'python', 'write', mutant);
+  expect(failure.evidence.join('\n')).toMatch(/is_safe\(\d+\), but never awaits it/);
+});
+
 test("in Python, a wrong kind of message isn't blamed for a field that only TypeScript has", async () => {
   const alteration = change('consensus/election.py', [
     'Message(node.current_term, node.id, to, data)',
