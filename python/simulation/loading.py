@@ -6,6 +6,7 @@ it prints something or fails. Then each node loads the code itself.
 
 import contextlib
 import importlib
+import logging
 import os
 import pkgutil
 import random
@@ -62,6 +63,10 @@ def load_in_advance(modules: Sequence[str], clock: Clock, entropy: Entropy) -> b
 
 def forget_modules(folder: str) -> None:
     """Makes the next import load the learner's modules again."""
+    # They'll add their handlers again, and each line would be logged twice.
+    for logger in (logging.root, *logging.root.manager.loggerDict.values()):
+        if isinstance(logger, logging.Logger):
+            logger.handlers = [each for each in logger.handlers if isinstance(each, logging.NullHandler)]
     for name, loaded in list(sys.modules.items()):
         if (getattr(loaded, "__file__", None) or "").startswith(folder + os.sep):
             del sys.modules[name]

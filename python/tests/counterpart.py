@@ -83,10 +83,11 @@ class Host:
             *self._fork(*self._program, {"args": args, "env": env or {}, "seed": seed, "epoch": EPOCH})
         )
 
-    def call(self, module: str, name: str) -> Any:
+    def call(self, module: str, name: str, reloads: bool = False) -> Any:
         """Calls a function directly, in a new process. Returns the response."""
         inbox, outbox = self._fork(*self._program, {"epoch": EPOCH})
         with inbox, outbox:
+            inbox.write(b"null\n" * reloads)
             inbox.write(json.dumps([{"calls": [{"of": module, "name": name, "args": []}]}]).encode() + b"\n")
             return json.loads(outbox.readline())
 

@@ -70,11 +70,11 @@ def in_real_python() -> tuple[list[Any], str]:
     return ["exit", ended.returncode], ended.stdout
 
 
-def printed_by_a_call() -> Any:
-    response = host.call("learner", "work")
+def printed_by_a_call(reloads: bool = False) -> str:
+    response = host.call("learner", "work", reloads)
     [outcome] = response.pop("outcomes")
     assert not response and "threw" not in outcome["calls"][0], (response, outcome)
-    return outcome.get("printed", "")
+    return "".join(f"{text}\n" for kind, text, _ in outcome["steps"] if kind == "print")
 
 
 EVERYDAY = {
@@ -172,6 +172,10 @@ class EverydayCode(unittest.TestCase):
                 self.assertEqual(ended, ["exit", 0], printed)
                 self.assertEqual(in_a_node(), (ended, printed))
                 self.assertEqual(printed_by_a_call(), printed)
+
+    def test_logs_once_after_it_was_loaded_again(self) -> None:
+        write("logging.root.addHandler(logging.StreamHandler())", "logging.error('once')")
+        self.assertEqual(printed_by_a_call(reloads=True), "once\n")
 
     def test_warns(self) -> None:
         write("import warnings", "warnings.warn('careful')")
