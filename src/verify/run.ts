@@ -75,7 +75,7 @@ export interface Judge<Judged extends Property> {
 export async function judgeInOrder<Judged extends Property>(
   promises: readonly Judged[],
   { runtime, patience, waits, judge, endsRun }: Judge<Judged>,
-  { lesson, languages, seed, onEvent, signal }: RunOptions,
+  { lesson, languages, code, seed, onEvent, signal }: RunOptions,
 ): Promise<VerifyResult> {
   const began = performance.now();
   const names = promises.map(({ id, promise }) => ({ id, promise }));
@@ -104,7 +104,8 @@ export async function judgeInOrder<Judged extends Property>(
       hints: helpWith(each, failure, languages),
       ...judgment,
     };
-    if (failure?.unwritten) result.toWrite = await findToWrite(failure.unwritten, lesson);
+    const toWrite = failure?.unwritten && (await findToWrite(failure.unwritten, { lesson, languages, code }));
+    if (toWrite) result.toWrite = toWrite;
     results.push(result);
     onEvent({ type: 'check-finished', result });
     isOver = endsRun(result);

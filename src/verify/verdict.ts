@@ -65,8 +65,8 @@ export interface Failure extends Required<Pick<Broken, 'expected' | 'seen' | 'ev
   blame?: string;
   /** If a single function failed, the id of the one to correct. That can be another one, which it relies on. */
   culprit?: string;
-  /** The exercise that isn't written yet, if that's the cause. */
-  unwritten?: { exercise: string; title: string; file: string };
+  /** The ids of the exercises whose stubs were called, if that's the cause. */
+  unwritten?: string[];
 }
 
 export interface Account {
@@ -123,7 +123,7 @@ export interface ToWrite {
   place: string;
   /** The section that teaches it: `fundamentals/02-message-passing.md#duplicates`. */
   chapter: string;
-  /** Its exercise's position in the session, from 0. */
+  /** Its exercise's position among those of its system, from 0. */
   order: number;
 }
 

@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import { exerciseFile, LANGUAGES } from '../../src/course/lessons/languages.ts';
@@ -23,22 +22,38 @@ test.each(lessons)("session $number asks for its exercises in the chapters' orde
   expect(lesson.exercises.map(({ id }) => id)).toEqual(taught);
 });
 
-test.each(LANGUAGES)('in %s, each stub is named after the function that it is in', async (language) => {
+test.each(LANGUAGES)('in %s, writing what dsc asks for leads through all functions', async (language) => {
   for (const lesson of lessons) {
     const folder = await temporaryFolder();
+    const run = { lesson, languages: [language], code: { typescript: folder, python: folder } };
     const starter = await deriveTree(language, { session: lesson.number, kind: 'starter' });
     const functions = await loadFunctions(lesson.number, language);
-    for (const { id: exercise, title, file } of lesson.exercises) {
+    for (const { id, file } of lesson.exercises) {
       const path = exerciseFile(file, language);
-      await writeTree(folder, new Map([[path, starter.get(path)!]]));
+      const lines = starter.get(path)!.split('\n');
+      const own = functions.filter(({ exercise }) => exercise === id).map((each) => each.id);
       const names: string[] = [];
-      for (const [index, line] of starter.get(path)!.split('\n').entries()) {
-        if (!new RegExp(`not implemented: ${exercise}['"]`).test(line)) continue;
-        const place = `${join(folder, path)}:${index + 1}`;
-        names.push((await findToWrite({ exercise, title, file: place }, lesson)).name);
+      for (const _ of own) {
+        await writeTree(folder, new Map([[path, lines.join('\n')]]));
+        const { name, place } = (await findToWrite([id], run))!;
+        names.push(name);
+        lines[Number(place.split(':').at(-1)) - 1] = '';
       }
-      const own = functions.filter((each) => each.exercise === exercise).map(({ id }) => id);
       expect(names.sort()).toEqual(own.sort());
     }
   }
+});
+
+test('a function that is left over from an earlier session comes first', async () => {
+  const folder = await temporaryFolder();
+  await writeTree(folder, await deriveTree('typescript', { session: 8, kind: 'starter' }));
+  const run = {
+    lesson: lessons[8]!,
+    languages: ['typescript'] as const,
+    code: { typescript: folder, python: folder },
+  };
+  expect(await findToWrite(['append-entries', 'count-votes'], run)).toMatchObject({
+    name: 'onRequestVoteResponse',
+    chapter: expect.stringContaining('13-raft'),
+  });
 });

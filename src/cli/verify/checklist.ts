@@ -21,7 +21,7 @@ export interface Checklist {
 /**
  * Prints each check with its result. In a terminal, also shows the current one. All functions that work share
  * a line, except that in watch mode, the one that was just edited doesn't wait for the others. What isn't written
- * yet is left to the summary.
+ * yet is left to the summary, except with `--all`.
  */
 export async function startChecklist(plan: Plan, context: Context): Promise<Checklist> {
   const { target, functions, checks, justEdited } = plan;
@@ -53,7 +53,7 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
     } else if (event.type === 'check-finished') {
       const isRight = isFunction(event.result.id) && event.result.verdict === 'pass';
       if (isRight) right.push(event.result);
-      if (event.result.toWrite || (isRight && !endsLine.includes(event.result.id))) return;
+      if ((event.result.toWrite && !plan.all) || (isRight && !endsLine.includes(event.result.id))) return;
       progress.stop();
       showRight();
       if (isRight) return;
@@ -68,6 +68,7 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
 
 /** A line of the checklist. */
 function checkLine(result: CheckResult, { paint, width }: Page): string {
+  if (result.toWrite) return paint.dim(paragraph('  · ', inline(result.promise, paint), width));
   const color = {
     pass: paint.green,
     fail: paint.red,

@@ -6,7 +6,6 @@ import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Callable } from '../../simulator/index.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
 import { type Job, type JobResult, leftSimulation, NOT_CALLABLE, type Setup } from '../pool/jobs.ts';
-import { findUnwritten } from '../report/explain.ts';
 import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
 import { diagnose } from './diagnose.ts';
@@ -78,12 +77,10 @@ async function explain(
   { id, file, hintTexts }: FunctionCheck,
   { expected, seen, hint, scenario, account, place, unwritten }: Counterexample,
   language: Language,
-  { lesson, code }: Setup,
+  { code }: Setup,
 ): Promise<Failure> {
   const path = join(code[language], exerciseFile(file, language));
   const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n');
-  const found =
-    unwritten && (await findUnwritten([`not implemented: ${unwritten}`], lesson, code, [language]));
   const { name } = scenario.calls.find((call) => sameName(call.name, id)) ?? { name: id };
   return {
     expected: unwritten ? `${id} is written` : expected,
@@ -102,6 +99,6 @@ async function explain(
       : `${path}:${definitionLine(lines, spellName(name, language))}`,
     timeline: { began: Date.now(), participants: [], rows: [], earlier: 0 },
     output: [],
-    ...(found && { unwritten: found }),
+    ...(unwritten && { unwritten: [unwritten] }),
   };
 }

@@ -1,8 +1,3 @@
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import type { Language } from '../../course/lessons/languages.ts';
-import { exerciseFile } from '../../course/lessons/languages.ts';
-import type { Lesson } from '../../course/lessons/lesson.ts';
 import { askHealth } from '../../stack/health.ts';
 import { describeExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
@@ -37,7 +32,7 @@ const SHOWN_TRACES = ['timeout', 'state', 'apply', 'deliver'];
 export async function explain(
   error: PromiseBroken | NodeDidNotStart,
   trial: StackTrial,
-  { lesson, code, languages, simulation }: Pick<Run, 'lesson' | 'code' | 'languages' | 'simulation'>,
+  { lesson, simulation }: Pick<Run, 'lesson' | 'simulation'>,
 ): Promise<Failure> {
   const { record, stack } = trial;
   if (error instanceof NodeDidNotStart && trial.begunAt === undefined)
@@ -49,7 +44,7 @@ export async function explain(
   const outputs = await outputsOf(trial);
   const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
   const printed = lines.map(({ text }) => text);
-  const unwritten = await findUnwritten([how.seen, ...printed], lesson, code, languages);
+  const unwritten = stubsIn([how.seen]) ?? stubsIn(printed);
   return {
     expected: how.expected,
     seen: how.seen,
@@ -145,29 +140,10 @@ async function outputsOf(trial: StackTrial): Promise<Outputs> {
   return new Map(await Promise.all(outputs));
 }
 
-/**
- * Finds the unwritten exercise that caused a failure, if any. It throws its own id, which explains more than
- * the errors that follow.
- * @param languages those of the nodes; other folders can have the same exercise
- */
-export async function findUnwritten(
-  texts: string[],
-  lesson: Lesson,
-  code: Run['code'],
-  languages: readonly Language[],
-): Promise<Failure['unwritten']> {
-  const [seen, ...printed] = texts.map((text) => NOT_IMPLEMENTED.exec(text)?.[1]);
-  const met = new Set(seen === undefined ? printed : [seen]);
-  // Exercises are listed in the order in which they're written.
-  const exercise = lesson.exercises.find(({ id }) => met.has(id));
-  if (!exercise) return undefined;
-  for (const language of new Set(languages)) {
-    const file = join(code[language], exerciseFile(exercise.file, language));
-    const lines = (await readFile(file, 'utf8').catch(() => '')).split('\n');
-    const line = lines.findIndex((text) => text.includes(`not implemented: ${exercise.id}`)) + 1;
-    if (line > 0) return { exercise: exercise.id, title: exercise.title, file: `${file}:${line}` };
-  }
-  return undefined;
+/** A stub throws the id of its exercise, which explains more than the errors that follow. */
+function stubsIn(texts: readonly string[]): string[] | undefined {
+  const ids = texts.flatMap((text) => NOT_IMPLEMENTED.exec(text)?.[1] ?? []);
+  return ids.length > 0 ? [...new Set(ids)] : undefined;
 }
 
 /** What happened during a check, except for the topics that timelines leave out. */

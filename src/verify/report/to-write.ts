@@ -1,24 +1,42 @@
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { definitionLine } from '../../course/derive/our-versions.ts';
+import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
+import { loadLessons } from '../../course/lessons/sessions.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
-import type { Failure, ToWrite } from '../verdict.ts';
+import type { ToWrite } from '../verdict.ts';
+import { NOT_IMPLEMENTED } from './not-implemented.ts';
 
 /**
- * Finds the function that a stub is in. An exercise can have several, and the one that ran into the stub might
- * only have called it.
+ * Finds the first stub of these exercises, and the function that it's in. That needn't be the function that ran
+ * into it, and it can be left over from an earlier session.
+ * @returns undefined if the nodes' code has no such stub
  */
 export async function findToWrite(
-  { exercise, title, file: place }: NonNullable<Failure['unwritten']>,
-  { number, exercises }: Lesson,
-): Promise<ToWrite> {
-  const [, path, line] = /^(.*):(\d+)$/.exec(place)!;
-  const source = await readFile(path!, 'utf8').catch(() => '');
-  const above = source.split('\n').slice(0, Number(line));
-  const functions = await loadFunctions(number, path!.endsWith('.py') ? 'python' : 'typescript');
-  const [nearest] = functions
-    .filter((each) => each.exercise === exercise)
-    .sort((one, other) => definitionLine(above, other.id) - definitionLine(above, one.id));
-  const order = exercises.findIndex(({ id }) => id === exercise);
-  return { name: nearest!.id, title, place, chapter: nearest!.chapter, order };
+  ids: readonly string[],
+  {
+    lesson,
+    languages,
+    code,
+  }: { lesson: Lesson; languages: readonly Language[]; code: Readonly<Record<Language, string>> },
+): Promise<ToWrite | undefined> {
+  const exercises = (await loadLessons())
+    .filter(({ number, system }) => system === lesson.system && number <= lesson.number)
+    .flatMap(({ number, exercises }) => exercises.map((exercise) => ({ ...exercise, number })));
+  const order = exercises.findIndex(({ id }) => ids.includes(id));
+  if (order < 0) return undefined;
+  const { id, title, file, number } = exercises[order]!;
+  for (const language of new Set(languages)) {
+    const path = join(code[language], exerciseFile(file, language));
+    const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n');
+    const line = lines.findIndex((text) => NOT_IMPLEMENTED.exec(text)?.[1] === id) + 1;
+    if (line === 0) continue;
+    const above = lines.slice(0, line);
+    const [nearest] = (await loadFunctions(number, language))
+      .filter(({ exercise }) => exercise === id)
+      .sort((one, other) => definitionLine(above, other.id) - definitionLine(above, one.id));
+    return { name: nearest!.id, title, place: `${path}:${line}`, chapter: nearest!.chapter, order };
+  }
+  return undefined;
 }

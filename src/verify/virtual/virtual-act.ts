@@ -4,7 +4,7 @@ import type { FunctionCheck } from '../functions/function-check.ts';
 import { type FinishedJob, type JobResult, NOT_CALLABLE } from '../pool/jobs.ts';
 import { type Judge, judgeInOrder, NOT_REACHED } from '../run.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
-import { standingOf, type VerifyResult } from '../verdict.ts';
+import { type CheckResult, standingOf, type VerifyResult } from '../verdict.ts';
 import { findCulprit } from './culprit.ts';
 import { type Batch, handOut, isReview } from './hand-out.ts';
 import type { Reference } from './reference.ts';
@@ -46,20 +46,21 @@ function virtualJudge(
   const { checks, all, signal, onRecording } = options;
   const review = new AbortController();
   let jobs: Promise<FinishedJob>[] | undefined;
+  const isUnfinished = (earlier: readonly CheckResult[]) =>
+    !all && checks.length > 0 && earlier.some(({ toWrite }) => toWrite);
   return {
     runtime: 'simulated',
     patience: VIRTUAL_PATIENCE,
-    // The session's other functions are still judged, because learners can write them in any order.
+    // The session's other functions are still judged, because learners can write them in any order. The first
+    // check shows whether the nodes start.
     waits: (promise, earlier) =>
-      !all &&
-      checks.length > 0 &&
-      earlier.some(({ toWrite }) => toWrite) &&
-      (!('scenarios' in promise) || isReview(promise, options)),
+      isUnfinished(earlier) && ('scenarios' in promise ? isReview(promise, options) : promise !== checks[0]),
     async judge(promise, earlier) {
       jobs ??= await handOut(options, { all: over, review: AbortSignal.any([over, review.signal]) });
       const finished = await unlessAborted(jobs[promises.indexOf(promise)]!, signal);
       const { job, result } = finished;
       if (result.failure?.unwritten && !all && checks.length > 0) review.abort();
+      if (!job.isFunction && isUnfinished(earlier) && !result.failure?.notStarted) return NOT_REACHED;
       if (result.unsimulated?.isPlatformLimit) return { reason: 'platform', why: result.problem!.why };
       // If the code doesn't even start, a check explains that better than a direct call.
       const isLeftToChecks = job.isFunction && checks.length > 0;

@@ -134,7 +134,7 @@ test('an unknown run, an unknown check, and a course folder without runs are rep
   await dsc(['verify', '--only', 'says-it-is-there'], workspace);
   const { runs } = json(await dsc(['replay', '--list', '--json'], workspace));
   const passed = await dsc(['replay', runs[0].id], workspace);
-  expect([passed.exitCode, passed.stderr]).toEqual([2, expect.stringContaining('All 1 checks')]);
+  expect([passed.exitCode, passed.stderr]).toEqual([2, expect.stringContaining('No check in run')]);
   const wrong = await dsc(['replay', runs[0].id, '--check', 'nonsense'], workspace);
   expect(wrong.stderr).toContain('It has says-it-is-there');
 });
