@@ -22,7 +22,7 @@ import { readResults } from '../verify/saved-results.ts';
 export async function run(options: OptionsOf<'hint'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const wanted = options.check
-    ? { session: (await readProgress(workspace)).session, id: options.check }
+    ? { session: await sessionMeant(workspace, options.check), id: options.check }
     : await firstFailing(workspace);
   if (!wanted) {
     context.say('No check failed in your last run.', 'Next: dsc solution --diff');
@@ -47,14 +47,20 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
   return ExitCode.ok;
 }
 
+/** Sessions have checks with the same name. A report's `dsc hint bad-day` is about the session that was verified. */
+async function sessionMeant(workspace: string, id: string): Promise<number> {
+  const results = await readResults(workspace);
+  const hasFailed = results?.sessions[results.session]?.[id] === 'fail';
+  return hasFailed ? results.session : (await readProgress(workspace)).session;
+}
+
 async function firstFailing(workspace: string): Promise<{ session: number; id: string } | undefined> {
   const results = await readResults(workspace);
   if (results) {
     const { session, sessions, latest } = results;
     if (latest) return { session, id: latest };
     const failed = Object.entries(sessions[session] ?? {}).find(([, verdict]) => verdict === 'fail');
-    const id = failed?.[0] ?? results.toWrite;
-    return id === undefined ? undefined : { session, id };
+    return failed && { session, id: failed[0] };
   }
   throw new UserError("You haven't run dsc verify here yet.", {
     code: 'not-verified',

@@ -18,11 +18,9 @@ export interface Results {
   session: number;
   /** By session and check, in the order of the checks: a verdict, or why there's none. */
   sessions: Record<string, Record<string, Standing | Pick<NotJudged, 'reason' | 'why'>>>;
-  /** The function to write next, if that's what the last run asked for. */
-  toWrite?: string | undefined;
   /** The hints whose nudges were shown with this session's latest failures, by check. */
   hints?: Record<string, Hints>;
-  /** The check or function that the last run's report was about, if one failed. */
+  /** The check or function that the last run's report was about, if one failed or isn't written yet. */
   latest?: string | undefined;
 }
 
@@ -57,7 +55,6 @@ export async function keepResults(
   const stillFailing = Object.entries(before ?? {}).filter(isOpen);
   const kept: Results = {
     session,
-    toWrite: firstToExplain(results)?.toWrite?.name,
     sessions: { ...sessions, [session]: whole ? verdicts : { ...sessions[session], ...verdicts } },
     hints: {
       ...Object.fromEntries(stillFailing),
@@ -66,7 +63,7 @@ export async function keepResults(
         failed.toReversed().flatMap((each) => (nudgeOf(each) ? [[each.id, each.hints]] : [])),
       ),
     },
-    latest: failed[0]?.id,
+    latest: failed[0]?.id ?? firstToExplain(results)?.toWrite?.name,
   };
   await mkdir(stateFolder(workspace), { recursive: true });
   await atomicWrite(fileOf(workspace), `${JSON.stringify(kept, null, 2)}\n`);

@@ -1,8 +1,11 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { keepResults } from '../../../src/cli/verify/saved-results.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { updateProgress } from '../../../src/course/workspace/progress.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -36,4 +39,14 @@ test('after several failures, each command repeats the act, the language, and th
   );
   expect(stdout).toContain(`(dsc verify 1 ${how.join(' ')} --only handled-once --seed 5 says why)`);
   expect(stdout).toContain('dsc start session-1 --lang ts');
+});
+
+test('a hint is about the session that was verified, even if a later one has a check of that name', async () => {
+  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
+  await updateProgress(workspace, (progress) => {
+    progress.session = 2;
+  });
+  const check = (await loadChecks(1)).find(({ id }) => id === 'bad-day')!;
+  await keepResults(workspace, 1, [{ ...check, verdict: 'fail' }], true);
+  expect((await dsc(['hint', 'bad-day'], workspace)).stdout).toContain(check.promise.slice(0, 60));
 });
