@@ -49,11 +49,11 @@
  * - `browser/` runs a world in a page of the book, one event at a time.
  *
  * This file loads all of it except `browser/`. Pages start from `browser/cluster.ts` instead, to stay small. dsc's main
- * thread runs no worlds, so it imports only `node/program.ts` and `node/stack-traces.ts`, and starts faster.
+ * thread runs no worlds, so it imports only a few files of `node/`, and starts faster.
  */
 export { SimulatedCluster } from './cluster.ts';
 export { afterMessages, drive, realNow, runningNode, stopClockForFiles } from './node/host.ts';
-export { compile, NodeProcess } from './node/node-process.ts';
+export { compile, NodeProcess, onLeaving } from './node/node-process.ts';
 export { buildProgram, type Program } from './node/program.ts';
 export { placeOfError } from './node/stack-traces.ts';
 export { type Callable, type Caller, PythonInterpreter, PythonProgram } from './python/interpreter.ts';

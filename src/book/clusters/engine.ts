@@ -35,7 +35,6 @@ export async function solutionForPages(session: number): Promise<string> {
 /**
  * A learner's code, as an expression in JavaScript: a `CompiledProgram`.
  * @param code the folder with their TypeScript files
- * @throws BrokenProgram if Node can't read the code
  */
 export function codeForPages(code: string, system: string): Promise<string> {
   const filter = (path: string) => basename(path) !== 'node_modules';

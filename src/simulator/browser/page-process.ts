@@ -2,7 +2,7 @@ import type { Network as Wire } from '../../stack/wire/network.ts';
 import type { SimulatedNode } from '../runtime.ts';
 import { builtInsOf } from '../world/built-ins.ts';
 import { EPOCH } from '../world/clock.ts';
-import { type CompiledProgram, type Platform, ProgramProcess } from '../world/program-process.ts';
+import { type CompiledProgram, ProgramProcess, type Surroundings } from '../world/program-process.ts';
 import type { World } from '../world/world.ts';
 import { webSocketOf } from './client-web-socket.ts';
 import { Buffer } from './modules/buffer.ts';
@@ -15,6 +15,7 @@ const MODULES: Record<string, object> = {
   buffer: { Buffer },
   // The nodes' paths don't have any `..` in them.
   path: { join: (...parts: string[]) => parts.join('/').replace(/\/+/g, '/') },
+  module: { flushCompileCache: () => {} },
   util,
   ws: { WebSocketServer },
 };
@@ -23,25 +24,6 @@ const MODULES: Record<string, object> = {
 const PROGRAM = {
   read: (path: string) => (path.endsWith('.ts') ? Buffer.alloc(0) : undefined) as never,
   list: () => undefined,
-};
-
-const PAGE: Platform = {
-  builtInsOf: (world, process) => {
-    const { globals, modules } = builtInsOf(world, process, { outside: PROGRAM, bytes: WEB_SOCKETS });
-    const { wire } = process as PageProcess;
-    Object.assign(globals, notingTimers(process as PageProcess, globals as never), {
-      crypto: modules.crypto,
-      WebSocket: webSocketOf(process, world.network, wire),
-    });
-    Object.assign(modules.crypto!, { createHash });
-    return { globals, modules };
-  },
-  moduleOf: (given, simulated, leave) => {
-    const name = given.replace(/^node:/, '');
-    return simulated[name] ?? MODULES[name] ?? leave(given);
-  },
-  process: { execPath: 'node' },
-  currentPlace: () => undefined,
 };
 
 /** A timer that a program has started and that hasn't fired yet. */
@@ -62,8 +44,25 @@ export class PageProcess extends ProgramProcess implements SimulatedNode {
    * @param wire carries its WebSockets
    */
   constructor(world: World, name: string, program: CompiledProgram, output: string[], wire: Wire) {
-    super(world, name, program, output, PAGE);
+    super(world, name, program, output);
     this.wire = wire;
+  }
+
+  protected surroundings(process: Record<string, unknown>): Surroundings {
+    const { world, wire } = this;
+    const { globals, modules } = builtInsOf(world, this, { outside: PROGRAM, bytes: WEB_SOCKETS });
+    const print = (...values: unknown[]) => this.print(util.format(...values));
+    const assert = (holds: unknown, ...values: unknown[]) => holds || print('Assertion failed:', ...values);
+    const stream = { write: print };
+    Object.assign(globals, notingTimers(this, globals as never), {
+      crypto: Object.assign(modules.crypto!, { createHash }),
+      WebSocket: webSocketOf(this, world.network, wire),
+      process: { ...process, stdout: stream, stderr: stream },
+      // Tables, counters, and timers print only their arguments.
+      console: new Proxy({}, { get: (_, name) => (name === 'assert' ? assert : print) }),
+    });
+    const all: Record<string, unknown> = { ...MODULES, ...modules, process: globals.process };
+    return { globals, moduleOf: (name) => all[name] };
   }
 }
 

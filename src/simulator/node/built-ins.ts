@@ -1,6 +1,7 @@
 import crypto from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import http from 'node:http';
+import { resolve } from 'node:path';
 import { type BuiltIns, builtInsOf } from '../world/built-ins.ts';
 import type { BytesHttp } from '../world/http.ts';
 import type { Network } from '../world/network.ts';
@@ -15,12 +16,17 @@ const { request, createServer } = http;
 
 /**
  * Node's globals and modules, as a simulated process sees them when the world runs in Node.
- * @param lookMs how long it takes to read the clock, ms; defaults to the time it takes a node
+ * @param options.folder where its relative paths begin
+ * @param options.lookMs how long it takes to read the clock, ms; defaults to the time it takes a node
  */
-export function nodeBuiltInsOf(world: World, process: SimulatedProcess, lookMs?: number): BuiltIns {
+export function nodeBuiltInsOf(
+  world: World,
+  process: SimulatedProcess,
+  { folder = '.', lookMs }: { folder?: string; lookMs?: number },
+): BuiltIns {
   const { network } = world;
   const bytes = bytesHttpOf(network, process);
-  const { globals, modules } = builtInsOf(world, process, { outside, bytes, lookMs });
+  const { globals, modules } = builtInsOf(world, process, { outside: outsideOf(folder), bytes, lookMs });
   const random = { ...modules.crypto, subtle };
   const connect = (...args: unknown[]) =>
     new Socket(network, process).connect(args[0] as number, ...args.slice(1));
@@ -30,7 +36,6 @@ export function nodeBuiltInsOf(world: World, process: SimulatedProcess, lookMs?:
     createServer: (...args: unknown[]) =>
       new Server(network, process, args.find((arg) => typeof arg === 'function') as (socket: Socket) => void),
     Socket: socketOf(network, process),
-    Server,
   };
   return {
     globals: {
@@ -68,10 +73,14 @@ function bytesHttpOf(network: Network, process: SimulatedProcess): BytesHttp {
 }
 
 /** The program's own files. Reading them takes no virtual time. */
-const outside = {
-  read: (path: string) => orUndefined(() => readFileSync(path)),
-  list: (path: string) => orUndefined(() => readdirSync(path)),
-};
+function outsideOf(folder: string) {
+  // Reading a terminal or a pipe would block.
+  const read = (path: string) => (statSync(path).isFile() ? readFileSync(path) : undefined);
+  return {
+    read: (path: string) => orUndefined(() => read(resolve(folder, path))),
+    list: (path: string) => orUndefined(() => readdirSync(resolve(folder, path))),
+  };
+}
 
 function orUndefined<T>(read: () => T): T | undefined {
   try {

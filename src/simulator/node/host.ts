@@ -21,11 +21,12 @@ const realClock = performance.now.bind(performance);
 /** Real ms since this thread started, no matter which world it's in. */
 export const realNow = (): number => realClock();
 
-let current: World | undefined;
+/** The world in which time passes, or passed last. */
+let driven: World | undefined;
 
 /** The process whose event is running, unless it's dsc. */
 export function runningNode(): Owner | undefined {
-  const running = current?.scheduler.running;
+  const running = driven?.scheduler.running;
   return running === host ? undefined : running;
 }
 
@@ -51,14 +52,11 @@ export function afterMessages(count: number): Promise<void> {
 export function enter(world: World): SimulatedProcess {
   // Node creates these on first use, and needs the real `net` for a terminal or a pipe.
   void [process.stdout, process.stderr];
-  current = world;
   awaited = undefined;
   host = new SimulatedProcess(world.scheduler, 'dsc', world.randomFor('dsc'));
-  const { globals, modules } = nodeBuiltInsOf(world, host, 0);
+  const { globals, modules } = nodeBuiltInsOf(world, host, { lookMs: 0 });
   replace(globalThis, globals);
-  // Node's real HTTP module, which upgrades connections to WebSockets, needs the real `net.Server`.
-  const { Server: _, ...net } = modules.net!;
-  for (const name of MODULES) replace(require(`node:${name}`), name === 'net' ? net : modules[name]!);
+  for (const name of MODULES) replace(require(`node:${name}`), modules[name]!);
   syncBuiltinESMExports();
   return host;
 }
@@ -109,14 +107,9 @@ export function transportOf(
 /** How many events to run before this thread checks for messages from other threads and finished file operations. */
 const TURNS_AT_ONCE = 100;
 
-/**
- * The most real time that a run with many events can take, ms. Anything that takes longer is faster to run on live
- * nodes.
- */
-const LONGEST_MS = 20_000;
-
-/** Most correct solutions need less than half as many events, so they can take their time on a busy machine. */
-const MANY_EVENTS = 50_000;
+/** The most work in one run. Our solutions need less than a tenth of it. With more, live nodes are faster. */
+const MAX_EVENTS = 500_000;
+const MAX_MESSAGES = 50_000;
 const TOO_MUCH = 'more messages and timers than a simulation can handle';
 
 /** No events are left, but something is still waiting. */
@@ -125,30 +118,31 @@ export class Deadlock extends Error {}
 /**
  * Lets virtual time pass until the promise settles. The next event doesn't begin until everything that the last one
  * triggered is done.
- * @param longestMs the most real time that a run with many events can take
- * @throws LeftSimulation if it takes longer, or if a node does something that isn't simulated
+ * @throws LeftSimulation if it takes too much work, or if a node does something that isn't simulated
  */
-export function drive<T>(world: World, promise: Promise<T>, longestMs = LONGEST_MS): Promise<T> {
+export function drive<T>(world: World, promise: Promise<T>): Promise<T> {
   const { scheduler } = world;
-  const began = realNow();
+  const lastEvent = scheduler.count + MAX_EVENTS;
+  driven = world;
   return new Promise((resolve, reject) => {
     let isSettled = false;
-    const settle = () => {
+    // Once a node has left the simulation, nothing else that comes of this run counts.
+    const fail = (error?: Error) => {
       isSettled = true;
+      reject(world.unsimulated ? new LeftSimulation(world.unsimulated) : error);
     };
-    promise.then(resolve, reject);
-    promise.then(settle, settle);
-    const fail = (error: Error) => {
+    promise.then((value) => {
       isSettled = true;
-      reject(error);
-    };
+      if (world.unsimulated) fail();
+      else resolve(value);
+    }, fail);
     /** How many messages had been sent before the last event, if it was a node's. */
     let sentBefore = Number.POSITIVE_INFINITY;
     /** Whether the last event was the one that dsc is waiting for. */
     const isAfterMessage = () => world.network.sent > sentBefore && --awaited!.left === 0;
     const turn = () => {
       if (isSettled || isWorking()) return;
-      if (world.unsimulated) return fail(new LeftSimulation(world.unsimulated));
+      if (world.unsimulated) return fail();
       if (awaited && isAfterMessage()) {
         const { resolve } = awaited;
         awaited = undefined;
@@ -158,7 +152,7 @@ export function drive<T>(world: World, promise: Promise<T>, longestMs = LONGEST_
       if (!event) return fail(new Deadlock('nothing will ever happen again'));
       const node = event.owner === host ? undefined : event.owner?.name;
       sentBefore = node ? world.network.sent : Number.POSITIVE_INFINITY;
-      if (node && scheduler.count > MANY_EVENTS && realNow() - began > longestMs)
+      if (node && (scheduler.count > lastEvent || world.network.sent > MAX_MESSAGES))
         return fail(new LeftSimulation({ node, what: TOO_MUCH }));
       if (node && world.endless.has(scheduler.count)) {
         world.endless.set(scheduler.count, node);

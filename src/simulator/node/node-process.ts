@@ -1,15 +1,36 @@
-import { createRequire } from 'node:module';
+import { AsyncResource } from 'node:async_hooks';
+import http from 'node:http';
+import { createRequire, isBuiltin } from 'node:module';
+import net from 'node:net';
+import { join } from 'node:path';
 import { Script } from 'node:vm';
-import { type CompiledProgram, PARAMETERS, type Platform, ProgramProcess } from '../world/program-process.ts';
-import type { World } from '../world/world.ts';
-import { withinBounds } from './boundary.ts';
+import { ClientRequest } from '../world/http-client.ts';
+import { HttpConnection, IncomingMessage } from '../world/http-message.ts';
+import { HttpServer, ServerResponse } from '../world/http-server.ts';
+import {
+  type CompiledProgram,
+  PARAMETERS,
+  ProgramProcess,
+  type Surroundings,
+} from '../world/program-process.ts';
+import type { Scheduled } from '../world/scheduler.ts';
+import { Server } from '../world/server.ts';
+import { Socket } from '../world/socket.ts';
+import type { Place, Unsimulated, World } from '../world/world.ts';
+import { completeClass, HARMLESS_MODULES, withinBounds } from './boundary.ts';
 import { nodeBuiltInsOf } from './built-ins.ts';
+import { atomicsOf, consoleOf, moreFilesOf, performanceOf, processOf, smallModulesOf } from './everyday.ts';
+import { runningNode } from './host.ts';
 import type { Program } from './program.ts';
 import { currentPlace, mapStackTraces } from './stack-traces.ts';
 
 const require = createRequire(import.meta.url);
 
+/** The real globals, saved before this thread enters a world. */
+const real = { process, performance, Atomics };
+
 const compiled = new WeakMap<Program, CompiledProgram>();
+const folders = new WeakMap<CompiledProgram, string>();
 
 /**
  * Compiles a program once. Each call to the result starts a process with its own module instances, but V8
@@ -19,29 +40,113 @@ export function compile(program: Program): CompiledProgram {
   const known = compiled.get(program);
   if (known) return known;
   mapStackTraces(program);
-  const code = `(async (${PARAMETERS.join(', ')}) => {\n${program.code}\n})`;
-  const start = new Script(code, { filename: program.file, lineOffset: -1 }).runInThisContext();
+  const run = (body: string) => {
+    const code = `(async (${PARAMETERS.join(', ')}) => { 'use strict';\n${body}\n})`;
+    return new Script(code, { filename: program.file, lineOffset: -1 }).runInThisContext();
+  };
+  let start: CompiledProgram;
+  try {
+    start = run(program.code);
+  } catch (error) {
+    start = run(`__leave(${JSON.stringify(`code that the simulation can't load (${error})`)});`);
+  }
   compiled.set(program, start);
+  folders.set(start, program.folder);
   return start;
 }
 
-const NODE: Platform = {
-  builtInsOf: nodeBuiltInsOf,
-  moduleOf: (given, modules, leave) => {
-    const name = given.replace(/^node:/, '');
-    const genuine = require(`node:${name}`);
-    if (typeof genuine === 'function') return genuine;
-    const simulated = Object.getOwnPropertyDescriptors(modules[name] ?? {});
-    return Object.defineProperties(withinBounds(name, genuine, leave), simulated);
-  },
-  process,
-  currentPlace,
-};
+let tellLeaving = (_by: Unsimulated) => {};
+
+/** @param listener called as soon as the first program of a world leaves the simulation */
+export function onLeaving(listener: typeof tellLeaving): void {
+  tellLeaving = listener;
+}
 
 /** A node written in TypeScript, in a world that runs in Node. */
 export class NodeProcess extends ProgramProcess {
+  /** The folder of its code, which is also its working directory. */
+  readonly folder: string;
+  #globals: Record<string | symbol, unknown> = {};
+  /** Whether its program can tell which async context a callback runs in. Keeping track of that takes time. */
+  #seesContext = false;
+
   /** @param output where to add the lines it prints */
   constructor(world: World, name: string, program: CompiledProgram, output: string[]) {
-    super(world, name, program, output, NODE);
+    super(world, name, program, output);
+    this.folder = folders.get(program) ?? '.';
   }
+
+  override after(ms: number, run: () => void): Scheduled {
+    return super.after(ms, this.#seesContext ? AsyncResource.bind(run) : run);
+  }
+
+  override leave(what: string, place: Place | undefined = currentPlace()): never {
+    if (!this.world.unsimulated) tellLeaving({ node: this.name, what, ...(place && { place }) });
+    return super.leave(what, place);
+  }
+
+  protected surroundings(common: Record<string, unknown>): Surroundings {
+    const { globals, modules } = nodeBuiltInsOf(this.world, this, { folder: this.folder });
+    const bounded = (name: keyof typeof real, simulated: object) =>
+      withinBounds(name, real[name], simulated, this);
+    const load = (name: string) => {
+      if (name === 'process' || name === 'console') return globals[name];
+      if (!isBuiltin(`node:${name}`)) {
+        // Like Node, this throws if a package isn't installed. Programs do without optional ones.
+        if (/^@?[\w-]+(\/|$)/.test(name)) createRequire(join(this.folder, 'main.ts')).resolve(name);
+        return undefined;
+      }
+      this.#seesContext ||= name === 'async_hooks';
+      const genuine = require(`node:${name}`);
+      if (HARMLESS_MODULES.test(name)) return modules[name] ? { ...genuine, ...modules[name] } : genuine;
+      return withinBounds(name, genuine, modules[name] ?? {}, this);
+    };
+    const loaded = new Map<string, unknown>();
+    const moduleOf = (name: string) => loaded.get(name) ?? loaded.set(name, load(name)).get(name);
+    const own = processOf(this, common, moduleOf);
+    Object.assign(modules, smallModulesOf(this, moduleOf), moreFilesOf(this, modules, moduleOf));
+    globals.process = bounded('process', own);
+    globals.performance = bounded('performance', performanceOf(globals.performance as Performance));
+    globals.Atomics = bounded('Atomics', atomicsOf(this));
+    globals.console = consoleOf(this, own.stdout);
+    modules.perf_hooks = { performance: globals.performance };
+    modules.crypto!.webcrypto = globals.crypto;
+    return { globals, moduleOf };
+  }
+
+  /** After `globalThis.verbose = true`, a program can also say `verbose`. */
+  protected override globalOf(own: Record<string | symbol, unknown>): object {
+    this.#globals = own;
+    return super.globalOf(own, NodeProcess.#declare);
+  }
+
+  static #declare(key: string | symbol): void {
+    if (key in globalThis) return;
+    const globals = () => {
+      const node = runningNode();
+      return node instanceof NodeProcess ? node.#globals : {};
+    };
+    const set = (value: unknown) => Reflect.set(globals(), key, value);
+    Object.defineProperty(globalThis, key, { get: () => globals()[key], set, configurable: true });
+  }
+}
+
+const running = {
+  leave(what: string): never {
+    const node = runningNode();
+    if (node instanceof NodeProcess) node.leave(what);
+    throw new Error(`${what} isn't simulated.`);
+  },
+};
+
+for (const [name, simulated, genuine] of [
+  ['http.Server', HttpServer, http.Server],
+  ['http.IncomingMessage', IncomingMessage, http.IncomingMessage],
+  ['http.ServerResponse', ServerResponse, http.ServerResponse],
+  ['http.ClientRequest', ClientRequest, http.ClientRequest],
+  ['net.Server', Server, net.Server],
+  ['net.Socket', Socket, net.Socket],
+  ['net.Socket', HttpConnection, net.Socket],
+] as const) {
+  completeClass(name, simulated.prototype, genuine.prototype, running);
 }

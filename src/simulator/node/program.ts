@@ -1,12 +1,9 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Message, Plugin } from 'esbuild';
 import { withoutTypes } from '../../machine/without-types.ts';
-
-/** How long a broken program gets to report its error, ms. */
-const WITHIN_MS = 10_000;
 
 /** A learner's program as one piece of JavaScript that any number of processes can run. */
 export interface Program {
@@ -20,53 +17,73 @@ export interface Program {
   file: string;
 }
 
-/** The code can't be run. The message is what Node would print. */
-export class BrokenProgram extends Error {}
-
 /**
  * Bundles a system's code, with everything that it imports, for the simulated world.
  * @param folder the learner's code in TypeScript, with `main.ts`
  * @param system the system that `main.ts` starts
  * @param others more systems that it can start
- * @throws BrokenProgram if the code can't be read
+ * @returns if the code can't be bundled, a program that only leaves the simulation
  */
-export async function buildProgram(
+export function buildProgram(
   folder: string,
   system: string,
   others: readonly string[] = [],
 ): Promise<Program> {
   // Like Node, esbuild names modules by their real paths.
   const real = realpathSync(folder);
-  try {
-    return await bundle(real, 'program.js', entry(real, [system, ...others]));
-  } catch (error) {
-    const [first] = (error as { errors?: Message[] }).errors ?? [];
-    if (!first) throw error;
-    throw new BrokenProgram(await whatNodeSays(folder, system), { cause: error });
-  }
+  const file = join(real, 'program.js');
+  return bundle(file, entry(real, [system, ...others])).catch((error) => leaving(file, error));
 }
 
 /**
- * Bundles modules without running anything. The program exports a function that returns a module by its name.
+ * Bundles modules. The program exports a function that returns a module by its name. A module doesn't run until then,
+ * unless it has a top-level `await`.
  * @param modules files without their extension: `messaging/retry`
  * @param read returns a file's text
+ * @returns if the code can't be bundled, a program that only leaves the simulation
  */
-export function buildLibrary(folder: string, modules: readonly string[], read = readText): Promise<Program> {
-  const lines = modules.map((name) => `__modules.set('${name}', () => require('./${name}.ts'));`);
-  return bundle(realpathSync(folder), 'library.js', lines.join('\n'), { footer: 'return require;', read });
+export async function buildLibrary(
+  folder: string,
+  modules: readonly string[],
+  read = readText,
+): Promise<Program> {
+  const file = join(realpathSync(folder), 'library.js');
+  const attempt = (awaited: readonly string[]) => {
+    const lines = modules.map((name) => {
+      const load = awaited.includes(name)
+        ? `await import('./${name}.ts').then((module) => () => module, (error) => () => { throw error; })`
+        : `() => require('./${name}.ts')`;
+      return `__modules.set('${name}', ${load});`;
+    });
+    return bundle(file, lines.join('\n'), { footer: 'return require;', read });
+  };
+  const lazy = await attempt([]).catch(() => undefined);
+  // esbuild wraps a module in an async function if it, or one that it imports, has a top-level `await`.
+  const awaited = modules.filter((name) => !lazy || lazy.code.includes(`async "${name}.ts"()`));
+  return lazy && awaited.length === 0 ? lazy : attempt(awaited).catch((error) => leaving(file, error));
+}
+
+/** Only Node decides whether code loads (`load-test.ts`), so esbuild's errors are the simulation's problem. */
+function leaving(file: string, error: unknown): Program {
+  const [first] = (error as { errors?: Message[] }).errors ?? [];
+  if (!first) throw error;
+  const { text, location } = first;
+  const place = location && { file: location.file, line: location.line };
+  const code = `__leave(...${JSON.stringify([`code that the simulation can't load (${text})`, place])});`;
+  const map = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
+  return { code, map, folder: dirname(file), file };
 }
 
 const readText = (path: string): string => readFileSync(path, 'utf8');
 
 /** @param options.footer the last line of the code */
 async function bundle(
-  folder: string,
-  name: string,
+  file: string,
   contents: string,
   { footer = '', read = readText } = {},
 ): Promise<Program> {
   const { build } = await import('esbuild');
-  const file = join(folder, name);
+  const folder = dirname(file);
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: folder, sourcefile: 'start.ts', loader: 'ts' },
     // Modules are named by their path from here.
@@ -80,8 +97,8 @@ async function bundle(
     sourcemap: 'external',
     sourcesContent: false,
     logLevel: 'silent',
-    // Node refuses to run a program that imports what a module doesn't export.
-    logOverride: { 'import-is-undefined': 'error' },
+    // Like Node, ignore tsconfig.json, and run the modules of unused imports, too.
+    tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     // main.ts finds the system's module by its URL.
     supported: { 'dynamic-import': false },
     plugins: [learnersModules(read)],
@@ -107,7 +124,8 @@ function entry(folder: string, systems: readonly string[]): string {
   const present = systems.filter((system) => isFile(join(folder, system, 'main.ts')));
   const lines = present.map((system) => {
     const { href } = pathToFileURL(join(folder, system, 'main.ts'));
-    return `__modules.set('${href}', () => require('./${system}/main.ts'));`;
+    // The module can have a top-level `await`. esbuild copies what `require` returns, which a real promise wouldn't survive.
+    return `__modules.set(${JSON.stringify(href)}, () => ({ then: (...to) => import('./${system}/main.ts').then(...to) }));`;
   });
   return [...lines, `await import('./main.ts');`].join('\n');
 }
@@ -115,7 +133,7 @@ function entry(folder: string, systems: readonly string[]): string {
 /** Any import that doesn't end in `.ts`. esbuild resolves the others much faster on its own. */
 const NOT_TYPESCRIPT = /([^s]|[^t]s|[^.]ts)$/;
 
-/** Gets Node's modules from the simulated process, and tells each file its own URL. */
+/** Gets Node's modules from the simulated process, and gives each file what Node would. */
 const learnersModules = (read: typeof readText): Plugin => ({
   name: 'learners-modules',
   setup({ onResolve, onLoad }) {
@@ -128,26 +146,45 @@ const learnersModules = (read: typeof readText): Plugin => ({
     onLoad({ filter: /.*/, namespace: 'built-in' }, ({ path }) => ({
       contents: `module.exports = __builtIn(${JSON.stringify(path.replace(/^node:/, ''))})`,
     }));
-    onLoad({ filter: /\.[mc]?ts$/ }, ({ path }) => {
-      const text = read(path);
+    onLoad({ filter: /\.m?[jt]s$/ }, ({ path }) => {
+      const isTyped = path.endsWith('ts');
+      const text = isTyped ? read(path) : readText(path);
       // esbuild would compile such code, but Node refuses to run it.
-      if (NEEDS_COMPILER.test(text)) withoutTypes(text);
-      const url = JSON.stringify(pathToFileURL(path).href);
-      return { contents: text.replaceAll('import.meta.url', url), loader: 'ts' };
+      if (isTyped && NEEDS_COMPILER.test(text)) withoutTypes(text);
+      return { contents: withMeta(withRequire(text), path), loader: isTyped ? 'ts' : 'js' };
     });
   },
 });
 
-/** Starts the program like a live node, just to see which error it exits with. */
-async function whatNodeSays(folder: string, system: string): Promise<string> {
-  const { execa } = await import('execa');
-  const run = execa(process.execPath, ['main.ts', system], {
-    cwd: folder,
-    env: { PATH: process.env.PATH },
-    extendEnv: false,
-    reject: false,
-    all: true,
-    timeout: WITHIN_MS,
+/** Gives a module its own `import.meta`, with only the members that it mentions. Every line keeps its number. */
+function withMeta(text: string, path: string): string {
+  if (!text.includes('import.meta')) return text;
+  const members = Object.entries({
+    url: JSON.stringify(pathToFileURL(path).href),
+    dirname: JSON.stringify(dirname(path)),
+    filename: JSON.stringify(path),
+    main: `${JSON.stringify(pathToFileURL(path).href)} === __builtIn('url').pathToFileURL(process.argv[1]).href`,
+    resolve: `__leave.bind(null, 'import.meta.resolve', undefined)`,
   });
-  return (await run).all;
+  const [, ...rest] = text.split('import.meta');
+  const isMentioned = (name: string) =>
+    rest.some((after) => after.startsWith(`.${name}`) || after[0] !== '.');
+  const meta = members.flatMap(([name, value]) => (isMentioned(name) ? `${name}: ${value}` : []));
+  return `const import_meta = { ${meta} }; ${text.replace(/^#!/, '//').replaceAll('import.meta', 'import_meta')}`;
+}
+
+const OWN_REQUIRE = /\bconst require = (\w+\.)?createRequire\(import\.meta\.\w+\)/;
+
+const NO_REQUIRE = `
+function require() {
+  const error = new ReferenceError('require is not defined in ES module scope, you can use import instead');
+  Error.captureStackTrace(error, require);
+  throw error;
+}`;
+
+/** esbuild bundles whatever `require` names, but in an ES module, Node has no such function unless the code makes one. */
+function withRequire(text: string): string {
+  if (OWN_REQUIRE.test(text) && !/\brequire\.\w/.test(text)) return text.replace(OWN_REQUIRE, '');
+  const isMissing = /\brequire\(/.test(text) && !/\b(const|let|var|function|typeof) require\b/.test(text);
+  return isMissing && /^(import|export) /m.test(text) ? text + NO_REQUIRE : text;
 }

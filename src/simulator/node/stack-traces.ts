@@ -11,7 +11,7 @@ export function mapStackTraces(program: Program): void {
   programs.set(program.file, { program });
   Error.prepareStackTrace = (error, calls) => {
     const lines = calls.map((call) => `\n    at ${describe(call)}`);
-    return `${error}${lines.join('')}`;
+    return `${Error.prototype.toString.call(error)}${lines.join('')}`;
   };
 }
 

@@ -24,11 +24,11 @@ type Operation = (...args: any[]) => unknown;
  */
 export function filesOf(process: SimulatedProcess, disk: Disk, outside: OutsideFiles) {
   const operations = operationsOf(disk, outside);
-  const costOf = (name: string) => (/sync$/i.test(name) ? disk.syncMs() : QUICK_MS);
+  const waitsForDisk = (name: string) => name.endsWith('sync');
   const later = (name: string, run: Operation) => {
     return (...args: unknown[]) =>
       new Promise<unknown>((resolve, reject) => {
-        process.after(costOf(name), () => {
+        process.after(waitsForDisk(name) ? disk.syncMs() : QUICK_MS, () => {
           try {
             resolve(run(...args));
           } catch (error) {
@@ -52,7 +52,8 @@ export function filesOf(process: SimulatedProcess, disk: Disk, outside: OutsideF
       later(name, run)(...args).then((result) => callback(null, result), callback);
     };
     fs[`${name}Sync`] = (...args: unknown[]) => {
-      process.scheduler.now += costOf(name);
+      // A line for a debug file mustn't change what a function does.
+      if (waitsForDisk(name)) process.scheduler.now += disk.syncMs();
       return run(...args);
     };
   }

@@ -34,7 +34,8 @@ export function httpOf(network: Network, process: SimulatedProcess, bytes?: Byte
       return new ClientRequest(network, process, options, onResponse);
     return bytes.request(options, onResponse);
   };
-  const createServer = (...args: unknown[]) => {
+  // Programs can also call it with `new`.
+  function createServer(...args: unknown[]) {
     const onRequest = args.find((arg) => typeof arg === 'function') as OnRequest | undefined;
     return new HttpServer(
       network,
@@ -42,7 +43,7 @@ export function httpOf(network: Network, process: SimulatedProcess, bytes?: Byte
       onRequest,
       bytes && ((socket, server) => bytes.serve(socket, server)),
     );
-  };
+  }
   return {
     request,
     get: (...args: unknown[]) => {

@@ -1,6 +1,5 @@
 import { EventEmitter } from 'events';
 import { format } from 'util';
-import type { BuiltIns } from './built-ins.ts';
 import { SimulatedProcess } from './process.ts';
 import type { Place, World } from './world.ts';
 
@@ -8,7 +7,16 @@ import type { Place, World } from './world.ts';
 const ENDED = Symbol('process.exit');
 
 /** Global functions that would bypass the simulation, unless the platform has simulated ones. */
-const NOT_SIMULATED = ['fetch', 'WebSocket', 'EventSource', 'BroadcastChannel', 'MessageChannel'];
+const NOT_SIMULATED = [
+  'fetch',
+  'WebSocket',
+  'EventSource',
+  'BroadcastChannel',
+  'MessageChannel',
+  'PerformanceObserver',
+  'CompressionStream',
+  'DecompressionStream',
+];
 
 /**
  * Names that a program can use without importing them. Each simulated process has its own values for them.
@@ -16,6 +24,7 @@ const NOT_SIMULATED = ['fetch', 'WebSocket', 'EventSource', 'BroadcastChannel', 
 export const PARAMETERS: readonly string[] = [
   '__builtIn',
   '__modules',
+  '__leave',
   'require',
   'global',
   'globalThis',
@@ -32,40 +41,36 @@ export const PARAMETERS: readonly string[] = [
   'Math',
   'AbortSignal',
   'crypto',
+  'Atomics',
   ...NOT_SIMULATED,
 ];
 
 /** A program that's ready to run. Its arguments are the values of `PARAMETERS`. */
 export type CompiledProgram = (...values: unknown[]) => Promise<unknown>;
 
-/** Called when a program does something that isn't simulated. */
-export type Leave = (what: string) => never;
-
-/** What a program finds around it, besides the simulated world. */
-export interface Platform {
-  builtInsOf(world: World, process: SimulatedProcess): BuiltIns;
-  /** A module as the program sees it. @param simulated the modules that belong to its process */
-  moduleOf(name: string, simulated: BuiltIns['modules'], leave: Leave): unknown;
-  /** The real `process`, for everything that isn't simulated. */
-  readonly process: Pick<NodeJS.Process, 'execPath'>;
-  /** The place in the program's own code that's running now, if that's known. */
-  currentPlace(): Place | undefined;
+/** Node's globals and modules, which have to include `process` and `console`. */
+export interface Surroundings {
+  globals: Record<string, unknown>;
+  /** @param name without `node:` @returns undefined if there's no such module */
+  moduleOf(name: string): unknown;
 }
 
-/** A process whose program is JavaScript. */
-export class ProgramProcess extends SimulatedProcess {
-  readonly #world: World;
+/** A process whose program is JavaScript. What it finds around it depends on the platform. */
+export abstract class ProgramProcess extends SimulatedProcess {
+  readonly world: World;
+  /** The events of `process`. */
+  readonly events = new EventEmitter();
   readonly #program: CompiledProgram;
-  readonly #platform: Platform;
-  readonly #events = new EventEmitter();
 
   /** @param output where to add the lines it prints */
-  constructor(world: World, name: string, program: CompiledProgram, output: string[], platform: Platform) {
+  constructor(world: World, name: string, program: CompiledProgram, output: string[]) {
     super(world.scheduler, name, world.randomFor(name), output);
-    this.#world = world;
+    this.world = world;
     this.#program = program;
-    this.#platform = platform;
   }
+
+  /** @param process the members of `process` that are the same on all platforms */
+  protected abstract surroundings(process: Record<string, unknown>): Surroundings;
 
   /** Runs the program from its beginning. */
   run(args: string[], env: Record<string, string>): void {
@@ -74,29 +79,19 @@ export class ProgramProcess extends SimulatedProcess {
 
   /** Runs the program until it has loaded. @returns what it exports */
   load(args: string[], env: Record<string, string>): Promise<unknown> {
-    const builtIns = this.#platform.builtInsOf(this.#world, this);
+    const now = (): number => (globals.performance as Performance).now();
+    const { globals, moduleOf } = this.surroundings(this.#process(args, env, now));
     const modules = new Map<string, () => unknown>();
-    const leave: Leave = (what) => this.#leave(what);
-    const builtIn = (name: string): unknown =>
-      /^(node:)?process$/.test(name) ? process : this.#platform.moduleOf(name, builtIns.modules, leave);
-    const process = this.#process(args, env, leave, builtIn);
-    const console = this.#console();
-    Object.assign(builtIns.modules, {
-      module: { createRequire: () => builtIn, flushCompileCache: () => {} },
-    });
-    const unknown = NOT_SIMULATED.map((name) => [name, notSimulated(name, leave)]);
-    const own: Record<string, unknown> = {
-      ...Object.fromEntries(unknown),
-      ...builtIns.globals,
-      process,
-      console,
-    };
-    const global = globalOf(own);
+    const builtIn = (name: string) =>
+      moduleOf(name.replace(/^node:/, '')) ?? this.leave(`the module ${name}`);
+    for (const name of NOT_SIMULATED) globals[name] ??= notSimulated(name, this);
+    const global = this.globalOf(globals);
     const values: Record<string, unknown> = {
-      ...own,
+      ...globals,
       __builtIn: builtIn,
       __modules: modules,
-      require: (name: string) => modules.get(name)?.() ?? builtIn(name),
+      __leave: this.leave.bind(this),
+      require: (name: string) => modules.get(String(name))?.() ?? builtIn(String(name)),
       global,
       globalThis: global,
     };
@@ -106,120 +101,83 @@ export class ProgramProcess extends SimulatedProcess {
   /** Sends SIGTERM. */
   terminate(): void {
     this.after(0, () => {
-      if (!this.#events.emit('SIGTERM', 'SIGTERM')) this.end(null, 'SIGTERM');
+      if (!this.events.emit('SIGTERM', 'SIGTERM')) this.end(null, 'SIGTERM');
     });
   }
 
   /** Sends the program a message, like the parent of a child process. */
   tell(message: unknown): void {
-    this.after(0, () => this.#events.emit('message', message));
+    this.after(0, () => this.events.emit('message', message));
   }
 
   override crash(error: unknown): void {
     if (error === ENDED || !this.isAlive) return;
-    if (this.#events.listenerCount('uncaughtException') > 0) {
-      this.#events.emit('uncaughtException', error);
-      return;
+    try {
+      if (this.events.emit('uncaughtException', error)) return;
+    } catch (next) {
+      if (next === ENDED) return;
     }
     this.print(error instanceof Error ? (error.stack ?? String(error)) : `Uncaught ${format(error)}`);
     this.end(1);
   }
 
-  /** Ends the program, because it does something that isn't simulated. */
-  #leave(what: string): never {
-    const place = this.#platform.currentPlace();
-    this.#world.unsimulated ??= { node: this.name, what, ...(place && { place }) };
+  /**
+   * Ends the run, because the program does something that isn't simulated. Catching the error doesn't change that.
+   * @param what `child_process.spawn`
+   */
+  leave(what: string, place?: Place): never {
+    this.world.unsimulated ??= { node: this.name, what, ...(place && { place }) };
     throw ENDED;
   }
 
-  #process(
-    args: string[],
-    env: Record<string, string>,
-    leave: Leave,
-    builtIn: (name: string) => unknown,
-  ): object {
-    const print = (text: unknown) => {
-      this.print(String(text));
-      return true;
+  /** The global object of this process. Other processes don't see what this one sets there. */
+  protected globalOf(own: Record<string | symbol, unknown>, onSet?: (key: string | symbol) => void): object {
+    const global: object = new Proxy(globalThis, {
+      get: (target, key) => {
+        if (key === 'globalThis' || key === 'global') return global;
+        return key in own ? own[key] : Reflect.get(target, key);
+      },
+      has: (target, key) => key in own || Reflect.has(target, key),
+      set: (_target, key, value) => {
+        own[key] = value;
+        onSet?.(key);
+        return true;
+      },
+    });
+    return global;
+  }
+
+  #process(args: string[], env: Record<string, string>, now: () => number): Record<string, unknown> {
+    const { events } = this;
+    const nanoseconds = () => Math.floor(now() * 1e6);
+    const hrtime = ([seconds, rest] = [0, 0]) => {
+      const since = nanoseconds() - seconds * 1e9 - rest;
+      return [Math.floor(since / 1e9), since % 1e9];
     };
-    const stream = Object.assign(new EventEmitter(), { write: print, isTTY: false });
-    const { process } = this.#platform;
-    const own: Record<string | symbol, unknown> = {
-      argv: [process.execPath, 'main.ts', ...args],
+    return {
+      argv: ['node', 'main.ts', ...args],
       env: { ...env },
       pid: 1,
       // As in a container, so that a seed means the same on every system.
       platform: 'linux',
-      stdout: stream,
-      stderr: stream,
-      exitCode: undefined,
-      exit: (code?: number) => {
-        this.end(Number(code ?? own.exitCode ?? 0));
-        throw ENDED;
-      },
-      abort: () => {
-        this.end(null, 'SIGABRT');
-        throw ENDED;
-      },
-      kill: (pid: number, signal = 'SIGTERM') => {
-        if (pid !== own.pid) leave('process.kill');
-        if (!this.#events.emit(signal, signal)) this.end(null, signal);
-        return true;
-      },
-      getBuiltinModule: builtIn,
-      uptime: () => (this.scheduler.now - this.startedAt) / 1_000,
-      hrtime: Object.assign(
-        () => {
-          const { now } = this.scheduler;
-          return [Math.floor(now / 1_000), Math.floor((now % 1_000) * 1e6)];
-        },
-        { bigint: () => BigInt(Math.floor(this.scheduler.now * 1e6)) },
-      ),
+      uptime: () => now() / 1_000,
+      hrtime: Object.assign(hrtime, { bigint: () => BigInt(nanoseconds()) }),
+      on: events.on.bind(events),
+      once: events.once.bind(events),
+      exit: (code = 0) => this.stop(Number(code)),
     };
-    for (const name of ['on', 'once', 'off', 'emit', 'addListener', 'removeListener', 'removeAllListeners']) {
-      own[name] = (this.#events as any)[name].bind(this.#events);
-    }
-    return new Proxy(process, {
-      get: (target, key) => {
-        if (key in own) return own[key];
-        const value = Reflect.get(target, key);
-        return typeof value === 'function' ? value.bind(target) : value;
-      },
-      set: (_target, key, value) => {
-        own[key] = value;
-        return true;
-      },
-    });
   }
 
-  /** Everything goes to the node's log. Unlike in Node, tables, counters, and timers print only their arguments. */
-  #console(): Record<string, unknown> {
-    const print = (...values: unknown[]) => this.print(format(...values));
-    const assert = (holds: unknown, ...values: unknown[]) => holds || print('Assertion failed:', ...values);
-    const methods = Object.keys(console).filter((name) => /^[a-z]/.test(name));
-    return { ...console, ...Object.fromEntries(methods.map((name) => [name, print])), assert };
+  /** Ends the process at once, on behalf of its program. */
+  stop(exitCode: number | null, signal: string | null = null): never {
+    this.end(exitCode, signal);
+    throw ENDED;
   }
 }
 
 /** A function that ends the simulation. It can also be called with `new`. */
-export function notSimulated(what: string, leave: Leave): () => void {
+export function notSimulated(what: string, process: Pick<ProgramProcess, 'leave'>): () => void {
   return function leaving() {
-    leave(what);
+    process.leave(what);
   };
-}
-
-/** The global object of a process. Other processes don't see what this one sets there. */
-function globalOf(own: Record<string | symbol, unknown>): typeof globalThis {
-  const global: typeof globalThis = new Proxy(globalThis, {
-    get: (target, key) => {
-      if (key === 'globalThis' || key === 'global') return global;
-      return key in own ? own[key] : Reflect.get(target, key);
-    },
-    has: (target, key) => key in own || Reflect.has(target, key),
-    set: (_target, key, value) => {
-      own[key] = value;
-      return true;
-    },
-  });
-  return global;
 }

@@ -23,9 +23,7 @@ export async function prepareFunctions({ lesson, languages, code }: Code): Promi
   if (!languages.includes('typescript')) return { own: undefined, reference: program };
   const folder = code.typescript;
   const present = modules.filter((name) => existsSync(join(folder, `${name}.ts`)));
-  // If Node can't parse the code, the checks say so.
-  const own = await buildLibrary(folder, present).catch(() => undefined);
-  return { own, reference: program, modules: present };
+  return { own: await buildLibrary(folder, present), reference: program, modules: present };
 }
 
 /** The learner's functions in TypeScript, with other texts in place of some files. */

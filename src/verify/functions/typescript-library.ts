@@ -25,8 +25,8 @@ const AFTERWARD_MS = 1;
 /** When somebody sets the wall clock back, ms. By then, the first calls have begun. */
 const SET_BACK_AT_MS = 1;
 
-/** The most real time that one list of scenarios can take, ms. Slower functions are left to the checks. */
-const LONGEST_MS = 5_000;
+/** What every node finds in its environment. Code often uses it to label what it prints, or to name a debug file. */
+const ENVIRONMENT = { NODE_ID: 'node1', HOST: 'node1', PORT: '8080', DATA_DIR: '/data/node1' };
 
 const SEED = 1;
 
@@ -95,7 +95,12 @@ class Stage {
 
   static async open(program: CompiledProgram): Promise<Stage> {
     const stage = new Stage(program);
-    stage.#require = (await stage.#process.load([], {})) as Load;
+    const loaded = new Promise((resolve) => {
+      stage.#process.after(0, () => resolve(stage.#process.load([], ENVIRONMENT)));
+      stage.#world.scheduler.after(FOREVER_MS, undefined, () => resolve(undefined));
+    });
+    stage.#require = (await drive(stage.#world, loaded)) as Load;
+    if (!stage.#require) throw new NotCallable('a top-level await never ends');
     return stage;
   }
 
@@ -122,7 +127,7 @@ class Stage {
         if (!this.isAlive) return;
       }
     };
-    await drive(this.#world, all(), LONGEST_MS);
+    await drive(this.#world, all());
     return outcomes;
   }
 

@@ -64,7 +64,7 @@ export class Inspector {
     const find = async () =>
       (await this.#haltedLine(thread, program)) ?? (await this.#busiestLine(thread, program));
     // A thread in a loop can overlook a message until the next one arrives.
-    const reminder = setInterval(() => this.#call(thread, 'Runtime.getIsolateId'), REMIND_EVERY_MS);
+    const reminder = setInterval(() => this.#call(thread, 'Runtime.getIsolateId'), REMIND_EVERY_MS).unref();
     const line = await Promise.race([find(), sleep(FOUND_WITHIN_MS, undefined, { ref: false })]);
     clearInterval(reminder);
     return line === undefined ? undefined : placeIn(program, line);
@@ -75,7 +75,7 @@ export class Inspector {
     const halted = this.#event<Debugger.PausedEventDataType>('Debugger.paused');
     await this.#call(thread, 'Debugger.enable');
     await this.#call(thread, 'Debugger.pause');
-    const calls = await Promise.race([halted, sleep(HALTS_WITHIN_MS)]);
+    const calls = await Promise.race([halted, sleep(HALTS_WITHIN_MS, undefined, { ref: false })]);
     const isOwn = (id: string) => this.#scripts.get(id)?.endsWith(program.file);
     await this.#call(thread, 'Debugger.disable');
     const own = calls?.callFrames.find(({ location }) => isOwn(location.scriptId));

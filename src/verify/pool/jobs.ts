@@ -30,7 +30,7 @@ export interface NodeProgram {
 
 /** Programs whose functions can be called. */
 export interface FunctionPrograms {
-  /** The learner's program in TypeScript. Undefined if there's none, or if it can't be loaded. */
+  /** The learner's program in TypeScript. Undefined if there's none. */
   own: Program | undefined;
   /** The course's own solution. */
   reference: Program;
@@ -114,4 +114,6 @@ export type ToWorker =
 export type FromWorker =
   | { type: 'done'; result: JobResult }
   | { type: 'failed'; error: unknown }
+  /** Sent at once, because a program that catches the error might never let its thread finish the job. */
+  | { type: 'left'; by: Unsimulated }
   | { type: 'pong' };

@@ -2,7 +2,8 @@ import { type Language, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { codeVariable, serviceNames } from '../../course/workspace/compose-folder.ts';
 import { pythonEnvironment } from '../../machine/python.ts';
-import { BrokenProgram, buildProgram } from '../../simulator/node/program.ts';
+import { whyNodeCannotLoad } from '../../simulator/node/load-test.ts';
+import { buildProgram } from '../../simulator/node/program.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
 import { explainExit } from '../../stack/startup/explain-failure.ts';
@@ -20,7 +21,7 @@ export interface Code {
 
 /**
  * Reads everything that workers need to judge checks.
- * @throws NodeDidNotStart if Node can't parse the code
+ * @throws NodeDidNotStart if Node can't load the code
  */
 export async function prepare(code: Code): Promise<Setup> {
   return { ...(await prepareCode(code)), cluster: await prepareCluster(code) };
@@ -34,30 +35,29 @@ export async function prepareCode({ lesson, languages, code }: Code): Promise<Se
 
 /**
  * Reads the Compose file, and bundles the program.
- * @throws NodeDidNotStart if Node can't parse the code
+ * @throws NodeDidNotStart if Node can't load the code
  */
-export async function prepareCluster({ lesson, languages, code, composeFile }: Code): Promise<NodeProgram> {
+export async function prepareCluster(
+  { lesson, languages, code, composeFile }: Code,
+  signal?: AbortSignal,
+): Promise<NodeProgram> {
   const services = await serviceNames(composeFile);
   const folders = services.map((name, index) => [codeVariable(name), code[languageOf(languages, index)]]);
   const environment = { ...process.env, COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
   const model = await readCompose(composeFile, { environment });
   if (!languages.includes('typescript')) return { model, program: undefined };
-  try {
-    return { model, program: await buildProgram(code.typescript, lesson.system) };
-  } catch (error) {
-    if (error instanceof BrokenProgram) throw await didNotStart(error, model, code.typescript);
-    throw error;
-  }
+  const [printed, program] = await Promise.all([
+    whyNodeCannotLoad(code.typescript, lesson.system, signal),
+    buildProgram(code.typescript, lesson.system),
+  ]);
+  if (printed !== undefined) throw await didNotStart(printed, model, code.typescript);
+  return { model, program };
 }
 
 /** Reports the error in the same way as for a live node that exits right after it starts. */
-async function didNotStart(
-  { message }: BrokenProgram,
-  model: ComposeModel,
-  folder: string,
-): Promise<NodeDidNotStart> {
+async function didNotStart(printed: string, model: ComposeModel, folder: string): Promise<NodeDidNotStart> {
   const broken = model.services.filter(({ build }) => build?.context === folder);
-  const output = async () => message.split(/\r?\n/);
+  const output = async () => printed.split(/\r?\n/);
   const exit = { status: 'exited', exitCode: 1, signal: null } as const;
   return new NodeDidNotStart(
     await Promise.all(broken.map((service) => explainExit({ service, output }, exit))),

@@ -8,6 +8,7 @@ import {
   type Callable,
   compile,
   NodeProcess,
+  onLeaving,
   PythonInterpreter,
   PythonProcess,
   PythonProgram,
@@ -43,11 +44,20 @@ let cluster: NodeProgram | undefined;
 /** Settles when the last job is done. */
 let lastJob = Promise.resolve();
 
+/** Whether the last job is a check, rather than a function. */
+let isCheck = false;
+
 let interpreter: PythonInterpreter | undefined;
 
 // An error that a node doesn't catch ends that node. dsc's own errors can only come from calls that outlive
-// their check.
-process.on('unhandledRejection', (error) => runningNode()?.crash(error));
+// their check. A function that's called directly is judged only by its results.
+process.on('unhandledRejection', (error) => isCheck && runningNode()?.crash(error));
+// Streams and `process.nextTick` call a node's code after its event has returned.
+process.on('uncaughtException', (error) => {
+  const node = runningNode();
+  if (!node) throw error;
+  node.crash(error);
+});
 // Without a listener, Node would print a warning in the learner's terminal if such an error is caught later after all.
 process.on('rejectionHandled', () => {});
 port.on('message', (message: ToWorker) => {
@@ -57,6 +67,7 @@ port.on('message', (message: ToWorker) => {
   else {
     if (next) ready = prepare(next, lastJob, ready);
     next = undefined;
+    isCheck = !message.job.isFunction;
     lastJob = judgeJob(message.job, message.lane, cluster).then(
       (result) => send({ type: 'done', result }),
       (error) => send({ type: 'failed', error }),
@@ -64,6 +75,7 @@ port.on('message', (message: ToWorker) => {
   }
 });
 stopClockForFiles();
+onLeaving((by) => send({ type: 'left', by }));
 
 function send(message: FromWorker): void {
   port.postMessage(message);

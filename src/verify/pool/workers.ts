@@ -2,13 +2,13 @@ import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { compileCache } from '../../machine/files/cache-folder.ts';
 import { moduleExtension } from '../../machine/package-root.ts';
+import type { Unsimulated } from '../../simulator/index.ts';
 import { type Endless, Inspector } from './endless.ts';
 import {
   type FromWorker,
   type Job,
   type JobResult,
-  LIVE_ONLY,
-  NOT_CALLABLE,
+  leftSimulation,
   type NodeProgram,
   type Setup,
   type ToWorker,
@@ -16,6 +16,12 @@ import {
 
 /** A thread that uses this much CPU time without responding is stuck in an endless loop, ms. */
 const STUCK_AFTER_MS = 2_000;
+
+/**
+ * A thread that's silent for this long without using the CPU is waiting for something that never happens, ms. It's the
+ * only limit on real time, and far beyond what a busy machine needs.
+ */
+const BLOCKED_AFTER_MS = 60_000;
 
 /** How often to check whether a thread is still responding, ms. */
 const PING_EVERY_MS = 250;
@@ -37,10 +43,15 @@ export class Workers {
   readonly #idle: JudgingThread[];
   readonly #all: Set<JudgingThread>;
   readonly #waiting: ((worker: JudgingThread) => void)[] = [];
+  readonly #blockedAfterMs: number;
   #setup: Setup | undefined;
+  /** Set once a job of this code has blocked. The others would probably each take as long to find that out. */
+  #blocked: { by?: Unsimulated } = {};
+  #isClosed = false;
 
   /** @param count by default, one for each processor */
-  constructor(count = availableParallelism()) {
+  constructor(count = availableParallelism(), blockedAfterMs = BLOCKED_AFTER_MS) {
+    this.#blockedAfterMs = blockedAfterMs;
     inspector ??= new Inspector();
     this.#idle = Array.from({ length: count }, () => new JudgingThread());
     this.#all = new Set(this.#idle);
@@ -51,6 +62,7 @@ export class Workers {
    */
   setUp(setup: Setup): void {
     this.#setup = setup;
+    this.#blocked = {};
     this.#waiting.length = 0;
     for (const worker of this.#all) tell(worker, { type: 'setup', setup });
   }
@@ -72,10 +84,15 @@ export class Workers {
     const endless = [...(job.endless ?? [])];
     try {
       for (;;) {
+        if (this.#blocked.by) return stopped(job, this.#blocked.by);
         const outcome = await this.#run(worker, { ...job, endless });
         if ('verdict' in outcome) return outcome;
         worker = this.#replace(worker);
-        if (endless.some(({ event }) => event === outcome.event)) return takesTooLong(job);
+        if ('what' in outcome) return stopped(job, outcome);
+        if (endless.some(({ event }) => event === outcome.event)) {
+          const { place } = outcome;
+          return stopped(job, { node: CODE, what: TOO_SLOW, ...(place && { place }) });
+        }
         // The same seed leads to the same event. This time, its node just stops there.
         endless.push(outcome);
       }
@@ -88,6 +105,7 @@ export class Workers {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     await Promise.all([...this.#all].map((worker) => worker.terminate()));
   }
 
@@ -97,10 +115,14 @@ export class Workers {
     else this.#idle.push(worker);
   }
 
-  /** Runs a job. @returns the event during which a node hangs, if one does */
-  #run(worker: JudgingThread, job: Job): Promise<JobResult | Endless> {
+  /** Runs a job. @returns the event during which a node hangs, if one does, or why the job can't be finished */
+  #run(worker: JudgingThread, job: Job): Promise<JobResult | Endless | Unsimulated> {
     return new Promise((resolve, reject) => {
       const lane = takeLane();
+      const blocked = this.#blocked;
+      let left: Unsimulated | undefined;
+      /** Since the last ping that hasn't been answered: how often dsc has looked, and the thread's CPU time, ms. */
+      let silence: { looks: number; firstCpuMs?: number; cpuMs: number } | undefined;
       const settle = () => {
         busyLanes.delete(lane);
         clearInterval(pings);
@@ -108,28 +130,40 @@ export class Workers {
         worker.off('error', fail);
       };
       const take = (message: FromWorker) => {
-        if (message.type === 'pong') {
-          silentSince = undefined;
-          return;
+        if (message.type === 'pong') silence = undefined;
+        else if (message.type === 'left') left = message.by;
+        else if (message.type === 'failed') fail(message.error);
+        else {
+          settle();
+          resolve(message.result);
         }
-        settle();
-        if (message.type === 'done') resolve(message.result);
-        else reject(message.error);
       };
       const fail = (error: unknown) => {
         settle();
         reject(error);
       };
-      /** This process's CPU time when it sent the ping that hasn't been answered yet. */
-      let silentSince: NodeJS.CpuUsage | undefined;
       const pings = setInterval(() => {
-        if (!silentSince) {
-          silentSince = process.cpuUsage();
-          tell(worker, { type: 'ping' });
-        } else if (process.cpuUsage(silentSince).user / 1_000 > STUCK_AFTER_MS * busyLanes.size) {
-          settle();
-          this.#findEndless(worker, job).then(resolve, reject);
-        }
+        if (!silence) tell(worker, { type: 'ping' });
+        silence ??= { looks: 0, cpuMs: 0 };
+        const since = silence;
+        // Counting looks leaves out the time during which the computer was asleep.
+        const isBlocked = ++since.looks * PING_EVERY_MS > this.#blockedAfterMs;
+        const noteCpu = ({ user }: NodeJS.CpuUsage) => {
+          since.firstCpuMs ??= user / 1_000;
+          since.cpuMs = user / 1_000 - since.firstCpuMs;
+        };
+        worker.cpuUsage().then(noteCpu, () => {});
+        if (since.cpuMs <= STUCK_AFTER_MS && !isBlocked) return;
+        settle();
+        if (left) return resolve(left);
+        if (!isBlocked) return void this.#findEndless(worker, job).then(resolve, reject);
+        const what = `a call that blocks for more than ${this.#blockedAfterMs / 1_000} s`;
+        // A thread that couldn't report its CPU time can't report its line, either.
+        const found = since.firstCpuMs === undefined ? undefined : this.#findEndless(worker, job);
+        Promise.resolve(found).then((at) => {
+          blocked.by = { node: CODE, what, ...(at?.place && { place: at.place }) };
+          resolve(blocked.by);
+        }, reject);
       }, PING_EVERY_MS);
       // A thread that has ended in the meantime never responds.
       pings.unref();
@@ -147,6 +181,8 @@ export class Workers {
 
   #replace(worker: JudgingThread): JudgingThread {
     void worker.terminate();
+    // A new thread would keep dsc from exiting.
+    if (this.#isClosed) return worker;
     this.#all.delete(worker);
     const other = new JudgingThread();
     this.#all.add(other);
@@ -168,8 +204,13 @@ class JudgingThread extends Worker {
       env,
       workerData: events,
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB },
+      // Whatever gets past a node's own log, such as Node's warnings, mustn't end up in dsc's output.
+      stdout: true,
+      stderr: true,
     });
     this.events = events;
+    this.stdout.resume();
+    this.stderr.resume();
   }
 }
 
@@ -185,10 +226,14 @@ function tell(worker: JudgingThread, message: ToWorker): void {
   worker.postMessage(message);
 }
 
-/** The code isn't stuck, but it does so much that judging it here takes too long. Live nodes can still be judged. */
-function takesTooLong({ id, isFunction }: Job): JobResult {
-  const why = `In virtual time, it takes too long to judge ${id}.`;
-  const next = 'dsc verify --live judges it on live nodes.';
-  const problem = { code: isFunction ? NOT_CALLABLE : LIVE_ONLY, why, next };
-  return { verdict: 'inconclusive', facts: [], problem, ms: 0, virtualMs: 0, events: [] };
+/** Stands for a node's name if it isn't known which node it was. */
+const CODE = 'A node';
+
+/** The code isn't stuck, but it does so much that judging it here takes too long. */
+const TOO_SLOW = 'a computation that takes seconds';
+
+/** The result of a job whose thread had to be stopped. */
+function stopped({ isFunction }: Job, unsimulated: Unsimulated): JobResult {
+  const problem = leftSimulation(unsimulated, isFunction);
+  return { verdict: 'inconclusive', facts: [], problem, unsimulated, ms: 0, virtualMs: 0, events: [] };
 }

@@ -65,7 +65,9 @@ export async function handOut(options: Batch, drops: Drops): Promise<Promise<Fin
     // If a function can't be called because the code doesn't even start, that's the better explanation.
     ...calls.map(async (call) => {
       const { result, job } = await call;
-      return { result: (result.problem && (await notStarted)) ?? result, job };
+      // Code that Node can't load mustn't pass, even if no check follows.
+      const isLastWord = checks.length === 0 && call === calls.at(-1) && result.verdict === 'pass';
+      return { result: ((result.problem || isLastWord) && (await notStarted)) || result, job };
     }),
     ...checks.map((check) => runs.get(check)!),
   ];
@@ -84,7 +86,7 @@ async function addCluster(options: Batch, signal: AbortSignal): Promise<JobResul
     // If the first function has failed, the run is about to end.
     await setImmediate();
     signal.throwIfAborted();
-    const cluster = await prepareCluster(options);
+    const cluster = await prepareCluster(options, signal);
     signal.throwIfAborted();
     options.workers.addCluster(cluster);
     return undefined;

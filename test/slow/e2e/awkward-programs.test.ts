@@ -13,13 +13,13 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { simulatedSolution } from '../../support/virtual-time.ts';
 
 /** Judges a node that does something unusual when a message arrives. */
-async function judge(does: string, imports = ''): Promise<JobResult> {
+async function judge(does: string, imports = '', blockedAfterMs?: number): Promise<JobResult> {
   const change = {
     file: 'messaging/node.ts',
     by: (source: string) => `${imports} ${source.replace("case 'echo':", `case 'echo': ${does}`)}`,
   };
   const setup = await simulatedSolution(1, { change });
-  const workers = new Workers(1);
+  const workers = new Workers(1, blockedAfterMs);
   workers.setUp(setup);
   const judged = await workers.judge({ id: 'echo-comes-back', seed: 1 });
   await workers.close();
@@ -40,6 +40,66 @@ test.each([
   expect({ verdict, unsimulated }).toEqual({
     verdict: 'inconclusive',
     unsimulated: { node: 'node2', what, place },
+  });
+});
+
+test('a node that catches the error and tries forever has still left the simulation', async () => {
+  const { unsimulated } = await judge(
+    "for (;;) try { execSync('sleep 1'); } catch {}",
+    "import { execSync } from 'node:child_process';",
+  );
+  expect(unsimulated).toMatchObject({ what: 'child_process.execSync', place: { file: 'messaging/node.ts' } });
+});
+
+test('the watchdog ends a call that blocks, and names its line', async () => {
+  const wait = "Function('return Atomics')().wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);";
+  expect(await judge(wait, '', 10_000)).toMatchObject({
+    verdict: 'inconclusive',
+    unsimulated: { what: 'a call that blocks for more than 10 s', place: { file: 'messaging/node.ts' } },
+  });
+});
+
+test("an error in a callback that Node itself calls ends the node, but not dsc's thread", async () => {
+  const { verdict } = await judge(
+    "process.nextTick(() => { throw new Error('late'); }); await new Promise(() => {});",
+  );
+  expect(verdict).toBe('fail');
+});
+
+/** Runs `dsc verify --simulated --json` on our solution for session 1, with a change in `retry.ts`. */
+async function verifyWith(change: (source: string) => string, ...args: string[]) {
+  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
+  await writeSolution(workspace, 1);
+  const path = join(workspace, 'typescript/messaging/retry.ts');
+  await writeFile(path, change(await readFile(path, 'utf8')));
+  const run = await dsc(['verify', ...args, '--simulated', '--json'], workspace);
+  return { ...json(run), stderr: run.stderr };
+}
+
+test("debugging code changes no verdict, and nothing of it gets into dsc's output", async () => {
+  const top = `import fs from 'node:fs'; import { table } from 'node:console';
+    await fs.promises.mkdir(import.meta.dirname + '/logs', { recursive: true });
+    const log = fs.createWriteStream('debug.log');`;
+  const each = `performance.mark('a'); table([timing]); log.write('a'); Function('console.log(1)')();
+    fs.appendFileSync(process.env.DATA_DIR + '/debug.log', new Date().toISOString());`;
+  const result = await verifyWith(
+    (source) =>
+      top +
+      source
+        .replace('const ceiling', `${each} const ceiling`)
+        .replace('const timeLeft', "await fs.promises.appendFile('debug.log', 'a'); const timeLeft"),
+    '1',
+  );
+  expect(result).toMatchObject({ verdict: 'pass', stderr: '' });
+  expect(result.results.map(({ id }: { id: string }) => id)).toContain('backoffMs');
+});
+
+test.each(['1', 'backoff'])('verify %s fails if a type is imported as a value', async (target) => {
+  const { results } = await verifyWith((source) => source.replace('import type {', 'import {'), target);
+  expect(results.at(-1).failure.notStarted[0].error).toMatchObject({
+    message: expect.stringContaining("does not provide an export named 'Message'"),
+    place: { line: 3 },
+    fix: expect.stringContaining('import { type Message }'),
   });
 });
 

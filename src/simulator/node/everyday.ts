@@ -1,0 +1,264 @@
+/** What programs use for debugging and housekeeping. Our own solutions need none of it, so pages do without. */
+import { Console } from 'node:console';
+import { isBuiltin } from 'node:module';
+import { join, resolve } from 'node:path';
+import { Readable, Writable } from 'node:stream';
+import { parseArgs } from 'node:util';
+import type { BuiltIns } from '../world/built-ins.ts';
+import { notSimulated, type ProgramProcess } from '../world/program-process.ts';
+import { membersOf } from './boundary.ts';
+
+type Node = ProgramProcess & { folder: string };
+type ModuleOf = (name: string) => any;
+type Operations = Record<string, (...args: any[]) => any>;
+
+/**
+ * The simulated members of `process`.
+ * @param common those that every platform has
+ */
+export function processOf(node: Node, common: Record<string, unknown>, moduleOf: ModuleOf) {
+  const { events } = node;
+  const stdout = outputOf(node);
+  const listening = membersOf(Object.getPrototypeOf(events)).map((name) => {
+    const method = (...args: unknown[]) => {
+      const result = (events as unknown as Operations)[name]!(...args);
+      return result === events ? moduleOf('process') : result;
+    };
+    return [name, method];
+  });
+  return {
+    ...common,
+    ...(Object.fromEntries(listening) as object),
+    argv: [process.execPath, join(node.folder, 'main.ts'), ...(common.argv as string[]).slice(2)],
+    stdout,
+    stderr: stdout,
+    exitCode: undefined,
+    exit: (code?: number) => node.stop(Number(code ?? moduleOf('process').exitCode ?? 0)),
+    abort: () => node.stop(null, 'SIGABRT'),
+    kill: (pid: number, signal = 'SIGTERM') => {
+      if (pid !== 1) node.leave('process.kill');
+      if (!events.emit(signal, signal)) node.end(null, signal);
+      return true;
+    },
+    cwd: () => node.folder,
+    emitWarning: (warning: unknown) => node.print(`Warning: ${warning}`),
+    getBuiltinModule: (name: string) => (isBuiltin(name) ? moduleOf(name.replace(/^node:/, '')) : undefined),
+  };
+}
+
+/** A stream into the node's log. Each write is a line of its own, so that it can't damage a trace line. */
+function outputOf(node: Node): Writable {
+  const write = (data: string | Uint8Array, ...rest: unknown[]) => {
+    node.print(typeof data === 'string' ? data : Buffer.from(data).toString());
+    const done = rest.at(-1);
+    if (typeof done === 'function') process.nextTick(done);
+    return true;
+  };
+  return Object.assign(new Writable({ write }), { write, fd: 1 });
+}
+
+/** Node's own console, with timers in virtual time. */
+export function consoleOf({ scheduler }: Node, stdout: Writable): object {
+  const own = new Console({ stdout, colorMode: false, ignoreErrors: false });
+  const began = new Map<string, number>();
+  const timeLog = (label = 'default', ...values: unknown[]) => {
+    if (!began.has(label)) return own.log(`Warning: No such label '${label}'`);
+    own.log('%s: %dms', label, (scheduler.now - began.get(label)!).toFixed(3), ...values);
+  };
+  const forDebuggers = ['profile', 'profileEnd', 'timeStamp'];
+  return Object.assign(own, Object.fromEntries(forDebuggers.map((name) => [name, () => {}])), {
+    Console,
+    context: () => own,
+    createTask: () => ({ run: (task: () => unknown) => task() }),
+    time: (label = 'default') => void began.set(label, scheduler.now),
+    timeLog,
+    timeEnd: (label = 'default') => {
+      timeLog(label);
+      began.delete(label);
+    },
+  });
+}
+
+interface Entry {
+  name: string;
+  entryType: string;
+  startTime: number;
+  duration: number;
+  detail: unknown;
+}
+
+type Moment = string | number | undefined;
+
+/** The simulated members of `performance`. */
+export function performanceOf({ now, timeOrigin }: Performance): object {
+  let entries: Entry[] = [];
+  const add = (entry: Entry) => entries[entries.push(entry) - 1];
+  const matches = (name?: string, type?: string) => (entry: Entry) =>
+    (name ?? entry.name) === entry.name && (type ?? entry.entryType) === entry.entryType;
+  const clear = (type: string) => (name?: string) => {
+    entries = entries.filter((entry) => !matches(name, type)(entry));
+  };
+  const timeOf = (moment: Moment) => {
+    if (typeof moment !== 'string') return moment;
+    const mark = entries.findLast(matches(moment, 'mark'));
+    if (!mark) throw new DOMException(`The "${moment}" performance mark has not been set`, 'SyntaxError');
+    return mark.startTime;
+  };
+  return {
+    now,
+    timeOrigin,
+    mark: (name: string, { startTime = now(), detail = null } = {}) =>
+      add({ name, entryType: 'mark', startTime, duration: 0, detail }),
+    measure: (name: string, from?: any, to?: Moment) => {
+      const {
+        start,
+        end = to,
+        duration,
+        detail = null,
+      } = typeof from === 'string' ? { start: from } : Object(from);
+      const endTime = timeOf(end) ?? (start !== undefined && duration ? timeOf(start) + duration : now());
+      const startTime = timeOf(start) ?? (duration ? endTime - duration : 0);
+      return add({ name, entryType: 'measure', startTime, duration: endTime - startTime, detail });
+    },
+    getEntries: () => [...entries],
+    getEntriesByName: (name: string, type?: string) => entries.filter(matches(name, type)),
+    getEntriesByType: (type: string) => entries.filter(matches(undefined, type)),
+    clearMarks: clear('mark'),
+    clearMeasures: clear('measure'),
+  };
+}
+
+/** Programs use `Atomics.wait` to sleep without `await`. No other thread could wake them. */
+export function atomicsOf(node: Node): object {
+  const wait = (array: Int32Array, index: number, value: number, ms = Number.POSITIVE_INFINITY) => {
+    if (Atomics.wait(array, index, value, 0) === 'not-equal') return 'not-equal';
+    if (!Number.isFinite(ms)) node.leave('Atomics.wait without a timeout');
+    node.scheduler.now += Math.max(0, ms);
+    return 'timed-out';
+  };
+  return { wait };
+}
+
+/** The members of other modules that would describe dsc's own thread instead of the node. */
+export function smallModulesOf(node: Node, moduleOf: ModuleOf): BuiltIns['modules'] {
+  const require = (name: string) => moduleOf(name.replace(/^node:/, '')) ?? node.leave(`require('${name}')`);
+  require.resolve = notSimulated('require.resolve', node);
+  const debuglog = (section: string) => {
+    const { env, pid } = moduleOf('process');
+    const enabled = `${env.NODE_DEBUG}`.toUpperCase().split(',').includes(section.toUpperCase());
+    const log = (text: unknown, ...values: unknown[]) => {
+      if (enabled) moduleOf('console').error(`${section.toUpperCase()} ${pid}: ${text}`, ...values);
+    };
+    return Object.assign(log, { enabled });
+  };
+  return {
+    module: { createRequire: () => require, enableCompileCache: () => ({}), flushCompileCache: () => {} },
+    path: { resolve: (...parts: string[]) => resolve(node.folder, ...parts) },
+    tty: { isatty: () => false },
+    util: {
+      debuglog,
+      debug: debuglog,
+      parseArgs: (config: object) => parseArgs({ args: moduleOf('process').argv.slice(2), ...config }),
+    },
+    worker_threads: { isMainThread: true, parentPort: null, workerData: null, threadId: 0 },
+  };
+}
+
+const OUTPUTS: unknown[] = [1, 2, '/dev/stdout', '/dev/stderr'];
+const INPUTS: unknown[] = [0, '/dev/stdin'];
+
+/** Adds streams and the standard files to the simulated `fs`. What its results lack leaves the simulation. */
+export function moreFilesOf(
+  node: Node,
+  modules: BuiltIns['modules'],
+  moduleOf: ModuleOf,
+): BuiltIns['modules'] {
+  const [fs, promises] = [modules.fs, modules['fs/promises']] as [Operations, Operations];
+  const only = (name: string, members: object) =>
+    new Proxy(members, {
+      get: (target, key) => {
+        const isProbe = typeof key === 'symbol' || key === 'then' || key === 'toJSON';
+        return key in target || isProbe ? Reflect.get(target, key) : node.leave(`${name}.${key}`);
+      },
+    });
+  const printing =
+    (name: string) =>
+    (file: unknown, data: string, ...rest: unknown[]) =>
+      OUTPUTS.includes(file)
+        ? moduleOf('process').stdout.write(data) && Buffer.byteLength(data)
+        : fs[name]!(file, data, ...rest);
+  const reading =
+    (name: string) =>
+    (file: unknown, ...rest: unknown[]) =>
+      INPUTS.includes(file) ? node.leave('the standard input') : fs[name]!(file, ...rest);
+  const namesOnly =
+    (list: Operations[string]) =>
+    (path: unknown, ...rest: any[]) =>
+      rest[0]?.withFileTypes || rest[0]?.recursive
+        ? node.leave('fs.readdir with options')
+        : list(path, ...rest);
+  // A debug file never gets to the real disk, so learners see its lines with the node's other output.
+  const show = (path: unknown, data: string | Uint8Array) => {
+    const { env, stdout } = moduleOf('process');
+    const isData = typeof path === 'number' || resolve(`${path}`).startsWith(resolve(`${env.DATA_DIR}`));
+    if (!isData && !OUTPUTS.includes(path)) stdout.write(data);
+  };
+  const showing =
+    (append: Operations[string]) =>
+    (path: unknown, data: string, ...rest: unknown[]) => {
+      show(path, data);
+      return append(path, data, ...rest);
+    };
+  const createWriteStream = (path: unknown, { flags = 'w', fd = undefined } = {}) => {
+    const file = fd ?? (OUTPUTS.includes(path) ? path : fs.openSync!(path, flags));
+    const write = (data: Buffer, _encoding: string, done: () => void) => {
+      show(fd ?? path, data);
+      more.writeSync(file, data as never);
+      done();
+    };
+    const stream = new Writable({ write });
+    process.nextTick(() => {
+      stream.emit('open', file);
+      stream.emit('ready');
+    });
+    return Object.assign(stream, { path, fd: file, close: (done?: () => void) => stream.end(done) });
+  };
+  const createReadStream = (path: unknown, options: any = {}) => {
+    const {
+      encoding,
+      start,
+      end = Number.POSITIVE_INFINITY,
+    } = typeof options === 'string' ? { encoding: options } : options;
+    const content = async function* () {
+      yield (await promises.readFile!(path)).subarray(start, end + 1);
+    };
+    return Readable.from(content(), { objectMode: false, encoding });
+  };
+  const more = {
+    writeSync: printing('writeSync'),
+    writeFileSync: printing('writeFileSync'),
+    appendFile: showing(fs.appendFile!),
+    appendFileSync: showing(printing('appendFileSync')),
+    readSync: reading('readSync'),
+    readFileSync: reading('readFileSync'),
+    readdir: namesOnly(fs.readdir!),
+    readdirSync: namesOnly(fs.readdirSync!),
+    statSync: (path: unknown, { throwIfNoEntry = true } = {}) =>
+      throwIfNoEntry || fs.existsSync!(path) ? only('fs.Stats', fs.statSync!(path)) : undefined,
+    createWriteStream,
+    createReadStream,
+    get promises() {
+      return moduleOf('fs/promises');
+    },
+  };
+  return {
+    fs: Object.defineProperties({ ...fs }, Object.getOwnPropertyDescriptors(more)),
+    'fs/promises': {
+      ...promises,
+      appendFile: showing(promises.appendFile!),
+      open: async (...args: unknown[]) => only('FileHandle', await promises.open!(...args)),
+      stat: async (path: unknown) => only('fs.Stats', await promises.stat!(path)),
+      readdir: namesOnly(promises.readdir!),
+    },
+  };
+}

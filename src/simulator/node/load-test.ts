@@ -1,0 +1,51 @@
+import { execFile } from 'node:child_process';
+import { existsSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { compileCache } from '../../machine/files/cache-folder.ts';
+
+/** Only code that hangs while it loads takes this long, ms. The simulation finds out where. */
+const WITHIN_MS = 30_000;
+
+/**
+ * Runs before the learner's modules. They run without their settings, and can't write files or start processes, so most
+ * of their errors mean nothing. A ReferenceError does: `require`, `__dirname`, or modules that import each other.
+ */
+const BEFORE = `
+  import { Server, Socket } from 'node:net';
+  const enough = () => process.exit(0);
+  Server.prototype.listen = Socket.prototype.connect = enough;
+  process.on('uncaughtExceptionMonitor', (error) => error instanceof ReferenceError || enough());`;
+
+const moduleOf = (code: string) => `data:text/javascript,${encodeURIComponent(code)}`;
+
+/**
+ * Asks the real Node whether it can load a program. Node reads and links all modules before it runs the first one, and
+ * this stops it before it gets to `main.ts`, so no node starts.
+ * @param folder the learner's code in TypeScript
+ * @param signal stops Node, and then the result means nothing
+ * @returns what Node prints; undefined if it has no objection
+ */
+export function whyNodeCannotLoad(
+  folder: string,
+  system: string,
+  signal?: AbortSignal,
+): Promise<string | undefined> {
+  const ofSystem = existsSync(join(folder, system, 'main.ts')) ? [`./${system}/main.ts`] : [];
+  const modules = [moduleOf(BEFORE), ...ofSystem, moduleOf('process.exit(0)'), './main.ts'];
+  const script = modules.map((name) => `import ${JSON.stringify(name)};`).join('\n');
+  const cache = compileCache();
+  const limits = [
+    '--permission',
+    '--allow-fs-read=*',
+    ...(cache ? [`--allow-fs-write=${join(cache, '*')}`] : []),
+  ];
+  const args = [...limits, '--no-warnings', '--input-type=module', '--eval', script];
+  const env = { PATH: process.env.PATH, NODE_COMPILE_CACHE: cache };
+  const options = { cwd: realpathSync(folder), env, timeout: WITHIN_MS, signal, windowsHide: true };
+  return new Promise((resolve) => {
+    const child = execFile(process.execPath, args, options, (error, _stdout, stderr) => {
+      resolve(error?.code === 1 && stderr !== '' ? stderr : undefined);
+    });
+    child.stdin?.end();
+  });
+}
