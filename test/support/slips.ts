@@ -5,6 +5,10 @@ export type Slip = [session: number, id: string, text: string, by: string, hint:
 
 export const SLIPS: Record<Language, Slip[]> = {
   python: [
+    [1, 'backoff_ms', '2**failures', 'backoff_ms(failures, timing)', 'recursion'],
+    [1, 'send_with_retry', 'await attempt(', '(attempt)(', 'never-awaited'],
+    [4, 'majority_index', '// 2', '/ 2', 'whole-number'],
+    [10, 'apply', 'command.get("clientId")', 'command.client_id', 'dict-field'],
     [1, 'backoff_ms', '2**failures', '(2 ^ failures)', 'power'],
     [1, 'backoff_ms', 'timing.backoff_max_ms)', 'backoff_max_ms)', 'unknown-name'],
     [1, 'backoff_ms', 'timing.backoff_max_ms)', 'timing["backoff_max_ms"])', 'not-a-dict'],
@@ -58,6 +62,9 @@ export const SLIPS: Record<Language, Slip[]> = {
     ],
   ],
   typescript: [
+    [5, 'strong', '(await leadership.confirm())', 'leadership.confirm()', 'missing-await'],
+    [8, 'becomeFollower', 'if (term > node.currentTerm)', 'if (node.currentTerm = term)', 'assignment'],
+    [8, 'onRequestVoteResponse', 'node.votes.size', 'Object.keys(node.votes).length', 'map-as-object'],
     [1, 'backoffMs', '2 ** failures', '(2 ^ failures)', 'power'],
     [1, 'backoffMs', 'timing.backoffMaxMs)', 'timing.backoff_max_ms)', 'spelling'],
     [1, 'backoffMs', 'timing.backoffMaxMs)', 'timing.maxMs)', 'not-a-number'],

@@ -81,12 +81,8 @@ function inSource(named: Named, versions: Versions, { scenario }: Evidence): Sli
     const isOwn = !extents.some(({ line, lastLine }) => line <= index + 1 && index < lastLine);
     return isOwn ? text.replace(TEXT[language], '').trimEnd() : '';
   });
-  const given = new Set(
-    ours
-      .get(path)!
-      .split('\n')
-      .map((text) => text.replace(TEXT[language], '').trim()),
-  );
+  const ourLines = ours.get(path)!.split('\n');
+  const given = new Set(ourLines.map((text) => text.replace(TEXT[language], '').trim()));
   const signs = signsInSource(lines.join('\n'), named, versions, scenario);
   for (const [index, text] of lines.entries()) {
     // A line after an opening bracket is only a part of a statement.
@@ -100,6 +96,11 @@ function inSource(named: Named, versions: Versions, { scenario }: Evidence): Sli
 /** Comments, and the strings that have no code in them. */
 const TEXT = { python: /"[^"]*"|'[^']*'|#.*/g, typescript: /"[^"]*"|'[^']*'|\/[/*].*|^\s*\*.*/g };
 
+/** A call without `await` that's a whole statement, is part of a condition, or whose result is `kept` in a variable. */
+const BARE_CALL =
+  /(?<=^((const |let )?((?<kept>\w+)|\{.*\}) = |(if|elif|while) (?!.*await).*|void )?(?!time\.|\.)[\w.#]*)\b(?<name>\w+)\((?!.*\.(then|catch)\()/;
+
+/** The slips that a line can show. They depend on what the rest of the learner's code does, and on what ours does. */
 function signsInSource(
   their: string,
   named: Named,
@@ -119,6 +120,9 @@ function signsInSource(
     !has(all + their, `\\b${name}(: .*\\[\\]|: Record| = [{[])`);
   const isInMs = (name: string) =>
     name.endsWith('_ms') || (has(their, `\\b${name} = .*_ms\\b`) && !has(their, `\\b${name} (/=|= .*[/*])`));
+  const needsAwait = (name = '') => name === 'sleep' || has(our, `await [\\w.#]*\\b${name}\\(`);
+  const isAwaitedLater = (name: string) =>
+    has(their, `(await|return|create_task|ensure_future|set\\().*\\b${name}\\b(?![,.])|\\b${name}\\.then`);
   const signs: Sign[] = [
     [
       '#wall-clock',
@@ -127,19 +131,7 @@ function signsInSource(
     ],
     ['#power', /\b2 ?\^/],
     ['#set-of-letters', /(?<![.\w])[sS]et\([\w.]*\.id\)/],
-    [
-      '#missing-await',
-      /^((const |let )?(?<kept>\w+) = |(if|while) \(?(!|not )?|void )?(?!time\.|\.)[\w.#]*?(?<name>\w+)\((?!.*\.(then|catch)\()/,
-      ({ kept, name }) =>
-        (name === 'sleep' || has(our, `await [\\w.#]*\\b${name}\\(`)) &&
-        !(
-          kept &&
-          has(
-            their,
-            `(await|return|create_task|ensure_future|set\\().*\\b${kept}\\b(?![,.])|\\b${kept}\\.then`,
-          )
-        ),
-    ],
+    ['#missing-await', BARE_CALL, ({ kept, name }) => needsAwait(name) && !(kept && isAwaitedLater(kept))],
   ];
   if (language === 'python')
     return [
@@ -179,6 +171,12 @@ function inValues(
   { theirs, language }: Versions,
   { scenario, seen, expected }: Evidence,
 ): Hint | undefined {
+  if (
+    JSON.stringify([seen.calls, seen.fakes], (_, value) =>
+      typeof value === 'bigint' ? null : value,
+    ).includes(' that was never awaited')
+  )
+    return '#never-awaited';
   const isEmptyHanded = seen.calls.some(({ returned, threw, at }, index) => {
     const isDue = sameName(scenario.calls[index]!.name, named.id) && expected.calls[index]!.returned != null;
     return isDue && at !== undefined && !threw && returned == null;
@@ -198,7 +196,6 @@ function inValues(
 
 /** Compares one of our values with the learner's value in the same place. */
 function inValue(our: any, their: any): Hint | undefined {
-  if (typeof their === 'string' && their.endsWith(' that was never awaited')) return '#never-awaited';
   if (Number.isNaN(their) && typeof our === 'number') return '#not-a-number';
   if (!our || !their || typeof our !== 'object' || typeof their !== 'object') return undefined;
   const isDataOf = (message: any, value: any) =>
