@@ -30,7 +30,7 @@ test('verify --watch checks after every save; in between, keys work, nodes run, 
   expect(await shown(WAITS)).toMatch(/Error:\s+second/);
 
   type('h');
-  await shown('Read: dsc book');
+  await shown('Where to look');
   await shown(WAITS);
   const { nodes } = json(await dsc(['status', '--json'], workspace));
   expect(nodes.map((node: any) => node.state.status)).toEqual(['running', 'running', 'running']);
