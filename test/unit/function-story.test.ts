@@ -86,7 +86,7 @@ test.each([6, 9, 14, 30])('in %i lines, a long story still has its call and its 
   const lines = wrongFunction(failure, account, room, { width: 80, paint: new Chalk({ level: 0 }) });
   expect(lines.length).toBeLessThanOrEqual(room);
   expect(lines[1]).toContain('| more');
-  expect(lines[2]).toMatch(/ 0 ms {2}send_it\(attempt\)$/);
+  expect(lines[2]).toMatch(/ 0 ms {2}send_it\(attempt\) {2}\.\.\. \d+ more$/);
   expect(lines.filter((line) => line.includes('>'))).toEqual([
     expect.stringMatching(/> 3000 ms .* raises NoAnswer/),
   ]);

@@ -82,11 +82,12 @@ function storyLines(
   const column = Math.max(...times.map((time) => time.length));
   const lines: string[] = [];
   let [skipped, lastTime] = [0, ''];
-  const noteGap = () => skipped > 0 && lines.push(paint.dim(`    ${' '.repeat(column)}... ${skipped} more`));
   for (const [n, event] of story.entries()) {
     skipped += (event.skipped ?? 0) + (shown.has(event) ? 0 : 1);
     if (!shown.has(event)) continue;
-    noteGap();
+    const gap = `... ${skipped} more`;
+    const hasRoom = lines.length > 0 && widthOf(lines.at(-1)!) + gap.length + 2 <= width;
+    if (skipped > 0) lines.push(`${hasRoom ? lines.pop() : ' '.repeat(column + 2)}  ${paint.dim(gap)}`);
     const time = times[n] === lastTime ? '' : times[n]!;
     const lead = `  ${event.isMarked ? paint.red('>') : ' '} ${paint.dim(time.padStart(column))}`;
     const text = (event.text + event.result).replaceAll(': ', unbroken);

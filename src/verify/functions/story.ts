@@ -223,8 +223,9 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
   const ranks = steps.map(([kind, what], position) => {
     const distance = Math.abs(position - focus);
     if (position === began) return 0;
-    if (kind === 'begin' && related.has(what)) return Math.min(1, distance);
-    if (kind === 'begin' || kind === 'print') return distance;
+    if (kind === 'begin' && related.has(what)) return 1;
+    if (kind === 'begin') return Math.abs(what - call);
+    if (kind === 'print') return distance;
     // What earlier calls did matters much less than that they were made.
     if (position < began) return 8 * distance;
     // What the code was told explains more than what it did next.
