@@ -169,6 +169,7 @@ export const typescript: Mutant[] = [
   {
     id: 'short-memory',
     mistake: 'remembers only the last hundred messages',
+    ignores: 'If a pause would end after the deadline, give up at once.',
     chapter: 'fundamentals/02-message-passing.md#a-finite-memory',
     file: INBOX,
     replace: [['const REMEMBERED_MESSAGES = 10_000;', 'const REMEMBERED_MESSAGES = 100;']],
@@ -1010,6 +1011,8 @@ export const python: Mutant[] = [
   {
     id: 'deadline-on-the-wall-clock',
     mistake: 'measures the deadline with the clock that shows the time of day, which somebody can set back',
+    ignores:
+      'Measure time with {performance.now()|time.monotonic()}, because someone can set the wall clock back.',
     file: 'messaging/retry.py',
     replace: [
       ['deadline = time.monotonic() * 1000 + deadline_ms', 'deadline = time.time() * 1000 + deadline_ms'],

@@ -314,7 +314,7 @@ export const typescript: Mutant[] = [
   {
     id: 'completes-with-any-lease',
     mistake: 'lets any worker complete a task',
-    ignores: 'Find the entry, check its lease with requireLease, and change the task.',
+    ignores: 'Find the entry, and check its lease with requireLease.',
     file: BROKER,
     replace: [
       [
@@ -331,6 +331,14 @@ export const typescript: Mutant[] = [
       "A worker that got no response reports again: keep the lease's id in completedBy to recognize it.",
     file: BROKER,
     replace: [[`    if (entry.completedBy !== leaseId) {`, `    if (leaseId !== '') {`]],
+  },
+  {
+    id: 'complete-keeps-the-lease',
+    mistake: 'completes the task, but leaves its lease running, so the task comes back when that runs out',
+    ignores: 'Mark the task as completed, keep its result, and {delete entry.lease|set entry.lease to None}.',
+    chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
+    file: BROKER,
+    replace: [['      delete entry.lease;\n', '']],
   },
   {
     id: 'complete-not-durable',
@@ -391,7 +399,8 @@ export const typescript: Mutant[] = [
   {
     id: 'no-backoff',
     mistake: 'makes a failed task ready at once',
-    ignores: 'Check its lease, count the failure, and make the task pending after backoffMs.',
+    ignores:
+      'Check its lease, count the failure in retries, keep its error, and make the task pending after backoffMs.',
     file: BROKER,
     replace: [[`makePending(entry, nowMs() + pause)`, `makePending(entry, nowMs())`]],
   },
@@ -1014,6 +1023,7 @@ export const python: Mutant[] = [
   {
     id: 'created-in-seconds',
     mistake: 'takes createdAt from time.time(), which is in seconds',
+    ignores: 'Its createdAt comes from #wallClock, and its availableAt from nowMs.',
     file: BROKER_PY,
     replace: [
       [`new_task(id, payload, self._wall_clock(), now_ms())`, `new_task(id, payload, time.time(), now_ms())`],

@@ -20,7 +20,7 @@ export class Inbox {
   /**
    * Receives a message. The first copy is handled, and all others get the same reply. Those that arrive while
    * the first is still being handled wait for it. A failure isn't remembered, so a later copy gets another
-   * try.
+   * try. A copy is a message with the same id, and messages with other ids don't wait for it.
    *
    * @returns the reply; rejects with whatever `#handle` throws
    */

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { NoAnswer } from '../shared/rpc-client.ts';
 import type { Message } from './messages.ts';
 
-/** Timeouts and pauses, in ms. */
+/** Timeouts and pauses, in ms. All messages share them, so they must stay as they are. */
 export interface Timing {
   /** How long to wait for the response to one attempt. */
   attemptTimeoutMs: number;
@@ -47,7 +47,8 @@ export function backoffMs(failures: number, timing: Timing): number {
 // ANCHOR: send
 /**
  * Keeps sending one message until there's a reply or the deadline has passed. Every attempt sends the same
- * message with the same id, so that the peer can tell a copy from a new message.
+ * message with the same id, so that the peer can tell a copy from a new message. Other messages
+ * don't wait for this one.
  *
  * @param deadlineMs how long the client will wait
  * @returns the reply and the number of attempts it took

@@ -25,6 +25,7 @@ export class Broker {
   readonly #tasks: TaskTable;
   readonly #wallClock: () => number;
 
+  /** @param wallClock is only for a task's `createdAt`. All other times come from `nowMs`. */
   constructor(settings: BrokerSettings, tasks: TaskTable, wallClock: () => number) {
     this.#settings = settings;
     this.#tasks = tasks;
@@ -36,7 +37,7 @@ export class Broker {
    * Accepts a task. The same id with the same payload is the same task, and isn't added again.
    *
    * @returns the task, once it's on disk, and whether this call added it
-   * @throws HttpError 409 `id_conflict` if the id exists with a different payload
+   * @throws HttpError 409 `id_conflict` if the id exists with a different payload, and a message that says so
    */
   async enqueue(id: string, payload: unknown): Promise<{ task: Task; added: boolean }> {
     // @exercise 2 enqueue
@@ -56,7 +57,7 @@ export class Broker {
   /**
    * Gives the oldest ready task to a worker for `leaseMs`. No other worker gets it during that time.
    *
-   * @returns the task and its lease, once the lease is on disk; undefined if no task is ready
+   * @returns the task and the lease that this call granted, once that's on disk; undefined if no task is ready
    */
   async lease(worker: string): Promise<Grant | undefined> {
     // @exercise 2 lease

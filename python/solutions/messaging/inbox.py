@@ -23,7 +23,8 @@ class Inbox:
     async def receive(self, message: Message) -> Any:
         """Receives a message. The first copy is handled, and all others get the same reply. Those
         that arrive while the first is still being handled wait for it. A failure isn't remembered,
-        so a later copy gets another try.
+        so a later copy gets another try. A copy is a message with the same id, and messages with
+        other ids don't wait for it.
 
         Returns:
             The reply. Raises whatever `_handle` raises.

@@ -11,7 +11,7 @@ from shared.rpc_client import NoAnswer
 
 @dataclass(slots=True)
 class Timing:
-    """Timeouts and pauses, in ms."""
+    """Timeouts and pauses, in ms. All messages share them, so they must stay as they are."""
 
     attempt_timeout_ms: float
     """How long to wait for the response to one attempt."""
@@ -60,6 +60,7 @@ async def send_with_retry(
 ) -> tuple[Any, int]:
     """Keeps sending one message until there's a reply or the deadline has passed. Every attempt
     sends the same message with the same id, so that the peer can tell a copy from a new message.
+    Other messages don't wait for this one.
 
     Args:
         deadline_ms: How long the client will wait.

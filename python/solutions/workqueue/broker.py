@@ -31,6 +31,7 @@ class Broker:
     """Accepts tasks, hands them out under leases, and never responds before the change is on disk."""
 
     def __init__(self, settings: BrokerSettings, tasks: TaskTable, wall_clock: Callable[[], int]) -> None:
+        """`wall_clock` is only for a task's `created_at`. All other times come from `now_ms`."""
         self._settings = settings
         self._tasks = tasks
         self._wall_clock = wall_clock
@@ -43,7 +44,7 @@ class Broker:
             The task, once it's on disk, and whether this call added it.
 
         Raises:
-            HttpError: 409 `id_conflict` if the id exists with a different payload.
+            HttpError: 409 `id_conflict` if the id exists with a different payload, and a message that says so.
         """
         # @exercise 2 enqueue
         known = self._tasks.get(id)
@@ -63,7 +64,7 @@ class Broker:
         """Gives the oldest ready task to a worker for `lease_ms`. No other worker gets it during that time.
 
         Returns:
-            The task and its lease, once the lease is on disk; None if no task is ready.
+            The task and the lease that this call granted, once that's on disk; None if no task is ready.
         """
         # @exercise 2 lease
         now = now_ms()

@@ -59,7 +59,7 @@ export class Coordinator implements Core {
 
   // ANCHOR: quorum-read
   /**
-   * Reads a key, and returns the best entry that its owners have.
+   * Reads a key, and returns the best entry that its owners have, even if it's a deletion. Changes nothing.
    *
    * @returns undefined if the owners that respond have never heard of the key
    * @throws HttpError 503 `no_quorum` if too few owners respond
@@ -79,9 +79,9 @@ export class Coordinator implements Core {
   /**
    * Writes a key: asks the owners for the highest version, and then sends them the next one.
    *
-   * @returns the new entry, once enough owners have it on disk
-   * @throws HttpError 503 `no_quorum` if too few owners respond, in which case none got the write; 504
-   * `timeout` if owners got the write, but too few confirmed it
+   * @returns the new entry, once enough owners have it on disk: in mode `ap`, all that respond
+   * @throws HttpError 503 `no_quorum` if too few owners respond or the ring is changing, in which case none got
+   * the write; 504 `timeout` if too few confirmed it, in which case those that got it keep it
    */
   async write(key: string, change: Change): Promise<Entry> {
     const replies = await this.#askOwners(key);

@@ -51,7 +51,11 @@ export class Election {
   }
 
   // ANCHOR: step-down
-  /** Every request and response carries its sender's term. A later one means that this node's term is over. */
+  /**
+   * Every request and response carries its sender's term. A later one means that this node's term is over.
+   * That takes effect at once, and goes into the journal. It doesn't prove that there's a leader, so a running
+   * election timer keeps running.
+   */
   observeTerm(term: number): void {
     // @exercise 4 step-down
     if (term <= this.#state.term) return;

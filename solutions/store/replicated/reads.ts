@@ -40,7 +40,7 @@ export class Reads {
   }
 
   // ANCHOR: read-eventual
-  /** Whatever this node has applied, no matter how old it is. */
+  /** Whatever this node has applied, no matter how old it is. Asks no other node. */
   async eventual(key: string): Promise<Held> {
     // @exercise 5 weak-reads
     return this.#keyValues.get(key);
@@ -72,7 +72,10 @@ export class Reads {
   // ANCHOR_END: read-quorum
 
   // ANCHOR: read-strong
-  /** As if there were only one copy: nothing older than any write that was acknowledged before the read. */
+  /**
+   * As if there were only one copy: nothing older than any write that was acknowledged before the read.
+   * What the leader found out before the read arrived proves nothing.
+   */
   async strong(key: string): Promise<Held | undefined> {
     // @exercise 5 strong-read
     const leadership = this.#leadership();

@@ -18,7 +18,8 @@ export interface LogPart {
  *
  * @param log this node's log
  * @param currentTerm this node's term
- * @returns whether the entries are now in this node's log, and on disk
+ * @param part must stay as it is
+ * @returns whether the entries are now in this node's log, and on disk, even if they were here already
  */
 export async function takeOver(log: ReplicationLog, currentTerm: number, part: LogPart): Promise<boolean> {
   // @exercise 4 take-over

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { NoAnswer } from '../shared/rpc-client.ts';
 import type { Message } from './messages.ts';
 
-/** Timeouts and pauses, in ms. */
+/** Timeouts and pauses, in ms. All messages share them, so they must stay as they are. */
 export interface Timing {
   /** How long to wait for the response to one attempt. */
   attemptTimeoutMs: number;
@@ -44,7 +44,8 @@ export function backoffMs(failures: number, timing: Timing): number {
 
 /**
  * Keeps sending one message until there's a reply or the deadline has passed. Every attempt sends the same
- * message with the same id, so that the peer can tell a copy from a new message.
+ * message with the same id, so that the peer can tell a copy from a new message. Other messages
+ * don't wait for this one.
  *
  * @param deadlineMs how long the client will wait
  * @returns the reply and the number of attempts it took
@@ -58,6 +59,7 @@ export async function sendWithRetry(
   deadlineMs: number,
 ): Promise<{ reply: unknown; attempts: number }> {
   // TODO(session 1): Try again after each NoAnswer, with a pause from backoffMs in between. Never wait past
-  // the deadline, either for a response or in a pause.
+  // the deadline, either for a response or in a pause. If a pause would end after the deadline, give up at
+  // once. Measure time with performance.now(), because someone can set the wall clock back.
   throw new Error('not implemented: send');
 }

@@ -25,6 +25,7 @@ export class Broker {
   readonly #tasks: TaskTable;
   readonly #wallClock: () => number;
 
+  /** @param wallClock is only for a task's `createdAt`. All other times come from `nowMs`. */
   constructor(settings: BrokerSettings, tasks: TaskTable, wallClock: () => number) {
     this.#settings = settings;
     this.#tasks = tasks;
@@ -35,19 +36,20 @@ export class Broker {
    * Accepts a task. The same id with the same payload is the same task, and isn't added again.
    *
    * @returns the task, once it's on disk, and whether this call added it
-   * @throws HttpError 409 `id_conflict` if the id exists with a different payload
+   * @throws HttpError 409 `id_conflict` if the id exists with a different payload, and a message that says so
    */
   async enqueue(id: string, payload: unknown): Promise<{ task: Task; added: boolean }> {
     // TODO(session 2): Look the id up in #tasks. If it's there, compare the payloads with sameJson. If it's
-    // new, create an entry with newTask and add it. When can the response leave (see TaskTable.sync)? What
-    // does a copy of the request have to wait for?
+    // new, create an entry with newTask and add it. Its createdAt comes from #wallClock, and its availableAt
+    // from nowMs. When can the response leave (see TaskTable.sync)? What does a copy of the request have to
+    // wait for?
     throw new Error('not implemented: enqueue');
   }
 
   /**
    * Gives the oldest ready task to a worker for `leaseMs`. No other worker gets it during that time.
    *
-   * @returns the task and its lease, once the lease is on disk; undefined if no task is ready
+   * @returns the task and the lease that this call granted, once that's on disk; undefined if no task is ready
    */
   async lease(worker: string): Promise<Grant | undefined> {
     // TODO(session 2): Find the task with oldestReady and take it with grantLease, then call changed and
@@ -62,9 +64,9 @@ export class Broker {
    * @throws HttpError 404 `not_found`, 409 `lease_lost` if this lease no longer holds the task
    */
   async complete(id: string, leaseId: string, result: unknown): Promise<Task> {
-    // TODO(session 2): Find the entry, check its lease with requireLease, and change the task. Then call
-    // changed and sync. A worker that got no response reports again: keep the lease's id in completedBy to
-    // recognize it.
+    // TODO(session 2): Find the entry, and check its lease with requireLease. Mark the task as completed,
+    // keep its result, and delete entry.lease. Then call changed and sync. A worker that got no response
+    // reports again: keep the lease's id in completedBy to recognize it.
     throw new Error('not implemented: settle');
   }
 
@@ -74,8 +76,9 @@ export class Broker {
    * @throws HttpError 404 `not_found`, 409 `lease_lost` if this lease no longer holds the task
    */
   async fail(id: string, leaseId: string, error: string): Promise<Task> {
-    // TODO(session 2): Check its lease, count the failure, and make the task pending after backoffMs. If it
-    // has failed more than maxRetries times, bury it instead. Then call changed and sync, as before.
+    // TODO(session 2): Check its lease, count the failure in retries, keep its error, and make the task
+    // pending after backoffMs. If it has failed more than maxRetries times, bury it instead. Then call
+    // changed and sync, as before.
     throw new Error('not implemented: settle');
   }
 

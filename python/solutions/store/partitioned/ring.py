@@ -54,7 +54,7 @@ def owners_of(ring: Sequence[Point], key: str, replicas: int) -> list[str]:
     """The nodes that own a key: the first `replicas` different nodes, clockwise from the key's position.
 
     Args:
-        ring: The points, clockwise.
+        ring: The points, clockwise. They must stay as they are.
 
     Returns:
         The owners in clockwise order; fewer than `replicas` if there aren't enough nodes.

@@ -53,7 +53,10 @@ class Election:
 
     # ANCHOR: step-down
     def observe_term(self, term: int) -> None:
-        """Every request and response carries its sender's term. A later one means that this node's term is over."""
+        """Every request and response carries its sender's term. A later one means that this node's term is over.
+        That takes effect at once, and goes into the journal. It doesn't prove that there's a leader, so a running
+        election timer keeps running.
+        """
         # @exercise 4 step-down
         if term <= self._state.term:
             return

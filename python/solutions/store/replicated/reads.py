@@ -48,7 +48,7 @@ class Reads:
 
     # ANCHOR: read-eventual
     async def eventual(self, key: str) -> Held:
-        """Whatever this node has applied, no matter how old it is."""
+        """Whatever this node has applied, no matter how old it is. Asks no other node."""
         # @exercise 5 weak-reads
         return self._key_values.get(key)
 
@@ -78,7 +78,9 @@ class Reads:
 
     # ANCHOR: read-strong
     async def strong(self, key: str) -> Held | None:
-        """As if there were only one copy: nothing older than any write that was acknowledged before the read."""
+        """As if there were only one copy: nothing older than any write that was acknowledged before the read.
+        What the leader found out before the read arrived proves nothing.
+        """
         # @exercise 5 strong-read
         leadership = self._leadership()
         if leadership is None:

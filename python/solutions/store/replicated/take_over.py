@@ -25,9 +25,10 @@ async def take_over(log: ReplicationLog, current_term: int, part: LogPart) -> bo
     Args:
         log: This node's log.
         current_term: This node's term.
+        part: Must stay as it is.
 
     Returns:
-        Whether the entries are now in this node's log, and on disk.
+        Whether the entries are now in this node's log, and on disk, even if they were here already.
     """
     # @exercise 4 take-over
     if part.term < current_term:

@@ -22,7 +22,7 @@ class LeadersLog(Protocol):
 async def write(
     leadership: LeadersLog, key: str, change: Change, is_safe: Callable[[int], Awaitable[bool]]
 ) -> ReplicationLogEntry:
-    """Writes a key on the leader.
+    """Writes a key on the leader. Every write gets an entry of its own, and doesn't wait for other writes.
 
     Args:
         is_safe: Returns True when enough nodes have the entry with this index on disk, and False when the leader has

@@ -11,7 +11,7 @@ from shared.rpc_client import NoAnswer
 
 @dataclass(slots=True)
 class Timing:
-    """Timeouts and pauses, in ms."""
+    """Timeouts and pauses, in ms. All messages share them, so they must stay as they are."""
 
     attempt_timeout_ms: float
     """How long to wait for the response to one attempt."""
@@ -55,6 +55,7 @@ async def send_with_retry(
 ) -> tuple[Any, int]:
     """Keeps sending one message until there's a reply or the deadline has passed. Every attempt
     sends the same message with the same id, so that the peer can tell a copy from a new message.
+    Other messages don't wait for this one.
 
     Args:
         deadline_ms: How long the client will wait.
@@ -67,5 +68,6 @@ async def send_with_retry(
         Exception: Anything that `attempt` raises except NoAnswer.
     """
     # TODO(session 1): Try again after each NoAnswer, with a pause from backoff_ms in between. Never wait past
-    # the deadline, either for a response or in a pause.
+    # the deadline, either for a response or in a pause. If a pause would end after the deadline, give up at
+    # once. Measure time with time.monotonic(), because someone can set the wall clock back.
     raise NotImplementedError("not implemented: send")

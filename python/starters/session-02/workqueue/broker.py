@@ -31,6 +31,7 @@ class Broker:
     """Accepts tasks, hands them out under leases, and never responds before the change is on disk."""
 
     def __init__(self, settings: BrokerSettings, tasks: TaskTable, wall_clock: Callable[[], int]) -> None:
+        """`wall_clock` is only for a task's `created_at`. All other times come from `now_ms`."""
         self._settings = settings
         self._tasks = tasks
         self._wall_clock = wall_clock
@@ -42,18 +43,19 @@ class Broker:
             The task, once it's on disk, and whether this call added it.
 
         Raises:
-            HttpError: 409 `id_conflict` if the id exists with a different payload.
+            HttpError: 409 `id_conflict` if the id exists with a different payload, and a message that says so.
         """
         # TODO(session 2): Look the id up in _tasks. If it's there, compare the payloads with same_json. If
-        # it's new, create an entry with new_task and add it. When can the response leave (see
-        # TaskTable.sync)? What does a copy of the request have to wait for?
+        # it's new, create an entry with new_task and add it. Its created_at comes from _wall_clock, and its
+        # available_at from now_ms. When can the response leave (see TaskTable.sync)? What does a copy of the
+        # request have to wait for?
         raise NotImplementedError("not implemented: enqueue")
 
     async def lease(self, worker: str) -> Grant | None:
         """Gives the oldest ready task to a worker for `lease_ms`. No other worker gets it during that time.
 
         Returns:
-            The task and its lease, once the lease is on disk; None if no task is ready.
+            The task and the lease that this call granted, once that's on disk; None if no task is ready.
         """
         # TODO(session 2): Find the task with oldest_ready and take it with grant_lease, then call changed and
         # sync. Nothing can interrupt your code before the first await, so how could two workers get the same
@@ -66,9 +68,9 @@ class Broker:
         Raises:
             HttpError: 404 `not_found`, 409 `lease_lost` if this lease no longer holds the task.
         """
-        # TODO(session 2): Find the entry, check its lease with require_lease, and change the task. Then call
-        # changed and sync. A worker that got no response reports again: keep the lease's id in completed_by
-        # to recognize it.
+        # TODO(session 2): Find the entry, and check its lease with require_lease. Mark the task as completed,
+        # keep its result, and set entry.lease to None. Then call changed and sync. A worker that got no
+        # response reports again: keep the lease's id in completed_by to recognize it.
         raise NotImplementedError("not implemented: settle")
 
     async def fail(self, id: str, lease_id: str, error: str) -> Task:
@@ -77,8 +79,9 @@ class Broker:
         Raises:
             HttpError: 404 `not_found`, 409 `lease_lost` if this lease no longer holds the task.
         """
-        # TODO(session 2): Check its lease, count the failure, and make the task pending after backoff_ms. If
-        # it has failed more than max_retries times, bury it instead. Then call changed and sync, as before.
+        # TODO(session 2): Check its lease, count the failure in retries, keep its error, and make the task
+        # pending after backoff_ms. If it has failed more than max_retries times, bury it instead. Then call
+        # changed and sync, as before.
         raise NotImplementedError("not implemented: settle")
 
     def expire_leases(self, now: float) -> None:

@@ -12,8 +12,8 @@ export interface Conflict {
 
 /**
  * Last write wins: the entry with the larger timestamp. If the timestamps are equal, it's the one whose
- * writer has the larger id. (A node never uses the same timestamp twice.) All owners choose the same entry,
- * no matter which one they saw first.
+ * writer has the larger id, according to `>`. A node never uses a timestamp twice, so if that's equal, too,
+ * they're copies of one write, and either will do. All owners choose the same write, whichever they saw first.
  */
 export function merge(a: Entry, b: Entry): Entry {
   // TODO(session 3): Return one of the two: the same one on every node, even if some nodes pass a and b in

@@ -34,7 +34,7 @@ export function buildRing(nodes: readonly string[], vnodes: number): Point[] {
 /**
  * The nodes that own a key: the first `replicas` different nodes, clockwise from the key's position.
  *
- * @param ring the points, clockwise
+ * @param ring the points, clockwise; they must stay as they are
  * @returns the owners in clockwise order; fewer than `replicas` if there aren't enough nodes
  */
 export function ownersOf(ring: readonly Point[], key: string, replicas: number): string[] {

@@ -50,7 +50,11 @@ export class Election {
     clearTimeout(this.#timer);
   }
 
-  /** Every request and response carries its sender's term. A later one means that this node's term is over. */
+  /**
+   * Every request and response carries its sender's term. A later one means that this node's term is over.
+   * That takes effect at once, and goes into the journal. It doesn't prove that there's a leader, so a running
+   * election timer keeps running.
+   */
   observeTerm(term: number): void {
     // TODO(session 4): If the term is later than this node's own, enter it, without a vote so far, and become
     // a follower. You don't know the leader yet.

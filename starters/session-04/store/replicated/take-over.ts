@@ -17,7 +17,8 @@ export interface LogPart {
  *
  * @param log this node's log
  * @param currentTerm this node's term
- * @returns whether the entries are now in this node's log, and on disk
+ * @param part must stay as it is
+ * @returns whether the entries are now in this node's log, and on disk, even if they were here already
  */
 export async function takeOver(log: ReplicationLog, currentTerm: number, part: LogPart): Promise<boolean> {
   // TODO(session 4): Refuse a leader from an earlier term. Refuse entries if the one before them is missing

@@ -39,7 +39,7 @@ export class Reads {
     return this.strong(key);
   }
 
-  /** Whatever this node has applied, no matter how old it is. */
+  /** Whatever this node has applied, no matter how old it is. Asks no other node. */
   async eventual(key: string): Promise<Held> {
     // TODO(session 5): Return what this node has applied: this.#keyValues has it.
     throw new Error('not implemented: weak-reads');
@@ -65,7 +65,10 @@ export class Reads {
     return this.#keyValues.get(key);
   }
 
-  /** As if there were only one copy: nothing older than any write that was acknowledged before the read. */
+  /**
+   * As if there were only one copy: nothing older than any write that was acknowledged before the read.
+   * What the leader found out before the read arrived proves nothing.
+   */
   async strong(key: string): Promise<Held | undefined> {
     // TODO(session 5): Only the leader can serve this read: on the other nodes, this.#leadership() is
     // undefined. The leader must be ready, which means that it knows what earlier leaders promised. And it

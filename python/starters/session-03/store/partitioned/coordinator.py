@@ -57,7 +57,7 @@ class Coordinator:
         self._timestamp = timestamp
 
     async def read(self, key: str) -> Entry | None:
-        """Reads a key, and returns the best entry that its owners have.
+        """Reads a key, and returns the best entry that its owners have, even if it's a deletion. Changes nothing.
 
         Returns:
             None if the owners that respond have never heard of the key.
@@ -76,11 +76,11 @@ class Coordinator:
         """Writes a key: asks the owners for the highest version, and then sends them the next one.
 
         Returns:
-            The new entry, once enough owners have it on disk.
+            The new entry, once enough owners have it on disk: in mode `ap`, all that respond.
 
         Raises:
-            HttpError: 503 `no_quorum` if too few owners respond, in which case none got the write; 504
-                `timeout` if owners got the write, but too few confirmed it.
+            HttpError: 503 `no_quorum` if too few owners respond or the ring is changing, in which case none got
+                the write; 504 `timeout` if too few confirmed it, in which case those that got it keep it.
         """
         replies = await self._ask_owners(key)
         # TODO(session 3): If there's only one owner, it's this node, but if there are several, too few may

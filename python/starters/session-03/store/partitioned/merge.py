@@ -17,8 +17,8 @@ class Conflict:
 
 def merge(a: Entry, b: Entry) -> Entry:
     """Last write wins: the entry with the larger timestamp. If the timestamps are equal, it's the one whose writer
-    has the larger id. (A node never uses the same timestamp twice.) All owners choose the same entry, no matter
-    which one they saw first.
+    has the larger id, according to `>`. A node never uses a timestamp twice, so if that's equal, too, they're copies
+    of one write, and either will do. All owners choose the same write, whichever they saw first.
     """
     # TODO(session 3): Return one of the two: the same one on every node, even if some nodes pass a and b in
     # the opposite order. What if their timestamps are equal?

@@ -52,7 +52,10 @@ class Election:
         self._clear_timer()
 
     def observe_term(self, term: int) -> None:
-        """Every request and response carries its sender's term. A later one means that this node's term is over."""
+        """Every request and response carries its sender's term. A later one means that this node's term is over.
+        That takes effect at once, and goes into the journal. It doesn't prove that there's a leader, so a running
+        election timer keeps running.
+        """
         # TODO(session 4): If the term is later than this node's own, enter it, without a vote so far, and
         # become a follower. You don't know the leader yet.
         if term > self._state.term:

@@ -24,9 +24,10 @@ async def take_over(log: ReplicationLog, current_term: int, part: LogPart) -> bo
     Args:
         log: This node's log.
         current_term: This node's term.
+        part: Must stay as it is.
 
     Returns:
-        Whether the entries are now in this node's log, and on disk.
+        Whether the entries are now in this node's log, and on disk, even if they were here already.
     """
     # TODO(session 4): Refuse a leader from an earlier term. Refuse entries if the one before them is missing
     # in this log, or from another term: ask log.term_at. Otherwise, merge them into the log, and wait until

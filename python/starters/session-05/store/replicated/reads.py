@@ -47,7 +47,7 @@ class Reads:
                 return await self.strong(key)
 
     async def eventual(self, key: str) -> Held:
-        """Whatever this node has applied, no matter how old it is."""
+        """Whatever this node has applied, no matter how old it is. Asks no other node."""
         # TODO(session 5): Return what this node has applied: self._key_values has it.
         raise NotImplementedError("not implemented: weak-reads")
 
@@ -68,7 +68,9 @@ class Reads:
         return self._key_values.get(key)
 
     async def strong(self, key: str) -> Held | None:
-        """As if there were only one copy: nothing older than any write that was acknowledged before the read."""
+        """As if there were only one copy: nothing older than any write that was acknowledged before the read.
+        What the leader found out before the read arrived proves nothing.
+        """
         # TODO(session 5): Only the leader can serve this read: on the other nodes, self._leadership() is
         # None. The leader must be ready, which means that it knows what earlier leaders promised. And it must
         # still lead rather than just believe so: have a majority confirm that. If either check fails, raise
