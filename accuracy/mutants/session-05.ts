@@ -429,8 +429,8 @@ export const python: Mutant[] = [
     file: READS_PY,
     replace: [
       [
-        'no matter how old it is."""\n        return self._key_values.get(key)',
-        'no matter how old it is."""\n        return await self.strong(key)',
+        'no matter how old it is. Asks no other node."""\n        return self._key_values.get(key)',
+        'no matter how old it is. Asks no other node."""\n        return await self.strong(key)',
       ],
     ],
   },
@@ -537,8 +537,8 @@ export const python: Mutant[] = [
     file: READS_PY,
     replace: [
       [
-        '        """Whatever this node has applied, no matter how old it is."""\n        return self._key_values.get(key)\n',
-        `        """Whatever this node has applied, no matter how old it is."""
+        '        """Whatever this node has applied, no matter how old it is. Asks no other node."""\n        return self._key_values.get(key)\n',
+        `        """Whatever this node has applied, no matter how old it is. Asks no other node."""
         return await self.strong(key) or self._key_values.get(key)
 `,
       ],
@@ -651,8 +651,8 @@ from store.replicated.leadership`,
         'from collections.abc import Callable\n\nfrom shared.http_error import HttpError\n',
       ],
       [
-        '    async def eventual(self, key: str) -> Held:\n        """Whatever this node has applied, no matter how old it is."""\n        return self._key_values.get(key)\n',
-        '    async def eventual(self, key: str) -> Held:\n        """Whatever this node has applied, no matter how old it is."""\n        try:\n            return await self.quorum(key)\n        except HttpError:\n            # Better an old value than none.\n            return self._key_values.get(key)\n',
+        '    async def eventual(self, key: str) -> Held:\n        """Whatever this node has applied, no matter how old it is. Asks no other node."""\n        return self._key_values.get(key)\n',
+        '    async def eventual(self, key: str) -> Held:\n        """Whatever this node has applied, no matter how old it is. Asks no other node."""\n        try:\n            return await self.quorum(key)\n        except HttpError:\n            # Better an old value than none.\n            return self._key_values.get(key)\n',
       ],
     ],
   },

@@ -14,10 +14,11 @@ export const journal = { append: fake('append'), sync: fake('sync', { after: DIS
 export const trace = { event: fake('trace'), message: fake('trace') };
 
 /** Any JSON, but often the same string, so that the value doesn't always change. */
-export const value = fc.oneof({ arbitrary: json, weight: 2 }, { arbitrary: fc.constant('a'), weight: 1 });
+export const value = fc.oneof({ withCrossShrink: true }, fc.constant<unknown>('a'), json, json);
 
 /** What a client does to a key: it writes a value, or deletes the key. */
 export const change = fc.oneof(
+  { withCrossShrink: true },
   value.map((value) => ({ value, deleted: false })),
   fc.constant({ value: null, deleted: true }),
 );

@@ -1,7 +1,19 @@
 /** The rules that `sendWithRetry` has to follow, from its first attempt to its end. */
 
-import { firstViolation, type Rule, type Rules } from '../../../src/verify/functions/function-check.ts';
-import type { Answer, Call, CallResults, Ended, Scenario } from '../../../src/verify/functions/scenario.ts';
+import {
+  firstViolation,
+  type Rule,
+  type Rules,
+  type Violation,
+} from '../../../src/verify/functions/function-check.ts';
+import type {
+  Answer,
+  Call,
+  CallResults,
+  Ended,
+  FakeCall,
+  Scenario,
+} from '../../../src/verify/functions/scenario.ts';
 import { named } from '../../shared/inputs.ts';
 import { GRAIN_MS } from './messages.ts';
 import { ceilingOf, type Timing } from './timing.ts';
@@ -31,28 +43,30 @@ interface Attempt {
   beganAt: number;
   endedAt: number;
   answer: Answer;
+  call: FakeCall;
 }
 
 /** In every scenario, the last two calls are the one that's judged, and the node's other work. */
 function sendingOf({ calls, fakes }: CallResults, scenario: Scenario): Sending {
   const [ended, worked] = calls.slice(-2) as [Ended, Ended];
   const [send, work] = scenario.calls.slice(-2) as [Required<Call>, Required<Call>];
-  const [message, { answers }, timing, deadlineMs] = send.args as [
+  const [message, { answers, serial }, timing, deadlineMs] = send.args as [
     unknown,
-    { answers: Answer[] },
+    { answers: Answer[]; serial: number },
     Timing,
     number,
   ];
   let endedAt = 0;
   const attempts = fakes
-    .filter(({ name }) => name === 'attempt')
-    .map(({ at, args: [message, timeoutMs] }, index, all): Attempt => {
+    .filter((call) => call.serial === serial)
+    .map((call, index, all): Attempt => {
+      const [message, timeoutMs] = call.args;
       const answer = answers[Math.min(index, answers.length - 1)]!;
-      const beganAt = at - send.at;
+      const beganAt = call.at - send.at;
       const pauseMs = beganAt - endedAt;
       endedAt = beganAt + (answer.after === 'timeout' ? timeoutMs : answer.after);
       const isLast = index === all.length - 1;
-      return { number: index + 1, isLast, message, timeoutMs, pauseMs, beganAt, endedAt, answer };
+      return { number: index + 1, isLast, message, timeoutMs, pauseMs, beganAt, endedAt, answer, call };
     });
   return {
     message,
@@ -71,7 +85,14 @@ function refusedWith({ throws }: Answer): number | undefined {
 }
 
 /** Says what the call threw, if anything. */
-const thrownBy = ({ threw }: Ended) => threw && `yours throws ${threw.error}: ${threw.message}`;
+const thrownBy = ({ threw }: Ended) => threw && `yours throws ${threw.error}`;
+
+const wrongCount = (made: number, reported: unknown): Violation | false =>
+  reported !== made && {
+    expected: `sendWithRetry should report the number of attempts that it made, which is ${made}`,
+    seen: `yours reports ${reported}`,
+    hint: '#wrong-count',
+  };
 
 const ALWAYS: Rules<[Sending]> = {
   'makes an attempt': ({ attempts, ended }) =>
@@ -95,105 +116,110 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
       seen: `yours does, ${Math.round(beganAt - ended.at!)} ms later`,
       hint: '#still-running',
     },
-  'has time left': ({ beganAt }, { deadlineMs, isClockSetBack }) =>
-    beganAt > deadlineMs + GRAIN_MS && {
-      expected: `no attempt should begin after the deadline, which is ${deadlineMs} ms`,
-      seen: `yours begins one after ${Math.round(beganAt)} ms`,
-      hint: isClockSetBack ? '#wrong-clock' : '#out-of-time',
-    },
   'sends the same message': ({ number, message }, sending) =>
     JSON.stringify(message) !== JSON.stringify(sending.message) && {
       expected: `attempt ${number} should send the same message, with the same id`,
-      seen: "yours doesn't",
+      seen: 'yours sends another one',
       hint: '#changed-message',
     },
   'has paused for as long as backoffMs says': ({ number, pauseMs }, { timing }) => {
     const isFirst = number === 1;
     const ceiling = isFirst ? 0 : ceilingOf(number - 2, timing);
-    const when = isFirst ? 'at once' : `${ceiling / 2} to ${ceiling} ms after the previous one failed`;
+    const when = isFirst ? 'at once' : `${ceiling / 2} to ${ceiling} ms after attempt ${number - 1} failed`;
     if (!(pauseMs < ceiling / 2 - GRAIN_MS || pauseMs > ceiling + GRAIN_MS)) return undefined;
     return {
       expected: `attempt ${number} should begin ${when}`,
       seen: `yours begins after ${Math.round(pauseMs)} ms`,
-      hint: isFirst ? '#waits-first' : '#wrong-pause',
+      hint: isFirst ? '#waits-first' : { key: '#wrong-pause', values: { failures: number - 2 } },
     };
   },
-  'waits as long as it may': ({ number, beganAt, timeoutMs }, { timing, deadlineMs }) => {
+  'has time left': ({ beganAt }, { deadlineMs, isClockSetBack }) =>
+    beganAt > deadlineMs + GRAIN_MS && {
+      expected: `no attempt should begin after the deadline of ${deadlineMs} ms`,
+      seen: `yours begins one after ${Math.round(beganAt)} ms`,
+      hint: isClockSetBack ? '#wrong-clock' : '#past-the-deadline',
+    },
+  'waits as long as it may': ({ number, beganAt, timeoutMs }, { timing, deadlineMs, isClockSetBack }) => {
     const rightMs = Math.min(timing.attemptTimeoutMs, deadlineMs - beganAt);
-    const why = `the deadline is ${deadlineMs} ms, and ${Math.round(beganAt)} ms have passed`;
-    if (!(Math.abs(timeoutMs - rightMs) > GRAIN_MS)) return undefined;
+    if (Math.abs(timeoutMs - rightMs) <= GRAIN_MS) return undefined;
+    const isUsual = rightMs === timing.attemptTimeoutMs;
+    const tooLong = isUsual
+      ? '#long-timeout'
+      : isClockSetBack
+        ? '#wrong-clock'
+        : '#timeout-past-the-deadline';
     return {
-      expected: `attempt ${number} should wait up to ${Math.round(rightMs)} ms for a response (${why})`,
-      seen: `yours waits ${Math.round(timeoutMs)} ms`,
-      hint: '#wrong-timeout',
+      expected: `the timeout of attempt ${number} should be ${Math.round(rightMs)} ms (${isUsual ? 'attemptTimeoutMs' : 'the time until the deadline'})`,
+      seen: Number.isFinite(timeoutMs)
+        ? `yours is ${Math.round(timeoutMs)} ms`
+        : "yours isn't a finite number",
+      hint: timeoutMs < rightMs ? '#short-timeout' : tooLong,
     };
   },
 };
 
 const WHEN_AN_ATTEMPT_ENDS: Rules<[Attempt, Sending]> = {
-  'passes on a refusal': ({ number, isLast, answer }, { ended }) => {
+  'passes on a refusal': ({ number, isLast, answer, call }, { ended }) => {
     const status = refusedWith(answer);
     const isPassedOn = isLast && ended.threw?.error === 'HttpError' && ended.threw.status === status;
     if (status === undefined || isPassedOn) return undefined;
     return {
       expected: `attempt ${number} was refused with a ${status}, so sendWithRetry should throw that error`,
-      seen: isLast
-        ? (thrownBy(ended) ?? `yours returns ${JSON.stringify(ended.returned)}`)
-        : 'yours tries again',
+      seen: isLast ? (thrownBy(ended) ?? "yours doesn't") : 'yours tries again',
+      about: call,
       hint: '#retries-refusal',
     };
   },
-  'stops after a reply': ({ number, isLast, answer }) =>
+  'stops after a reply': ({ number, isLast, answer, call }) =>
     !answer.throws &&
     !isLast && {
       expected: `attempt ${number} got a reply, so it should be the last`,
       seen: 'yours tries again',
-      hint: '#replied',
+      about: call,
+      hint: '#any-reply',
     },
   'returns the reply': ({ number, answer }, { ended }) => {
-    const result = named(ended.returned, 'reply', 'attempts');
-    const isRight =
-      JSON.stringify([result?.reply, result?.attempts]) === JSON.stringify([answer.returns, number]);
-    if (answer.throws || isRight) return undefined;
+    if (answer.throws) return undefined;
+    const { reply, attempts } = named(ended.returned, 'reply', 'attempts') ?? {};
+    if (JSON.stringify(reply) === JSON.stringify(answer.returns) && typeof attempts === 'number')
+      return wrongCount(number, attempts);
     return {
-      expected: `sendWithRetry should return ${JSON.stringify({ reply: answer.returns, attempts: number })}`,
-      seen: thrownBy(ended) ?? `yours returns ${JSON.stringify(result)}`,
-      hint: '#replied',
+      expected: `sendWithRetry should return the reply to attempt ${number}, and the number of attempts`,
+      seen:
+        thrownBy(ended) ?? (ended.at === undefined ? 'yours waits forever' : 'yours returns something else'),
+      hint: ended.threw ? '#any-reply' : '#replied',
     };
   },
 };
 
 /** These are about the last attempt. */
 const WITHOUT_A_REPLY: Rules<[Attempt, Sending]> = {
-  'throws DeadlinePassed': ({ number }, { ended: { threw, at } }) => {
-    if (threw?.error === 'DeadlinePassed' && threw.attempts === number) return undefined;
-    const expected = `without a reply, sendWithRetry should throw DeadlinePassed(${number})`;
+  'throws DeadlinePassed': ({ number }, { ended }) => {
+    const { threw, at } = ended;
+    if (threw?.error === 'DeadlinePassed') return wrongCount(number, threw.attempts);
+    const expected = 'without a reply, sendWithRetry should keep trying, and finally throw DeadlinePassed';
     if (threw)
-      return {
-        expected,
-        seen: `yours throws ${threw.error}(${threw.attempts ?? threw.message})`,
-        hint: '#wrong-error',
-      };
-    if (at === undefined) return { expected, seen: 'yours waits forever', hint: '#wrong-error' };
+      return { expected, seen: thrownBy(ended)!, hint: threw.error === 'NoAnswer' ? '#uncaught' : undefined };
+    if (at === undefined) return { expected, seen: 'yours waits forever' };
     return { expected, seen: 'yours returns', hint: '#made-up-reply' };
   },
   'ends by the deadline': (_, { ended, deadlineMs }) =>
     ended.at! > deadlineMs + 2 * GRAIN_MS && {
-      expected: `it should end within ${deadlineMs} ms`,
+      expected: `sendWithRetry should end by its deadline of ${deadlineMs} ms`,
       seen: `yours ends after ${Math.round(ended.at!)} ms`,
       hint: '#out-of-time',
     },
   'makes no pointless pause': ({ number, endedAt }, { ended, timing, deadlineMs }) =>
     endedAt + ceilingOf(number - 1, timing) / 2 > deadlineMs &&
     ended.at! > endedAt + 2 * GRAIN_MS && {
-      expected: `after attempt ${number}, any pause would end past the deadline, so it should give up at once`,
+      expected: `after attempt ${number}, any pause would end past the deadline, so sendWithRetry should give up at once`,
       seen: `yours waits for another ${Math.round(ended.at! - endedAt)} ms`,
       hint: '#out-of-time',
     },
   'uses the time that it has': ({ number, endedAt }, { timing, deadlineMs }) =>
     endedAt + ceilingOf(number - 1, timing) < deadlineMs - GRAIN_MS && {
-      expected: `there should be time for attempt ${number + 1}`,
-      seen: 'yours gives up before the deadline',
+      expected: `attempt ${number} failed with ${Math.round(deadlineMs - endedAt)} ms left, so sendWithRetry should try again`,
+      seen: 'yours gives up',
       hint: '#gives-up-early',
     },
 };
@@ -207,7 +233,8 @@ export const followsTheRules: Rule = (outcome, scenario) => {
   const sending = sendingOf(outcome, scenario);
   let violation = firstViolation(ALWAYS, sending);
   for (const attempt of sending.attempts) {
-    violation ??= firstViolation(WHEN_AN_ATTEMPT_BEGINS, attempt, sending);
+    const atStart = firstViolation(WHEN_AN_ATTEMPT_BEGINS, attempt, sending);
+    violation ??= atStart && { ...atStart, about: attempt.call };
     if (isTooLate(attempt)) return violation;
     violation ??= firstViolation(WHEN_AN_ATTEMPT_ENDS, attempt, sending);
   }

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import {
   type FunctionDescription,
   firstViolationAmong,
+  type Hint,
   type Rules,
 } from '../../../src/verify/functions/function-check.ts';
 import {
@@ -10,12 +11,13 @@ import {
   type CallResults,
   create,
   type Ended,
+  type FakeCall,
   fake,
   resultsOf,
   type Scenario,
 } from '../../../src/verify/functions/scenario.ts';
-import { ids, int, json, LONGEST_WAIT_MS, MONTH_MS, mostly, orRarely } from '../../shared/inputs.ts';
-import { GRAIN_MS, message, refusal, unknownType } from './messages.ts';
+import { ids, int, LONGEST_WAIT_MS, MONTH_MS, orRarely } from '../../shared/inputs.ts';
+import { GRAIN_MS, message, refusal, reply, unknownType } from './messages.ts';
 
 /** Almost as long as a message can be, in characters. */
 const LONG = 'word '.repeat(200_000);
@@ -65,10 +67,11 @@ const manyMessages: Scenario = (() => {
   };
 })();
 
-/** Messages that have only their id in common. A node can take the later ones for copies, or refuse them. */
+/** A copy, and then messages that have only its id. A node can take those for copies, too, or refuse them. */
 const sameId: Scenario = {
   given: { inbox: create('messaging/inbox#Inbox', fake('handle', { returns: 'ok', after: 1 })) },
   calls: [
+    message('m1'),
     message('m1'),
     { ...message('m1'), from: 'node3' },
     { ...message('m1', 'add'), data: { n: 1 } },
@@ -92,10 +95,11 @@ const withCopies = fc
     // copy gets.
     answers: fc.array(
       fc.oneof(
-        refusal,
+        { withCrossShrink: true },
         fc
-          .tuple(mostly(json, fc.boolean()), fc.constantFrom(12, 900, LONGEST_WAIT_MS))
+          .tuple(reply, fc.constantFrom(12, 900, LONGEST_WAIT_MS))
           .map(([returns, after]): Answer => ({ returns, after })),
+        refusal,
       ),
       { minLength: 1, maxLength: 5 },
     ),
@@ -121,71 +125,76 @@ const withCopies = fc
 interface Copies {
   /** How a sentence refers to them. */
   subject: string;
-  count: number;
-  /** When the first one arrived, ms. */
-  arrivedAt: number;
+  /** The indexes of their calls, and when each began, ms. */
+  copies: { index: number; at: number }[];
   /** How `receive` ended for the last one. */
   last: Ended;
   /** The calls of `handle`. */
-  handled: { at: number; answer: Answer }[];
+  handled: { call: FakeCall; answer: Answer }[];
+  scenario: Scenario;
 }
+
+const idOf = ({ args }: Call | FakeCall): string => args[0].id;
 
 function copiesOf({ calls, fakes }: CallResults, scenario: Scenario): Copies[] {
   const { answers } = (scenario.given!.inbox as any).args[0] as { answers: Answer[] };
-  const handledById = Map.groupBy(fakes, ({ args }) => args[0].id);
-  const copiesById = Map.groupBy(calls.keys(), (index) => (scenario.calls[index]!.args[0] as any).id);
-  return [...copiesById].map(([id, copies]) => ({
+  const handledById = Map.groupBy(fakes, idOf);
+  const copiesById = Map.groupBy(calls.keys(), (index) => idOf(scenario.calls[index]!));
+  return [...copiesById].map(([id, indexes]) => ({
     subject: `the message with the id ${JSON.stringify(id)}`,
-    count: copies.length,
-    arrivedAt: scenario.calls[copies[0]!]!.at!,
-    last: calls[copies.at(-1)!]!,
-    handled: (handledById.get(id) ?? []).map(({ at, answer }) => ({ at, answer: answers[answer!]! })),
+    copies: indexes.map((index) => ({ index, at: scenario.calls[index]!.at! })),
+    last: calls[indexes.at(-1)!]!,
+    handled: (handledById.get(id) ?? []).map((call) => ({ call, answer: answers[call.answer!]! })),
+    scenario,
   }));
 }
 
-/** Whether a copy wasn't handled, even though no other one had succeeded. */
-const isSkipped = ({ handled, count }: Copies) =>
-  handled.length < count && handled.every(({ answer }) => answer.throws);
-
 const FOR_EACH_ID: Rules<[Copies]> = {
-  'is never handled again after a success': ({ subject, handled }) => {
+  'is never handled again after a success': ({ subject, handled, copies, scenario }) => {
     const success = handled.findIndex(({ answer }) => !answer.throws);
     const [first, again] = success < 0 ? [] : handled.slice(success);
     if (!first || !again) return undefined;
+    const { returns, after } = first.answer;
+    const arrivedBy = ({ at }: FakeCall) => copies.findLast((copy) => copy.at < at + 0.5)!;
+    const [one, other] = [arrivedBy(first.call), arrivedBy(again.call)];
+    const before = new Set(scenario.calls.slice(0, one.index + 1).map(idOf));
+    const between = scenario.calls.slice(one.index + 1, other.index).map(idOf);
+    const newIds = new Set(between.filter((id) => !before.has(id))).size;
+    let hint: Hint = returns ? '#late-copy' : '#empty-reply';
+    if (again.call.at < first.call.at + Number(after) - 0.1)
+      hint = again.call.at > other.at + GRAIN_MS ? '#impatient-copy' : '#copy-meanwhile';
+    if (scenario === manyMessages) hint = success > 0 ? '#failed-before' : '#forgotten-early';
+    if (returns === LONG) hint = '#long-reply';
+    const since = `${newIds} new ids, and ${between.length - newIds} copies (${Math.max(0, copies.indexOf(other) - copies.indexOf(one) - 1)} of this one)`;
     return {
-      expected: `${subject} should be handled only once`,
-      seen: 'yours handles a copy of it, too',
-      hint: again.at < first.at + Number(first.answer.after) ? '#copy-meanwhile' : '#late-copy',
-    };
-  },
-  "doesn't wait for other messages": (copies) => {
-    const { subject, handled, arrivedAt, last } = copies;
-    const hasWaited = last.at === undefined || (handled[0]?.at ?? 0) > arrivedAt + GRAIN_MS;
-    if (!isSkipped(copies) || !hasWaited) return undefined;
-    return {
-      expected: `${subject} should be handled as soon as it arrives`,
-      seen: 'yours lets it wait',
-      hint: '#waits-its-turn',
-    };
-  },
-  'is handled until that succeeds': (copies) => {
-    if (!isSkipped(copies)) return undefined;
-    const { subject, handled, last } = copies;
-    const hint = last.threw ? '#remembered-failure' : '#false-copy';
-    if (handled.length === 0)
-      return { expected: `${subject} should be handled`, seen: 'yours never handles it', hint };
-    return {
-      expected: `${subject} should be handled again, because handling it had failed`,
-      seen: "yours doesn't handle it again",
+      expected: `${subject} should be handled only once${success > 0 ? ' more after it failed' : ''}`,
+      seen: 'yours also handles a later copy',
+      about: other.index,
+      facts: scenario === manyMessages ? { 'in between': since } : {},
       hint,
     };
   },
+  "doesn't wait for other messages": ({ subject, handled: [first], copies, last, scenario }) => {
+    const hasWaited = first ? first.call.at > copies[0]!.at + GRAIN_MS : last.at === undefined;
+    if (!hasWaited || scenario === manyMessages) return undefined;
+    return {
+      expected: `${subject} should be handled as soon as it arrives`,
+      seen: 'yours lets it wait',
+      about: copies[0]!.index,
+      hint: '#waits-its-turn',
+    };
+  },
+  'is handled until that succeeds': ({ subject, handled, copies }) => {
+    if (handled.length >= copies.length || handled.some(({ answer }) => !answer.throws)) return undefined;
+    const isNew = handled.length === 0;
+    return {
+      expected: `${subject} should be handled${isNew ? '' : ' again, because handling it had failed'}`,
+      seen: isNew ? 'yours never handles it' : "yours doesn't",
+      about: copies[handled.length]!.index,
+      hint: isNew ? '#false-copy' : '#remembered-failure',
+    };
+  },
 };
-
-function count(ids: string[]): Record<string, number> {
-  const copies = Map.groupBy(ids, (id) => id);
-  return Object.fromEntries([...copies].map(([id, all]) => [id, all.length]));
-}
 
 export const receive: FunctionDescription = {
   id: 'receive',
@@ -198,18 +207,19 @@ export const receive: FunctionDescription = {
   rules: {
     'looks only at the id': ({ fakes }, scenario) =>
       scenario === sameId &&
-      fakes.length > 1 && {
+      fakes.length > 1 &&
+      fakes[1]!.begun > 2 && {
         expected: 'only the first message with the id "m1" should be handled',
         seen: 'yours also handles one that has this id, but another sender or content',
+        about: fakes[1],
         hint: '#more-than-the-id',
       },
     'handles each message once': (outcome, scenario) =>
-      scenario !== sameId &&
-      scenario !== refusedMeanwhile &&
-      firstViolationAmong(FOR_EACH_ID, copiesOf(outcome, scenario)),
+      scenario !== refusedMeanwhile && firstViolationAmong(FOR_EACH_ID, copiesOf(outcome, scenario)),
   },
+  hintFor: (_seen, _expected, _scenario, [part]) => (part === 'calls' ? '#wrong-reply' : undefined),
   view: (outcome, scenario) => ({
-    timesHandled: scenario !== refusedMeanwhile && count(outcome.fakes.map(({ args }) => args[0].id)),
-    calls: resultsOf(outcome).slice(0, scenario === sameId ? 1 : undefined),
+    calls: resultsOf(outcome).slice(0, scenario === sameId ? 2 : undefined),
+    'the number of messages that it handled': scenario !== refusedMeanwhile && outcome.fakes.length,
   }),
 };

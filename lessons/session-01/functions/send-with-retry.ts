@@ -8,9 +8,9 @@ import {
   type Scenario,
   type Special,
 } from '../../../src/verify/functions/scenario.ts';
-import { int, json, mostly } from '../../shared/inputs.ts';
+import { int, mostly } from '../../shared/inputs.ts';
 import { followsTheRules } from './attempts.ts';
-import { message, refusal, unknownType } from './messages.ts';
+import { message, refusal, reply, unknownType } from './messages.ts';
 import { leavesTimingAlone, RETRY, type Timing, timing } from './timing.ts';
 
 const silence = (after: NonNullable<Answer['after']>, why: string): Answer => ({
@@ -33,7 +33,7 @@ function sending(message: unknown, attempt: Special, timing: Timing, deadlineMs:
 
 /** What the node can do in the meantime, and when. */
 const others = { work: fake('work') };
-const working = (at: number): Call => ({ of: 'others', name: 'work', args: [], at });
+const working = (at: number): Call => ({ of: 'others', name: 'work', args: [], at, probe: true });
 
 const USUAL: Timing = { attemptTimeoutMs: 200, backoffBaseMs: 50, backoffMaxMs: 1_000 };
 
@@ -45,18 +45,17 @@ const IN_VAIN = 300;
  * get a second attempt.
  */
 const IN_A_HURRY = 50;
-const HURRIED = 'in a hurry';
 
 const amongMany: Scenario = {
   given: { others },
   calls: [
     ...Array.from({ length: IN_VAIN }, (_, n) => {
       const timing = { attemptTimeoutMs: 5_000, backoffBaseMs: 50, backoffMaxMs: 1_000 };
-      return sending({ ...message(`v${n}`), to: 'node3' }, fake('silent', silences[0]!), timing, 10_000);
+      return sending({ ...message(`v${n}`), to: 'node3' }, fake('attempt', silences[0]!), timing, 10_000);
     }),
     ...Array.from({ length: IN_A_HURRY }, (_, n) => {
       const timing = { attemptTimeoutMs: 500, backoffBaseMs: 1_000, backoffMaxMs: 1_000 };
-      return sending({ ...message(`h${n}`), to: 'node4' }, fake(HURRIED, silences[1]!), timing, 900);
+      return sending({ ...message(`h${n}`), to: 'node4' }, fake('attempt', silences[1]!), timing, 900);
     }),
     sending(message('m1'), fake('attempt', { returns: 'm1', after: 2 }), USUAL, 1_000),
     working(100),
@@ -66,23 +65,24 @@ const amongMany: Scenario = {
 /** A message is sent while the node does other work, and perhaps while an identical one is on its way. */
 const scenarios = fc
   .record({
-    timing,
-    deadlineMs: mostly(int(20, 1_500), int(5_000, 25_000)),
+    setBackMs: mostly(fc.constant(0), fc.constant(3_600_000)),
+    /** When another client's identical message gets its reply. At 0, it was refused before this one is sent. */
+    twinMs: fc.option(fc.oneof(int(2, 500), fc.constant(0)), { freq: 2 }),
     /** Some clients wait for hours. */
     unitMs: mostly(fc.constant(1), fc.constant(1_000)),
+    timing,
+    deadlineMs: mostly(int(20, 1_500), int(5_000, 25_000)),
     failures: mostly(
       fc.array(fc.constantFrom(...silences), { maxLength: 7 }),
       fc.constantFrom(...silences).map((silence): Answer[] => Array(10).fill(silence)),
     ),
     last: fc.oneof(
-      json.map((returns): Answer => ({ returns, after: 2 })),
+      { withCrossShrink: true },
+      reply.map((returns): Answer => ({ returns, after: 2 })),
       refusal,
       fc.constant(silences[0]!),
     ),
     meanwhile: int(1, 500),
-    /** When another client's identical message gets its reply. At 0, it was refused before this one is sent. */
-    twinMs: fc.option(fc.oneof(int(2, 500), fc.constant(0)), { freq: 2 }),
-    setBackMs: mostly(fc.constant(0), fc.constant(3_600_000)),
   })
   .map(({ timing: inUnits, deadlineMs: units, unitMs, failures, last, meanwhile, twinMs, setBackMs }) => {
     const deadlineMs = units * unitMs;
@@ -97,7 +97,7 @@ const scenarios = fc
     const end = isSlow ? { ...last, after: longest } : last;
     const twin = { ...message('m1'), id: 'm0' };
     const answered = { returns: 'for m0', after: Math.min(twinMs! * unitMs, longest) };
-    const ofTwin = fake('twin', twinMs === 0 ? { throws: unknownType, after: 1 } : answered);
+    const ofTwin = fake('attempt', twinMs === 0 ? { throws: unknownType, after: 1 } : answered);
     const sentAt = twinMs === 0 ? 5 : 0;
     return {
       setBackMs,
@@ -119,12 +119,15 @@ export const sendWithRetry: FunctionDescription = {
   chapter: 'fundamentals/02-message-passing.md#deadlines',
   scenarios,
   largest: amongMany,
+  facts: (scenario) =>
+    scenario === amongMany ? { meanwhile: `${IN_VAIN} other messages wait for node3, which is silent` } : {},
   rules: {
     'makes the right attempts, and ends in the right way': followsTheRules,
     'decides by the pause that it drew': ({ fakes }) =>
-      fakes.filter(({ name }) => name === HURRIED).length === IN_A_HURRY && {
-        expected: 'if the pause ends before the deadline, sendWithRetry should try again',
-        seen: "yours gives up if there's no time for the longest possible pause",
+      fakes.filter(({ args }) => args[0]?.to === 'node4').length === IN_A_HURRY && {
+        expected: 'with 897 ms left and pauses of 500 to 1000 ms, most messages should get a second attempt',
+        seen: `none of your ${IN_A_HURRY} does`,
+        about: IN_VAIN,
         hint: '#longest-pause',
       },
     'leaves the timing as it is': leavesTimingAlone,

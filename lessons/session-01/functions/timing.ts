@@ -33,6 +33,7 @@ export const leavesTimingAlone: Rule = ({ calls }, scenario) => {
     changed && {
       expected: `timing.${changed} should still be ${given[changed]} afterward`,
       seen: `yours changes it to ${Math.round(now[changed])}`,
+      about: index,
       hint: '#changed-timing',
     }
   );

@@ -1,5 +1,6 @@
 /** A broker with a fake disk, and fixed lists of requests to it. */
 
+import type { Facts } from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
@@ -84,6 +85,37 @@ export function diskOf({ given }: Scenario): { syncMs: number; fullAt: number } 
   return { syncMs: answer!.after as number, fullAt: answer!.until ?? Number.POSITIVE_INFINITY };
 }
 
+/** The check's own look at the tasks. */
+export function look(at: number, status?: string): Call {
+  return { of: 'tasks', name: 'list', args: [status, 100], at, probe: true };
+}
+
+/** What a broker begins with, as far as it can matter to a scenario's requests. */
+export function factsOf(scenario: Scenario): Facts {
+  const { tasks, broker } = scenario.given as any;
+  const [{ leaseMs, maxRetries, backoffBaseMs, backoffMaxMs }, entries] = [broker.args[0], tasks.args[1]];
+  const known = [...entries.values()].map(({ task, leases }) => ({ ...task, leases }));
+  const waiting = known.filter(({ status }) => status === 'pending').length;
+  const many = `${COMPLETED} completed ones${waiting > 0 ? `, then ${waiting} pending ones, oldest first` : ''}`;
+  const { syncMs, fullAt } = diskOf(scenario);
+  const fails = scenario.calls.some(({ name }) => name === 'fail');
+  const pauseAfter = (failures: number) => 0.75 * Math.min(backoffBaseMs * 2 ** failures, backoffMaxMs);
+  const runsOut = leaseMs === LEASE * BRISK.stepMs;
+  return {
+    'tasks before': known.length >= COMPLETED ? many : known.length > 0 ? known : undefined,
+    maxRetries: fails || runsOut ? maxRetries : undefined,
+    leaseMs: runsOut ? leaseMs : undefined,
+    backoffMs: fails
+      ? `here, ${pauseAfter(0)} ms for 0 earlier failures, ${pauseAfter(1)} for 1, and ${pauseAfter(2)} for more`
+      : undefined,
+    disk: Number.isFinite(fullAt)
+      ? `is full from ${fullAt} ms on, so sync fails`
+      : syncMs > BRISK.syncMs
+        ? `takes ${syncMs} ms for each sync`
+        : undefined,
+  };
+}
+
 /** A broker keeps every task that was ever completed. */
 const COMPLETED = 2_000;
 
@@ -117,27 +149,23 @@ export function amongMany(methods: Method[], { leaseMs = 10_000, waiting = 0 } =
       ...requests
         .filter(([name]) => methods.includes(name))
         .map(([name, args], index): Call => ({ of: 'broker', name, args, at: index * BRISK.stepMs })),
-      { of: 'tasks', name: 'list', args: ['pending', 100], at: 100 * BRISK.stepMs },
+      look(100 * BRISK.stepMs, 'pending'),
     ],
   };
 }
 
-/** The requests of a scenario, one step after the other, and a broker that holds a task that was set aside long ago. */
+/** The requests of a scenario, one step after the other. */
 export function inSteps(
   requests: [step: number, name: Method, ...args: unknown[]][],
-  syncMs = BRISK.syncMs,
+  { syncMs = BRISK.syncMs, before = [] as [string, unknown][] } = {},
 ): Scenario {
   const settings = { leaseMs: LEASE * BRISK.stepMs, maxRetries: 9, stepMs: BRISK.stepMs };
-  const task = { id: 'dead', payload: 1, status: 'failed', createdAt: 1_000, retries: 10, error: 'no' };
   const calls = requests.map(([step, name, ...args]): Call => {
     return { of: 'broker', name, args, at: step * BRISK.stepMs };
   });
   return {
     chance: 0.5,
-    given: brokerWith([['dead', { task, leases: 10 }]], settings, [{ after: syncMs }]),
-    calls: [
-      ...calls,
-      { of: 'tasks', name: 'list', args: [undefined, 100], at: calls.at(-1)!.at! + BRISK.stepMs },
-    ],
+    given: brokerWith(before, settings, [{ after: syncMs }]),
+    calls: [...calls, look(calls.at(-1)!.at! + BRISK.stepMs)],
   };
 }

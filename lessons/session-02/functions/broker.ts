@@ -1,10 +1,19 @@
 /** How all of the broker's methods are judged. */
 
-import { isDeepStrictEqual as same } from 'node:util';
-import type { FunctionDescription, HintFor, Rules } from '../../../src/verify/functions/function-check.ts';
-import { type CallResults, resultsOf, type Scenario } from '../../../src/verify/functions/scenario.ts';
+import type {
+  FunctionDescription,
+  Hint,
+  HintFor,
+  Rules,
+} from '../../../src/verify/functions/function-check.ts';
+import {
+  type CallResults,
+  type Ended,
+  resultsOf,
+  type Scenario,
+} from '../../../src/verify/functions/scenario.ts';
 import { named } from '../../shared/inputs.ts';
-import { BRISK, diskOf } from './broker-scenarios.ts';
+import { BRISK, diskOf, factsOf } from './broker-scenarios.ts';
 
 /** Clocks count in whole ms. */
 const CLOCK_GRAIN_MS = 2;
@@ -21,15 +30,19 @@ const rules: Rules = {
       if (!last) continue;
       if (last.at >= fullAt)
         return {
-          expected: `${name} should throw if the disk is full`,
-          seen: 'yours returns',
-          hint: '#not-on-disk',
+          expected: `${name} should pass on the error of sync if the disk is full`,
+          seen: 'yours returns as if all were well',
+          about: index,
+          hint: fakes.some(({ name, at }) => name === 'sync' && at >= last.at)
+            ? '#full-disk'
+            : '#not-on-disk',
         };
       if (at! < last.at + syncMs - 0.1)
         return {
           expected: `${name} should return once the task is on disk, which takes ${syncMs} ms`,
           seen: `yours returns after ${Math.round(at! - began!)} ms`,
-          hint: '#not-on-disk',
+          about: index,
+          hint: at! - began! > 1 ? '#impatient' : '#not-on-disk',
         };
     }
     return undefined;
@@ -38,13 +51,14 @@ const rules: Rules = {
     const leases = calls.flatMap(({ returned }, index) =>
       scenario.calls[index]!.name === 'get' && returned?.lease ? [returned.lease] : [],
     );
-    for (const { returned } of calls) {
+    for (const [index, { returned }] of calls.entries()) {
       const lease = leases.find(({ id }) => id === returned?.leaseId);
       const excess = lease && returned.expiresAt - lease.expiresAt;
       if (excess > CLOCK_GRAIN_MS)
         return {
-          expected: `lease should return the time when ${lease.id} really ends`,
+          expected: `lease should return the time when "${lease.id}" really ends`,
           seen: `yours returns a time that's ${Math.round(excess)} ms later`,
+          about: index,
           hint: '#later-expiry',
         };
     }
@@ -52,7 +66,7 @@ const rules: Rules = {
   },
 };
 
-const TASK_FIELDS = 'id payload status createdAt retries availableAt worker result error'.split(' ');
+const TASK_FIELDS = 'id payload retries status createdAt availableAt worker result error'.split(' ');
 
 /**
  * Hides what the contract leaves open: additional fields, whether a task keeps an earlier error when it's completed,
@@ -61,12 +75,14 @@ const TASK_FIELDS = 'id payload status createdAt retries availableAt worker resu
  */
 function determined(all: any, syncMs: number): unknown {
   if (!all) return all;
-  const task = Object.fromEntries(TASK_FIELDS.map((field) => [field, all[field]]));
+  const task = Object.fromEntries(
+    TASK_FIELDS.filter((field) => field in all).map((field) => [field, all[field]]),
+  );
   if (task.status === 'completed') return { ...task, error: 'open' };
   const expired = Number(/^lease expired (\d+) times$/.exec(task.error)?.[1]);
   return {
     ...task,
-    ...(expired >= 1 && expired <= task.retries && { error: 'lease expired' }),
+    ...(expired >= 1 && expired <= task.retries && { error: `lease expired ${task.retries} times` }),
     ...(syncMs !== BRISK.syncMs && task.availableAt && { availableAt: 'open' }),
   };
 }
@@ -80,7 +96,11 @@ function view(outcome: CallResults, scenario: Scenario): { calls: any[]; [record
     const returned = named(result.returned, 'task', 'added');
     if (!returned) return result;
     if (calls[index]!.of !== 'broker')
-      return { returned: result.returned.map((task: any) => determined(task, syncMs)) };
+      return {
+        returned: Object.fromEntries(
+          result.returned.map((task: any) => [`task "${task.id}"`, determined(task, syncMs)]),
+        ),
+      };
     const isAlone = calls.every(({ at }, other) => other === index || at !== calls[index]!.at);
     // If there are other calls at the same time, they may have changed the task before this one returned.
     const { task = returned, added, leaseId } = returned;
@@ -93,36 +113,61 @@ function view(outcome: CallResults, scenario: Scenario): { calls: any[]; [record
   const records = outcome.fakes
     .filter(({ name, at }) => name === 'append' && at < fullAt)
     .map(({ args }) => args[0]);
-  const last = records.map(({ task, ...rest }) => {
+  const last = records.map(({ task, ...rest }) => [
+    `the journal's last record of "${task.id}"`,
     // A result of null isn't the same as no result.
-    const result = 'result' in task && JSON.stringify(task.result);
-    return [
-      `the last record of "${task.id}" in the journal`,
-      { ...rest, task: determined({ ...task, result }, syncMs) },
-    ];
-  });
+    { task: determined(task, syncMs), ...rest, 'whether it has a result': 'result' in task },
+  ]);
   return { calls: results, ...Object.fromEntries(last) };
 }
 
-const hintFor: HintFor = (seen, expected, scenario, [part, call]) => {
-  if (part !== 'calls') return '#not-in-journal';
+/** The hints for a field that differs, in whichever call. */
+const BY_FIELD: Readonly<Record<string, Hint>> = {
+  payload: '#lost-payload',
+  retries: '#wrong-count',
+  createdAt: '#which-clock',
+  error: '#wrong-error',
+  result: '#wrong-result',
+  added: '#wrong-added',
+  leaseId: '#every-lease-counts',
+  expiresAt: '#wrong-end',
+};
+
+const hintFor: HintFor = (seen, expected, scenario, [part, call, ...path]) => {
+  if (part !== 'calls') return call === 'completedBy' ? '#repeated-report' : '#not-in-journal';
   const index = Number(call);
-  const [one, other] = [expected, seen].map((outcome) => view(outcome, scenario).calls[index]);
-  if (other.threw && other.threw.message === '') return '#empty-error';
-  if (one.threw?.code === 'id_conflict' && !other.threw) return '#id-conflict';
-  if (one.threw?.code === 'lease_lost' && !other.threw) return '#lease-lost';
-  const [tasks, yours] = [one, other].map(({ returned }) => [returned?.task ?? returned].flat());
-  if (tasks!.length > yours!.length) return '#task-not-added';
-  // Python has None where TypeScript has nothing.
-  const differs = (field: string) =>
-    tasks!.some((task, n) => task && yours![n] && !same(task[field] ?? null, yours![n][field] ?? null));
-  if (differs('id')) return undefined;
-  if (differs('payload')) return '#lost-payload';
-  if (differs('status')) return undefined;
-  if (differs('error')) return '#wrong-error';
-  if (scenario.calls[index]!.name === 'fail' && differs('availableAt')) return '#wrong-pause';
-  const [lease, yourLease] = [one.returned?.leaseId, other.returned?.leaseId];
-  return lease && yourLease && lease !== yourLease ? '#every-lease-counts' : undefined;
+  const { name, at, args } = scenario.calls[index]!;
+  const [ours, yours] = [expected.calls[index]!, seen.calls[index]!];
+  if (yours.threw?.message === '') return '#empty-error';
+  if (ours.threw?.code === 'id_conflict' && !yours.threw) return '#id-conflict';
+  if (ours.threw?.code === 'lease_lost' && !yours.threw) return '#lease-lost';
+  if (yours.threw?.code === 'id_conflict') return '#lost-payload';
+  if (yours.threw?.code === 'lease_lost' && !ours.threw) {
+    const isRepeat = scenario.calls
+      .slice(0, index)
+      .some((other) => other.name === name && other.args[1] === args[1]);
+    return name === 'complete' && isRepeat ? '#repeated-report' : '#own-lease';
+  }
+  if (ours.threw || yours.threw) return undefined;
+  if (name === 'lease' && ours.returned?.task.id !== yours.returned?.task?.id) {
+    const isTaken = ({ returned }: Ended, other: number) =>
+      other < index &&
+      scenario.calls[other]!.at === at &&
+      returned?.leaseId &&
+      returned.task?.id === yours.returned.task?.id;
+    if (!yours.returned) return '#ready-task';
+    return seen.calls.some(isTaken) ? '#taken-twice' : '#wrong-task';
+  }
+  if (name === 'list' && ours.returned.length > yours.returned.length) return '#task-not-added';
+  const isHeld = ({ status }: any, n: number) =>
+    status === 'processing' && ours.returned[n]?.status !== status;
+  if (name === 'list' && yours.returned.some(isHeld)) return '#still-held';
+  if (ours.returned?.added === false && path.at(-1) !== 'added') return '#known-task';
+  const field = path.find((each) => Object.hasOwn(BY_FIELD, each));
+  if (field) return BY_FIELD[field];
+  if (path.at(-1) === 'status') return name === 'fail' || name === 'list' ? '#wrong-status' : undefined;
+  if (path.at(-1) !== 'availableAt') return undefined;
+  return name === 'fail' ? '#wrong-pause' : name === 'list' ? '#available-at-once' : '#which-clock';
 };
 
 export const broker = {
@@ -130,4 +175,6 @@ export const broker = {
   rules,
   view,
   hintFor,
+  facts: factsOf,
+  untold: ['wallClock', 'append', 'sync'],
 } satisfies Partial<FunctionDescription>;

@@ -12,16 +12,32 @@ const reportsTwice = inSteps([
   [3, 'complete', 'a', 'a:1', 'second'],
 ]);
 
+/** If the lease outlived the report, it would run out, and the task would be done again. */
+const extendsAfterward = inSteps([
+  [0, 'enqueue', 'a', 1],
+  [1, 'lease', 'w1'],
+  [2, 'complete', 'a', 'a:1', 'done'],
+  [3, 'extend', 'a', 'a:1'],
+]);
+
 export const complete: FunctionDescription = {
   ...broker,
   id: 'complete',
   exercise: 'settle',
   promise: '`complete` accepts a result only from the worker that holds the task, and puts up with repeats',
   chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
-  scenarios: orRarely([reportsTwice], requests(['enqueue', 'lease', 'complete'])),
+  scenarios: orRarely([reportsTwice, extendsAfterward], requests(['enqueue', 'lease', 'complete'])),
   largest: amongMany(['enqueue', 'lease', 'complete']),
   rules: {
     ...broker.rules,
+    'ends the lease': ({ calls }, scenario) =>
+      scenario === extendsAfterward &&
+      calls[3]!.returned?.status === 'completed' && {
+        expected: 'complete should end the lease "a:1"',
+        seen: 'in yours, it can still be extended',
+        about: 3,
+        hint: '#lease-goes-on',
+      },
     'keeps the first result': ({ calls }, scenario) =>
       scenario === reportsTwice &&
       calls.at(-1)!.returned.at(-1).result === 'second' && {

@@ -33,7 +33,7 @@ const overtaken = inSteps(
     [10, 'lease', 'w1'],
     [15.7, 'lease', 'w2'],
   ],
-  (LEASE + 0.5) * BRISK.stepMs,
+  { syncMs: (LEASE + 0.5) * BRISK.stepMs },
 );
 
 export const expireLeases: FunctionDescription = {
@@ -56,12 +56,17 @@ export const expireLeases: FunctionDescription = {
       const first = calls[1]?.returned?.leaseId;
       if (scenario !== overtaken || !first || first === 'a:1') return undefined;
       return {
-        expected: 'lease should return the lease that the worker got, which is a:1',
-        seen: `yours returns ${first}, which belongs to another worker by then`,
+        expected: 'lease("w1") should return the lease that it granted, "a:1"',
+        seen: `yours returns "${first}"`,
+        about: 1,
         hint: '#overtaken-lease',
       };
     },
   },
+  hintFor: (seen, expected, scenario, path) =>
+    scenario === extended && path[1] === '5' && !seen.calls[5]!.returned
+      ? '#extended'
+      : broker.hintFor(seen, expected, scenario, path),
   // The contract doesn't say whether a lease begins before or after the disk write.
   view: (outcome, scenario) => (scenario === overtaken ? {} : broker.view(outcome, scenario)),
 };

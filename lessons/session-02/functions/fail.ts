@@ -3,18 +3,23 @@ import { broker } from './broker.ts';
 import { inSteps, type Method } from './broker-scenarios.ts';
 import { requests } from './random-requests.ts';
 
+const dead = { id: 'dead', payload: 1, status: 'failed', createdAt: 1_000, retries: 10, error: 'no' };
+
 /**
  * Seven tasks fail, one after the other. That doesn't hold up the eighth, and it doesn't matter that all have the same
  * payload as the one that was set aside.
  */
-const manyFailures = inSteps([
-  ...Array.from({ length: 8 }, (_, n): [number, Method, ...unknown[]] => [n, 'enqueue', `t${n}`, 1]),
-  ...Array.from({ length: 7 }, (_, n): [number, Method, ...unknown[]][] => [
-    [8 + 2 * n, 'lease', 'w1'],
-    [9 + 2 * n, 'fail', `t${n}`, `t${n}:1`, 'no'],
-  ]).flat(),
-  [22, 'lease', 'w2'],
-]);
+const manyFailures = inSteps(
+  [
+    ...Array.from({ length: 8 }, (_, n): [number, Method, ...unknown[]] => [n, 'enqueue', `t${n}`, 1]),
+    ...Array.from({ length: 7 }, (_, n): [number, Method, ...unknown[]][] => [
+      [8 + 2 * n, 'lease', 'w1'],
+      [9 + 2 * n, 'fail', `t${n}`, `t${n}:1`, 'no'],
+    ]).flat(),
+    [22, 'lease', 'w2'],
+  ],
+  { before: [['dead', { task: dead, leases: 10 }]] },
+);
 
 export const fail: FunctionDescription = {
   ...broker,

@@ -6,7 +6,16 @@ import {
   systemError,
 } from '../../../src/verify/functions/scenario.ts';
 import { ids, int, json, lookalikes, mostly } from '../../shared/inputs.ts';
-import { BRISK, brokerWith, LONG, LONG_LEASE, type Method, remembered, SLOW } from './broker-scenarios.ts';
+import {
+  BRISK,
+  brokerWith,
+  LONG,
+  LONG_LEASE,
+  look,
+  type Method,
+  remembered,
+  SLOW,
+} from './broker-scenarios.ts';
 
 /** How many requests can arrive at the same moment. A broker can handle them one at a time. */
 const MAX_AT_ONCE = 3;
@@ -134,16 +143,17 @@ function argumentsOf(
 export function requests(methods: Method[], lease = LONG_LEASE): fc.Arbitrary<Scenario> {
   return fc
     .record({
+      // What comes first is simplified first.
+      isFull: mostly(fc.constant(false), fc.constant(true)),
+      // The contract doesn't say whether a lease that runs out soon begins before or after the disk write.
+      pace: lease === LONG_LEASE ? mostly(fc.constant(BRISK), fc.constant(SLOW)) : fc.constant(BRISK),
+      pastRetries: mostly(fc.constant(0), fc.constantFrom(1, 300)),
+      pasts: fc.option(fc.tuple(past, past, past), { freq: 2 }),
       // A single task gets all the requests.
       tasks: fc.tuple(ids, fc.constantFrom(1, 1, 3)).map(([ids, count]) => ids.slice(0, count)),
       all: fc.array(request(methods), { minLength: 1, maxLength: 12 }),
       few: fc.constantFrom(...payloads),
       retriesLeft: int(0, 3),
-      pastRetries: mostly(fc.constant(0), fc.constant(300)),
-      pasts: fc.option(fc.tuple(past, past, past), { freq: 2 }),
-      // The contract doesn't say whether a lease that runs out soon begins before or after the disk write.
-      pace: lease === LONG_LEASE ? mostly(fc.constant(BRISK), fc.constant(SLOW)) : fc.constant(BRISK),
-      isFull: mostly(fc.constant(false), fc.constant(true)),
     })
     .map(({ tasks, all, few, retriesLeft, pastRetries, pasts, pace: { syncMs, stepMs }, isFull }) => {
       // Without tasks, there's nothing to lease.
@@ -169,7 +179,11 @@ export function requests(methods: Method[], lease = LONG_LEASE): fc.Arbitrary<Sc
       // Once a write has failed, all later ones do. Here, that's only the last request.
       const failure: Answer[] = isFull ? [{ until: lastAt }, { throws: systemError('ENOSPC') }] : [{}];
       const sync = failure.map((answer) => ({ ...answer, after: syncMs }));
-      const end = lastAt + 4 * stepMs;
+      const end = lastAt + 6 * stepMs;
+      // What became of a lease has to show before the next request stumbles over it.
+      const looks = scheduled
+        .filter(({ name }) => name === 'lease' && lease !== LONG_LEASE)
+        .map(({ step }) => look((step + lease + 0.25) * stepMs));
       // The broker may have been restarted with a lower limit.
       const maxRetries = Math.max(0, retriesLeft + (pasts ? pastRetries - 1 : 0));
       return {
@@ -178,9 +192,10 @@ export function requests(methods: Method[], lease = LONG_LEASE): fc.Arbitrary<Sc
         calls: [
           ...added,
           ...calls,
-          ...first.map((id): Call => ({ of: 'tasks', name: 'get', args: [id], at: end })),
-          { of: 'tasks', name: 'list', args: [undefined, 100], at: end },
-        ],
+          ...first.map((id): Call => ({ of: 'tasks', name: 'get', args: [id], at: end, probe: true })),
+          ...looks,
+          look(end),
+        ].sort((a, b) => a.at! - b.at!),
       };
     });
 }

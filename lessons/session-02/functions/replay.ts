@@ -24,7 +24,7 @@ const RESTARTED_AT = NOW + 100_000;
 const records = fc.array(
   fc
     .record({
-      id: fc.constantFrom('t9', 't10', 'a', 'b'),
+      id: fc.constantFrom('a', 'b', 't9', 't10'),
       status: fc.constantFrom('pending', 'processing', 'completed', 'failed'),
       retries: int(0, 3),
       leases: int(0, 11),
@@ -37,7 +37,7 @@ const records = fc.array(
         createdAt: NOW,
         ...(task.status === 'pending' && { availableAt: isOver ? NOW + 5_000 : RESTARTED_AT + 500 }),
       },
-      leases,
+      leases: Math.max(leases, task.retries + (task.status === 'pending' ? 0 : 1)),
     })),
   { maxLength: 8 },
 );
@@ -52,10 +52,11 @@ export const replay: FunctionDescription = {
   })),
   hintFor: (_seen, _expected, _scenario, path) => {
     if (path.at(-1) === 'leases') return '#every-lease-counts';
-    return path.at(-1) === 'retries' ? '#crash-is-no-failure' : undefined;
+    if (path.at(-1) === 'retries') return '#crash-is-no-failure';
+    return path.at(-1) === 'status' || path.at(-1) === 'availableAt' ? '#after-a-restart' : undefined;
   },
   view: (outcome) => ({
     calls: resultsOf(outcome),
-    order: Object.keys(outcome.calls[0]!.returned ?? {}),
+    'the order of the tasks': Object.keys(outcome.calls[0]!.returned ?? {}),
   }),
 };

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import type { CallResults } from '../../../src/verify/functions/scenario.ts';
 import { int } from '../../shared/inputs.ts';
-import { nodes, RING } from './inputs.ts';
+import { hash32, nodes, RING } from './inputs.ts';
 
 /** The highest value of the setting VNODES. */
 const MAX_VNODES = 10_000;
@@ -14,11 +14,14 @@ export const buildRing: FunctionDescription = {
   file: RING,
   promise: '`buildRing` puts each node on the ring at as many points as it should have',
   chapter: 'data-store/04-data-partitioning.md#many-points',
-  scenarios: fc.tuple(nodes, int(1, 12)).map((args) => ({ calls: [{ of: RING, name: 'buildRing', args }] })),
+  // The ring is built again whenever nodes join or leave.
+  scenarios: fc.tuple(fc.array(nodes, { minLength: 1, maxLength: 2 }), int(1, 12)).map(([all, vnodes]) => ({
+    calls: all.map((nodes) => ({ of: RING, name: 'buildRing', args: [nodes, vnodes] })),
+  })),
   largest: { calls: [{ of: RING, name: 'buildRing', args: [['node1', 'node2'], MAX_VNODES] }] },
   rules: {
-    'sorts the points': ({ calls: [ended] }) => {
-      const hashes: number[] = ended!.returned.map(({ hash }: any) => hash);
+    'sorts the points': ({ calls }) => {
+      const hashes: number[] = calls.at(-1)!.returned.map(({ hash }: any) => hash);
       const next = hashes.findIndex((hash, index) => hash < hashes[index - 1]!);
       if (next < 0) return undefined;
       return {
@@ -29,10 +32,12 @@ export const buildRing: FunctionDescription = {
     },
   },
   hintFor: (seen, expected) => {
-    const nodesIn = ({ calls }: CallResults) => [calls[0]!.returned].flat().map((point) => point?.node);
-    return isDeepStrictEqual(nodesIn(seen).sort(), nodesIn(expected).sort()) ? undefined : '#wrong-points';
+    const nodesIn = ({ calls }: CallResults) => [calls.at(-1)!.returned].flat().map((point) => point?.node);
+    const [yours, ours] = [nodesIn(seen).sort(), nodesIn(expected).sort()];
+    if (!isDeepStrictEqual(yours, ours)) return '#wrong-points';
+    return { key: '#wrong-hash', values: { text: `${ours[0]}#0`, hash: hash32(`${ours[0]}#0`) } };
   },
-  view: ({ calls: [ended] }) => ({
-    returned: [ended!.returned].flat().map((point) => ({ hash: point?.hash, node: point?.node })),
+  view: ({ calls }) => ({
+    returned: [calls.at(-1)!.returned].flat().map((point) => ({ hash: point?.hash, node: point?.node })),
   }),
 };

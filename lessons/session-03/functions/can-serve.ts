@@ -16,5 +16,6 @@ export const canServe: FunctionDescription = {
     .map(([owners, reachable, mode]) => ({
       calls: [{ of: COORDINATOR, name: 'canServe', args: [reachable, owners, mode] }],
     })),
-  hintFor: (_seen, _expected, { calls }) => (calls[0]!.args[2] === 'ap' ? '#one-is-enough' : undefined),
+  hintFor: (_seen, _expected, { calls }) =>
+    calls[0]!.args[2] === 'ap' ? '#one-is-enough' : '#more-than-half',
 };

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
-import { type Answer, create, fake, given } from '../../../src/verify/functions/scenario.ts';
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { type Answer, create, fake, given, type Scenario } from '../../../src/verify/functions/scenario.ts';
 import { counter, int } from '../../shared/inputs.ts';
 import { DISK_MS, journal, trace, value } from '../../store/scenes.ts';
 import { COORDINATOR } from './inputs.ts';
@@ -21,7 +22,7 @@ const held = fc
     value,
     version: counter,
     exists: int(0, 2),
-    deleted: int(0, 2).map((chance) => chance === 0),
+    deleted: int(0, 2).map((chance) => chance === 2),
     behind: int(0, 4),
     isOlder: fc.boolean(),
     isAhead: fc.boolean(),
@@ -55,13 +56,13 @@ const othersRespond = fc.oneof(
  */
 export const coordinator = fc
   .record({
-    held,
-    mode: fc.constantFrom('cp', 'cp', 'ap'),
-    reads: othersRespond,
-    writes: othersRespond,
+    spare: fc.constantFrom(0, 0, 2),
     paceMs: fc.constantFrom(1, 1, 180),
     fallSilent: fc.boolean(),
-    spare: fc.constantFrom(0, 0, 2),
+    mode: fc.constantFrom('cp', 'cp', 'ap'),
+    held,
+    reads: othersRespond,
+    writes: othersRespond,
   })
   .map(({ held, mode, reads, writes, paceMs, fallSilent, spare }) => {
     const nodes = NODES.slice(0, held.length);
@@ -108,7 +109,7 @@ export const coordinator = fc
         settings,
         given('membership'),
         given('replica'),
-        fake('timestamp', { returns: 5_000 }),
+        fake('timestamp', ...[5_000, 5_001, 5_002, 5_003].map((returns) => ({ returns }))),
       ),
     };
   });
@@ -118,4 +119,46 @@ export const changeRing = {
   of: 'membership',
   name: 'prepare',
   args: [{ epoch: 2, nodes: ['node1', 'node6'] }, 15_000],
+  says: 'the ring begins to change',
 };
+
+/** The owners of the key, with their answers to a read and to a write. */
+export function ownersIn({ given }: Scenario): { node: string; read: Answer; write: Answer }[] {
+  const [{ peers, send }] = (given!.coordinator as any).args;
+  return ['node1', ...peers.slice(0, -1)].map((node) => {
+    const answerTo = (type: string) =>
+      send.answers.find(({ when }: any) => when[0] === node && when[1].type === type);
+    return { node, read: answerTo('read'), write: answerTo('write') };
+  });
+}
+
+/** What `read` and `write` have in common. A row for each owner says more than all the messages to it. */
+export const coordinating = {
+  exercise: 'can-serve',
+  file: COORDINATOR,
+  chapter: 'data-store/05-cap-theorem.md#refuse',
+  untold: ['send', 'append', 'sync', 'trace', 'timestamp'],
+  facts: (scenario) => {
+    const { mode, replicas } = (scenario.given!.coordinator as any).args[1];
+    const owners = ownersIn(scenario);
+    const writes = scenario.calls.some(({ name }) => name === 'write');
+    const rows = owners.map(({ node, read, write }) => {
+      const entry = (read.returns as any)?.entry;
+      const value = entry?.deleted ? 'a deletion' : JSON.stringify(entry?.value);
+      const has = entry
+        ? `${value}, version ${entry.version}, timestamp ${entry.timestamp}`
+        : 'no entry for the key';
+      const then = writes ? `; ${write.throws ? "doesn't confirm" : 'confirms'} writes` : '';
+      return [
+        node,
+        `${read.throws ? "doesn't respond when asked for the key" : `responds with ${has}`}${then}`,
+      ];
+    });
+    const spare = replicas > owners.length ? ` (REPLICAS is ${replicas})` : '';
+    return {
+      mode,
+      owners: `${owners.length}, including this node, which is node1${spare}`,
+      ...Object.fromEntries(rows),
+    };
+  },
+} satisfies Partial<FunctionDescription>;

@@ -1,11 +1,16 @@
 /** The store's files, names of nodes, and entries that conflict. */
 
+import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
-import { counter, int, json } from '../../shared/inputs.ts';
+import { counter, int, json, mostly } from '../../shared/inputs.ts';
 
 export const RING = 'store/partitioned/ring';
 export const MERGE = 'store/partitioned/merge';
 export const COORDINATOR = 'store/partitioned/coordinator';
+
+export function hash32(text: string): number {
+  return Number.parseInt(createHash('sha256').update(text).digest('hex').slice(0, 8), 16);
+}
 
 export const node = int(1, 11).map((number) => `node${number}`);
 export const nodes = fc.uniqueArray(node, { minLength: 1, maxLength: 6 });
@@ -16,6 +21,7 @@ const entry = fc.record({
   deleted: fc.boolean(),
   version: counter,
   timestamp: fc.oneof(
+    { withCrossShrink: true },
     fc.constantFrom(9, 10, 11),
     // Epoch ms: a moment, a second, or a day later.
     fc.constantFrom(0, 1, 40, 900, 86_400_000).map((later) => 1_700_000_000_000 + later),
@@ -23,7 +29,7 @@ const entry = fc.record({
     fc.constant(5_000_000_000_000),
   ),
   // Alphabetically, "a" comes before "B", but in character codes, it comes after.
-  writer: fc.oneof({ weight: 3, arbitrary: node }, fc.constantFrom('B', 'a')),
+  writer: mostly(node, fc.constantFrom('B', 'a')),
 });
 
 /**

@@ -1,5 +1,10 @@
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { mostly } from '../../shared/inputs.ts';
 import { entries, MERGE } from './inputs.ts';
+
+/** Two copies of one write. One of them has taken over the version of a write that lost to it. */
+const copies = entries.map(([a]) => [a!, { ...a!, version: a!.version + 1 }]);
 
 export const merge: FunctionDescription = {
   id: 'merge',
@@ -7,9 +12,19 @@ export const merge: FunctionDescription = {
   file: MERGE,
   promise: '`merge` keeps the later write, and all nodes keep the same one',
   chapter: 'data-store/05-cap-theorem.md#last-write-wins',
-  scenarios: entries.map((args) => ({ calls: [{ of: MERGE, name: 'merge', args }] })),
+  scenarios: mostly(entries, copies).map((args) => ({ calls: [{ of: MERGE, name: 'merge', args }] })),
   hintFor: (_seen, _expected, { calls }) => {
     const [a, b] = calls[0]!.args as any[];
-    return a.timestamp === b.timestamp ? '#same-timestamp' : undefined;
+    if (a.timestamp !== b.timestamp) return '#later-write';
+    return a.writer === b.writer ? undefined : '#same-timestamp';
+  },
+  view: (outcome, { calls }) => {
+    const [a, b] = calls[0]!.args as any[];
+    const { returned } = outcome.calls[0]!;
+    const isEither = a.writer === b.writer && [a, b].some((each) => each.version === returned?.version);
+    // What decides comes first, so that it's the first difference.
+    const deciding = { timestamp: returned?.timestamp, writer: returned?.writer };
+    const entry = { ...deciding, ...returned, ...(isEither && { version: a.version }) };
+    return { calls: returned ? [{ returned: entry }] : resultsOf(outcome) };
   },
 };

@@ -1,13 +1,8 @@
-import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import { resultsOf } from '../../../src/verify/functions/scenario.ts';
 import { int } from '../../shared/inputs.ts';
-import { node, nodes, RING } from './inputs.ts';
-
-function hash32(text: string): number {
-  return Number.parseInt(createHash('sha256').update(text).digest('hex').slice(0, 8), 16);
-}
+import { hash32, node, nodes, RING } from './inputs.ts';
 
 const ring = fc.tuple(nodes, int(1, 6)).map(([nodes, vnodes]) => {
   const points = nodes.flatMap((node) =>
@@ -21,6 +16,7 @@ const ring = fc.tuple(nodes, int(1, 6)).map(([nodes, vnodes]) => {
  * be one character or two, which makes two different keys, and so does a space at the end.
  */
 const key = fc.oneof(
+  { withCrossShrink: true },
   fc.constantFrom('a', 'a ', 'Zo\u00eb', 'Zoe\u0308', '鍵', 'node10', '{user7}.cart', 'user:7'),
   fc.tuple(node, int(0, 5)).map(([node, index]) => `${node}#${index}`),
   int(0, 99).map((number) => `key-${number}`),
@@ -47,9 +43,15 @@ export const ownersOf: FunctionDescription = {
       };
     },
   },
-  hintFor: ({ calls }) => {
-    const owners = [calls[0]!.returned].flat();
-    return new Set(owners).size < owners.length ? '#same-owner-twice' : undefined;
+  facts: ({ calls }) => ({ 'hash32(key)': hash32(calls[0]!.args[1] as string) }),
+  hintFor: (seen, expected) => {
+    const [yours, ours] = [seen, expected].map(({ calls }) => [calls[0]!.returned].flat()) as [
+      unknown[],
+      unknown[],
+    ];
+    if (new Set(yours).size < yours.length) return '#same-owner-twice';
+    if (!Array.isArray(seen.calls[0]!.returned)) return undefined;
+    return yours[0] === ours[0] ? '#wrong-walk' : '#wrong-start';
   },
   view: (outcome) => ({ calls: resultsOf(outcome) }),
 };

@@ -2,13 +2,13 @@ import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import { resultsOf } from '../../../src/verify/functions/scenario.ts';
 import { DISK_MS, isBefore } from '../../store/scenes.ts';
-import { changeRing, coordinator } from './coordinator.ts';
-import { COORDINATOR } from './inputs.ts';
+import { changeRing, coordinating, coordinator } from './coordinator.ts';
 
 const UNSYNCED = 'not on disk yet';
 const storeUnsynced = {
   of: 'replica',
   name: 'store',
+  says: `node1 gets the value "${UNSYNCED}", and begins to write it to disk`,
   args: [
     {
       key: 'x',
@@ -23,11 +23,9 @@ const storeUnsynced = {
 };
 
 export const read: FunctionDescription = {
+  ...coordinating,
   id: 'read',
-  exercise: 'can-serve',
-  file: COORDINATOR,
   promise: '`read` returns the best entry it gets, once enough owners have responded',
-  chapter: 'data-store/05-cap-theorem.md#refuse',
   scenarios: fc
     .tuple(coordinator, fc.constantFrom([], [], [changeRing], [changeRing], [storeUnsynced]))
     .map(([given, before]) => ({
@@ -48,9 +46,9 @@ export const read: FunctionDescription = {
     },
   },
   hintFor: (seen, expected, { calls }) => {
-    if (expected.calls.at(-1)!.threw) return undefined;
+    if (expected.calls.at(-1)!.threw) return seen.calls.at(-1)!.threw ? undefined : '#too-few-respond';
     if (!seen.calls.at(-1)!.threw) return '#not-the-best';
-    return calls[0] === changeRing ? '#read-writes' : undefined;
+    return calls[0] === changeRing ? '#read-writes' : '#enough-respond';
   },
   view: (outcome, { calls }) => (calls[0] === storeUnsynced ? {} : { calls: resultsOf(outcome) }),
 };

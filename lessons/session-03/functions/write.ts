@@ -14,8 +14,7 @@ import {
 } from '../../../src/verify/functions/scenario.ts';
 import { int } from '../../shared/inputs.ts';
 import { change, isBefore } from '../../store/scenes.ts';
-import { changeRing, coordinator, NEWCOMER } from './coordinator.ts';
-import { COORDINATOR } from './inputs.ts';
+import { changeRing, coordinating, coordinator, NEWCOMER, ownersIn } from './coordinator.ts';
 
 const writing = (change: object, at?: number) => {
   const call = { of: 'coordinator', name: 'write', args: ['x', change] };
@@ -25,21 +24,18 @@ const writing = (change: object, at?: number) => {
 /** Whether there's only one write. A look at what node1 holds comes after it. */
 const isAlone = ({ calls }: Scenario) => calls.at(-1)!.of === 'replica';
 
+const isSent = ({ fakes }: CallResults) => fakes.some(({ args }) => args[1]?.type === 'write');
+
 /** Whether a write in mode ap ended before all owners that respond had confirmed it. */
-function isHasty({ calls, fakes }: CallResults, { given }: Scenario): boolean {
-  const write = calls.at(-2);
-  const [{ peers, send }, { mode }] = (given!.coordinator as any).args;
-  if (mode !== 'ap' || !write!.returned) return false;
-  const answerOf = (node: string, type: string): Answer =>
-    send.answers.find(({ when }: any) => when[0] === node && when[1]?.type === type);
-  const owners: string[] = peers.filter((node: string) => node !== NEWCOMER);
-  const responding = owners.filter((node) => ['read', 'write'].every((type) => !answerOf(node, type).throws));
-  const confirmations = fakes.filter(({ args: [node, message], at }) => {
-    if (message?.type !== 'write' || node === NEWCOMER) return false;
-    const { throws, after } = answerOf(node, 'write');
-    return !throws && !isBefore(write!.at!, at + Number(after));
+function isHasty({ calls, fakes }: CallResults, scenario: Scenario): boolean {
+  const ended = calls.at(-2)!;
+  if ((scenario.given!.coordinator as any).args[1].mode !== 'ap' || !ended.returned) return false;
+  const others = ownersIn(scenario).slice(1);
+  const confirming = others.filter(({ node, write }) => {
+    const sent = fakes.find(({ args }) => args[0] === node && args[1]?.type === 'write');
+    return sent && !write.throws && !isBefore(ended.at!, sent.at + Number(write.after));
   });
-  return confirmations.length < responding.length;
+  return confirming.length < others.filter(({ read, write }) => !read.throws && !write.throws).length;
 }
 
 /** A single write, and what came of it. */
@@ -48,6 +44,8 @@ interface Write {
   status: number;
   /** Whether it was sent to any owner. */
   isSent: boolean;
+  /** Whether too few owners responded from the start. */
+  isRefusable: boolean;
   /** See `isHasty`. */
   isHasty: boolean;
   /** Whether node1 now holds the new write. */
@@ -62,9 +60,11 @@ function writeOf(outcome: CallResults, scenario: Scenario): Write {
   const [ended, { returned: held }] = outcome.calls.slice(-2) as [Ended, Ended];
   const { value, deleted } = scenario.calls.at(-2)!.args[1] as any;
   const [{ send }] = (scenario.given!.coordinator as any).args;
+  const owners = ownersIn(scenario);
   return {
     status: ended.threw?.status ?? 200,
-    isSent: outcome.fakes.some(({ name, args }) => name === 'send' && args[1]?.type === 'write'),
+    isSent: isSent(outcome),
+    isRefusable: owners.filter(({ read }) => read.throws).length >= owners.length / 2,
     isHasty: isHasty(outcome, scenario),
     holdsNew: held?.deleted === deleted && isDeepStrictEqual(held?.value, value),
     holdsOld: send.answers.some(({ returns }: Answer) => {
@@ -76,33 +76,33 @@ function writeOf(outcome: CallResults, scenario: Scenario): Write {
 }
 
 const describeHeld = ({ held, holdsNew }: Write) =>
-  held ? `yours has written ${holdsNew ? 'the new value' : 'something else'}` : 'yours holds nothing';
+  held ? `yours holds ${holdsNew ? 'the new write' : 'a third entry'}` : 'yours holds nothing';
 
 /**
  * A 503 promises that nothing happened. After a 504, the write may or may not have happened, but there must be no
  * write that no client asked for.
  */
 const FOR_A_SINGLE_WRITE: Rules<[Write]> = {
-  'sends nothing before a 503': ({ status, isSent }) =>
+  'sends nothing before a 503': ({ status, isSent, isRefusable }) =>
     status === 503 &&
     isSent && {
       expected:
-        'write should throw a 503 only before it tells any owner, because a 503 promises that nothing happened',
-      seen: 'yours has already told one',
-      hint: '#which-status',
+        'a 503 promises that nothing happened, so write should throw it only before it tells any owner',
+      seen: 'yours throws it afterward',
+      hint: isRefusable ? '#ask-first' : '#which-status',
     },
   'waits for the owners that respond': ({ isHasty }) =>
     isHasty && {
-      expected: 'write should return once every owner that responds has confirmed it, even in mode ap',
+      expected: 'in mode ap, write should wait until every owner that responds has confirmed it',
       seen: 'yours returns earlier',
       hint: '#hasty-write',
     },
   'keeps the write after a 200': (write) =>
     write.status === 200 &&
     !(write.held && (write.holdsOld || write.holdsNew)) && {
-      expected: "after a 200, node1 should hold the new write, even if it's a deletion",
+      expected: 'once write has returned, node1 should hold the new entry',
       seen: describeHeld(write),
-      hint: '#write-not-held',
+      hint: write.isSent ? '#write-not-held' : '#not-sent',
     },
   'changes nothing after a 503': (write) =>
     write.status === 503 &&
@@ -125,11 +125,9 @@ function withoutSeen({ returned, ...rest }: any): unknown {
 }
 
 export const write: FunctionDescription = {
+  ...coordinating,
   id: 'write',
-  exercise: 'can-serve',
-  file: COORDINATOR,
   promise: '`write` refuses before anything happens, or admits that it does not know',
-  chapter: 'data-store/05-cap-theorem.md#refuse',
   scenarios: fc
     .tuple(coordinator, change, fc.option(int(0, 3), { freq: 2 }), int(0, 4))
     .map(([given, change, later, chance]) => ({
@@ -137,9 +135,9 @@ export const write: FunctionDescription = {
       calls:
         later === null
           ? [
-              ...(chance === 0 ? [changeRing] : []),
+              ...(chance === 4 ? [changeRing] : []),
               writing(change),
-              { of: 'replica', name: 'get', args: ['x'] },
+              { of: 'replica', name: 'get', args: ['x'], probe: true as const },
             ]
           : [writing(change, 0), writing({ value: 'other', deleted: false }, later)],
     })),
@@ -159,11 +157,16 @@ export const write: FunctionDescription = {
       };
     },
   },
-  hintFor: (seen, expected, { calls }) => {
+  hintFor: (seen, expected, { calls }, path) => {
     const [yours, ours] = [seen, expected].map(({ calls }) => calls.at(-2)!.threw);
     if (yours && calls[0] === changeRing) return '#ring-is-changing';
-    if (yours && ours) return '#which-status';
-    return yours || ours ? undefined : '#wrong-version';
+    if (seen.fakes.some(({ args }) => args[0] === NEWCOMER))
+      return { key: '#not-an-owner', values: { node: NEWCOMER } };
+    if (ours?.status === 503) return calls[0] === changeRing ? undefined : '#ask-first';
+    if (!yours && !isSent(seen)) return '#not-sent';
+    if (ours) return yours ? '#which-status' : '#too-few-confirm';
+    if (yours) return '#enough-confirm';
+    return path.at(-1) === 'version' ? '#wrong-version' : undefined;
   },
   view: (outcome, scenario) => {
     // Either of two writes can come first.

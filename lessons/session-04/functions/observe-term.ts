@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription, Hint } from '../../../src/verify/functions/function-check.ts';
 import { type Call, create, fake, given, resultsOf } from '../../../src/verify/functions/scenario.ts';
 import { counter, int } from '../../shared/inputs.ts';
 import { journal, trace } from '../../store/scenes.ts';
@@ -39,10 +39,10 @@ const scenarios = fc
     const silence = { throws: create('shared/rpc-client#NoAnswer', 'no response'), after: 500 };
     const peers = { names: ['node2', 'node3'], majority: 2, call: fake('call', silence) };
     // Nothing waits for observeTerm, so the state has to be right as soon as it's called.
-    const read = (name: string): Call => ({ of: 'state', name, args: [], at: 1 });
+    const read = (name: string): Call => ({ of: 'state', name, args: [], at: 1, probe: true });
     const observe = { of: 'election', name: 'observeTerm', args: [term + later], at: 0 };
     const waits: Call[] = [
-      { of: 'election', name: 'start', args: [], at: 0 },
+      { of: 'election', name: 'start', args: [], at: 0, says: 'the node starts its election timer' },
       { ...observe, at: waitedMs ?? 0 },
       { ...read('role'), at: waitedMs === CANDIDATE_AT_MS ? NEXT_ELECTION_BY_MS : ELECTION_BY_MS },
     ];
@@ -68,6 +68,16 @@ const scenarios = fc
     };
   });
 
+const ON_DISK = 'what it wrote to the journal';
+
+const BY_PART: Readonly<Record<string, Hint>> = {
+  term: '#old-term',
+  votedFor: '#old-vote',
+  role: '#old-role',
+  leader: '#old-leader-named',
+  [ON_DISK]: '#term-in-memory',
+};
+
 export const observeTerm: FunctionDescription = {
   id: 'observeTerm',
   exercise: 'step-down',
@@ -82,18 +92,28 @@ export const observeTerm: FunctionDescription = {
       if (fakes.some(({ name, at }) => name === 'call' && at > observedAt! && at < endsAt!)) return undefined;
       if (observedAt === CANDIDATE_AT_MS)
         return {
-          expected: `a candidate that hears of term ${calls[1]!.args[0]} should start another election if there's still no leader`,
+          expected: `the node is a candidate when it hears of term ${calls[1]!.args[0]}, and without a leader, it should stand again`,
           seen: 'yours never does',
           hint: '#election-timer',
         };
       return {
-        expected: `a follower that has waited ${calls[1]!.at} ms for a leader should go on waiting when it hears of term ${calls[1]!.args[0]}`,
-        seen: 'yours starts over',
+        expected: `if its leader is silent, a follower should start an election by ${ELECTION_BY_MS - 1} ms, whatever terms it hears of`,
+        seen: "yours doesn't",
         hint: '#election-timer',
       };
     },
   },
-  hintFor: (_seen, { fakes }) => (fakes.some(({ name }) => name === 'append') ? undefined : '#known-term'),
+  untold: ['trace', 'append', 'sync', 'call'],
+  facts: ({ given }) => {
+    const { args, set } = given!.state as any;
+    return {
+      'at 0 ms': `${set.role} in term ${args[2].term}, voted for ${args[2].votedFor ?? 'no one'}, knows ${set.leader ?? 'no one'} as the leader`,
+    };
+  },
+  hintFor: (_seen, { fakes }, _scenario, [part]) => {
+    if (!fakes.some(({ name }) => name === 'append')) return '#known-term';
+    return BY_PART[part!];
+  },
   view: (outcome, { calls }) => {
     if (calls[0]!.name === 'start') return undefined;
     const [, term, votedFor, role, leader] = outcome.calls.map(({ returned }) => returned);
@@ -105,8 +125,8 @@ export const observeTerm: FunctionDescription = {
       votedFor,
       role,
       leader,
-      deposed,
-      'what it wrote to disk': saved,
+      'whether it called deposed': deposed,
+      [ON_DISK]: saved,
     };
   },
 };

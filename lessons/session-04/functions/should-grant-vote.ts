@@ -9,6 +9,9 @@ const VOTE = 'store/replicated/vote';
 const lastEntry = (lastLogTerm: number, lastLogIndex: number) =>
   lastLogTerm > 0 && lastLogIndex > 0 ? { lastLogTerm, lastLogIndex } : { lastLogTerm: 0, lastLogIndex: 0 };
 
+/** A term or an index. Examples have small ones, and logs that aren't empty. */
+const position = fc.oneof({ withCrossShrink: true }, int(1, 4), counter, counter);
+
 /** How much longer one log can be than another. */
 const MANY_ENTRIES = 5_000_000;
 
@@ -24,7 +27,7 @@ export const shouldGrantVote: FunctionDescription = {
       isOver: int(0, 4),
       votedFor: fc.option(node, { freq: 2 }),
       candidate: node,
-      last: fc.tuple(counter, counter),
+      last: fc.tuple(position, position),
       terms: int(-1, 1),
       indexes: mostly(int(-1, 1), fc.constantFrom(-MANY_ENTRIES, MANY_ENTRIES)),
     })
@@ -43,6 +46,8 @@ export const shouldGrantVote: FunctionDescription = {
   hintFor: (_seen, _expected, { calls }) => {
     const [voter, request] = calls[0]!.args as any[];
     if (request.term < voter.term) return '#old-candidate';
-    return voter.votedFor === null ? undefined : '#already-voted';
+    if (voter.votedFor !== null)
+      return voter.votedFor === request.candidate ? '#asks-again' : '#already-voted';
+    return voter.lastLogTerm === request.lastLogTerm ? '#same-last-term' : '#later-last-term';
   },
 };

@@ -17,49 +17,48 @@ import { log, MANY } from './inputs.ts';
 const TAKE_OVER = 'store/replicated/take-over';
 
 /** A node's log, and part of the leader's log. Both logs begin with the same entries. */
-const logs = log(6).chain((own) =>
-  fc
-    .record({
-      common: int(0, own.length),
-      steps: fc.array(int(0, 1), { maxLength: 3 }),
-      previous: int(0, 9),
-      count: int(0, 4),
-      isOver: int(0, 5),
-    })
-    .map(({ common, steps, previous, count, isOver }) => {
-      const leaders = own.slice(0, common);
-      for (const step of steps) {
-        const index = leaders.length + 1;
-        let term = (leaders.at(-1)?.term ?? 1) + step;
-        // An index and a term identify the same entry in all logs.
-        while (own[index - 1]?.term === term) term += 1;
-        // A deletion has to be on disk, too.
-        const deleted = index % 2 === 0;
-        leaders.push({ index, term, key: 'y', value: deleted ? null : 7, deleted });
-      }
-      const prevIndex = Math.min(previous, leaders.length);
-      // Entries from the leader's own term can't be missing in its log.
-      const isMissing = own.some(({ term }, at) => leaders[at]?.term !== term);
-      const term = Math.max(1, leaders.at(-1)?.term ?? 0, isMissing ? own.at(-1)!.term + 1 : 0);
-      const part = {
-        term,
-        prevIndex,
-        prevTerm: leaders[prevIndex - 1]?.term ?? 0,
-        entries: leaders.slice(prevIndex, prevIndex + count),
-      };
-      return { own, currentTerm: isOver === 0 ? term + 1 : term, part };
-    }),
-);
+const logs = fc
+  .record({
+    own: log(6),
+    common: int(0, 6),
+    steps: fc.array(int(0, 1), { maxLength: 3 }),
+    // A deletion has to be on disk, too.
+    deleted: fc.boolean(),
+    previous: int(0, 9),
+    count: int(0, 4),
+    isOver: int(0, 5),
+  })
+  .map(({ own, common, steps, deleted, previous, count, isOver }) => {
+    const leaders = own.slice(0, common % (own.length + 1));
+    for (const step of steps) {
+      const index = leaders.length + 1;
+      let term = (leaders.at(-1)?.term ?? 1) + step;
+      // An index and a term identify the same entry in all logs.
+      while (own[index - 1]?.term === term) term += 1;
+      leaders.push({ index, term, key: 'y', value: deleted ? null : 7, deleted });
+    }
+    const prevIndex = Math.min(previous, leaders.length);
+    // Entries from the leader's own term can't be missing in its log.
+    const isMissing = own.some(({ term }, at) => leaders[at]?.term !== term);
+    const term = Math.max(1, leaders.at(-1)?.term ?? 0, isMissing ? own.at(-1)!.term + 1 : 0);
+    const part = {
+      term,
+      prevIndex,
+      prevTerm: leaders[prevIndex - 1]?.term ?? 0,
+      entries: leaders.slice(prevIndex, prevIndex + count),
+    };
+    return { own, currentTerm: isOver === 0 ? term + 1 : term, part };
+  });
 
 /** How long a very slow disk takes, ms. */
 const SLOW_DISK_MS = 6_000;
 
 /** A follower's log, what the leader sends it, and how long its disk takes. */
-function copying(own: unknown[], currentTerm: number, part: any, write: Answer): Scenario {
+function copying(own: unknown[], currentTerm: number, part: any, write: Answer, count = 3): Scenario {
   const last = part.entries.at(-1);
   const nothingNew = last && { ...part, prevIndex: last.index, prevTerm: last.term, entries: [] };
   // The disk is still busy with the first part when the others arrive.
-  const parts = [part, part, nothingNew ?? part];
+  const parts = [part, part, nothingNew ?? part].slice(0, count);
   return {
     given: {
       log: create(
@@ -72,7 +71,7 @@ function copying(own: unknown[], currentTerm: number, part: any, write: Answer):
       ...parts.map((each, index): Call => {
         return { of: TAKE_OVER, name: 'takeOver', args: [given('log'), currentTerm, each], at: 2 * index };
       }),
-      { of: 'log', name: 'entriesFrom', args: [1] },
+      { of: 'log', name: 'entriesFrom', args: [1], probe: true },
     ],
   };
 }
@@ -90,6 +89,14 @@ const diskWriteOf = ({ given }: Scenario): Answer => (given!.log as any).args[0]
 /** The entries in the first part that the leader sends. */
 const entriesOf = ({ calls }: Scenario): { index: number }[] => (calls[0]!.args[2] as any).entries;
 
+const ownLogOf = ({ given }: Scenario): { term: number }[] => (given!.log as any).args[1];
+
+/** Whether the first part is from this term's leader, and the entry before it is in the node's log. */
+function fits(scenario: Scenario): boolean {
+  const [, currentTerm, { term, prevIndex, prevTerm }] = scenario.calls[0]!.args as any[];
+  return term >= currentTerm && (ownLogOf(scenario)[prevIndex - 1]?.term ?? 0) === prevTerm;
+}
+
 const rules: Rules = {
   'leaves the part as it is': ({ calls }, scenario) => {
     const [sent, left] = [entriesOf(scenario), calls[0]!.args[2].entries.length];
@@ -97,16 +104,18 @@ const rules: Rules = {
     return {
       expected: 'takeOver should leave part as it is, because its caller still needs it',
       seen: `in yours, ${left} of ${sent.length} entries are left`,
+      about: 0,
       hint: '#changed-part',
     };
   },
   'accepts all entries or none': ({ calls }, scenario) => {
     const [sent, kept] = [entriesOf(scenario), calls.at(-1)!.returned?.length];
     const isIncomplete = kept < (sent.at(-1)?.index ?? 0);
-    if (calls[0]!.returned !== true || !isIncomplete) return undefined;
+    if (calls[0]!.returned !== true || !isIncomplete || !fits(scenario)) return undefined;
     return {
-      expected: `takeOver should return true only if all ${sent.length} entries are in the log`,
-      seen: `in yours, the log ends at entry ${kept}`,
+      expected: `takeOver should return {true|True} only if the log reaches entry ${sent.at(-1)!.index}`,
+      seen: `in yours, it ends at entry ${kept}`,
+      about: 0,
       hint: '#missing-entries',
     };
   },
@@ -120,15 +129,17 @@ const rules: Rules = {
     if (early < 0) return undefined;
     if (throws)
       return {
-        expected: "takeOver shouldn't return true if the disk is full",
+        expected: "takeOver shouldn't return {true|True} if the disk is full",
         seen: 'yours does',
-        hint: '#not-on-disk',
+        about: early,
+        hint: '#full-disk',
       };
-    const whose = early === 0 ? 'the entries' : 'entries that arrived just before';
+    const waitedMs = calls[early]!.at! - scenario.calls[early]!.at!;
     return {
-      expected: `takeOver should return true once ${whose} are on disk`,
-      seen: 'yours returns earlier',
-      hint: '#not-on-disk',
+      expected: 'takeOver should return {true|True} only once the entries are on disk',
+      seen: `yours returns after ${Math.round(waitedMs)} ms, before that`,
+      about: early,
+      hint: waitedMs > 1 ? '#impatient' : early > 0 ? '#known-entries' : '#not-on-disk',
     };
   },
 };
@@ -140,8 +151,8 @@ export const takeOver: FunctionDescription = {
   promise: "`takeOver` accepts only entries that fit its log, and only from this term's leader",
   chapter: 'data-store/06-replication.md#catching-up',
   scenarios: fc
-    .tuple(logs, diskWrite)
-    .map(([{ own, currentTerm, part }, write]) => copying(own, currentTerm, part, write)),
+    .tuple(fc.constantFrom(1, 3, 3, 3), diskWrite, logs)
+    .map(([count, write, { own, currentTerm, part }]) => copying(own, currentTerm, part, write, count)),
   largest: copying(
     [],
     1,
@@ -156,16 +167,21 @@ export const takeOver: FunctionDescription = {
     { after: DISK_MS },
   ),
   rules,
-  hintFor: (_seen, _expected, { calls }, path) => {
-    const [, currentTerm, part] = calls[0]!.args as any[];
+  untold: ['append'],
+  facts: (scenario) => ({ log: ownLogOf(scenario) }),
+  hintFor: (seen, _expected, scenario, [where]) => {
+    const [, currentTerm, part] = scenario.calls[0]!.args as any[];
     if (part.term < currentTerm)
       return { key: '#old-leader', values: { sender: part.term, receiver: currentTerm } };
-    return path[0] === 'log' ? '#late-part' : undefined;
+    const values = { index: part.prevIndex, term: part.prevTerm };
+    if (!fits(scenario)) return { key: '#does-not-fit', values };
+    if (where === 'calls') return seen.calls[0]!.returned === false ? { key: '#fits', values } : undefined;
+    return seen.calls.at(-1)!.returned.length < ownLogOf(scenario).length ? '#late-part' : undefined;
   },
   // If the disk is slow or full, it can also give up.
   view: (outcome, scenario) => {
     const { after, throws } = diskWriteOf(scenario);
     if (throws || after !== DISK_MS) return {};
-    return { calls: resultsOf(outcome).slice(0, -1), log: outcome.calls.at(-1)!.returned };
+    return { calls: resultsOf(outcome).slice(0, -1), 'the log': outcome.calls.at(-1)!.returned };
   },
 };

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import {
   type FunctionDescription,
   firstViolationAmong,
+  type Hint,
   type Rules,
 } from '../../../src/verify/functions/function-check.ts';
 import {
@@ -93,12 +94,20 @@ function writesOf({ calls, fakes }: CallResults, scenario: Scenario): Write[] {
   return calls.map((ended, index) => ({ ...ended, ...shared, index }));
 }
 
+/** The steps after `append`, each with the hint for leaving it out. */
+const STEPS: Readonly<Record<string, Hint>> = {
+  sendToFollowers: '#not-sent',
+  store: '#own-disk',
+  isSafe: '#not-safe-yet',
+};
+
 const FOR_EACH_WRITE: Rules<[Write]> = {
   "doesn't wait for other writes": ({ at, index, count, takes }) =>
     // Writes can take turns on the disk.
     at! - index > count * takes.store + takes.isSafe + GRACE_MS && {
       expected: 'write should return once its own entry is safe, even if other writes are waiting',
       seen: `yours returns ${Math.round(at! - index - takes.store - takes.isSafe)} ms later`,
+      about: index,
       hint: '#writes-wait',
     },
   'waits for the disk and the followers': ({ returned, at, index, takes, called }) => {
@@ -108,7 +117,14 @@ const FOR_EACH_WRITE: Rules<[Write]> = {
         return !call || isBefore(at!, call.at + ms);
       }) ?? [];
     if (!returned || !skipped) return undefined;
-    return { expected: `write should wait for ${skipped} before it returns`, seen: "yours doesn't" };
+    return {
+      expected: `write should call ${skipped} and wait for it`,
+      seen: called.get(skipped)?.[index]
+        ? 'yours returns without waiting'
+        : 'yours returns without calling it',
+      about: index,
+      hint: STEPS[skipped],
+    };
   },
 };
 
@@ -118,16 +134,18 @@ const rules: Rules = {
     if (appended === calls.length) return undefined;
     return {
       expected: 'each write should append an entry of its own',
-      seen: `yours appends ${appended} for ${calls.length} writes`,
-      hint: '#shared-entry',
+      seen: `in yours, there are ${calls.length} calls of write and ${appended} of append`,
+      hint: appended > 0 && appended < calls.length ? '#shared-entry' : undefined,
     };
   },
   'returns at the right time': (outcome, scenario) =>
     firstViolationAmong(FOR_EACH_WRITE, writesOf(outcome, scenario)),
   'leaves out no step': ({ fakes }) => {
     const lastAt = (step: string) => fakes.findLast(({ name }) => name === step)?.at ?? -1;
-    const missing = ['sendToFollowers', 'store', 'isSafe'].find((step) => lastAt(step) < lastAt('append'));
-    return missing ? { expected: `write should call ${missing}`, seen: "yours doesn't" } : undefined;
+    const missing = Object.keys(STEPS).find((step) => lastAt(step) < lastAt('append'));
+    return missing
+      ? { expected: `write should call ${missing}`, seen: "yours doesn't", hint: STEPS[missing] }
+      : undefined;
   },
 };
 
@@ -159,15 +177,27 @@ export const write: FunctionDescription = {
     { storeMs: 1, safeMs: 900 },
   ),
   rules,
+  facts: ({ calls }) => ({
+    meanwhile: calls.length === MANY ? `${MANY} clients write, 1 ms apart` : undefined,
+  }),
   hintFor: (seen, expected, _scenario, [part]) => {
     const fails = ({ calls }: CallResults) => calls.some(({ threw }) => threw);
     if (part === 'calls' && fails(expected)) return '#may-be-lost';
     if (part === 'calls' && fails(seen)) return '#own-time-limit';
     return '#wrong-entry';
   },
-  view: (outcome) => ({
-    calls: resultsOf(outcome),
+  view: (outcome) => {
     // They can be called in any order, and more than once.
-    called: [...new Set(outcome.fakes.map(({ name, args }) => `${name} ${inFull(args)}`))].sort(),
-  }),
+    const passedTo = (step: string, what = (args: any[]) => args[0]) => {
+      const all = outcome.fakes.filter(({ name }) => name === step).map(({ args }) => what(args));
+      const distinct = new Map(all.map((each) => [inFull(each), each]));
+      return [...distinct.keys()].sort().map((text) => distinct.get(text));
+    };
+    return {
+      calls: resultsOf(outcome),
+      'what it passed to append': passedTo('append', ([key, change]) => ({ key, ...change })),
+      'what it passed to store': passedTo('store'),
+      'the indexes that it waited for': passedTo('isSafe'),
+    };
+  },
 };

@@ -3,12 +3,11 @@ import type { FunctionDescription } from '../../../src/verify/functions/function
 import type { Call } from '../../../src/verify/functions/scenario.ts';
 import { log } from '../../session-04/functions/inputs.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
-import { commit, READS, readingWeakly, viewOfReads } from './reads.ts';
+import { commit, readingWeakly, viewOfReads, weakRead } from './reads.ts';
 
 export const eventual: FunctionDescription = {
+  ...weakRead,
   id: 'eventual',
-  exercise: 'weak-reads',
-  file: READS,
   promise: '`eventual` returns what this node has applied',
   chapter: 'data-store/07-consistency.md#the-ladder',
   // The second read comes later. The node may have heard nothing new for a month.
@@ -24,8 +23,16 @@ export const eventual: FunctionDescription = {
   rules: {
     'asks no other node': ({ fakes }) => {
       const call = fakes.find(({ name }) => ['lastLogIndex', 'isReady', 'confirm'].includes(name));
-      return call && { expected: "eventual shouldn't ask any other node", seen: `yours calls ${call.name}` };
+      return (
+        call && {
+          expected: "eventual shouldn't ask any other node",
+          seen: `yours calls ${call.name}`,
+          about: call,
+          hint: '#own-copy',
+        }
+      );
     },
   },
+  hintFor: () => '#own-copy',
   view: viewOfReads,
 };

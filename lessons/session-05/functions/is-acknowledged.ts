@@ -24,6 +24,7 @@ const rules: Rules = {
     return {
       expected: 'for "majority", isAcknowledged should return as soon as isOnMajority does',
       seen: 'yours waits longer',
+      hint: '#waits-for-more',
     };
   },
   'waits for no other node if one is enough': ({ calls: [ended] }, { calls }) => {
@@ -31,6 +32,7 @@ const rules: Rules = {
     return {
       expected: 'for "one", isAcknowledged should return at once',
       seen: 'yours waits for other nodes',
+      hint: '#one-has-it',
     };
   },
 };
@@ -57,5 +59,21 @@ export const isAcknowledged: FunctionDescription = {
       return { calls: [{ of: ACKNOWLEDGE, name: 'isAcknowledged', args: [leadership, index, ack] }] };
     }),
   rules,
+  facts: ({ calls }) => {
+    const [onMajority, onAll] = Object.values<any>(calls[0]!.args[0] as object).map(
+      ({ answers }) => answers[0].returns,
+    );
+    return {
+      'the entry': `reaches ${onAll ? 'all nodes' : onMajority ? 'a majority, but not all nodes' : 'no majority'}`,
+    };
+  },
+  hintFor: (_seen, _expected, { calls }) => {
+    const ack = calls[0]!.args[2];
+    if (ack === 'one') return '#one-has-it';
+    return {
+      key: '#which-nodes',
+      values: { ack: `${ack}`, method: ack === 'all' ? 'isOnAll' : 'isOnMajority' },
+    };
+  },
   view: (outcome) => ({ calls: resultsOf(outcome) }),
 };

@@ -1,5 +1,6 @@
 /** A node that serves reads, and how their results are compared. */
 
+import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
@@ -28,7 +29,27 @@ export const reading = (log: unknown[], leadership: Answer[] = []) => ({
   ),
 });
 
-export const commit = (index: number): Call => ({ of: 'keyValues', name: 'commit', args: [index] });
+export const commit = (index: number): Call => ({
+  of: 'keyValues',
+  name: 'commit',
+  args: [index],
+  says:
+    index > 0 ? `this node has applied its log up to entry ${index}` : 'this node has applied nothing yet',
+});
+
+/** What weak reads have in common. */
+export const weakRead = {
+  exercise: 'weak-reads',
+  file: READS,
+  untold: ['append'],
+  facts: ({ given, calls }) => {
+    const last = calls.findLast(({ name }) => name === 'commit')!;
+    const role = 'cutOff' in given! ? "leads, but can't reach the others" : 'is a follower';
+    return {
+      'this node': last.at ? `${role}, and has applied up to entry ${last.args[0]} by ${last.at} ms` : role,
+    };
+  },
+} satisfies Partial<FunctionDescription>;
 
 /**
  * Compares only the results of reads.

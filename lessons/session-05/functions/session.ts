@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
-import type { Call } from '../../../src/verify/functions/scenario.ts';
+import type { Call, Ended } from '../../../src/verify/functions/scenario.ts';
 import { GRACE_MS, log, settings } from '../../session-04/functions/inputs.ts';
 import { int } from '../../shared/inputs.ts';
-import { commit, READS, readingWeakly, viewOfReads } from './reads.ts';
+import { commit, readingWeakly, viewOfReads, weakRead } from './reads.ts';
 
 const rules: Rules = {
   'returns once the node has caught up': ({ calls }, scenario) => {
@@ -18,8 +18,9 @@ const rules: Rules = {
     });
     if (!tardy) return undefined;
     return {
-      expected: 'session should return as soon as this node has caught up',
+      expected: `session should return as soon as this node has applied entry ${tardy.args[1]}, its token`,
       seen: 'yours waits longer',
+      about: scenario.calls.indexOf(tardy),
       hint: '#wrong-token',
     };
   },
@@ -30,16 +31,17 @@ const rules: Rules = {
     const longest = Math.max(...waited);
     if (!(longest > settings.sessionWaitMs + GRACE_MS)) return undefined;
     return {
-      expected: `session should leave a read to the leader after SESSION_WAIT_MS, which is ${settings.sessionWaitMs} ms`,
+      expected: `session should leave a read to the leader after ${settings.sessionWaitMs} ms`,
       seen: `yours waits for ${Math.round(longest)} ms`,
+      about: waited.indexOf(longest),
+      hint: '#waits-too-long',
     };
   },
 };
 
 export const session: FunctionDescription = {
+  ...weakRead,
   id: 'session',
-  exercise: 'weak-reads',
-  file: READS,
   promise: '`session` never shows a client anything older than what it has seen',
   chapter: 'data-store/07-consistency.md#a-slip-of-paper',
   scenarios: fc
@@ -67,9 +69,14 @@ export const session: FunctionDescription = {
       };
     }),
   rules,
-  hintFor: (seen, expected) => {
-    const givesUp = seen.calls.some(({ returned }, index) => !returned && expected.calls[index]!.returned);
-    return givesUp ? '#gives-up-early' : undefined;
+  facts: (scenario) => ({ ...weakRead.facts(scenario), SESSION_WAIT_MS: settings.sessionWaitMs }),
+  hintFor: (seen, expected, { calls }, [, index]) => {
+    const [yours, ours] = [seen, expected].map(({ calls }) => calls[Number(index)]!) as [Ended, Ended];
+    if (!yours.returned) return ours.returned ? '#gives-up-early' : undefined;
+    const values = { token: calls[Number(index)]!.args[1] as number };
+    return !ours.returned || yours.returned.version < ours.returned.version
+      ? { key: '#too-old', values }
+      : undefined;
   },
   // No other node leads, so a leader that can't catch up can refuse right away.
   view: (outcome, scenario) => viewOfReads(outcome, scenario, 'cutOff' in scenario.given!),

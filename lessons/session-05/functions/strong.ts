@@ -19,7 +19,7 @@ const QUICK: Pace = { readyMs: 1, confirmMs: 5, changeMs: 50 };
 /** Together, almost as long as REQUEST_TIMEOUT_MS allows. */
 const SLOW: Pace = { readyMs: 1_400, confirmMs: 490, changeMs: 5_000 };
 
-const mostlyTrue = int(0, 3).map((each) => each > 0);
+const mostlyTrue = int(0, 3).map((each) => each < 3);
 
 /** Two reads at a node that may lead, and may be replaced and elected again between them. */
 const scenarios = fc
@@ -45,13 +45,13 @@ const scenarios = fc
     // It's fine to ask again, so in the same term, the answer never gets better.
     const later = confirms[0] ? confirmed[1]! : confirmed[0]!;
     const terms = {
-      term1: { isReady: fake('isReady', ready[0]!), confirm: fake('confirm', first, later) },
-      term2: { isReady: fake('isReady', ready[1]!), confirm: fake('confirm', confirmed[1]!) },
+      firstLeadership: { isReady: fake('isReady', ready[0]!), confirm: fake('confirm', first, later) },
+      secondLeadership: { isReady: fake('isReady', ready[1]!), confirm: fake('confirm', confirmed[1]!) },
     };
     const leadership = [
-      { returns: given('term1'), until: changeMs },
+      { returns: given('firstLeadership'), until: changeMs },
       ...(isElectedAgain ? [{ returns: undefined, until: electedMs }] : []),
-      { returns: given(isElectedAgain ? 'term2' : 'term1') },
+      { returns: given(isElectedAgain ? 'secondLeadership' : 'firstLeadership') },
     ];
     const read = { of: 'reads', name: 'strong', args: ['x'] };
     return {
@@ -73,28 +73,40 @@ export const strong: FunctionDescription = {
   rules: {
     'confirms that it leads, for each read': ({ calls, fakes }, scenario) => {
       const confirmed = fakes.filter(({ name }) => name === 'confirm');
-      const confirmMs: number = (scenario.given!.term1 as any).confirm.answers[0].after;
-      const isUnsure = calls.some(({ returned, at }, index) => {
+      const confirmMs: number = (scenario.given!.firstLeadership as any).confirm.answers[0].after;
+      const about = calls.findIndex(({ returned, at }, index) => {
         const call = scenario.calls[index]!;
         const isOwn = (began: number) => began > call.at! - 0.1 && began + confirmMs < at! + 0.1;
         return call.of === 'reads' && returned && !confirmed.some(({ at }) => isOwn(at));
       });
-      if (!isUnsure) return undefined;
+      if (about < 0) return undefined;
       if (leadershipOf(scenario).length === 0)
         return {
           expected: "strong should return undefined on a node that doesn't lead",
           seen: 'yours returns a value',
+          about,
           hint: '#not-the-leader',
         };
+      const hasAsked = confirmed.some(
+        ({ at }) => at > scenario.calls[about]!.at! - 0.1 && at < calls[about]!.at! + 0.1,
+      );
       return {
-        expected: 'strong should call confirm after the read has arrived, and wait for the answer',
-        seen: 'yours returns a value without that',
+        expected: 'for each read, strong should call confirm and wait for its result',
+        seen: `yours returns a value without ${hasAsked ? 'waiting' : 'calling it for this read'}`,
+        about,
+        hint: hasAsked ? '#ignored-confirmation' : '#not-confirmed',
       };
     },
   },
-  hintFor: (seen, expected) => {
-    const fails = seen.calls.some(({ threw }, index) => threw && expected.calls[index]!.returned);
-    return fails ? '#fails-needlessly' : undefined;
+  untold: ['append'],
+  facts: () => ({}),
+  hintFor: (seen, expected, _scenario, [, call]) => {
+    const index = Number(call);
+    const [yours, ours] = [seen.calls[index]!, expected.calls[index]!];
+    if (yours.threw && ours.returned) return '#fails-needlessly';
+    if (!ours.threw || !yours.returned) return undefined;
+    const wasReady = expected.fakes.some(({ name, begun }) => name === 'confirm' && begun === index + 1);
+    return wasReady ? '#ignored-confirmation' : '#not-ready';
   },
   // If the node is replaced, a read that asks again may find that out.
   view: (outcome, scenario) => viewOfReads(outcome, scenario, leadershipOf(scenario).length > 2),

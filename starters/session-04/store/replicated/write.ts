@@ -12,7 +12,8 @@ export interface LeadersLog {
 }
 
 /**
- * Writes a key on the leader. Every write gets an entry of its own, and doesn't wait for other writes.
+ * Writes a key on the leader.
+ * Every write gets an entry of its own, and doesn't wait for other writes.
  *
  * @param isSafe resolves with true when enough nodes have the entry with this index on disk, and with false
  * when the leader has waited long enough or no longer leads
