@@ -148,11 +148,13 @@ export class Workers {
         const since = silence;
         // Counting looks leaves out the time during which the computer was asleep.
         const isBlocked = ++since.looks * PING_EVERY_MS > this.#blockedAfterMs;
-        const noteCpu = ({ user }: NodeJS.CpuUsage) => {
+        const noteCpu = ({ user }: { user: number }) => {
           since.firstCpuMs ??= user / 1_000;
           since.cpuMs = user / 1_000 - since.firstCpuMs;
         };
-        worker.cpuUsage().then(noteCpu, () => {});
+        // Node 23 and the first versions of 24 can only measure all threads together.
+        const ofAll = async () => ({ user: process.cpuUsage().user / this.#all.size });
+        (worker.cpuUsage?.() ?? ofAll()).then(noteCpu, () => {});
         if (since.cpuMs <= STUCK_AFTER_MS && !isBlocked) return;
         settle();
         if (left) return resolve(left);
