@@ -97,6 +97,10 @@ test.each([
   ["import { Server } from 'node:http'; new Server().listen(80, () => console.log('up'));", 'up'],
   ["export const fs = require('node:fs');", expect.stringMatching(/^ReferenceError: require is not defined/)],
   ["try { await import('optional'); } catch { console.log('without'); }", 'without'],
+  [
+    `${FS} fs.writeFileSync('d/a', ''); fs.copyFileSync('d/a', 'd/b'); fs.renameSync('d/b', 'd/c'); fs.rmSync('d/a'); console.log(...fs.readdirSync('d'));`,
+    'c',
+  ],
   ['undeclared = 1;', expect.stringMatching(/^ReferenceError: undeclared is not defined/)],
 ])('a simulated node does what a real one would: %s', async (code, printed) => {
   expect(await simulate(await folderWith(code))).toEqual(printed);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { clocksOf } from '../../src/simulator/world/clock.ts';
-import { filesOf } from '../../src/simulator/world/files.ts';
+import { filesOf, housekeepingOf } from '../../src/simulator/world/files.ts';
 import { httpOf } from '../../src/simulator/world/http.ts';
 import type { ServerResponse } from '../../src/simulator/world/http-server.ts';
 import { SimulatedProcess } from '../../src/simulator/world/process.ts';
@@ -83,7 +83,7 @@ test('timers can be refreshed, cleared, and used as numbers', async () => {
 
 test('a crash leaves what was synced, even after a rename', async () => {
   const world = new World(1);
-  const { fs } = filesOf(start(world, 'node1'), world.disk, NO_FILES) as { fs: any };
+  const { fs } = filesOf(start(world, 'node1'), world.disk, NO_FILES, housekeepingOf) as { fs: any };
   const log = fs.openSync('/data/node1/log.new', 'a');
   fs.appendFileSync(log, 'safe');
   fs.fsyncSync(log);

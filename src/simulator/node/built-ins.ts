@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import http from 'node:http';
 import { resolve } from 'node:path';
 import { type BuiltIns, builtInsOf } from '../world/built-ins.ts';
+import { housekeepingOf } from '../world/files.ts';
 import type { BytesHttp } from '../world/http.ts';
 import type { Network } from '../world/network.ts';
 import type { SimulatedProcess } from '../world/process.ts';
@@ -26,7 +27,12 @@ export function nodeBuiltInsOf(
 ): BuiltIns {
   const { network } = world;
   const bytes = bytesHttpOf(network, process);
-  const { globals, modules } = builtInsOf(world, process, { outside: outsideOf(folder), bytes, lookMs });
+  const { globals, modules } = builtInsOf(world, process, {
+    outside: outsideOf(folder),
+    housekeeping: housekeepingOf,
+    bytes,
+    lookMs,
+  });
   const random = { ...modules.crypto, subtle };
   const connect = (...args: unknown[]) =>
     new Socket(network, process).connect(args[0] as number, ...args.slice(1));

@@ -1,5 +1,5 @@
 import { clocksOf } from './clock.ts';
-import { filesOf, type OutsideFiles } from './files.ts';
+import { filesOf, type housekeepingOf, type OutsideFiles } from './files.ts';
 import { type BytesHttp, httpOf } from './http.ts';
 import type { SimulatedProcess } from './process.ts';
 import { randomOf } from './random.ts';
@@ -16,6 +16,7 @@ export interface BuiltIns {
 
 interface Options {
   outside: OutsideFiles;
+  housekeeping?: typeof housekeepingOf;
   /** Without it, there are no WebSockets. */
   bytes?: BytesHttp;
   /** How long it takes to read the clock, ms. Default: the time it takes a node. */
@@ -32,11 +33,11 @@ const real = { AbortSignal: globalThis.AbortSignal, Math: globalThis.Math };
 export function builtInsOf(
   { network, disk }: World,
   process: SimulatedProcess,
-  { outside, bytes, lookMs }: Options,
+  { outside, housekeeping, bytes, lookMs }: Options,
 ): BuiltIns {
   const { timers, promises } = timersOf(process);
   const clocks = clocksOf(process, lookMs);
-  const files = filesOf(process, disk, outside);
+  const files = filesOf(process, disk, outside, housekeeping);
   const globals = {
     ...timers,
     ...clocks,

@@ -22,8 +22,13 @@ type Operation = (...args: any[]) => unknown;
  * The files of a process, as its program sees them: the `node:fs` module, with callback, promise, and
  * synchronous functions.
  */
-export function filesOf(process: SimulatedProcess, disk: Disk, outside: OutsideFiles) {
-  const operations = operationsOf(disk, outside);
+export function filesOf(
+  process: SimulatedProcess,
+  disk: Disk,
+  outside: OutsideFiles,
+  more?: typeof housekeepingOf,
+) {
+  const operations = operationsOf(disk, outside, more);
   const waitsForDisk = (name: string) => name.endsWith('sync');
   const later = (name: string, run: Operation) => {
     return (...args: unknown[]) =>
@@ -98,7 +103,7 @@ function handleOperations(file: OpenFile): Record<string, Operation> {
 }
 
 /** The operations on paths and file descriptors. The last function is for `FileHandle`s. */
-function operationsOf({ files }: Disk, outside: OutsideFiles) {
+function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof housekeepingOf) {
   const descriptors = new Map<number, OpenFile>();
   /** Folders that might still be empty. */
   const folders = new Set<string>();
@@ -106,8 +111,6 @@ function operationsOf({ files }: Disk, outside: OutsideFiles) {
     folders.has(path) ||
     [...files.keys()].some((other) => other.startsWith(`${path}/`)) ||
     outside.list(path) !== undefined;
-  const missing = (syscall: string, path: string) =>
-    systemError('ENOENT', syscall, `: no such file or directory '${path}'`);
   const contentOf = (path: string) => files.get(path)?.content ?? outside.read(path);
   const open = (given: unknown, flags = 'r') => {
     const path = pathOf(given);
@@ -133,6 +136,7 @@ function operationsOf({ files }: Disk, outside: OutsideFiles) {
     return file;
   };
   return {
+    ...more?.({ files, outside, folders, isFolder, contentOf }),
     open,
     close: (_descriptor: number) => {},
     read: (descriptor: number, ...rest: any[]) => fileOf(descriptor).read(...(rest as [Uint8Array])),
@@ -157,6 +161,36 @@ function operationsOf({ files }: Disk, outside: OutsideFiles) {
       file.write(bytesOf(data, options));
     },
     truncate: (path: unknown, length?: number) => fileOf(open(path, 'r+')).truncate(length),
+    access: (given: unknown) => {
+      const path = pathOf(given);
+      if (!contentOf(path) && !isFolder(path)) throw missing('access', path);
+    },
+    stat: (given: unknown) => {
+      const path = pathOf(given);
+      const content = contentOf(path);
+      if (!content && !isFolder(path)) throw missing('stat', path);
+      return statOf(content?.length ?? 0, !content);
+    },
+    fileOf,
+  };
+}
+
+interface Tree extends Pick<Disk, 'files'> {
+  outside: OutsideFiles;
+  folders: Set<string>;
+  isFolder(path: string): boolean;
+  contentOf(path: string): Buffer | undefined;
+}
+
+/** Moving, removing, and listing files. Our solutions do none of that, so pages do without it. */
+export function housekeepingOf({
+  files,
+  outside,
+  folders,
+  isFolder,
+  contentOf,
+}: Tree): Record<string, Operation> {
+  return {
     rename: (from: unknown, to: unknown) => {
       const file = files.get(pathOf(from));
       if (!file) throw missing('rename', pathOf(from));
@@ -187,18 +221,11 @@ function operationsOf({ files }: Disk, outside: OutsideFiles) {
       if (!isFolder(path)) throw missing('scandir', path);
       return [...new Set([...names, ...(listed ?? [])])].sort();
     },
-    access: (given: unknown) => {
-      const path = pathOf(given);
-      if (!contentOf(path) && !isFolder(path)) throw missing('access', path);
-    },
-    stat: (given: unknown) => {
-      const path = pathOf(given);
-      const content = contentOf(path);
-      if (!content && !isFolder(path)) throw missing('stat', path);
-      return statOf(content?.length ?? 0, !content);
-    },
-    fileOf,
   };
+}
+
+function missing(syscall: string, path: string): Error {
+  return systemError('ENOENT', syscall, `: no such file or directory '${path}'`);
 }
 
 function writeTo(file: OpenFile, data: Data, rest: any[]): number {
