@@ -100,7 +100,7 @@ export async function judgeInOrder<Judged extends Property>(
     const result: CheckResult = {
       id,
       promise,
-      chapter,
+      chapter: failure?.chapter ?? chapter,
       hints: helpWith(each, failure, languages),
       ...judgment,
     };

@@ -65,6 +65,8 @@ export interface Failure extends Required<Pick<Broken, 'expected' | 'seen' | 'ev
   blame?: string;
   /** If a single function failed, the id of the one to correct. That can be another one, which it relies on. */
   culprit?: string;
+  /** Where the book explains the culprit, if that's another function. */
+  chapter?: string;
   /** The ids of the exercises whose stubs were called, if that's the cause. */
   unwritten?: string[];
 }

@@ -45,6 +45,7 @@ export async function diagnose(
   if (other) {
     const { name, line, lastLine } = findFunction(versions.theirs, other, language)!;
     result.blame = `The mistake is in \`${name}\`. With our version of it, this works.`;
+    result.chapter = diagnosing.functions.find((each) => each === other)!.chapter;
     delete result.hints;
     // An error in the innocent function says nothing about the culprit.
     if (!(place?.file === path && place.line >= line && place.line <= lastLine)) {

@@ -74,13 +74,13 @@ test.each(['typescript', 'python'] as const)(
 
 test.each([
   ['typescript', [MERGE, /(function merge.*\n)/, '$1  a.missing.field;\n']],
-  ['python', [MERGE, /(def merge[\s\S]*?"""[\s\S]*?"""\n)/, '$1    a.missing.field\n']],
+  ['python', [MERGE, /(def merge[\s\S]*?"""[\s\S]*?"""\n)/, '$1    return max(a, b)\n']],
 ] as [Language, Edit][])(
   'in %s, a function in another file is blamed, and keeps the hint for its error',
   async (language, change) => {
     const failure = await failureOf(3, 'write', language, [change]);
     expect(failure).toMatchObject({ culprit: 'merge', place: expect.stringMatching(/merge\.\w+:\d+$/) });
-    expect(failure.line).toContain('a.missing.field');
+    expect(change[2]).toBe(`$1${failure.line}\n`);
     expect(failure.hints).toBeDefined();
   },
 );
@@ -106,11 +106,12 @@ test('dsc hint is about the culprit, and shows our version of it only on request
   await writeSolution(workspace, 2);
   await edit(join(workspace, 'python'), 'python', KEEPS_LEASE.python);
   const run = async (...args: string[]) => (await dsc(args, workspace)).stdout;
-  const { hints } = (await loadFunctions(2, 'python')).find(({ id }) => id === 'complete')!;
+  const { hints, chapter } = (await loadFunctions(2, 'python')).find(({ id }) => id === 'complete')!;
   const [nudge, place] = hints.map((text) => text.slice(0, 20));
   const report = await run('verify', '2', 'fail', '--seed', '1');
   expect(report).toContain('dsc hint complete');
   expect(report).toContain('The mistake is in `complete`');
+  expect(report).toContain(chapter.split('#')[1]);
   expect(report).not.toContain(nudge);
   const first = await run('hint');
   expect(first).toContain(nudge);
