@@ -30,10 +30,12 @@ const READS: Readonly<Record<string, string>> = {
   'src/stack/docker/': 'what container engines and ldd print',
   'src/stack/startup/refused-by-machine.ts': 'errors of the system',
   'src/simulator/node/program.ts': 'source code',
+  'src/simulator/node/stack-traces.ts': 'stack traces',
   'src/stack/startup/': 'errors of Node and Python',
   'src/verify/report/explain.ts': 'what a stub of the starter throws, and errors of Node and Python',
   'src/verify/functions/prepare-functions.ts': 'source code',
   'src/verify/functions/slips.ts': 'source code, and errors of Node and Python',
+  'src/verify/functions/story.ts': 'stack traces of Node and Python',
   'src/verify/report/not-implemented.ts': 'what a stub of the starter throws',
 };
 

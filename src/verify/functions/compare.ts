@@ -158,7 +158,12 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
   const rows = rowsOf([right, wrong]);
   const [count, yours] = values.map((value) => (Array.isArray(value) ? value.length : undefined));
   if (count === yours || count === undefined || yours === undefined)
-    return { ...found, expected: `${when}${place} should be as shown below`, seen: 'yours differs', rows };
+    return {
+      ...found,
+      expected: `${when}${place} should be as shown below`,
+      seen: wrong.length <= WHOLE ? `yours is ${wrong}` : 'yours differs',
+      rows,
+    };
   const items = `${count} item${count === 1 ? '' : 's'}`;
   return { ...found, expected: `${when}${place} should have ${items}`, seen: `yours has ${yours}`, rows };
 }
