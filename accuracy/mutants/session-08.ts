@@ -153,7 +153,7 @@ export const typescript: Mutant[] = [
   {
     id: 'counts-copies',
     mistake: 'counts two votes if a response arrives twice',
-    ignores: 'Count each voter once.',
+    ignores: 'Count each voter once, in node.votes.',
     file: ELECTION,
     replace: [['  node.votes.add(from);\n', '  node.votes.add(from + node.votes.size);\n']],
   },
@@ -173,7 +173,7 @@ export const typescript: Mutant[] = [
   {
     id: 'does-not-vote-for-itself',
     mistake: 'runs for leader, but forgets to vote for itself',
-    ignores: 'Vote for yourself.',
+    ignores: 'Vote for yourself, in votedFor and in votes.',
     file: ELECTION,
     replace: [
       ['  node.votedFor = node.id;\n', '  node.votedFor = null;\n'],
@@ -183,7 +183,7 @@ export const typescript: Mutant[] = [
   {
     id: 'stays-in-its-term',
     mistake: "runs for leader in the term that's over",
-    ignores: 'Become a candidate in the next term.',
+    ignores: 'Become a candidate in the next term, and clear node.leader.',
     file: ELECTION,
     replace: [['  node.currentTerm += 1;\n', '']],
   },

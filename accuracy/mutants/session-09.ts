@@ -253,7 +253,7 @@ export const typescript: Mutant[] = [
   {
     id: 'sends-the-rest-later',
     mistake: 'sends the entries that a peer is still missing only with the next heartbeat',
-    ignores: 'If the peer is still missing entries, call sendAppendEntries.',
+    ignores: 'Call sendAppendEntries, but only if the peer is still missing entries.',
     file: REPLICATION,
     replace: [
       [

@@ -10,6 +10,7 @@ export function onPing(connection: Connection): void {
 
 /**
  * Looks for connections whose other end has disappeared without a goodbye: no error, no close, only silence.
+ * Sends nothing itself.
  *
  * @param timeoutMs connections that have been silent for longer are considered dead
  * @param giveUp what to do with such a connection

@@ -8,7 +8,7 @@ import type { RaftState } from './state.ts';
 // ANCHOR: raft-become-follower
 /**
  * Becomes a follower in this term, without knowing the leader yet. If the term is later than its own, the
- * node hasn't voted in it yet.
+ * node hasn't voted in it yet. Everything else stays as it is, including the election timer.
  *
  * @param term no earlier than the node's own
  */

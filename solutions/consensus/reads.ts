@@ -25,7 +25,10 @@ export function linearizableRead(node: RaftState, id: number, effects: Effects):
 // ANCHOR_END: raft-linearizable-read
 
 // ANCHOR: raft-confirm-reads
-/** Serves the reads that are now certain to be up to date. Called after every step. */
+/**
+ * Serves the reads that are now certain to be up to date. Called after every step. A read that's confirmed or
+ * refused moves from `node.reads` to `effects.reads`, which may already have others.
+ */
 export function confirmReads(node: RaftState, effects: Effects): void {
   // @exercise 10 confirm-reads
   const waiting = node.reads;

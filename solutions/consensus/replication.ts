@@ -12,6 +12,7 @@ import type { RaftState } from './state.ts';
  * to `prevLogIndex`. (Raft paper, figure 2 and section 5.3)
  *
  * @param message its term is never later than the node's own
+ * @returns after a success, `matchIndex` says how far the two logs match; after a refusal, it's 0
  */
 export function onAppendEntries(
   node: RaftState,

@@ -13,13 +13,16 @@ async def catch_up(
     send_history: Callable[[Excerpt], Awaitable[None]],
 ) -> None:
     """Adds a connection to a room. It gets the messages it missed, and then the new ones, without duplicates
-    or gaps.
+    or gaps. Every join gets the history as it was read, even an empty one. Returns when that has been sent.
 
     Args:
         register: Makes the connection a member, so that it gets all new messages in the room.
         read_history: Returns the messages so far. If the room can't be read right now, it raises a FrameError for the
             client.
         send_history: Sends them, and returns when they have left this process.
+
+    Raises:
+        Exception: Whatever `read_history` raises. The caller then undoes the join.
     """
     # @exercise 7 catch-up
     connection.hold()

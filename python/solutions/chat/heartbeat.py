@@ -17,6 +17,7 @@ def sweep(
     give_up: Callable[[Connection], None],
 ) -> None:
     """Looks for connections whose other end has disappeared without a goodbye: no error, no close, only silence.
+    Sends nothing itself.
 
     Args:
         timeout_ms: Connections that have been silent for longer are considered dead.

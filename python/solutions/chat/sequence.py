@@ -11,6 +11,9 @@ async def sequence(room: NumberedRoom, draft: Draft, timestamp: int) -> ChatMess
 
     Returns:
         The message, once it's on disk. A repeated draft gets the same message as the first one.
+
+    Raises:
+        OSError: From `room.sync`, if the message can't be written.
     """
     # @exercise 7 sequence
     message = room.find(draft)

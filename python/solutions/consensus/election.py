@@ -9,7 +9,7 @@ from consensus.state import RaftState
 # ANCHOR: raft-become-follower
 def become_follower(node: RaftState, term: int, effects: Effects) -> None:
     """Becomes a follower in this term, without knowing the leader yet. If the term is later than
-    its own, the node hasn't voted in it yet.
+    its own, the node hasn't voted in it yet. Everything else stays as it is, including the election timer.
 
     Args:
         term: No earlier than the node's own.

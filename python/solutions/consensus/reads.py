@@ -27,7 +27,9 @@ def linearizable_read(node: RaftState, id: int, effects: Effects) -> None:
 
 # ANCHOR: raft-confirm-reads
 def confirm_reads(node: RaftState, effects: Effects) -> None:
-    """Serves the reads that are now certain to be up to date. Called after every step."""
+    """Serves the reads that are now certain to be up to date. Called after every step. A read that's confirmed or
+    refused moves from `node.reads` to `effects.reads`, which may already have others.
+    """
     # @exercise 10 confirm-reads
     waiting = node.reads
     node.reads = []

@@ -16,6 +16,9 @@ def on_append_entries(
 
     Args:
         message: Its term is never later than the node's own.
+
+    Returns:
+        After a success, `match_index` says how far the two logs match. After a refusal, it's 0.
     """
     # @exercise 9 append-entries
     data = message.data

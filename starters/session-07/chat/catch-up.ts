@@ -3,12 +3,13 @@ import type { Excerpt } from './room-log.ts';
 
 /**
  * Adds a connection to a room. It gets the messages it missed, and then the new ones, without duplicates or
- * gaps.
+ * gaps. Every join gets the history as it was read, even an empty one. Resolves when that has been sent.
  *
  * @param register makes the connection a member, so that it gets all new messages in the room
  * @param readHistory returns the messages so far. If the room can't be read right now, it throws a FrameError
  * for the client
  * @param sendHistory sends them, and resolves when they have left this process
+ * @throws whatever `readHistory` throws; the caller then undoes the join
  */
 export async function catchUp(
   connection: Connection,

@@ -6,6 +6,7 @@ import type { NumberedRoom } from './numbered-room.ts';
  *
  * @param timestamp epoch ms
  * @returns the message, once it's on disk. A repeated draft gets the same message as the first one
+ * @throws whatever `room.sync` throws if the message can't be written
  */
 export async function sequence(room: NumberedRoom, draft: Draft, timestamp: number): Promise<ChatMessage> {
   // TODO(session 7): Is the draft already known (room.find)? If not, create a newMessage with the number

@@ -7,7 +7,7 @@ import type { RaftState } from './state.ts';
 
 /**
  * Becomes a follower in this term, without knowing the leader yet. If the term is later than its own, the
- * node hasn't voted in it yet.
+ * node hasn't voted in it yet. Everything else stays as it is, including the election timer.
  *
  * @param term no earlier than the node's own
  */
@@ -25,8 +25,8 @@ export function becomeFollower(node: RaftState, term: number, effects: Effects):
  */
 export function onElectionTimeout(node: RaftState, effects: Effects): void {
   // TODO(session 8):
-  // 1. Become a candidate in the next term.
-  // 2. Vote for yourself. Votes from earlier elections don't count.
+  // 1. Become a candidate in the next term, and clear node.leader.
+  // 2. Vote for yourself, in votedFor and in votes. Votes from earlier elections don't count.
   // 3. All of that must be on disk before you ask for votes.
   // 4. Restart the election timer, because this election may fail.
   // 5. Send each peer a RequestVote.
@@ -62,7 +62,7 @@ export function onRequestVoteResponse(
 ): void {
   // TODO(session 8):
   // 1. Drop the response if the node is no longer a candidate, or if the response is from another term.
-  // 2. Count only votes that were granted. Count each voter once.
+  // 2. Count only votes that were granted. Count each voter once, in node.votes.
   // 3. With a majority of all nodes, call becomeLeader.
   throw new Error('not implemented: count-votes');
 }

@@ -3,6 +3,8 @@ import { hasMajority } from './quorum.ts';
 import type { RaftState } from './state.ts';
 
 /**
+ * Raises `commitIndex` to the last committed entry, and never lowers it.
+ *
  * An entry is committed if a majority has it on disk and it's from the leader's own term. All entries before
  * it are committed with it. An entry from an earlier term isn't safe just because a majority has it: a later
  * leader might still replace it. (Raft paper, section 5.4.2 and figure 8)

@@ -11,6 +11,7 @@ import type { RaftState } from './state.ts';
  * to `prevLogIndex`. (Raft paper, figure 2 and section 5.3)
  *
  * @param message its term is never later than the node's own
+ * @returns after a success, `matchIndex` says how far the two logs match; after a refusal, it's 0
  */
 export function onAppendEntries(
   node: RaftState,
@@ -49,6 +50,6 @@ export function onAppendEntriesResponse(
   // 3. After a refusal, lower nextIndex by at least one, or to conflictIndex if the peer names one, but
   //    never into the part that's known to match. A refusal is old if nextIndex has already gone back since
   //    its request, and then it changes nothing.
-  // 4. If the peer is still missing entries, call sendAppendEntries.
+  // 4. Call sendAppendEntries, but only if the peer is still missing entries.
   throw new Error('not implemented: append-entries-response');
 }

@@ -18,7 +18,10 @@ export function linearizableRead(node: RaftState, id: number, effects: Effects):
   throw new Error('not implemented: linearizable-read');
 }
 
-/** Serves the reads that are now certain to be up to date. Called after every step. */
+/**
+ * Serves the reads that are now certain to be up to date. Called after every step. A read that's confirmed or
+ * refused moves from `node.reads` to `effects.reads`, which may already have others.
+ */
 export function confirmReads(node: RaftState, effects: Effects): void {
   // TODO(session 10): For each waiting read, refuse it if this node no longer leads. Confirm it if a
   // majority, including this node, has responded to its round or a later one, and everything up to its

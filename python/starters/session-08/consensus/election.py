@@ -8,7 +8,7 @@ from consensus.state import RaftState
 
 def become_follower(node: RaftState, term: int, effects: Effects) -> None:
     """Becomes a follower in this term, without knowing the leader yet. If the term is later than
-    its own, the node hasn't voted in it yet.
+    its own, the node hasn't voted in it yet. Everything else stays as it is, including the election timer.
 
     Args:
         term: No earlier than the node's own.
@@ -25,8 +25,8 @@ def on_election_timeout(node: RaftState, effects: Effects) -> None:
     section 5.2)
     """
     # TODO(session 8):
-    # 1. Become a candidate in the next term.
-    # 2. Vote for yourself. Votes from earlier elections don't count.
+    # 1. Become a candidate in the next term, and clear node.leader.
+    # 2. Vote for yourself, in voted_for and in votes. Votes from earlier elections don't count.
     # 3. All of that must be on disk before you ask for votes.
     # 4. Restart the election timer, because this election may fail.
     # 5. Send each peer a RequestVote.
@@ -56,6 +56,6 @@ def on_request_vote_response(
     """A response to a RequestVote. With votes from a majority of all nodes, the candidate leads."""
     # TODO(session 8):
     # 1. Drop the response if the node is no longer a candidate, or if the response is from another term.
-    # 2. Count only votes that were granted. Count each voter once.
+    # 2. Count only votes that were granted. Count each voter once, in node.votes.
     # 3. With a majority of all nodes, call become_leader.
     raise NotImplementedError("not implemented: count-votes")

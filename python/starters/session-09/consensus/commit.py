@@ -4,7 +4,9 @@ from consensus.state import RaftState
 
 
 def advance_commit_index(node: RaftState) -> None:
-    """An entry is committed if a majority has it on disk and it's from the leader's own term. All
+    """Raises `commit_index` to the last committed entry, and never lowers it.
+
+    An entry is committed if a majority has it on disk and it's from the leader's own term. All
     entries before it are committed with it. An entry from an earlier term isn't safe just because a
     majority has it: a later leader might still replace it. (Raft paper, section 5.4.2 and figure 8)
     """

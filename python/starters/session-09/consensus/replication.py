@@ -15,6 +15,9 @@ def on_append_entries(
 
     Args:
         message: Its term is never later than the node's own.
+
+    Returns:
+        After a success, `match_index` says how far the two logs match. After a refusal, it's 0.
     """
     # TODO(session 9):
     # 1. Refuse a leader from an earlier term.
@@ -48,5 +51,5 @@ def on_append_entries_response(
     # 3. After a refusal, lower next_index by at least one, or to conflict_index if the peer names one, but
     #    never into the part that's known to match. A refusal is old if next_index has already gone back since
     #    its request, and then it changes nothing.
-    # 4. If the peer is still missing entries, call send_append_entries.
+    # 4. Call send_append_entries, but only if the peer is still missing entries.
     raise NotImplementedError("not implemented: append-entries-response")

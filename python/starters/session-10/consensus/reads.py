@@ -19,7 +19,9 @@ def linearizable_read(node: RaftState, id: int, effects: Effects) -> None:
 
 
 def confirm_reads(node: RaftState, effects: Effects) -> None:
-    """Serves the reads that are now certain to be up to date. Called after every step."""
+    """Serves the reads that are now certain to be up to date. Called after every step. A read that's confirmed or
+    refused moves from `node.reads` to `effects.reads`, which may already have others.
+    """
     # TODO(session 10): For each waiting read, refuse it if this node no longer leads. Confirm it if a
     # majority, including this node, has responded to its round or a later one, and everything up to its
     # read_index has been applied. Otherwise, it keeps waiting.

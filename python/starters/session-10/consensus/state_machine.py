@@ -60,7 +60,9 @@ class StateMachine:
         raise NotImplementedError("not implemented: apply-once")
 
     def execute(self, command: Command, version: int) -> Outcome:
-        """Carries out a command. `version` is the index of its log entry."""
+        """Carries out a command, which is a put if it has no "op". `same_json` decides whether two values are equal,
+        and only a text can be appended to. `version` is the index of its log entry.
+        """
         # TODO(session 10): put and delete write no matter what the key holds. cas writes only if the key
         # holds the expected value, and an expected None means that the key must not exist. append adds to a
         # text, starting with an empty one if the key doesn't exist. If a command doesn't fit, change nothing:
