@@ -1,13 +1,5 @@
 import * as fc from 'fast-check';
-import {
-  type Answer,
-  type Call,
-  type CallResults,
-  create,
-  fake,
-  resultsOf,
-  type Scenario,
-} from '../../src/verify/functions/scenario.ts';
+import { type Answer, create, fake, type Scenario } from '../../src/verify/functions/scenario.ts';
 import { similarNames } from '../shared/inputs.ts';
 
 /** The people in a scenario, and the rooms. */
@@ -17,24 +9,27 @@ export interface Cast {
   rooms: readonly string[];
 }
 
+/** The names of the usual windows. */
+export const NAMES = ['alice1', 'alice2', 'bob1', 'bob2', 'carol1'];
+
 /** Two users have two windows each, and the third has one. */
-function castOf([first, second, third]: readonly [string, string, string], rooms: Cast['rooms']): Cast {
-  const users = [first, first, second, second, third];
-  return { windows: Object.fromEntries(users.map((user, n) => [`${user}${(n % 2) + 1}`, user])), rooms };
+function castOf(users: readonly string[], rooms: Cast['rooms'], names = NAMES): Cast {
+  return { windows: Object.fromEntries(names.map((name, n) => [name, users[Math.floor(n / 2)]!])), rooms };
 }
 
-/** The usual cast. These are three different rooms. */
-export const CAST = castOf(['alice', 'bob', 'carol'], ['r1', 'R1', 'r1 ']);
+const USERS = ['alice', 'bob', 'carol'];
+
+/** The usual cast. */
+export const CAST = castOf(USERS, ['r1', 'r2', 'r3']);
+
+const WINDOWS = NAMES.map((_, n) => `window${n + 1}`);
 
 /** Users can have any name, and so can rooms. */
 export const casts = fc.oneof(
   { withCrossShrink: true },
-  fc.constant(CAST),
-  fc.constantFrom(...similarNames.map((names) => castOf(names, names))),
+  fc.constantFrom(CAST, castOf(USERS, ['r1', 'R1', 'r1 '])),
+  fc.constantFrom(...similarNames.map((names) => castOf(names, names, WINDOWS))),
 );
-
-/** The names of the usual windows. */
-export const NAMES = Object.keys(CAST.windows);
 
 /** Many users with one window each. */
 export function crowdOf(size: number): Cast {
@@ -55,21 +50,19 @@ export function connections(
   const all = Object.entries(windows).map(([name, user], index) => {
     const socket = {
       bufferedBytes: fake('bufferedBytes', ...(waiting[index] ?? [{ returns: 0 }])),
-      send: fake(SENT_TO + name),
-      close: fake(`close ${name}`),
+      send: fake(sendOf(name)),
+      close: fake(`${name}.close`),
     };
     return [name, create('chat/connection#Connection', user, socket)];
   });
   return Object.fromEntries(all);
 }
 
-/** How outcomes name what's sent to a client. */
-export const SENT_TO = 'send to ';
+/** The name of the fake that gets what's sent to a window. */
+export const sendOf = (window: string): string => `${window}.send`;
 
-/** The client that a call was sent to. @returns undefined if it was a call of something else */
-export function receiverOf(name: string): string | undefined {
-  return name.startsWith(SENT_TO) ? name.slice(SENT_TO.length) : undefined;
-}
+/** The name of the window that's an argument of a call. */
+export const windowIn = (arg: unknown): string => (arg as { name: string }).name;
 
 /**
  * Lets the clients be silent for a while before the first call. Until the server gives up on them, that
@@ -80,36 +73,4 @@ export function afterSilence(scenarios: fc.Arbitrary<Scenario>): fc.Arbitrary<Sc
     const [first, ...others] = scenario.calls;
     return { ...scenario, calls: [{ ...first!, at }, ...others] };
   });
-}
-
-const look = (of: string, name: string, ...args: unknown[]): Call => ({ of, name, args });
-
-/**
- * Calls that list the members of each room and the rooms of each connection, and say how long it has been silent. Only
- * a ping changes that.
- */
-export const looks = ({ windows, rooms }: Cast): Call[] => [
-  ...rooms.map((room) => look('rooms', 'membersOf', room)),
-  // Asking for a room's members doesn't create the room.
-  look('rooms', 'roomIds'),
-  ...Object.keys(windows).map((name) => look(name, 'roomIds')),
-  ...Object.keys(windows)
-    .slice(0, NAMES.length)
-    .map((name) => look(name, 'silentMs')),
-];
-
-/** Sorts lists of rooms and members, because the contract doesn't specify their order, and rounds times to seconds. */
-export function comparableResults(outcome: CallResults): any[] {
-  return resultsOf(outcome).map((result: any) => {
-    if (typeof result.returned === 'number') return { returned: Math.round(result.returned / 1_000) };
-    return Array.isArray(result.returned) ? { returned: result.returned.toSorted() } : result;
-  });
-}
-
-/** The calls of these fakes, sorted, and without any extra arguments that callbacks get. */
-export function callsOf({ fakes }: CallResults, ...names: string[]): string[] {
-  const calls = fakes.filter(({ name }) => names.some((each) => name.startsWith(each)));
-  return calls
-    .map(({ name, args }) => `${name}: ${args.slice(0, name === 'announce' ? 2 : 1).join(', ')}`)
-    .sort();
 }

@@ -1,9 +1,9 @@
 /** Many clients, and clients that read slowly. */
 
 import * as fc from 'fast-check';
-import type { Answer } from '../../../src/verify/functions/scenario.ts';
+import type { Rule } from '../../../src/verify/functions/function-check.ts';
+import type { Answer, Call, CallResults, Scenario } from '../../../src/verify/functions/scenario.ts';
 import { crowdOf, NAMES } from '../../chat/connections.ts';
-import { int } from '../../shared/inputs.ts';
 
 /** More members than code that limits them would expect. */
 export const CROWD = crowdOf(1_100);
@@ -19,4 +19,38 @@ export const forEach = <T>(value: fc.Arbitrary<T>) =>
   fc.array(value, { minLength: NAMES.length, maxLength: NAMES.length });
 
 /** Nothing, almost as much as the limit, exactly that, and more. */
-export const amounts = forEach(fc.oneof(int(LIMIT - 2, LIMIT + 2), fc.constant(0)));
+export const amounts = forEach(fc.constantFrom(0, 0, LIMIT - 1, LIMIT, LIMIT + 1, LIMIT + 2));
+
+/** The windows that a function is called for. */
+export const someWindows = fc.subarray(NAMES, { minLength: 1 });
+
+/** How many bytes are waiting for a window in a round, which counts from 0. */
+export const waitingFor = ({ given }: Scenario, window: string, round = 0): number =>
+  (given![window] as any).args[1].bufferedBytes.answers[round]?.returns ?? 0;
+
+/** The calls of `giveUp` for each window. */
+export const givenUpIn = ({ fakes }: CallResults) =>
+  Map.groupBy(
+    fakes.filter(({ name }) => name === 'giveUp'),
+    ({ args }): string => args[0],
+  );
+
+/** Looks at how long a window has been silent, for `staysSilent`. */
+export const silenceOf = (of: string): Call => ({ of, name: 'silentMs', args: [], probe: true });
+
+/** How much less silence a window can report, because its clock starts a moment after the scenario's, ms. */
+const SILENCE_GRAIN_MS = 5;
+
+/** For scenarios without a ping. */
+export const staysSilent: Rule = ({ calls }, scenario) => {
+  const reset = scenario.calls.find(({ name }, index) => {
+    return name === 'silentMs' && calls[index]!.returned < calls[index]!.at! - SILENCE_GRAIN_MS;
+  });
+  return (
+    reset && {
+      expected: `${reset.of}.silentMs() should keep counting, because no ping has arrived`,
+      seen: 'yours resets it',
+      hint: '#silence-reset',
+    }
+  );
+};

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import { afterSilence, casts, comparableResults } from '../../chat/connections.ts';
-import { hintForLook, moves, possible, scenarioOf } from './moves.ts';
+import { afterSilence, casts } from '../../chat/connections.ts';
+import { moves, ofMoves, possible, scenarioOf } from './moves.ts';
 
 export const leave: FunctionDescription = {
   id: 'leave',
@@ -12,6 +12,5 @@ export const leave: FunctionDescription = {
   scenarios: afterSilence(
     fc.tuple(casts, moves('join', 'join', 'leave')).map(([cast, moves]) => scenarioOf(cast, possible(moves))),
   ),
-  view: (outcome) => ({ calls: comparableResults(outcome) }),
-  hintFor: hintForLook,
+  ...ofMoves,
 };

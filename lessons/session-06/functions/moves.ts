@@ -1,10 +1,19 @@
 /** Windows that join rooms and leave them. */
 
 import * as fc from 'fast-check';
-import type { HintFor } from '../../../src/verify/functions/function-check.ts';
-import { type Call, create, fake, given, type Scenario } from '../../../src/verify/functions/scenario.ts';
-import { type Cast, connections, looks, NAMES } from '../../chat/connections.ts';
+import type { FunctionDescription, Hint } from '../../../src/verify/functions/function-check.ts';
+import {
+  type Call,
+  type CallResults,
+  create,
+  fake,
+  given,
+  resultsOf,
+  type Scenario,
+} from '../../../src/verify/functions/scenario.ts';
+import { type Cast, connections, NAMES, windowIn } from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
+import { silenceOf, staysSilent } from './clients.ts';
 
 /** A window joins a room or leaves it, or its connection ends. The window and the room are numbers in a cast. */
 export type Move = readonly [name: 'join' | 'leave' | 'onClose', window: number, room: number];
@@ -24,9 +33,15 @@ export function scenarioOf(cast: Cast, moves: readonly Move[]): Scenario {
     if (name !== 'onClose') return { of: 'rooms', name, args: [connection, cast.rooms[room]] };
     return { of: 'chat/on-close', name, args: [connection, given('rooms'), fake('announce')] };
   });
+  const looks = [
+    ...cast.rooms.map((room): Call => ({ of: 'rooms', name: 'membersOf', args: [room], probe: true })),
+    // Asking for a room's members doesn't create the room.
+    ...['rooms', ...windows].map((of): Call => ({ of, name: 'roomIds', args: [], probe: true })),
+    ...windows.slice(0, NAMES.length).map(silenceOf),
+  ];
   return {
     given: { ...connections(cast), rooms: create('chat/rooms#Rooms') },
-    calls: [...calls, ...looks(cast)],
+    calls: [...calls, ...looks],
   };
 }
 
@@ -44,11 +59,40 @@ export function possible(moves: readonly Move[]): Move[] {
   });
 }
 
-/** Help with the first thing that's wrong after some moves. If it's what `join` or `leave` returns, there's none. */
-export const hintForLook: HintFor = (_seen, _expected, { calls }, [, index]) => {
-  const look = calls[Number(index)];
-  if (look?.name === 'membersOf') return '#wrong-members';
-  if (look?.name === 'silentMs') return '#silence-reset';
-  if (look?.name !== 'roomIds') return undefined;
-  return look.of === 'rooms' ? '#wrong-rooms' : '#connection-forgets';
+/** What learners read as the name of a look's result. */
+const labelOf = ({ of, name, args }: Call) =>
+  name === 'membersOf' ? `the members of ${JSON.stringify(args[0])}` : `${of}.${name}`;
+
+/** Who is in which room in the end, in any order. */
+export function membership({ calls }: CallResults, scenario: Scenario): Record<string, unknown> {
+  const looks = scenario.calls.flatMap((call, index) =>
+    call.probe && call.name !== 'silentMs' ? [[labelOf(call), calls[index]!.returned.toSorted()]] : [],
+  );
+  return Object.fromEntries(looks);
+}
+
+function hintForMove({ of, name }: Call, shouldReturn: unknown, returned: unknown): Hint | undefined {
+  if (name === 'membersOf') return '#wrong-members';
+  if (name === 'roomIds') return of === 'rooms' ? '#wrong-rooms' : '#connection-forgets';
+  if (returned !== !shouldReturn) return undefined;
+  if (name === 'join') return shouldReturn ? '#new-user' : '#known-user';
+  return shouldReturn ? '#last-window' : '#leave';
+}
+
+/** How moves are judged and told. A wrong result usually comes from wrong members, so those are compared first. */
+export const ofMoves: Pick<FunctionDescription, 'rules' | 'view' | 'hintFor' | 'facts'> = {
+  rules: { 'is no sign of life': staysSilent },
+  view: (outcome, scenario) => ({
+    ...membership(outcome, scenario),
+    calls: resultsOf(outcome).filter((_, index) => !scenario.calls[index]!.probe),
+  }),
+  hintFor: (seen, expected, { calls }, [place, index]) => {
+    const at = place === 'calls' ? Number(index) : calls.findIndex((call) => labelOf(call) === place);
+    return hintForMove(calls[at]!, expected.calls[at]!.returned, seen.calls[at]!.returned);
+  },
+  facts: ({ given, calls }) => {
+    const windows = [...new Set(calls.filter(({ probe }) => !probe).map(({ args }) => windowIn(args[0])))];
+    const users = windows.map((name) => [`${name}.userId`, JSON.stringify((given![name] as any).args[0])]);
+    return Object.fromEntries(users.length > NAMES.length ? [] : users);
+  },
 };

@@ -1,9 +1,19 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import { afterSilence, CAST, callsOf, casts, comparableResults, NAMES } from '../../chat/connections.ts';
+import type { CallResults } from '../../../src/verify/functions/scenario.ts';
+import { afterSilence, CAST, casts, NAMES } from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';
-import { type Move, moves, possible, scenarioOf } from './moves.ts';
+import { type Move, membership, moves, ofMoves, possible, scenarioOf } from './moves.ts';
+
+/** In any order, and without any extra arguments that callbacks get. */
+const announced = ({ fakes }: CallResults) =>
+  fakes
+    .filter(({ name }) => name === 'announce')
+    .map(({ args: [userId, roomId] }) => ({ userId, roomId }))
+    .sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
+
+const ANNOUNCED = 'the users that it announces';
 
 export const onClose: FunctionDescription = {
   id: 'onClose',
@@ -20,8 +30,8 @@ export const onClose: FunctionDescription = {
     ...Object.keys(CROWD.windows).map((_, room): Move => ['join', 0, room]),
     ['onClose', 0, 0],
   ]),
-  view: (outcome, { calls }) => ({
-    calls: comparableResults(outcome).map((result, index) => (calls[index]!.name === 'join' ? {} : result)),
-    announced: callsOf(outcome, 'announce'),
-  }),
+  ...ofMoves,
+  view: (outcome, scenario) => ({ ...membership(outcome, scenario), [ANNOUNCED]: announced(outcome) }),
+  hintFor: (_seen, _expected, _scenario, [place]) =>
+    place === ANNOUNCED ? '#who-is-gone' : '#rooms-not-left',
 };

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import { given } from '../../../src/verify/functions/scenario.ts';
-import { CAST, connections } from '../../chat/connections.ts';
-import { int } from '../../shared/inputs.ts';
-import { always, amounts } from './clients.ts';
+import { CAST, connections, sendOf } from '../../chat/connections.ts';
+import { int, mostly } from '../../shared/inputs.ts';
+import { always, amounts, silenceOf, waitingFor } from './clients.ts';
 
 export const onPing: FunctionDescription = {
   id: 'onPing',
@@ -11,17 +11,26 @@ export const onPing: FunctionDescription = {
   file: 'chat/heartbeat',
   promise: '`onPing` notes a sign of life, and responds with one',
   chapter: 'real-time/08-websockets.md#the-heartbeat',
-  scenarios: fc.tuple(fc.oneof(int(1, 90), fc.constant(90_000_000)), amounts).map(([at, waiting]) => ({
+  scenarios: fc.tuple(mostly(int(10, 90), fc.constant(90_000_000)), amounts).map(([at, waiting]) => ({
     given: connections(CAST, always(waiting)),
     calls: [
       { of: 'chat/heartbeat', name: 'onPing', args: [given('bob1')], at },
-      { of: 'bob1', name: 'silentMs', args: [], at: at + 5 },
+      { ...silenceOf('bob1'), at: at + 5 },
     ],
   })),
-  view: (outcome) => ({
-    silentMs: Math.round(outcome.calls.at(-1)!.returned),
-    sent: outcome.fakes
+  rules: {
+    'notes the ping': ({ calls }) => {
+      const silentMs = Math.round(calls.at(-1)!.returned);
+      const expected = '5 ms after onPing(bob1), bob1.silentMs() should be 5';
+      return silentMs !== 5 && { expected, seen: `yours is ${silentMs}`, hint: '#ping-not-noted' };
+    },
+  },
+  view: ({ fakes }) => ({
+    'the frames that it sends': fakes
       .filter(({ name }) => name !== 'bufferedBytes')
-      .map(({ name, args }) => [name, JSON.parse(args[0])]),
+      .map(({ name, args }) => (name === sendOf('bob1') ? JSON.parse(args[0]) : { type: 'close' })),
   }),
+  hintFor: () => '#wrong-pong',
+  facts: (scenario) => ({ 'bytes waiting': waitingFor(scenario, 'bob1') || undefined }),
+  untold: ['bufferedBytes'],
 };

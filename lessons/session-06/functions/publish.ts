@@ -1,6 +1,9 @@
-import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import {
+  type FunctionDescription,
+  firstViolationAmong,
+  type Rules,
+} from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
@@ -9,12 +12,21 @@ import {
   given,
   type Scenario,
 } from '../../../src/verify/functions/scenario.ts';
-import { CAST, callsOf, comparableResults, connections, NAMES, receiverOf } from '../../chat/connections.ts';
-import { amounts, CROWD, LIMIT } from './clients.ts';
+import { CAST, connections, NAMES, sendOf, windowIn } from '../../chat/connections.ts';
+import {
+  amounts,
+  CROWD,
+  givenUpIn,
+  LIMIT,
+  silenceOf,
+  someWindows,
+  staysSilent,
+  waitingFor,
+} from './clients.ts';
 
 /** Something is sent to a room. By then, some time has passed, and other amounts are waiting for its members. */
 const round = fc.record({
-  isMessage: fc.boolean(),
+  isMessage: fc.constantFrom(true, false),
   /** Who it's about. */
   userId: fc.constantFrom('dora', 'alice'),
   passed: fc.constantFrom(1, 1, 40, 7_000, 55_000),
@@ -32,7 +44,7 @@ function newsOf(isMessage: boolean, userId: string, sequenceNumber: number) {
   return { text: JSON.stringify({ type: 'presence', ...presence }), message: undefined };
 }
 
-function publishing(rounds: readonly Round[]): Scenario {
+function publishing([windows, rounds]: [string[], Round[]]): Scenario {
   let at = 0;
   const times = rounds.map(({ passed }) => (at += passed));
   const waiting = NAMES.map((_, window) =>
@@ -42,12 +54,11 @@ function publishing(rounds: readonly Round[]): Scenario {
   const isIn = (window: number, n: number) =>
     rounds.slice(0, n).every(({ waiting }) => waiting[window]! <= LIMIT);
   const calls = rounds.map(({ isMessage, userId }, n): Call => {
-    const members = NAMES.filter((_, window) => isIn(window, n)).map(given);
+    const members = windows.filter((name) => isIn(NAMES.indexOf(name), n)).map(given);
     const args = [members, newsOf(isMessage, userId, n + 1), LIMIT, fake('giveUp')];
     return { of: 'chat/publish', name: 'publish', args, at: times[n]! };
   });
-  const looks = NAMES.map((of): Call => ({ of, name: 'silentMs', args: [] }));
-  return { given: inTheRoom(connections(CAST, waiting)), calls: [...calls, ...looks] };
+  return { given: inTheRoom(connections(CAST, waiting)), calls: [...calls, ...windows.map(silenceOf)] };
 }
 
 /** These clients have joined the room. */
@@ -59,22 +70,61 @@ const inTheRoom = (clients: Record<string, unknown>) =>
     ]),
   );
 
-/** What each member got. Slow members are left out, because it's fine if they get it first. */
-function sentIn({ fakes }: CallResults, { given, calls }: Scenario): string[] {
-  const published = calls.filter(({ name }) => name === 'publish');
-  return published.flatMap(({ args: [, news] }, n) => {
-    const { text, message } = news as ReturnType<typeof newsOf>;
-    const isSlow = (client: string) =>
-      (given![client] as any).args[1].bufferedBytes.answers[n]?.returns > LIMIT;
-    return fakes
-      .filter(({ name, args }) => {
-        const client = receiverOf(name);
-        return client !== undefined && args[0] === text && !isSlow(client);
-      })
-      .map(({ name }) => `${name}: the ${message ? 'message' : 'presence update'}`)
-      .sort();
+/** What one call did with each member. */
+function deliveriesIn(outcome: CallResults, scenario: Scenario) {
+  const givenUp = givenUpIn(outcome);
+  const byName = Map.groupBy(outcome.fakes, ({ name }) => name);
+  const rounds = scenario.calls.filter(({ probe }) => !probe);
+  return rounds.flatMap(({ args }, about) => {
+    const members = (args[0] as []).map(windowIn);
+    const { text, message } = args[1] as ReturnType<typeof newsOf>;
+    const bytes = members.map((member) => waitingFor(scenario, member, about));
+    const facts =
+      members.length > NAMES.length
+        ? { 'the room': `has ${members.length} members` }
+        : { 'bytes waiting': members.map((member, n) => `${member}: ${bytes[n]}`).join(', ') };
+    return members.map((member, n) => ({
+      member,
+      waiting: bytes[n]!,
+      isAfterSlow: bytes.slice(0, n).some((each) => each > LIMIT),
+      news: message ? `${message.userId}'s message` : `the presence update about ${JSON.parse(text).userId}`,
+      sent: byName.get(sendOf(member))?.filter(({ args }) => args[0] === text).length ?? 0,
+      // It can give up a moment later, when the next call has begun.
+      givenUpIn: givenUp.has(member)
+        ? Math.min(givenUp.get(member)![0]!.begun, rounds.length) - 1
+        : undefined,
+      where: { about, facts },
+    }));
   });
 }
+
+const FOR_EACH_MEMBER: Rules<[ReturnType<typeof deliveriesIn>[number]]> = {
+  'gives up on it if it is slow': ({ member, waiting, givenUpIn, isAfterSlow, where }) =>
+    waiting > LIMIT &&
+    givenUpIn === undefined && {
+      expected: `publish should give up on ${member}, which has ${waiting} bytes waiting (the limit is ${LIMIT})`,
+      seen: "yours doesn't",
+      hint: isAfterSlow ? '#after-slow-reader' : '#slow-reader',
+      ...where,
+    },
+  'keeps it otherwise': ({ member, waiting, givenUpIn, where }) =>
+    waiting <= LIMIT &&
+    givenUpIn! <= where.about && {
+      expected: `publish should keep ${member}, which has ${waiting} bytes waiting (the limit is ${LIMIT})`,
+      seen: 'yours gives up on it',
+      hint: '#keeps-up',
+      ...where,
+    },
+  // It's fine if a slow member gets it, too.
+  'sends to it once': ({ member, waiting, news, sent, isAfterSlow, where }) =>
+    waiting <= LIMIT &&
+    sent !== 1 && {
+      expected: `publish should send ${member} ${news}`,
+      seen: sent === 0 ? "yours doesn't" : `yours sends it ${sent} times`,
+      hint: sent > 0 ? undefined : isAfterSlow ? '#after-slow-reader' : '#member-left-out',
+      ...where,
+    },
+};
 
 export const publish: FunctionDescription = {
   id: 'publish',
@@ -82,7 +132,7 @@ export const publish: FunctionDescription = {
   file: 'chat/publish',
   promise: '`publish` sends to everyone in the room, and gives up on those who read too slowly',
   chapter: 'real-time/08-websockets.md#the-slow-reader',
-  scenarios: fc.array(round, { minLength: 1, maxLength: 3 }).map(publishing),
+  scenarios: fc.tuple(someWindows, fc.array(round, { minLength: 1, maxLength: 3 })).map(publishing),
   largest: {
     given: inTheRoom(connections(CROWD)),
     calls: [true, false].map((isMessage) => ({
@@ -91,11 +141,11 @@ export const publish: FunctionDescription = {
       args: [Object.keys(CROWD.windows).map(given), newsOf(isMessage, 'dora', 1), LIMIT, fake('giveUp')],
     })),
   },
-  view: (outcome, scenario) => ({
-    calls: comparableResults(outcome),
-    sent: sentIn(outcome, scenario),
-    givenUp: callsOf(outcome, 'giveUp'),
-  }),
-  hintFor: (seen, expected, scenario) =>
-    isDeepStrictEqual(sentIn(seen, scenario), sentIn(expected, scenario)) ? undefined : '#wrong-receivers',
+  rules: {
+    'serves each member': (outcome, scenario) =>
+      firstViolationAmong(FOR_EACH_MEMBER, deliveriesIn(outcome, scenario)),
+    'is no sign of life': staysSilent,
+  },
+  facts: () => ({}),
+  untold: ['bufferedBytes', ...Object.keys(CROWD.windows).map(sendOf)],
 };

@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { runs } from '../../../src/systems/chat/frames.ts';
+import type { FunctionDescription, Hint, Rule } from '../../../src/verify/functions/function-check.ts';
 import { type Call, create, resultsOf, type Scenario } from '../../../src/verify/functions/scenario.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
 import { message } from './messages.ts';
@@ -10,17 +12,55 @@ const arrivals = fc.array(int(0, 7), { minLength: 1, maxLength: 14 });
 /** Messages arrive at a room that already has some. After a few of them, nothing happens for a while. */
 function arriving(last: number, numbers: readonly number[], pauseAfter = 0, pauseMs = 0): Scenario {
   const calls = numbers.map((number, index): Call => {
-    const args = [message(Math.max(1, last + number))];
+    const args = [{ ...message(Math.max(1, last + number)), content: 'hi' }];
     return { of: 'buffer', name: 'accept', args, ...(index === pauseAfter && { at: pauseMs }) };
   });
   return {
     given: { buffer: create('chat/ordering-buffer#OrderingBuffer', last) },
-    calls: [...calls, { of: 'buffer', name: 'hasGap', args: [] }],
+    calls: [...calls, { of: 'buffer', name: 'hasGap', args: [], probe: true }],
   };
 }
 
 /** A long history whose first message arrives last. A function that calls itself for each message runs out of stack. */
 const backwards = Array.from({ length: 1_100 }, (_, index) => 1_100 - index);
+
+const lastIn = ({ given }: Scenario): number => (given!.buffer as any).args[0];
+
+const inWords = (numbers: readonly number[]) =>
+  numbers.length === 0 ? 'nothing' : `message${numbers.length === 1 ? '' : 's'} ${runs(numbers)}`;
+
+/** @param last the number of the last message that was released before */
+function hintFor(last: number, due: readonly number[], released: readonly number[]): Hint | undefined {
+  if (released.some((number) => number <= last)) return '#released-again';
+  if (released.some((number) => !due.includes(number))) return '#too-early';
+  if (released.length >= due.length) return undefined;
+  return released.length === 0 ? '#next-in-line' : '#left-waiting';
+}
+
+const releasesWhatIsDue: Rule = ({ calls }, scenario) => {
+  let last = lastIn(scenario);
+  const arrived = new Map<number, unknown>();
+  for (const [about, { args }] of scenario.calls.slice(0, -1).entries()) {
+    const { sequenceNumber } = args[0] as ReturnType<typeof message>;
+    arrived.set(sequenceNumber, args[0]);
+    const due: number[] = [];
+    while (arrived.has(last + due.length + 1)) due.push(last + due.length + 1);
+    const { returned } = calls[about]!;
+    // If it isn't a list of messages, the comparison says what it is.
+    if (!Array.isArray(returned) || !returned.every((each) => each?.sequenceNumber)) return undefined;
+    const released = returned.map((each) => each.sequenceNumber);
+    if (!isDeepStrictEqual(released, due)) {
+      return {
+        expected: `when message ${sequenceNumber} arrives, accept should release ${inWords(due)}`,
+        seen: `yours releases ${inWords(released)}`,
+        hint: hintFor(last, due, released),
+        about,
+      };
+    }
+    last += due.length;
+  }
+  return undefined;
+};
 
 export const accept: FunctionDescription = {
   id: 'accept',
@@ -37,13 +77,11 @@ export const accept: FunctionDescription = {
     )
     .map(([last, numbers, pauseAfter, pauseMs]) => arriving(last, numbers, pauseAfter, pauseMs)),
   largest: arriving(0, backwards),
+  rules: { 'releases what is due': releasesWhatIsDue },
   view: (outcome) => ({
-    calls: resultsOf(outcome).map((result: any) => {
-      if (!Array.isArray(result.returned)) return result;
-      return { returned: result.returned.map((each: any) => each.sequenceNumber) };
-    }),
-    timestamps: outcome.calls.flatMap(({ returned }) =>
-      Array.isArray(returned) ? returned.map((each) => each.timestamp) : [],
-    ),
+    calls: resultsOf(outcome).slice(0, -1),
+    'buffer.hasGap': outcome.calls.at(-1)!.returned,
   }),
+  hintFor: (_seen, _expected, _scenario, [place]) => (place === 'calls' ? undefined : '#wrong-gap'),
+  facts: (scenario) => ({ buffer: `starts with last = ${lastIn(scenario)}` }),
 };

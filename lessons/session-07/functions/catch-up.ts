@@ -1,6 +1,11 @@
+import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { runs } from '../../../src/systems/chat/frames.ts';
-import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
+import {
+  type FunctionDescription,
+  firstViolationAmong,
+  type Rules,
+} from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
@@ -9,11 +14,11 @@ import {
   data,
   fake,
   given,
-  resultsOf,
   type Scenario,
   systemError,
 } from '../../../src/verify/functions/scenario.ts';
-import { CAST, type Cast, connections, crowdOf, receiverOf } from '../../chat/connections.ts';
+import { CAST, type Cast, connections, crowdOf, sendOf, windowIn } from '../../chat/connections.ts';
+import { silenceOf, staysSilent } from '../../session-06/functions/clients.ts';
 import { int, LONGEST_WAIT_MS, mostly } from '../../shared/inputs.ts';
 import { message } from './messages.ts';
 
@@ -28,10 +33,11 @@ const joining = fc.record({
     fc.tuple(int(1, 9), int(1, 9)),
     fc.constantFrom<[number, number]>([5, LONGEST_WAIT_MS], [LONGEST_WAIT_MS, 5]),
   ),
-  isRead: fc.constantFrom(false, true, true, true),
+  isRead: fc.constantFrom(true, true, true, false),
   /** If the read fails: whether the room is unavailable, rather than the server itself at fault. */
   isUnavailable: fc.boolean(),
-  live: fc.array(fc.tuple(int(-2, 2), int(0, 20)), { maxLength: 4 }),
+  /** Messages that arrive meanwhile: how far each is ahead of the history, and when it arrives, ms. */
+  live: fc.uniqueArray(fc.tuple(int(-2, 2), int(0, 20)), { maxLength: 4, selector: ([ahead]) => ahead }),
 });
 
 type Joining = typeof joining extends fc.Arbitrary<infer T> ? T : never;
@@ -46,15 +52,18 @@ interface Joiner {
   joins: readonly Joining[];
 }
 
+const BETWEEN_JOINS_MS = 20;
+
 /** A client joins a room once or several times, while others send messages there. */
 function callsOfJoiner({ window, roomId, isMember, last, joins }: Joiner): Call[] {
   let begin = 0;
   return joins.flatMap((joining) => {
     last += joining.more;
-    const enter: Call = { of: 'rooms', name: 'join', args: [given(window), roomId], at: begin };
+    const says = `${window} is already in the room`;
+    const enter: Call = { of: 'rooms', name: 'join', args: [given(window), roomId], at: begin, says };
     const calls = callsOfJoin({ ...joining, window, roomId, isMember, last }, begin);
     // A client's frames are handled in order, so its next join has to wait.
-    begin += joining.took[0] + (joining.isRead ? joining.took[1] : 0) + 20;
+    begin += joining.took[0] + (joining.isRead ? joining.took[1] : 0) + BETWEEN_JOINS_MS;
     const wasMember = isMember;
     isMember ||= joining.isRead;
     return wasMember ? [enter, ...calls] : calls;
@@ -77,18 +86,26 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
   const member = [given(window), roomId];
   const args = [
     ...member,
-    fake(isMember ? 'registerAgain' : 'register', { does: { of: 'rooms', name: 'join', args: member } }),
-    isRead ? fake('readHistory', history) : fake('failingReadHistory', failure),
+    fake('register', { does: { of: 'rooms', name: 'join', args: member } }),
+    fake('readHistory', isRead ? history : failure),
     fake('sendHistory', { after: sendMs }),
   ];
-  // What the caller does after an error.
-  const leave: Call = { of: 'rooms', name: 'leave', args: member, at: begin + readMs + 0.1 };
-  const arriving = live.map(([ahead, after]): Call => {
-    const sequenceNumber = Math.max(1, last + ahead);
-    const broadcast = { text: `message ${sequenceNumber}`, message: message(sequenceNumber, roomId) };
-    // Everything else happens at whole milliseconds.
-    return { of: window, name: 'sendLive', args: [broadcast], at: begin + after + 0.5 };
-  });
+  const leave: Call = {
+    of: 'rooms',
+    name: 'leave',
+    args: member,
+    at: begin + readMs + 0.1,
+    says: 'the caller undoes the join',
+  };
+  const arriving = live
+    .filter(([ahead]) => last + ahead > 0)
+    .map(([ahead, after]): Call => {
+      const sequenceNumber = last + ahead;
+      const says = `message ${sequenceNumber} arrives for ${window}`;
+      const broadcast = { text: `message ${sequenceNumber}`, message: message(sequenceNumber, roomId) };
+      // Everything else happens at whole milliseconds.
+      return { of: window, name: 'sendLive', args: [broadcast], at: begin + after + 0.5, says };
+    });
   return [
     { of: 'chat/catch-up', name: 'catchUp', args, at: begin },
     ...(isMember || isRead ? [] : [leave]),
@@ -97,13 +114,14 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
 }
 
 /** By this time, everybody has joined, ms. */
-const AFTER_ALL_MS = 200_000;
+const AFTER_ALL_MS = 60_000;
 
 /** Clients join at the same time, and one of them may be slow. Joining isn't a sign of life. */
 function joiningAtOnce(cast: Cast, joiners: readonly Joiner[]): Scenario {
-  const looks = joiners.flatMap(({ window }): Call[] =>
-    ['roomIds', 'silentMs'].map((name) => ({ of: window, name, args: [], at: AFTER_ALL_MS })),
-  );
+  const looks = joiners.flatMap(({ window }): Call[] => [
+    { of: window, name: 'roomIds', args: [], at: AFTER_ALL_MS, probe: true },
+    silenceOf(window),
+  ]);
   return {
     given: { ...connections(cast), rooms: create('chat/rooms#Rooms') },
     calls: [...joiners.flatMap(callsOfJoiner).sort((a, b) => a.at! - b.at!), ...looks],
@@ -117,7 +135,7 @@ function joiningAfterMany(): Scenario {
   const join: Joining = {
     more: 0,
     missed: 0,
-    took: [1, LONGEST_WAIT_MS],
+    took: [1, 1_000],
     isRead: true,
     isUnavailable: false,
     live: [],
@@ -129,48 +147,130 @@ function joiningAfterMany(): Scenario {
   ]);
 }
 
-const rules: Rules = {
-  // The client's next frame waits until `catchUp` has ended.
-  'ends only after the history is sent': ({ calls }, scenario) => {
-    const isEarly = scenario.calls.some(({ name, args, at }, index) => {
-      if (name !== 'catchUp') return false;
-      const [read, send] = args.slice(3).map((each: any): Answer => each.answers[0]);
-      const longestMs = Number(read!.after) + (read!.throws ? 0 : Number(send!.after));
-      return calls[index]!.at! < at! + longestMs - 0.1;
-    });
-    if (!isEarly) return undefined;
+/** What each call of `catchUp` was given, and what it did. */
+function joinsIn({ calls, fakes }: CallResults, scenario: Scenario) {
+  return scenario.calls.flatMap(({ name, args, at }, about) => {
+    if (name !== 'catchUp') return [];
+    const [window, begin, callbacks] = [windowIn(args[0]), at!, args.slice(2) as any[]];
+    const [registered, read, sent] = callbacks.map(({ serial }) =>
+      fakes.filter((each) => each.serial === serial),
+    );
+    const [, reading, sending] = callbacks.map(({ answers }) => answers[0]);
+    const history: History | undefined = reading.returns?.fields;
+    const end = begin + reading.after + (history ? sending.after : 0);
+    const isMeanwhile = (at = 0) => at > begin && at < end + BETWEEN_JOINS_MS;
+    const live = scenario.calls
+      .filter(({ of, name, at }) => of === window && name === 'sendLive' && isMeanwhile(at))
+      .map(({ args: [{ text, message }], at }: any) => ({
+        text,
+        isKnown: at < end && message.sequenceNumber <= (history?.sequenceNumber ?? 0),
+        got: fakes.find(
+          ({ name, args, at }) => name === sendOf(window) && args[0] === text && isMeanwhile(at),
+        ),
+      }));
+    const before = scenario.calls.slice(0, about).filter(({ args }) => windowIn(args[0]) === window);
+    const isMember = before.at(-1)?.name === 'join';
+    const hasFailed = before.some(({ args }) => (args[3] as any)?.answers[0].throws);
+    const did = { registered: registered![0], read: read![0], sent: sent!, ended: calls[about]! };
+    const told = { history, error: reading.throws, readAt: begin + reading.after };
+    return [{ about, window, begin, end, isMember, hasFailed, live, ...told, ...did }];
+  });
+}
+
+interface History {
+  messages: ReturnType<typeof message>[];
+  sequenceNumber: number;
+}
+
+const numbersIn = ({ messages }: History) => runs(messages.map((each) => each.sequenceNumber));
+
+/** Things that happen at the same moment can be in any order, ms. */
+const MOMENT_MS = 0.25;
+
+const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
+  'reads and sends at once': ({ about, window, begin, history, read, sent, readAt, ended }) => {
+    const isRead = read && read.at < begin + MOMENT_MS;
+    const [call, dueAt] = isRead ? [sent[0], readAt] : [read, begin];
+    if (isRead && (!history || (call && call.at < dueAt + MOMENT_MS))) return undefined;
+    // What goes on in the background has a rule of its own.
+    if (isRead && call && ended.at! < call.at) return undefined;
+    const empty = isRead && !call && history!.messages.length === 0 ? ', even with no messages' : '';
     return {
-      expected: 'catchUp should return once the history has been sent',
-      seen: 'yours returns earlier',
-      hint: '#ends-early',
+      expected: `catchUp should call ${isRead ? 'sendHistory' : 'readHistory'} for ${window} right away${empty}`,
+      seen: call ? `yours waits for ${Math.round(call.at - dueAt)} ms` : 'yours never calls it',
+      hint: '#no-history',
+      about,
     };
   },
+  'registers a new member before that': ({ about, begin, registered, isMember }) =>
+    !isMember &&
+    !(registered && registered.at < begin + MOMENT_MS) && {
+      expected: 'catchUp should call register before it waits for the history',
+      seen: registered ? 'yours calls it afterward' : "yours doesn't",
+      hint: '#registers-late',
+      about,
+    },
+  'sends the history as it was read, once': ({ history, sent: [sent, again] }) => {
+    if (again)
+      return { expected: 'catchUp should send the history once', seen: 'yours sends it again', about: again };
+    if (!history || isDeepStrictEqual(sent!.args[0], history)) return undefined;
+    const [should, numbers] = [numbersIn(history), numbersIn(sent!.args[0])];
+    const changed = history.messages.find((each, n) => !isDeepStrictEqual(each, sent!.args[0].messages[n]));
+    const what = changed ? `message ${changed.sequenceNumber}` : 'its sequenceNumber';
+    return {
+      expected: `catchUp should send the history as it was read (messages: ${should})`,
+      seen: should === numbers ? `yours changes ${what}` : `yours sends ${numbers}`,
+      hint: '#history-changed',
+      about: sent,
+    };
+  },
+  // Each language has errors of its own, and the learner can turn them into a FrameError.
+  'passes on an error': ({ about, error, ended: { threw, at } }) =>
+    error &&
+    !(threw && (threw.code === 'room_unavailable') === (error.$ === 'new')) && {
+      expected: 'catchUp should pass on the error from readHistory',
+      seen: threw ? 'yours throws another one' : at === undefined ? 'yours waits forever' : 'yours returns',
+      hint: '#error-not-passed-on',
+      about,
+    },
+  // The client's next frame waits until `catchUp` has ended.
+  'ends when the history is sent': ({ about, begin, end, history, ended: { threw, at } }) =>
+    history &&
+    (threw || !(at! > end - MOMENT_MS)) && {
+      expected: `catchUp should return once the history has been sent, after ${end - begin} ms`,
+      seen:
+        at === undefined
+          ? 'yours waits forever'
+          : `yours ${threw ? 'throws' : 'returns'} after ${Math.round(at - begin)} ms`,
+      hint: at! < end - MOMENT_MS ? '#ends-early' : undefined,
+      about,
+    },
+  'holds back live messages': ({ window, end, history, hasFailed, live }) => {
+    const early = history && live.find(({ got }) => got && got.at < end - MOMENT_MS);
+    return (
+      early && {
+        expected: `${early.text} should wait until ${window} has the history`,
+        seen: 'yours lets it through before that',
+        hint: hasFailed ? '#released-twice' : '#not-held',
+        about: early.got,
+      }
+    );
+  },
+  'sends those that are new, and only those': ({ window, history, live }) => {
+    const wrong = live.find(({ isKnown, got }) => isKnown === (got !== undefined));
+    const reason = history
+      ? `the history goes up to ${history.sequenceNumber}`
+      : "the history couldn't be read";
+    return (
+      wrong && {
+        expected: `${reason}, so ${wrong.text} should ${wrong.got ? 'be dropped' : `reach ${window}`}`,
+        seen: wrong.got ? 'yours sends it' : 'yours never sends it',
+        hint: history ? '#wrong-release' : '#not-released',
+        about: wrong.got,
+      }
+    );
+  },
 };
-
-/** What connections say about themselves in the end. */
-function stateOf(name: string, outcome: CallResults, { calls }: Scenario): Record<string, unknown> {
-  const byConnection = calls.flatMap((call, index) => {
-    const { returned } = outcome.calls[index]!;
-    return call.name === name
-      ? [[call.of, name === 'silentMs' ? Math.round(returned) : returned] as const]
-      : [];
-  });
-  return Object.fromEntries(byConnection);
-}
-
-/** What happened to a client, in a few words. */
-function describe(name: string, args: any[]): string {
-  if (receiverOf(name)) return `${name}: ${args[0]}`;
-  if (!name.startsWith('sendHistory')) return name;
-  const { messages, sequenceNumber } = args[0];
-  const length = messages.reduce((sum: number, { content }: any) => sum + content.length, 0);
-  const numbers = runs(messages.map((each: any) => each.sequenceNumber));
-  return `${name} ${numbers} (${length} characters), the last is ${sequenceNumber}`;
-}
-
-/** A client has to be registered before its history is read. Otherwise, it misses what arrives in between. */
-const rank = (what: string) =>
-  ['register', 'readHistory', 'sendHistory'].findIndex((name) => what.startsWith(name)) + 1 || 4;
 
 export const catchUp: FunctionDescription = {
   id: 'catchUp',
@@ -190,27 +290,24 @@ export const catchUp: FunctionDescription = {
     .map(([last, isMember, joins, window, others]) =>
       joiningAtOnce(CAST, [
         { window: 'bob1', roomId: 'r1', isMember, last, joins },
-        { window, roomId: 'R1', isMember: false, last: 3, joins: others },
+        { window, roomId: 'r2', isMember: false, last: 3, joins: others },
       ]),
     ),
   largest: joiningAfterMany(),
-  rules,
-  view: (outcome, scenario) => ({
-    calls: resultsOf(outcome).map((result: any, index) => {
-      if (!['catchUp', 'sendLive'].includes(scenario.calls[index]!.name)) return {};
-      // Each language has errors of its own, and the learner can turn them into a FrameError.
-      const isOwn = result.threw && result.threw.code !== 'room_unavailable';
-      return isOwn ? { threw: true } : result;
-    }),
-    roomIds: stateOf('roomIds', outcome, scenario),
-    silentMs: stateOf('silentMs', outcome, scenario),
-    // Things that happen at the same moment can be in any order. They're sorted, so that outcomes can be
-    // compared.
-    happened: outcome.fakes
-      // A member doesn't have to be registered again.
-      .filter(({ name }) => name !== 'bufferedBytes' && name !== 'registerAgain')
-      .map(({ name, at, args }) => ({ at: Math.round(at), what: describe(name, args) }))
-      .sort((a, b) => a.at - b.at || rank(a.what) - rank(b.what) || (a.what < b.what ? -1 : 1))
-      .map(({ at, what }) => `${at} ms: ${what}`),
-  }),
+  rules: {
+    'serves each join': (outcome, scenario) => firstViolationAmong(FOR_EACH_JOIN, joinsIn(outcome, scenario)),
+    'is no sign of life': staysSilent,
+  },
+  view: ({ calls }, scenario) =>
+    Object.fromEntries(
+      scenario.calls.flatMap(({ of, name }, n) =>
+        name === 'roomIds' ? [[`${of}.roomIds`, calls[n]!.returned]] : [],
+      ),
+    ),
+  hintFor: () => '#rooms-changed',
+  facts: ({ calls }) => {
+    const joins = calls.filter(({ name }) => name === 'catchUp').length;
+    return { clients: joins > 3 ? `${joins} join at once, and all but the last one read slowly` : undefined };
+  },
+  untold: ['bufferedBytes'],
 };

@@ -1,4 +1,5 @@
-export const NOW = 1_700_000_000_000;
+/** When virtual time begins. Stories tell times from then on. */
+export const NOW = Date.UTC(2026, 0, 1, 12);
 const IN_A_CENTURY = 5_000_000_000_000;
 
 /**

@@ -1,11 +1,21 @@
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import { sendOf } from '../../chat/connections.ts';
 import { onPing as before } from '../../session-06/functions/on-ping.ts';
+
+const HOLD = { of: 'bob1', name: 'hold', args: [], at: 0, says: 'bob1 begins to catch up' };
 
 /** While a client catches up, broadcasts to it are held back, but not its `pong`. */
 const duringCatchUp = (ping: Scenario): Scenario => ({
   ...ping,
-  calls: [...ping.calls, { of: 'bob1', name: 'hold', args: [], at: 0 }].sort((a, b) => a.at! - b.at!),
+  calls: [...ping.calls, HOLD].sort((a, b) => a.at! - b.at!),
 });
 
-export const onPing: FunctionDescription = { ...before, scenarios: before.scenarios.map(duringCatchUp) };
+export const onPing: FunctionDescription = {
+  ...before,
+  scenarios: before.scenarios.map(duringCatchUp),
+  hintFor: (seen, ...rest) =>
+    seen.fakes.some(({ name }) => name === sendOf('bob1'))
+      ? before.hintFor!(seen, ...rest)
+      : '#pong-held-back',
+};

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription, Rule, Rules } from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
@@ -13,6 +13,8 @@ import {
 } from '../../../src/verify/functions/scenario.ts';
 import { int, LONGEST_WAIT_MS, MONTH_MS, marked, similarNames } from '../../shared/inputs.ts';
 import { message, NOW } from './messages.ts';
+
+type Message = ReturnType<typeof message>;
 
 /** How long a write takes, in ms. It isn't a whole number, so that nothing else happens at the same moment. */
 const DISK_MS = 10.3;
@@ -30,11 +32,12 @@ const castOf = (users: readonly string[], rooms: readonly string[], ids: readonl
 });
 
 /** Each client counts its own messages, so two of them can use the same id. */
-const casts = fc.oneof(
-  { withCrossShrink: true },
-  fc.constant(castOf(['alice', 'bob'], ['r1', 'r2'], ['m1', 'm2', 'm3'])),
-  fc.constantFrom(...similarNames.map((names) => castOf(names, names, names))),
-);
+const casts = fc
+  .tuple(fc.constantFrom(...similarNames), fc.subarray(['users', 'rooms', 'ids']))
+  .map(([names, unusual]) => ({
+    ...castOf(['alice', 'bob'], ['r1', 'r2'], ['m1', 'm2', 'm3']),
+    ...Object.fromEntries(unusual.map((kind) => [kind, names])),
+  }));
 
 /** A draft, with the numbers of its user, room, and id in the cast. It comes some time after the one before. */
 const draft = fc.record({
@@ -74,7 +77,8 @@ function sequencing(
     },
     clientMessageId: ids[earlier],
   };
-  const restart: Call = { of: 'room1', name: 'remember', args: [record] };
+  const says = `room1 reads message 1 from its disk: ${JSON.stringify(users[0])} sent it as ${JSON.stringify(ids[earlier!])}`;
+  const restart: Call = { of: 'room1', name: 'remember', args: [record], says };
   const room = create('chat/numbered-room#NumberedRoom', given('journal'));
   return {
     given: { journal: { append: fake('append'), sync: fake('sync', write) }, room1: room, room2: room },
@@ -102,18 +106,40 @@ const manyMessages = ((): Scenario => {
 /** How each write ends in a scenario. */
 const writeOf = ({ given }: Scenario): Answer => (given!.journal as any).sync.answers[0];
 
-/** Ids are random, so this compares only which results are the same message. */
-function viewOfSequence(outcome: CallResults, scenario: Scenario): { calls?: any[]; appended?: number } {
+/** Ids are random, so the rules judge them. */
+function viewOfSequence(outcome: CallResults, scenario: Scenario): unknown {
   // The rules say enough about a full disk.
   if (writeOf(scenario).throws) return {};
-  const ids = new Set(outcome.calls.map(({ returned }) => returned?.id));
-  const names = new Map([...ids].map((id, index) => [id, `id${index + 1}`]));
-  const calls = resultsOf(outcome).map((result: any) => {
-    const { returned } = result;
-    return returned ? { returned: { ...returned, id: names.get(returned.id) } } : result;
-  });
-  return { calls, appended: outcome.fakes.filter(({ name }) => name === 'append').length };
+  const calls = resultsOf(outcome).map((result: any) =>
+    result.returned?.id ? { returned: { ...result.returned, id: undefined } } : result,
+  );
+  const appended = outcome.fakes.filter(({ name }) => name === 'append').length;
+  return { calls, 'the number of messages that it appended': appended };
 }
+
+/** A draft gets the same message as an earlier one if it has the same room, user, and id, and only then. */
+const knowsEachDraft: Rule = ({ calls }, scenario) => {
+  const known: { key: string; draft: object; got: Message }[] = [];
+  for (const [about, { name, args }] of scenario.calls.entries()) {
+    const [record, given] = args as any[];
+    const got: Message | undefined = name === 'remember' ? record.message : calls[about]!.returned;
+    if (!got?.id) continue;
+    const { roomId, userId, content, clientMessageId } = given ?? { ...got, ...record };
+    const key = JSON.stringify([roomId, userId, clientMessageId]);
+    const other = known.find((each) => (each.key === key) !== (each.got.id === got.id));
+    known.push({ key, draft: { roomId, userId, content, clientMessageId }, got });
+    if (!other) continue;
+    const [isRepeated, number] = [other.key === key, other.got.sequenceNumber];
+    return {
+      expected: `a ${isRepeated ? `repeated draft should get message ${number} again` : 'new draft should get a new message'}`,
+      seen: `yours ${isRepeated ? `creates another one, number ${got.sequenceNumber}` : "returns an earlier draft's"}`,
+      facts: { earlier: other.draft },
+      hint: isRepeated ? '#repeated-draft' : '#new-draft',
+      about,
+    };
+  }
+  return undefined;
+};
 
 /** When each message was on disk, by its id: once it has been appended and a later sync has ended, ms. */
 function timesOnDisk({ fakes }: CallResults, syncMs: number): Map<string, number> {
@@ -138,28 +164,34 @@ const rules: Rules = {
     return {
       expected: 'if the disk is full, sequence should throw an error that clients see as "internal"',
       seen: `yours throws "${refusal.code}"`,
-      hint: '#not-on-disk',
+      hint: '#error-changed',
     };
   },
   'throws if the disk is full': ({ calls }, scenario) => {
-    if (!writeOf(scenario).throws || calls.every(({ threw }) => threw)) return undefined;
-    const seen = calls.some(({ at }) => at === undefined) ? 'yours waits forever' : 'yours returns';
-    return { expected: 'sequence should throw if the disk is full', seen, hint: '#not-on-disk' };
+    const about = calls.findIndex(({ threw }) => !threw);
+    if (!writeOf(scenario).throws || about < 0) return undefined;
+    const expected = 'sequence should throw if the disk is full';
+    if (calls[about]!.at === undefined)
+      return { expected, seen: 'yours waits forever', hint: '#stuck-after-error', about };
+    return { expected, seen: 'yours returns', hint: '#not-on-disk', about };
   },
   'returns only what is on disk': (outcome, scenario) => {
-    const syncMs = Number(writeOf(scenario).after);
-    const written = timesOnDisk(outcome, syncMs);
+    const written = timesOnDisk(outcome, Number(writeOf(scenario).after));
     // A message that wasn't written now was on disk before the restart.
-    const isEarly = outcome.calls.some(
+    const about = outcome.calls.findIndex(
       ({ returned, at }) => returned && (written.get(returned.id) ?? 0) > at! + 0.1,
     );
-    if (!isEarly) return undefined;
+    if (about < 0) return undefined;
+    const { returned, at } = outcome.calls[about]!;
+    const earlyMs = Math.round(written.get(returned.id)! - at!);
     return {
-      expected: `sequence should return once the message is on disk, which takes ${Math.round(syncMs)} ms`,
-      seen: 'yours returns earlier',
+      expected: `sequence should return once message ${returned.sequenceNumber} is on disk`,
+      seen: `yours returns ${Number.isFinite(earlyMs) ? `${earlyMs} ms before that` : 'without syncing it'}`,
       hint: '#not-on-disk',
+      about,
     };
   },
+  'tells repeated drafts from new ones': knowsEachDraft,
 };
 
 export const sequence: FunctionDescription = {
@@ -171,8 +203,8 @@ export const sequence: FunctionDescription = {
   scenarios: fc
     .tuple(disk, casts, fc.constantFrom(undefined, 0, 1), fc.array(draft, { minLength: 1, maxLength: 8 }))
     .map(([disk, cast, earlier, drafts]) => {
-      // Even if they're written one at a time, all messages must be on disk in the end.
-      const slowMs = Math.floor(LONGEST_WAIT_MS / drafts.length) + DISK_MS;
+      // Even if they're written one at a time, with two syncs each, all messages must be on disk in the end.
+      const slowMs = Math.floor(LONGEST_WAIT_MS / drafts.length / 2) + DISK_MS;
       const after = disk === 'slow' ? slowMs : DISK_MS;
       const answer: Answer = disk === 'full' ? { after, throws: systemError('ENOSPC') } : { after };
       // Before the restart, the disk wasn't full yet, so it would be fine to return that message.
@@ -182,6 +214,11 @@ export const sequence: FunctionDescription = {
   largest: manyMessages,
   rules,
   view: viewOfSequence,
-  hintFor: (_seen, _expected, _scenario, path) =>
-    path.at(-1) === 'sequenceNumber' ? '#wrong-number' : undefined,
+  hintFor: (_seen, _expected, _scenario, [, , , field]) =>
+    field === 'sequenceNumber' ? '#wrong-number' : field ? '#draft-changed' : undefined,
+  facts: (scenario) => {
+    const { after, throws } = writeOf(scenario);
+    return { 'the disk': throws ? 'is full' : `takes ${Math.round(Number(after))} ms to sync` };
+  },
+  untold: ['append'],
 };

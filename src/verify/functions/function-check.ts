@@ -37,6 +37,8 @@ export interface FunctionDescription extends Omit<Property, 'hints'> {
   facts?: (scenario: Scenario) => Facts;
   /** The names of fakes that a story leaves out, because they explain nothing. */
   untold?: readonly string[];
+  /** What to call its arguments, if it destructures one, which leaves that without a name. */
+  parameters?: readonly string[];
 }
 
 /**

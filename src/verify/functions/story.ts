@@ -39,7 +39,7 @@ const STACK_FRAME = /^ +(at .*(:\d+:\d+|<anonymous>)\)?|File ".*", line \d+.*|[~
 
 /** A scenario, what the learner's code did in it, and how to spell that. */
 export interface Telling extends Spelling {
-  check: Pick<FunctionDescription, 'id' | 'facts' | 'untold'>;
+  check: Pick<FunctionDescription, 'id' | 'facts' | 'untold' | 'parameters'>;
   scenario: Scenario;
   seen: CallResults;
   /** Where the compared values differ, if a comparison found the violation. */
@@ -98,7 +98,10 @@ function callOf(index: number, telling: Telling, named?: readonly Fact[]): { tex
     const object = isSpecial(arg) && arg.$ === 'given' ? scenario.given![arg.name] : undefined;
     if (isSpecial(object) && object.$ === 'data')
       moved[n] = { label: text, text: spellBriefly(object, telling), value: object };
-    const label = spellName(parameters?.[index]?.[n] || `arg${n + 1}`, language);
+    const label = spellName(
+      parameters?.[index]?.[n] || telling.check.parameters?.[n] || `arg${n + 1}`,
+      language,
+    );
     const isLong = texts.join(', ').length > ARGUMENTS_ROOM && text.length > label.length + LEAST_SAVING;
     if (!isLong && text === spellValue(arg, { language })) continue;
     if (holdsData(arg) && named?.every((each) => each.text !== text)) continue;
