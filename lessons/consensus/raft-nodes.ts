@@ -165,18 +165,9 @@ export const raftCalls = (
   })),
 });
 
-/** The name of what a call did in `viewOfCalls`, as it's shown to learners. @param index 0 for the first call */
-export const effectsOfCall = (index: number): string => `the effects of call ${index + 1}`;
-
-/** To which nodes a node sends something in each of several calls, and whether it restarts its election timer. */
-export const viewOfCalls = ({ calls }: CallResults): unknown =>
-  Object.fromEntries(
-    calls.map(({ args }, index) => {
-      const { send, resetElectionTimer } = args.at(-1);
-      const sent = inAnyOrder(send).map(({ to, term }) => ({ to, term }));
-      return [effectsOfCall(index), { send: sent, resetElectionTimer }];
-    }),
-  );
+/** The term before the node's own, if the message is late. No message is sent in term 0. */
+export const termOfMessage = ({ currentTerm }: RaftNode, isLate: boolean): number =>
+  isLate ? Math.max(1, currentTerm - 1) : currentTerm;
 
 /** Messages leave at the same time, so their order doesn't matter. */
 function inAnyOrder(send: any[]): any[] {

@@ -9,7 +9,7 @@ import {
   raftCall,
   raftView,
 } from '../../consensus/raft-nodes.ts';
-import { file, voter } from './election.ts';
+import { file, hintForPersist, voter } from './election.ts';
 
 type Effects = typeof noEffects;
 
@@ -25,9 +25,12 @@ function afterReset(scenario: Scenario): Scenario {
   return { calls: [{ ...call!, args: [...call!.args.slice(0, -1), effects] }] };
 }
 
+const calls = fc
+  .tuple(voter, laterTerms(0, 2))
+  .map(([node, later]) => raftCall('election', 'becomeFollower', node, node.currentTerm + later));
+
 /** By the first field that differs. */
 const HINTS: Record<string, Hint> = {
-  persist: '#not-on-disk',
   currentTerm: '#wrong-term',
   state: '#not-a-follower',
   leader: '#leader-unknown',
@@ -40,11 +43,9 @@ export const becomeFollower: FunctionDescription = {
   file,
   promise: '`becomeFollower` enters a later term with no vote and no leader',
   chapter: 'consensus/12-raft-algorithm.md#terms',
-  scenarios: alsoInNewTerm(
-    fc
-      .tuple(voter, laterTerms(0, 2))
-      .map(([node, later]) => raftCall('election', 'becomeFollower', node, node.currentTerm + later)),
-  ).chain((scenario) => fc.constantFrom(scenario, scenario, afterReset(scenario))),
+  scenarios: fc
+    .tuple(alsoInNewTerm(calls), fc.constantFrom(false, false, true))
+    .map(([scenario, isReset]) => (isReset ? afterReset(scenario) : scenario)),
   view: (outcome, scenario) => {
     const view = raftView(outcome, scenario);
     const [node, , { resetElectionTimer }] = scenario.calls[0]!.args as [RaftNode, number, Effects];
@@ -53,6 +54,9 @@ export const becomeFollower: FunctionDescription = {
     if (node.state !== 'follower' && !resetElectionTimer) delete view.effects.resetElectionTimer;
     return view;
   },
-  hintFor: (_seen, { calls: [right] }, _scenario, [, field]) =>
-    field === 'votedFor' && right!.args[0].votedFor ? '#forgotten-vote' : HINTS[field!],
+  hintFor: (_seen, { calls: [right] }, scenario, [, field]) => {
+    if (field === 'persist') return hintForPersist(scenario);
+    if (field === 'votedFor') return right!.args[0].votedFor ? '#forgotten-vote' : '#old-vote';
+    return HINTS[field!];
+  },
 };

@@ -1,7 +1,9 @@
 /** Nodes and messages in an election. */
 
 import * as fc from 'fast-check';
-import { newcomer, type RaftNode, raftNode } from '../../consensus/raft-nodes.ts';
+import type { Hint } from '../../../src/verify/functions/function-check.ts';
+import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import { newcomer, type RaftNode, raftNode, termOfMessage } from '../../consensus/raft-nodes.ts';
 
 export const file = 'consensus/election';
 
@@ -15,6 +17,10 @@ export const message = (
   { peer, isOver }: { peer: number; isOver: boolean },
   data: object,
 ) => {
-  const term = isOver ? node.currentTerm - 1 : node.currentTerm;
+  const term = termOfMessage(node, isOver);
   return { term, from: node.peers[peer % node.peers.length]!, to: node.id, data };
 };
+
+/** For a call after which `effects.persist` is false, but shouldn't be. */
+export const hintForPersist = ({ calls: [call] }: Scenario): Hint =>
+  (call!.args.at(-1) as { persist: boolean }).persist ? '#persist-undone' : '#not-on-disk';

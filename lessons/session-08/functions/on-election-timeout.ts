@@ -1,26 +1,61 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import {
-  effectsOfCall,
-  raftCall,
-  raftCalls,
-  raftNode,
-  raftView,
-  viewOfCalls,
-} from '../../consensus/raft-nodes.ts';
+import type { FunctionDescription, Hint, Rules } from '../../../src/verify/functions/function-check.ts';
+import { raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
+import { count } from '../../shared/count.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { file } from './election.ts';
 
 /** A node that can't reach the others starts one election after another. */
 const elections = fc
   .tuple(raftNode('follower', 'candidate'), int(2, 20))
-  .map(([node, count]) => raftCalls('election', 'onElectionTimeout', node, Array(count).fill([])));
+  .map(([node, times]) => raftCalls('election', 'onElectionTimeout', node, Array(times).fill([])));
 
 /** A node that was just created, and has never heard of anyone. */
 const beginner = raftNode('follower').map((node) => {
   const nothing = { currentTerm: 0, log: [], votedFor: null, leader: null, commitIndex: 0, lastApplied: 0 };
   return raftCall('election', 'onElectionTimeout', { ...node, ...nothing, firstIndexOfTerm: 1 });
 });
+
+const rules: Rules = {
+  'sends whole messages': ({ calls: [ended] }) =>
+    ended!.args.at(-1).send.some((each: any) => !each?.to || !each.data) && {
+      expected: 'each item in effects.send should be a message, with a term, a sender, a receiver, and data',
+      seen: 'yours has one without a receiver or without data',
+      hint: '#no-envelope',
+      about: 0,
+    },
+  'starts an election each time': ({ calls }) => {
+    const [first, ...later] = calls.map(({ args }) => args.at(-1));
+    const isSame = ({ send, resetElectionTimer }: any, n: number) =>
+      send.length === first.send.length &&
+      send[0]?.term === first.send[0]?.term + n + 1 &&
+      resetElectionTimer === first.resetElectionTimer;
+    const about = later.findIndex((effects, n) => !isSame(effects, n)) + 1;
+    // If the first election is wrong, single calls show that more clearly.
+    if (about === 0 || first.send.length === 0) return undefined;
+    const { send, resetElectionTimer } = later[about - 1];
+    const what =
+      send.length === 0 ? 'sends nothing' : `sends ${count(send.length, 'request')} in term ${send[0].term}`;
+    return {
+      expected: `timeout ${about + 1} in a row should start an election in a new term, like the first`,
+      seen: `yours ${what}${resetElectionTimer ? '' : ", and doesn't restart the timer"}`,
+      hint: '#no-election',
+      about,
+    };
+  },
+};
+
+/** By the first field that differs. */
+const HINTS: Record<string, Hint> = {
+  state: '#no-election',
+  currentTerm: '#same-term',
+  votedFor: '#own-vote',
+  votes: '#own-vote',
+  leader: '#old-leader-kept',
+  persist: '#not-on-disk',
+  resetElectionTimer: '#no-new-timer',
+  send: '#wrong-requests',
+};
 
 export const onElectionTimeout: FunctionDescription = {
   id: 'onElectionTimeout',
@@ -32,8 +67,9 @@ export const onElectionTimeout: FunctionDescription = {
     raftNode('follower', 'candidate').map((node) => raftCall('election', 'onElectionTimeout', node)),
     fc.oneof(elections, beginner),
   ),
+  rules,
   view: (outcome, scenario) => {
-    if (scenario.given) return viewOfCalls(outcome);
+    if (scenario.given) return undefined;
     const view = raftView(outcome, scenario);
     // Messages may say more than they have to.
     for (const message of view.effects.send) {
@@ -42,11 +78,5 @@ export const onElectionTimeout: FunctionDescription = {
     }
     return view;
   },
-  hintFor: (_seen, _expected, { given }, [place, field]) => {
-    if (field === 'persist') return '#not-on-disk';
-    if (field === 'state' || (given && place !== effectsOfCall(0))) return '#no-election';
-    if (field === 'resetElectionTimer') return '#no-new-timer';
-    if (field === 'send') return '#wrong-requests';
-    return undefined;
-  },
+  hintFor: (_seen, _expected, _scenario, [, field]) => HINTS[field!],
 };

@@ -1,13 +1,6 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import {
-  type RaftNode,
-  raftCall,
-  raftCalls,
-  raftNode,
-  raftView,
-  viewOfCalls,
-} from '../../consensus/raft-nodes.ts';
+import { type RaftNode, raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { anyNode, file, message } from './election.ts';
 
@@ -26,6 +19,7 @@ export const onRequestVoteResponse: FunctionDescription = {
   promise:
     '`onRequestVoteResponse` makes a node the leader when more than half of all nodes have voted for it',
   chapter: 'consensus/13-raft-leader-election.md#counting-votes',
+  parameters: ['node', 'message'],
   scenarios: mostly(
     fc
       .record({
@@ -38,18 +32,38 @@ export const onRequestVoteResponse: FunctionDescription = {
       ),
     refusals,
   ),
+  rules: {
+    'goes on waiting after refusals': ({ calls }, { given }) => {
+      const effects = calls.map(({ args }) => args.at(-1));
+      const about = effects.findIndex(
+        ({ send, resetElectionTimer }) => send.length > 0 || resetElectionTimer,
+      );
+      if (!given || about < 0) return undefined;
+      const [sent] = effects[about].send;
+      const what = sent?.data?.entries ? 'becomes the leader' : 'asks for votes again';
+      return {
+        expected: 'a candidate that has only gotten refusals should go on waiting',
+        seen: `yours ${sent ? what : 'restarts its election timer'}`,
+        hint: sent?.data?.entries ? '#refusal-counted' : '#refusal-ends-election',
+        about,
+      };
+    },
+  },
   view: (outcome, scenario) => {
-    if (scenario.given) return viewOfCalls(outcome);
+    if (scenario.given) return undefined;
     const view = raftView(outcome, scenario);
     // What a new leader sends first, and when, isn't judged here.
     if (view.node.state !== 'leader') return view;
     const { nextIndex: _, inFlight: __, ...node } = view.node;
     return { ...view, node, effects: { ...view.effects, send: [] } };
   },
-  hintFor: (_seen, _expected, { calls: [call] }) => {
-    const [node, { term, data }] = call!.args as [RaftNode, any];
-    if (!data.voteGranted) return '#refusal-counted';
+  hintFor: ({ calls: [ended] }, _expected, { calls: [call] }, [, field]) => {
+    const [node, { from, term, data }] = call!.args as [RaftNode, any];
+    const { state } = ended!.args[0];
+    if (!data.voteGranted) return state === 'leader' || field === 'votes' ? '#refusal-counted' : undefined;
     if (node.state !== 'candidate' || term !== node.currentTerm) return '#late-vote';
-    return undefined;
+    if (field === 'votes' || (field === 'state' && node.votes.has(from))) return '#voters';
+    const values = { votes: new Set([...node.votes, from]).size, size: node.clusterSize };
+    return field === 'state' ? { key: '#majority', values } : undefined;
   },
 };

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import { alsoInNewTerm, laterTerms, type RaftNode, raftCall, raftView } from '../../consensus/raft-nodes.ts';
 import { int, mostly } from '../../shared/inputs.ts';
-import { file, message, voter } from './election.ts';
+import { file, hintForPersist, message, voter } from './election.ts';
 
 /** A candidate asks for a vote. Its log can be ahead of the voter's, or behind it. */
 const requests = fc
@@ -38,6 +38,7 @@ export const onRequestVote: FunctionDescription = {
   file,
   promise: '`onRequestVote` votes once per term, and only for a candidate whose log is up to date',
   chapter: 'consensus/13-raft-leader-election.md#who-may-not-lead',
+  parameters: ['node', 'message'],
   scenarios: alsoInNewTerm(requests),
   view: (outcome, scenario) => {
     const view = raftView(outcome, scenario);
@@ -50,16 +51,17 @@ export const onRequestVote: FunctionDescription = {
     if (node.votedFor === from && isLate) delete view.returned;
     return view;
   },
-  hintFor: (_seen, _expected, { calls: [call] }, [, field]) => {
-    const [node, { from, term, data }] = call!.args as [RaftNode, any];
-    if (field === 'persist') return '#not-on-disk';
+  hintFor: ({ calls: [ended] }, _expected, scenario, [, field]) => {
+    const [node, { from, term, data }] = scenario.calls[0]!.args as [RaftNode, any];
+    if (field === 'persist') return hintForPersist(scenario);
     if (field === 'resetElectionTimer') return '#timer-after-vote';
     if (term < node.currentTerm) return '#old-candidate';
     if (field === 'votedFor') return '#vote-not-noted';
-    if (node.votedFor && node.votedFor !== from) return '#second-vote';
+    if (field !== 'voteGranted' || typeof ended!.returned?.voteGranted !== 'boolean') return undefined;
+    if (node.votedFor) return node.votedFor === from ? '#asks-again' : '#second-vote';
     const last = node.log.at(-1) ?? { index: 0, term: 0 };
-    if (node.votedFor && data.lastLogTerm >= last.term && data.lastLogIndex >= last.index)
-      return '#asks-again';
-    return undefined;
+    if (data.lastLogTerm !== last.term)
+      return { key: '#other-last-term', values: { own: last.term, other: data.lastLogTerm } };
+    return { key: '#same-last-term', values: { own: last.index, other: data.lastLogIndex } };
   },
 };

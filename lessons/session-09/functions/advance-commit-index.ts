@@ -1,4 +1,4 @@
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription, HintFor } from '../../../src/verify/functions/function-check.ts';
 import type { Scenario } from '../../../src/verify/functions/scenario.ts';
 import { largeNode, type RaftNode, raftNode } from '../../consensus/raft-nodes.ts';
 
@@ -6,6 +6,24 @@ const advance = (node: RaftNode): Scenario => ({
   calls: [{ of: 'consensus/commit', name: 'advanceCommitIndex', args: [node] }],
 });
 const many = largeNode('leader', 5_000);
+
+const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [place]) => {
+  const [{ log, matchIndex, commitIndex, currentTerm, clusterSize: size }] = call!.args as [RaftNode];
+  const [index, should] = [ended, right].map((each) => each!.args[0].commitIndex);
+  if (place !== 'node.commitIndex' || !Number.isInteger(index)) return undefined;
+  const stored = [log.length, ...matchIndex.values()];
+  // Without a function that compares, this sorts them as text. Either order can be used to find the middle.
+  const asText = stored.toSorted()[Math.ceil(size / 2) - 1]!;
+  const asNumbers = stored.toSorted((a, b) => a - b)[Math.ceil(size / 2) - 1]!;
+  const fromText = log[asText - 1]?.term === currentTerm ? Math.max(commitIndex, asText) : commitIndex;
+  if (asText !== asNumbers && index === fromText) return '#sorted-as-text';
+  if (index < commitIndex) return '#commit-undone';
+  if (index > log.length) return undefined;
+  const entry = Math.max(index, should);
+  const values = { entry, size, nodes: stored.filter((last) => last >= entry).length };
+  if (index < should) return { key: '#on-a-majority', values };
+  return values.nodes > size / 2 ? '#earlier-term' : { key: '#on-no-majority', values };
+};
 
 export const advanceCommitIndex: FunctionDescription = {
   id: 'advanceCommitIndex',
@@ -16,10 +34,9 @@ export const advanceCommitIndex: FunctionDescription = {
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
   scenarios: raftNode('leader').map(advance),
   largest: advance({ ...many, matchIndex: new Map(many.peers.map((peer) => [peer, many.log.length])) }),
-  view: ({ calls: [ended] }) => ({ commitIndex: ended!.args[0].commitIndex, log: ended!.args[0].log }),
-  hintFor: ({ calls: [ended] }, { calls: [right] }, { calls: [call] }) => {
-    const [node] = call!.args as [RaftNode];
-    const [index, should] = [ended, right].map((each) => each!.args[0].commitIndex);
-    return index <= should || node.log[index - 1]?.term === node.currentTerm ? undefined : '#earlier-term';
-  },
+  view: ({ calls: [ended] }) => ({
+    'node.commitIndex': ended!.args[0].commitIndex,
+    'node.log': ended!.args[0].log,
+  }),
+  hintFor,
 };

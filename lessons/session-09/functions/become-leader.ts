@@ -10,10 +10,11 @@ export const becomeLeader: FunctionDescription = {
   view: (outcome, scenario) => {
     const { node, effects } = raftView(outcome, scenario);
     const { state, leader, matchIndex, log } = node;
-    return { state, leader, matchIndex, log, persist: effects.persist };
+    return { node: { state, leader, matchIndex, log }, effects: { persist: effects.persist } };
   },
-  hintFor: (_seen, _expected, _scenario, [field]) => {
+  hintFor: (_seen, _expected, _scenario, [, field]) => {
     if (field === 'persist') return '#not-on-disk';
+    if (field === 'matchIndex') return '#nothing-known';
     return field === 'log' ? '#first-entry' : undefined;
   },
 };

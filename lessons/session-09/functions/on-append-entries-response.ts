@@ -8,6 +8,7 @@ import {
   raftCall,
   raftNode,
   raftView,
+  termOfMessage,
 } from '../../consensus/raft-nodes.ts';
 import { int } from '../../shared/inputs.ts';
 import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
@@ -57,7 +58,7 @@ const responses = fc
     const data = isRefusal
       ? { success: false, matchIndex: 0, ...(conflictIndex && { conflictIndex }) }
       : { success: true, matchIndex: prevLogIndex + sent.entries.length };
-    const term = isOver ? node.currentTerm - 1 : node.currentTerm;
+    const term = termOfMessage(node, isOver);
     const own: RaftNode = {
       ...node,
       ...(role !== 'leader' && { state: role, leader: null }),
@@ -102,6 +103,8 @@ function onlyFor(peer: string, view: any): any {
 function viewOfResponse(outcome: CallResults, scenario: Scenario): unknown {
   const [node, { data: sent }, { from, term, data }] = scenario.calls[0]!.args as [RaftNode, any, any];
   const view = onlyFor(from, raftView(outcome, scenario));
+  // The rest follows from matchIndex, so that's compared first.
+  view.node = { state: view.node.state, matchIndex: view.node.matchIndex, ...view.node };
   // A message that leaves before the new entries are committed is fine. The next one says that they are.
   for (const message of view.effects.send) {
     const [before, after] = [node.commitIndex, view.node.commitIndex];
@@ -113,7 +116,7 @@ function viewOfResponse(outcome: CallResults, scenario: Scenario): unknown {
   if (data.success || node.state !== 'leader' || term !== node.currentTerm) {
     // inFlight comes last, because a missing message is easier to understand.
     const { inFlight, ...rest } = view.node;
-    return { ...view, node: rest, inFlight };
+    return { ...view, node: rest, 'node.inFlight': inFlight };
   }
   // Sending again does no harm.
   view.effects.send = [];
@@ -131,7 +134,7 @@ function viewOfResponse(outcome: CallResults, scenario: Scenario): unknown {
   return view;
 }
 
-const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [, field, inside]) => {
+const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [, field]) => {
   const [node, { data: sent }, { from, term, data }] = call!.args as [RaftNode, any, any];
   if (node.state !== 'leader' || term !== node.currentTerm) return '#late-response';
   const { matchIndex, nextIndex } = ended!.args[0];
@@ -141,11 +144,11 @@ const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call
   if (!data.success) return '#going-back';
   const [match, should] = [matchIndex[from], right!.args[0].matchIndex[from]];
   if (match > should) return '#match-too-high';
-  if (match === should && field === 'commitIndex') return '#not-committed';
-  if (match === should && field === 'nextIndex') return '#wrong-next-index';
-  if (inside && field === 'send') return '#wrong-message';
-  if (field === 'send') return '#nothing-sent';
-  return undefined;
+  if (match < should) return match < node.matchIndex.get(from)! ? '#match-lowered' : '#match-too-low';
+  if (field === 'commitIndex' && ended!.args[0].commitIndex === node.commitIndex) return '#not-committed';
+  if (field === 'nextIndex') return '#wrong-next-index';
+  if (field !== 'send') return undefined;
+  return ended!.args.at(-1).send.length === 0 ? '#nothing-sent' : '#wrong-message';
 };
 
 export const onAppendEntriesResponse: FunctionDescription = {
@@ -154,6 +157,7 @@ export const onAppendEntriesResponse: FunctionDescription = {
   file,
   promise: "`onAppendEntriesResponse` remembers how far each peer's log matches, and never goes back",
   chapter: 'consensus/14-log-replication.md#old-messages',
+  parameters: ['node', 'sent', 'message'],
   scenarios: responses,
   rules: { 'sends nothing to a peer that has everything': sendsNoEcho },
   view: viewOfResponse,

@@ -15,7 +15,9 @@ import {
   raftCall,
   raftNode,
   raftView,
+  termOfMessage,
 } from '../../consensus/raft-nodes.ts';
+import { hintForPersist } from '../../session-08/functions/election.ts';
 import { int, json, mostly } from '../../shared/inputs.ts';
 import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
 
@@ -65,7 +67,7 @@ const appendEntries = fc
       leaderCommit: Math.min(leaderCommit, log.length),
       round: 1,
     };
-    const term = isOver ? node.currentTerm - 1 : node.currentTerm;
+    const term = termOfMessage(node, isOver);
     return raftCall('replication', 'onAppendEntries', node, { term, from, to: node.id, data });
   });
 
@@ -125,7 +127,7 @@ const keepsWhatMatches: Rule = ({ calls: [ended] }, { given }) => {
     again && {
       expected: `entry ${again.index} of term ${again.term}, which is already in node.log, should stay there`,
       seen: 'yours removes it and adds it again, so a crash in between could lose it',
-      hint: '#removes-too-much',
+      hint: '#added-again',
     }
   );
 };
@@ -188,14 +190,21 @@ const HINTS: Record<string, Hint> = {
   conflictIndex: '#wrong-conflict-index',
 };
 
-const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [, field]) => {
-  const [before, { term }] = call!.args as [RaftNode, { term: number }];
-  if (term < before.currentTerm) return '#old-leader';
-  if (field === 'persist') return '#not-on-disk';
+const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, scenario, [, field]) => {
+  const [before, { term }] = scenario.calls[0]!.args as [RaftNode, { term: number }];
+  if (term < before.currentTerm) return field === 'matchIndex' ? '#after-refusal' : '#old-leader';
+  if (field === 'persist') return hintForPersist(scenario);
   if (['state', 'leader', 'resetElectionTimer'].includes(field!)) return '#leader-not-followed';
-  if (!right!.returned.success && field !== 'conflictIndex') return '#logs-differ';
-  const [length, should] = [ended, right].map((each) => each!.args[0].log.length);
-  return HINTS[field!] ?? (length < Math.min(should, before.log.length) ? '#removes-too-much' : undefined);
+  if (!right!.returned.success && field === 'success') return '#logs-differ';
+  if (!right!.returned.success && field !== 'conflictIndex') return '#after-refusal';
+  if (field !== 'log') return HINTS[field!];
+  const [log, should]: Entry[][] = [ended, right].map((each) => each!.args[0].log);
+  const wrong = log!.findIndex((entry, n) => entry?.index !== n + 1 || entry.term !== should![n]?.term);
+  if (wrong >= 0)
+    return before.log[wrong]?.term === log![wrong]?.term ? '#old-entry-kept' : '#entry-misplaced';
+  if (log!.length === should!.length) return undefined;
+  const isLost = before.log[log!.length]?.term === should![log!.length]!.term;
+  return isLost ? '#removes-too-much' : '#entries-missing';
 };
 
 export const onAppendEntries: FunctionDescription = {
@@ -204,6 +213,7 @@ export const onAppendEntries: FunctionDescription = {
   file,
   promise: "`onAppendEntries` makes the log match the leader's, and removes only what differs",
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
+  parameters: ['node', 'message'],
   scenarios: mostly(alsoInNewTerm(appendEntries), fc.oneof(sentAgain, replacing)),
   largest: allEntries,
   rules: { 'keeps the entries that match': keepsWhatMatches },

@@ -1,13 +1,14 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import type { Scenario } from '../../../src/verify/functions/scenario.ts';
-import { int } from '../../shared/inputs.ts';
+import { int, mostly } from '../../shared/inputs.ts';
 import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 
 /** A client's request numbers go up, with gaps and repeats. A client that uses the time as its number skips many. */
 const request = fc.record({
-  clientId: fc.constantFrom('c1', 'c1', 'c1', 'c1', 'c2', 'c2', 'C1', 'constructor'),
+  clientId: mostly(fc.constantFrom('c1', 'c1', 'c2'), fc.constantFrom('c1', 'C1', 'constructor')),
   requestId: fc.oneof(
+    { withCrossShrink: true },
     { weight: 9, arbitrary: int(0, 4) },
     { weight: 1, arbitrary: fc.constant(3_000_000_000) },
   ),
@@ -64,6 +65,7 @@ export const apply: FunctionDescription = {
   file: MACHINE,
   promise: '`apply` lets a request take effect only once, no matter how many times it arrives',
   chapter: 'consensus/15-consensus-system.md#did-it-count',
+  parameters: ['entry'],
   scenarios: fc
     .tuple(
       fc.array(fc.tuple(command, fc.option(request, { freq: 5 })), { minLength: 1, maxLength: 8 }),
@@ -86,20 +88,26 @@ export const apply: FunctionDescription = {
         expected: `a client that repeats its request after those of ${crowd.length} other clients should get the same outcome again`,
         seen: "yours doesn't return it",
         hint: '#forgotten-client',
+        about: calls.length - 3,
       };
     },
   },
+  facts: () => ({}),
   view: (outcome) => viewOfMachine(outcome),
-  hintFor: (_seen, expected, { calls }, [, index]) => {
+  hintFor: (seen, expected, { calls }, [, index]) => {
     const commands = calls.map(({ args }) => (args[0] as { command?: Partial<Numbered[1]> }).command);
     const command = commands[Number(index)];
     if (!command) return undefined;
     if (!('clientId' in command)) return '#no-request-number';
     if (expected.calls[Number(index)]!.returned.result === 'stale_request') return '#stale-request';
-    const { clientId, requestId } = command;
-    const isRepeated = commands
-      .slice(0, Number(index))
-      .some((each) => each?.clientId === clientId && each?.requestId === requestId);
-    return isRepeated ? undefined : '#new-request';
+    const { clientId, requestId = 0 } = command;
+    const earlier = commands.slice(0, Number(index)).filter((each) => each?.requestId !== undefined);
+    const own = earlier.filter((each) => each!.clientId === clientId).map((each) => each!.requestId!);
+    if (seen.calls[Number(index)]!.returned?.result !== 'stale_request')
+      return own.includes(requestId) ? '#repeated-request' : '#new-request';
+    if (earlier.some((each) => each!.requestId! > requestId)) return '#other-client';
+    return requestId < 100 && own.some((last) => `${last}` > `${requestId}`)
+      ? '#compared-as-text'
+      : undefined;
   },
 };

@@ -1,6 +1,6 @@
-import type { FunctionDescription, HintFor } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription, Hint, Rules } from '../../../src/verify/functions/function-check.ts';
 import type { Scenario } from '../../../src/verify/functions/scenario.ts';
-import { noEffects, type RaftNode, raftView } from '../../consensus/raft-nodes.ts';
+import { noEffects, type RaftNode } from '../../consensus/raft-nodes.ts';
 import { busy, busyReader, READS, reading } from './readers.ts';
 
 const confirm = (node: RaftNode): Scenario => {
@@ -10,25 +10,51 @@ const confirm = (node: RaftNode): Scenario => {
   return { calls: [{ of: READS, name: 'confirmReads', args: [node, { ...noEffects, reads }] }] };
 };
 
-interface Answered {
-  id: number;
-  confirmed: boolean;
+type Fate = 'confirm' | 'refuse' | 'keep';
+
+/** What has to happen to a read, why, and the hint for code that does something else. */
+function verdictOn(node: RaftNode, { round, readIndex }: RaftNode['reads'][number]): [Fate, string, Hint] {
+  if (node.state !== 'leader') return ['refuse', 'this node no longer leads', '#no-longer-leads'];
+  const nodes = 1 + [...node.answeredRound.values()].filter((answered) => answered >= round).length;
+  const heard = `${nodes} of ${node.clusterSize} nodes (with this one) ${nodes === 1 ? 'has' : 'have'} responded to its round`;
+  if (nodes <= node.clusterSize / 2) return ['keep', `only ${heard}`, '#no-majority'];
+  if (node.lastApplied < readIndex) return ['keep', `entry ${readIndex} isn't applied yet`, '#not-applied'];
+  return ['confirm', heard, '#read-is-certain'];
 }
 
-const byId = (a: Answered, b: Answered) => a.id - b.id;
-
-const hintFor: HintFor = ({ calls: [ended] }, _expected, { calls: [call] }) => {
-  const [before, { reads: answered }] = call!.args as [RaftNode, { reads: unknown[] }];
-  const [node, effects] = ended!.args;
-  if (effects.reads.length < answered.length) return '#effects-replaced';
-  if (before.state !== 'leader') return '#no-longer-leads';
-  const isKnown = ({ id }: { id: number }) =>
-    [...node.reads, ...effects.reads].some((read) => read.id === id);
-  if (!before.reads.every(isKnown)) return '#read-forgotten';
-  const isEarly = ({ id, readIndex }: { id: number; readIndex: number }) =>
-    readIndex > before.lastApplied && effects.reads.some((read: any) => read.id === id);
-  if (before.reads.some(isEarly)) return '#not-applied';
-  return undefined;
+const rules: Rules = {
+  'keeps the answers from earlier in the step': ({ calls: [ended] }, { calls: [call] }) => {
+    const [earlier] = (call!.args[1] as { reads: { id: number }[] }).reads;
+    if (!earlier || ended!.args[1].reads.some((read: any) => read.id === earlier.id && !read.confirmed))
+      return undefined;
+    return {
+      expected: `the refusal of read ${earlier.id} should stay in effects.reads`,
+      seen: 'yours removes it',
+      hint: '#effects-replaced',
+    };
+  },
+  'confirms, refuses, or keeps each read': ({ calls: [ended] }, { calls: [call] }) => {
+    const [before, [node, effects]] = [call!.args[0] as RaftNode, ended!.args];
+    const fates = Map.groupBy<number, { id: number; fate: Fate }>(
+      [
+        ...effects.reads.map(({ id, confirmed }: any) => ({ id, fate: confirmed ? 'confirm' : 'refuse' })),
+        ...node.reads.map(({ id }: any) => ({ id, fate: 'keep' })),
+      ],
+      ({ id }) => id,
+    );
+    for (const read of before.reads) {
+      const [should, why, hint] = verdictOn(before, read);
+      const did = fates.get(read.id)?.map(({ fate }) => fate) ?? [];
+      if (did.join() === should) continue;
+      const isLost = should === 'keep' && !did.includes('confirm');
+      return {
+        expected: `confirmReads should ${should} read ${read.id}, because ${why}`,
+        seen: `yours ${did.map((fate) => `${fate}s it`).join(' and ') || 'drops it'}`,
+        hint: did.length > 1 ? '#read-stays' : isLost ? '#read-forgotten' : hint,
+      };
+    }
+    return undefined;
+  },
 };
 
 export const confirmReads: FunctionDescription = {
@@ -44,11 +70,5 @@ export const confirmReads: FunctionDescription = {
     lastApplied: 1,
     answeredRound: new Map(busy.peers.map((peer) => [peer, 1])),
   }),
-  view: (outcome, scenario) => {
-    const { node, effects } = raftView(outcome, scenario);
-    const ids = node.reads.map(({ id }: { id: number }) => id);
-    const answered = effects.reads.map(({ id, confirmed }: Answered) => ({ id, confirmed }));
-    return { 'ids in node.reads': ids.sort(), 'effects.reads': answered.sort(byId) };
-  },
-  hintFor,
+  rules,
 };

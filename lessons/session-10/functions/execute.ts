@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Hint } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription, HintFor } from '../../../src/verify/functions/function-check.ts';
 import { type CallResults, float, type Scenario } from '../../../src/verify/functions/scenario.ts';
 import { lookalikes } from '../../shared/inputs.ts';
 import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
@@ -53,12 +53,19 @@ function deletions({ calls }: CallResults, scenario: Scenario): number[] {
   });
 }
 
-/** By the `op` of the first command whose result differs. */
-const HINTS: Record<string, Hint> = {
-  put: '#always-fits',
-  delete: '#always-fits',
-  cas: '#compare-and-set',
-  append: '#append',
+const hintFor: HintFor = (seen, expected, { calls }, [, index]) => {
+  const [result, right] = [seen, expected].map((outcome) => outcome.calls[Number(index)]!.returned?.result);
+  const { probe, args } = calls[Number(index)]!;
+  const { op, expected: value } = args[0] as { op?: string; expected?: unknown };
+  if (probe) return '#key-changed';
+  if (result === undefined) return undefined;
+  if (result === 'mismatch' && right === 'mismatch') return '#mismatch';
+  if (op === 'append') return '#append';
+  if (op === 'delete' && result === right) return '#deleted';
+  if (op === undefined) return '#no-op';
+  if (result === right) return undefined;
+  if (op !== 'cas') return '#always-fits';
+  return value === null ? '#expects-nothing' : '#compare-and-set';
 };
 
 export const execute: FunctionDescription = {
@@ -67,13 +74,15 @@ export const execute: FunctionDescription = {
   file: MACHINE,
   promise: '`execute` changes a key only if the command fits what it holds',
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
+  parameters: ['command'],
   scenarios: commands.map((all) => executions(all as { key: string }[])),
   largest: executions(muchToKeep),
   view: (outcome, scenario) => viewOfMachine(outcome, deletions(outcome, scenario)),
-  hintFor: (seen, expected, { calls }, [, index]) => {
-    const [result, right] = [seen, expected].map((outcome) => outcome.calls[Number(index)]!.returned?.result);
-    if (result === 'mismatch' && right === 'mismatch') return '#mismatch';
-    const { name, args } = calls[Number(index)]!;
-    return name === 'execute' ? HINTS[(args[0] as { op?: string }).op ?? 'put'] : undefined;
-  },
+  hintFor,
+  facts: ({ calls }) => ({
+    'in all':
+      calls.length > crowd.length
+        ? `"x" grows to 1.4 MB, and then ${crowd.length} other keys are written`
+        : undefined,
+  }),
 };

@@ -17,6 +17,7 @@ interface Read {
   after: Pick<RaftNode, 'reads' | 'round'>;
   effects: { send: { to: string }[]; reads: { id: number; confirmed: boolean }[] };
   isRefused: boolean;
+  isConfirmed: boolean;
   /** The read in `node.reads`, if it's there. */
   waiting: RaftNode['reads'][number] | undefined;
 }
@@ -25,13 +26,21 @@ function readOf({ calls: [ended] }: CallResults, { calls: [call] }: Scenario): R
   const [before, id] = call!.args as [RaftNode, number];
   const [after, effects]: [Read['after'], Read['effects']] = [ended!.args[0], ended!.args.at(-1)];
   const isRefused = effects.reads.some((read) => read.id === id && !read.confirmed);
-  return { before, after, effects, isRefused, waiting: after.reads.find((read) => read.id === id) };
+  const isConfirmed = effects.reads.some((read) => read.id === id && read.confirmed);
+  return {
+    before,
+    after,
+    effects,
+    isRefused,
+    isConfirmed,
+    waiting: after.reads.find((read) => read.id === id),
+  };
 }
 
 const ON_A_FOLLOWER: Rules<[Read]> = {
   'refuses the read': ({ isRefused }) =>
     !isRefused && {
-      expected: 'a node that does not lead should respond to a read with "confirmed": false',
+      expected: 'a node that does not lead should add the read to effects.reads, as not confirmed',
       seen: "yours doesn't",
       hint: '#read-not-refused',
     },
@@ -52,32 +61,32 @@ const ON_A_LEADER: Rules<[Read]> = {
 
 /** A read can wait for more than it has to, but not for less. */
 const FOR_AN_ACCEPTED_READ: Rules<[Read]> = {
-  'lets it wait': ({ waiting }) =>
+  'lets it wait': ({ waiting, isConfirmed }) =>
     !waiting && {
-      expected: 'the read should wait in node.reads',
-      seen: "yours doesn't",
-      hint: '#read-not-waiting',
+      expected: 'on a leader, the read should wait in node.reads',
+      seen: isConfirmed ? 'yours confirms it at once' : "yours doesn't put it there",
+      hint: isConfirmed ? '#read-not-waiting' : undefined,
     },
   'keeps the other reads': ({ before, after, effects }) => {
     const known = [...after.reads, ...effects.reads];
     const dropped = before.reads.find(({ id }) => !known.some((read) => read.id === id));
     if (!dropped) return undefined;
     return {
-      expected: `read ${dropped.id}, which already waits, should stay in node.reads`,
-      seen: "yours doesn't",
+      expected: 'the reads that are already waiting should stay in node.reads',
+      seen: `yours drops read ${dropped.id}, and keeps ${after.reads.length} of ${before.reads.length + 1}`,
       hint: '#other-read-dropped',
     };
   },
   'waits for everything that may be committed': ({ before: { commitIndex, firstIndexOfTerm }, waiting }) =>
     waiting!.readIndex < Math.max(commitIndex, firstIndexOfTerm - 1) && {
-      expected: `with the commitIndex ${commitIndex} and the first entry ${firstIndexOfTerm} of its term, readIndex should be ${Math.max(commitIndex, firstIndexOfTerm)}`,
+      expected: `the read's readIndex should be ${Math.max(commitIndex, firstIndexOfTerm)}`,
       seen: `yours is ${waiting!.readIndex}`,
-      hint: '#wrong-read-index',
+      hint: commitIndex < firstIndexOfTerm ? '#wrong-read-index' : '#committed-not-seen',
     },
   'waits for a new round': ({ before, after, waiting }) =>
     !(waiting!.round > before.round && after.round >= waiting!.round) && {
       expected: `the read should wait for round ${before.round + 1}, which is new`,
-      seen: `yours waits for ${waiting!.round}`,
+      seen: `yours waits for round ${waiting!.round}, and node.round is ${after.round}`,
       hint: '#old-round',
     },
 };

@@ -13,17 +13,17 @@ export const reading = fc
     rounds: fc.uniqueArray(int(1, 11), { maxLength: 3 }),
     // How many entries have been committed since the last read began, and since the one before.
     since: fc.tuple(int(0, 2), int(0, 2), int(0, 2)),
+    laterRounds: fc.constantFrom(0, 0, 100),
   })
-  .map(({ node, rounds, since }): RaftNode => {
+  .map(({ node, rounds, since, laterRounds }): RaftNode => {
     const possible = rounds.filter((round) => round <= node.round).sort((a, b) => a - b);
     let readIndex = node.commitIndex;
     const reads = possible.toReversed().map((round, index) => {
       readIndex -= since[index]!;
       return { id: possible.length - index, readIndex: Math.max(node.firstIndexOfTerm, readIndex), round };
     });
-    return { ...node, reads: reads.toReversed() };
-  })
-  .chain((node) => fc.constantFrom(node, node, { ...node, round: node.round + 100 }));
+    return { ...node, reads: reads.toReversed(), round: node.round + laterRounds };
+  });
 
 /** A leader with so many waiting reads that a node that saves memory would drop some. */
 export const busy = largeNode('leader', 0);

@@ -31,7 +31,7 @@ export const crowd = Array.from({ length: 1_100 }, (_, index) => {
 });
 
 export const machine = { machine: create(`${MACHINE}#StateMachine`) };
-const lookUp = (key: string): Call => ({ of: 'machine', name: 'get', args: [key] });
+const lookUp = (key: string): Call => ({ of: 'machine', name: 'get', args: [key], probe: true });
 
 /** Looks up all keys that the commands may have changed. */
 export function lookUpAll(commands: readonly { key: string }[]): Call[] {
@@ -47,11 +47,12 @@ export function lookUpAll(commands: readonly { key: string }[]): Call[] {
 export function viewOfMachine(outcome: CallResults, deleted: readonly number[] = []): { calls: unknown[] } {
   const calls = resultsOf(outcome).map((result: any, index) => {
     const { returned } = result;
-    const held = returned?.held ?? returned;
-    if (held && !held.exists && !deleted.includes(index)) delete held.version;
+    let held = returned?.held ?? returned;
+    if (held?.exists === false && !deleted.includes(index)) held = { ...held, version: undefined };
     // The response to a stale request doesn't have to say what the key holds.
     if (returned?.result === 'stale_request') return { returned: { result: 'stale_request' } };
-    return returned?.result ? { returned: { result: returned.result, held } } : result;
+    if (!returned) return result;
+    return { returned: returned.result ? { result: returned.result, held } : held };
   });
   return { calls };
 }
