@@ -25,12 +25,13 @@ await sideBySide(chosen, async (variant) => {
   };
   const judged = await verifySolution(options);
   const isLiveOnly = judged.results.some(({ problem }) => problem?.code === LIVE_ONLY);
-  const { results, ms } = isLiveOnly ? await verifySolution({ ...options, runtime: 'process' }) : judged;
-  const broken = results.filter(({ verdict }) => verdict !== 'pass');
+  const { results, notJudged, ms } = isLiveOnly ? await verifySolution({ ...options, runtime: 'process' }) : judged;
+  // A promise that wasn't judged would keep a learner from passing, too.
+  const broken = [...results.filter(({ verdict }) => verdict !== 'pass'), ...notJudged];
   if (broken.length > 0) failed += 1;
   const verdict = broken.length === 0 ? 'passes' : `FAILED by ${broken.map((check) => check.id).join(', ')}`;
   console.log(`session ${session} ${language} ${id}: ${verdict} in ${(ms / 1000).toFixed(1)} s`);
-  for (const { failure } of broken) if (failure) console.log(`  ${failure.expected}\n  ${failure.seen}`);
+  for (const { failure } of results) if (failure) console.log(`  ${failure.expected}\n  ${failure.seen}`);
 });
 console.log(`${chosen.length - failed} of ${chosen.length} variants pass`);
 await endSimulations();
