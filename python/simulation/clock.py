@@ -1,5 +1,6 @@
 """The virtual clock, and everything in Python that reads a clock."""
 
+import copyreg
 import datetime
 import logging
 import time
@@ -111,3 +112,7 @@ class _DateTime(_RealDateTime, metaclass=_LikeReal):
 
 for replacement, name in ((_Date, "date"), (_DateTime, "datetime")):
     replacement.__module__, replacement.__qualname__, replacement.__name__ = "datetime", name, name
+
+# Arithmetic and `.date()` still return the real classes, which pickle can no longer find by their names.
+copyreg.pickle(_RealDate, lambda date: (_Date, date.__reduce__()[1]))  # type: ignore[arg-type,return-value]
+copyreg.pickle(_RealDateTime, lambda moment: (_DateTime, moment.__reduce__()[1]))  # type: ignore[arg-type,return-value]

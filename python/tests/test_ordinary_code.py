@@ -106,7 +106,7 @@ EVERYDAY = {
     ),
     "clocks and randomness": (
         """
-        import datetime as dt, random, secrets, uuid, zoneinfo
+        import datetime as dt, pickle, random, secrets, uuid, zoneinfo
         class Timer: now = time.perf_counter
         """,
         """
@@ -114,6 +114,8 @@ EVERYDAY = {
         await asyncio.sleep(0.01)
         print(Timer().now() > began[0], time.monotonic_ns() > began[1], dt.datetime.now(dt.UTC) > began[2])
         print(len(time.strftime('%H:%M')), len(dt.datetime.now().astimezone().date().isoformat()))
+        moments = [dt.datetime.now(), dt.datetime.now().date(), dt.datetime.min + dt.timedelta(1)]
+        print(pickle.loads(pickle.dumps(moments)) == moments)
         print(random.SystemRandom().uniform(0, 1) < 1, len(secrets.token_hex(4)), uuid.uuid4().version)
         """,
     ),
@@ -303,6 +305,12 @@ real = [
     for name, value in vars(module).items()
     if isinstance(value, types.BuiltinFunctionType) and name[0] != "_" and value.__self__ is not random._inst
 ]
+for kind in (datetime.date, datetime.datetime):
+    for name in dir(kind):
+        try: moment = getattr(kind, name)()
+        except TypeError: continue
+        if isinstance(moment, kind) and abs(moment.toordinal() - 719163 - time.time() / 86400) > 2:
+            real.append(f"time.{kind.__name__}.{name}")
 loop = asyncio.get_running_loop()
 def leave(what): raise LookupError(what)
 loop._guard.report = leave
