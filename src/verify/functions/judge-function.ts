@@ -112,7 +112,7 @@ async function firstSmaller(
   return undefined;
 }
 
-/** @param watched the same scenario once more, in the learner's code and in ours, to see which fields matter */
+/** @param watched the same scenario again, in the learner's code and in ours, to see which fields matter */
 function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly CallResults[]): Counterexample {
   const { scenario, seen } = pair;
   const fields = new Set([...watched.flatMap(({ read }) => read ?? []), ...(finding.path ?? [])]);
