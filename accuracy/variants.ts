@@ -25,7 +25,9 @@ await sideBySide(chosen, async (variant) => {
   };
   const judged = await verifySolution(options);
   const isLiveOnly = judged.results.some(({ problem }) => problem?.code === LIVE_ONLY);
-  const { results, notJudged, ms } = isLiveOnly ? await verifySolution({ ...options, runtime: 'process' }) : judged;
+  const { results, notJudged, ms } = isLiveOnly
+    ? await verifySolution({ ...options, runtime: 'process' })
+    : judged;
   // A promise that wasn't judged would keep a learner from passing, too.
   const broken = [...results.filter(({ verdict }) => verdict !== 'pass'), ...notJudged];
   if (broken.length > 0) failed += 1;

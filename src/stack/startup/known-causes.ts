@@ -24,6 +24,12 @@ interface Found {
 
 type Explain = (found: Found) => Cause | Promise<Cause>;
 
+/** What Node and Python say if code in a container writes a file where it can't, such as a log for debugging. */
+export const READ_ONLY = {
+  says: /read-only file system/i,
+  fix: 'In Docker, nodes can only write to DATA_DIR and /tmp. Put the file there, or print instead.',
+};
+
 /** Error messages from Node.js, Python, and the course's code that reads settings. */
 const CAUSES: readonly [RegExp, Explain][] = [
   [/^Cannot find module '(.+)' imported from (.+)$/, missingFile],
@@ -38,6 +44,7 @@ const CAUSES: readonly [RegExp, Explain][] = [
   [/^TypeScript (.+) is not supported in strip-only mode$/, notOnlyTypes],
   [/^Expected .*, got .*$/, notInPairs],
   [/(?:address already in use|only one usage of each socket address)\D*(?:[\d.]*:)?(\d+)?/i, portInUse],
+  [READ_ONLY.says, () => ({ fix: READ_ONLY.fix })],
   [/^No module named '(.+)'$/, missingModule],
   [/^'?([A-Z][A-Z0-9_]{2,})'?(?: is missing| is not .*| has an entry .*| names .*)?$/, wrongSetting],
 ];

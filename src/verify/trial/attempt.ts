@@ -6,7 +6,7 @@ import type { Check } from '../check.ts';
 import { explain, findTrouble } from '../report/explain.ts';
 import type { Run } from '../run.ts';
 import { type CheckResult, Inconclusive, PromiseBroken } from '../verdict.ts';
-import { expectOwnNodes, expectTimeEnough } from './other-causes.ts';
+import { expectOwnNodes, expectTimeEnough, findReadOnlyFile } from './other-causes.ts';
 import { explainPause, PauseMonitor } from './pause-monitor.ts';
 import { StackTrial } from './trial.ts';
 
@@ -72,6 +72,8 @@ async function judge(error: unknown, trial: StackTrial, run: Run): Promise<Attem
   if (error instanceof Inconclusive) return inconclusive(error.message, error.next);
   if (!(error instanceof PromiseBroken || error instanceof NodeDidNotStart)) throw error;
   await expectOwnNodes(trial);
+  const problem = await findReadOnlyFile(trial);
+  if (problem) return inconclusive(problem.why, problem.next);
   expectTimeEnough(error, run.patience);
   return { verdict: 'fail', facts: [], failure: await explain(error, trial, run) };
 }

@@ -1,8 +1,10 @@
 import { listenerOn } from '../../machine/listening.ts';
 import { UserError } from '../../machine/user-error.ts';
+import { READ_ONLY } from '../../stack/startup/known-causes.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { refusedByMachine } from '../../stack/startup/refused-by-machine.ts';
-import { type PromiseBroken, TooLate } from '../verdict.ts';
+import { describeCodeError } from '../../stack/startup/start-failure.ts';
+import { type CheckResult, type PromiseBroken, TooLate } from '../verdict.ts';
 import type { Patience } from './patience.ts';
 import type { StackTrial } from './trial.ts';
 
@@ -35,6 +37,22 @@ export async function expectOwnNodes(trial: StackTrial): Promise<void> {
     why: `It might have responded in place of ${lost.node}, so this says nothing about your code.`,
     fix: `Run dsc verify again: ${lost.node} will get another port.`,
   });
+}
+
+/**
+ * Code that writes a file next to itself works everywhere except in a container.
+ * @returns undefined unless a node has tried that
+ */
+export async function findReadOnlyFile(trial: StackTrial): Promise<CheckResult['problem']> {
+  for (const node of trial.services) {
+    const output = await trial.output(node);
+    const line = output.find((text) => READ_ONLY.says.test(text));
+    if (line === undefined) continue;
+    const error = await trial.stack.codeError(node, output);
+    const what = error && READ_ONLY.says.test(error.message) ? describeCodeError(error) : line.trim();
+    return { why: `${node} couldn't write a file: ${what}`, next: READ_ONLY.fix };
+  }
+  return undefined;
 }
 
 /**
