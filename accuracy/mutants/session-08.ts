@@ -490,7 +490,7 @@ export const python: Mutant[] = [
     id: 'votes-in-the-past',
     mistake: "votes in a term that's over",
     file: PY_ELECTION,
-    replace: [['term == node.current_term and is_free', 'is_free']],
+    replace: [['message.term == node.current_term and is_free', 'is_free']],
   },
   {
     id: 'counts-refusals',
