@@ -69,17 +69,29 @@ export async function judgeFunction(
 
 /** Looks for a smaller input that reveals a violation, too. */
 async function simplest(check: FunctionDescription, first: Found, judging: Judging): Promise<Counterexample> {
-  const work = { steps: 0 };
-  let found = first;
-  for (let next: Found | undefined = first; next; ) {
-    found = next;
-    if (found.isFinal) return tell(found, []);
-    // What earlier scenarios have left in the learner's modules must not affect the example.
+  const restart = () => {
     judging.library.reset();
     judging.reference.reset();
-    work.steps += STEPS_PER_PROCESS;
-    next = await firstSmaller(check, found, judging, work).catch(ignoreIfNotCallable);
+  };
+  const shrink = async (isCareful: boolean) => {
+    const work = { steps: 0 };
+    for (let found = first; ; ) {
+      if (isCareful) restart();
+      work.steps += isCareful ? STEPS_PER_PROCESS : 0;
+      const next = await firstSmaller(check, found, judging, work).catch(ignoreIfNotCallable);
+      if (!next || next.isFinal) return next ?? found;
+      found = next;
+    }
+  };
+  // What earlier scenarios have left in the learner's modules must not affect the example. That's rare, and new
+  // processes are slow, so every round gets one only if the quick example doesn't hold on its own.
+  let found = await shrink(false);
+  if (!found.isFinal) {
+    restart();
+    found =
+      (await firstFailing(check, [found.input], judging).catch(ignoreIfNotCallable)) ?? (await shrink(true));
   }
+  if (found.isFinal) return tell(found, []);
   const watched: CallResults[] = [];
   for (const library of [judging.library, judging.reference]) {
     library.reset();

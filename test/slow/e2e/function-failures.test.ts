@@ -114,6 +114,6 @@ test("in Python, a wrong kind of message isn't blamed for a field that only Type
     'data',
   ]);
   const { lines } = await screenOf(8, 'python', 'on_election_timeout', alteration);
-  expect(lines.join('\n')).toMatch(/Yours +\{last_log_index: 0/);
+  expect(lines.join('\n')).toContain('effects.send');
   expect(lines.join('\n')).not.toContain('type');
 });
