@@ -50,8 +50,8 @@ test.each([
   const { expected, seen, place } = wrong[0]!.failure!;
   const name = language === 'python' ? 'send_with_retry' : 'sendWithRetry';
   expect([expected, seen]).toEqual([
-    `${name} should return {"reply":"","attempts":2}`,
-    'yours returns {"reply":"","attempts":1}',
+    `${name} should report the number of attempts that it made, which is 2`,
+    'yours reports 1',
   ]);
   expect(place).toMatch(new RegExp(`${change.file}:\\d+$`));
 });
