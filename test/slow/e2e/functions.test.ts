@@ -144,7 +144,7 @@ test.each([
     const id = language === 'python' ? 'backoff_ms' : 'backoffMs';
     expect(whole.results.map((result: any) => [result.id, result.verdict])).toEqual([[id, 'fail']]);
     const shown = await dsc(['verify', 'backoff'], workspace);
-    expect(shown.stdout).toMatch(new RegExp(`✖ ${id}\\(\\d+\\) should return a random value from`));
+    expect(shown.stdout).toMatch(new RegExp(`✖ ${id}\\(\\d+, timing\\) should return a random pause from`));
     expect(shown.exitCode).toBe(1);
     const hint = await dsc(['hint'], workspace);
     expect(hint.stdout).toContain('wait');
