@@ -158,7 +158,7 @@ export const write: FunctionDescription = {
     },
   },
   hintFor: (seen, expected, { calls }, path) => {
-    const [yours, ours] = [seen, expected].map(({ calls }) => calls.at(-2)!.threw);
+    const [yours, ours] = [seen, expected].map(({ calls }) => calls[Number(path[1])]!.threw);
     if (yours && calls[0] === changeRing) return '#ring-is-changing';
     if (seen.fakes.some(({ args }) => args[0] === NEWCOMER))
       return { key: '#not-an-owner', values: { node: NEWCOMER } };
@@ -169,8 +169,9 @@ export const write: FunctionDescription = {
     return path.at(-1) === 'version' ? '#wrong-version' : undefined;
   },
   view: (outcome, scenario) => {
-    // Either of two writes can come first.
-    if (!isAlone(scenario)) return { calls: [] };
+    // Either of two writes can come first, and owners can fall silent before the other one begins.
+    if (ownersIn(scenario).some(({ read }) => read.until) && !isAlone(scenario)) return {};
+    if (!isAlone(scenario)) return { calls: resultsOf(outcome).map(({ threw }: any) => ({ threw })) };
     // An entry's `seen` depends on how many owners a solution waits for.
     const results = resultsOf(outcome);
     return {

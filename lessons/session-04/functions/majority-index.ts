@@ -14,7 +14,6 @@ export const majorityIndex: FunctionDescription = {
     .map((stored) => ({ calls: [{ of: WRITE, name: 'majorityIndex', args: [stored] }] })),
   hintFor: ({ calls: [ended] }, _expected, { calls }) => {
     const [stored, index] = [calls[0]!.args[0] as number[], ended!.returned];
-    if (index === stored.toSorted()[Math.ceil(stored.length / 2) - 1]) return '#sorted-as-text';
     const values = { index, nodes: stored.length, count: stored.filter((each) => each >= index).length };
     if (typeof index !== 'number') return undefined;
     return { key: values.count > stored.length / 2 ? '#later-entry' : '#no-majority', values };
