@@ -101,6 +101,10 @@ test.each([
     `${FS} fs.writeFileSync('d/a', ''); fs.copyFileSync('d/a', 'd/b'); fs.renameSync('d/b', 'd/c'); fs.rmSync('d/a'); console.log(...fs.readdirSync('d'));`,
     'c',
   ],
+  [
+    "for (const n of [1, 2]) try { using _ = { [Symbol.dispose]() {} }; if (n < 2) throw 0; console.log('fine'); } catch { console.log('failed'); }",
+    'failed\nfine',
+  ],
   ['undeclared = 1;', expect.stringMatching(/^ReferenceError: undeclared is not defined/)],
 ])('a simulated node does what a real one would: %s', async (code, printed) => {
   expect(await simulate(await folderWith(code))).toEqual(printed);

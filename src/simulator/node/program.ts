@@ -93,7 +93,8 @@ async function bundle(
     outfile: file,
     format: 'esm',
     platform: 'node',
-    target: 'node22',
+    // Node runs the code as it's written, and esbuild's stand-in for `using` rethrows old errors in a loop.
+    target: 'esnext',
     sourcemap: 'external',
     sourcesContent: false,
     logLevel: 'silent',
