@@ -73,6 +73,7 @@ export const SLIPS: Record<Language, Slip[]> = {
     [1, 'sendWithRetry', 'performance.now()', 'Date.now()', 'wall-clock'],
     [1, 'sendWithRetry', 'await attempt', 'attempt', 'missing-await'],
     [1, 'sendWithRetry', 'await sleep(pause)', 'await sleep(pause / 1000)', 'milliseconds'],
+    [1, 'sendWithRetry', 'let attempts', 'const attempts', 'constant'],
     [1, 'sendWithRetry', 'new DeadlinePassed', 'DeadlinePassed', 'missing-new'],
     [1, 'receive', 'this.#replies.get(message.id)', 'this.#replies[message.id]', 'map-brackets'],
     [

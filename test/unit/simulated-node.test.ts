@@ -105,6 +105,11 @@ test.each([
     "for (const n of [1, 2]) try { using _ = { [Symbol.dispose]() {} }; if (n < 2) throw 0; console.log('fine'); } catch { console.log('failed'); }",
     'failed\nfine',
   ],
+  [
+    "const é = 1, n = 2; if (!n) é = 0; n ??= 3; console.log('so far');\nn++;",
+    expect.stringMatching(/^so far\nTypeError: Assignment to constant variable.\n.*\n.*main.ts:2:/),
+  ],
+  ["import { two } from './helper.ts'; two = 3;", expect.stringMatching(/^TypeError: Assignment to constant/)],
   ['undeclared = 1;', expect.stringMatching(/^ReferenceError: undeclared is not defined/)],
 ])('a simulated node does what a real one would: %s', async (code, printed) => {
   expect(await simulate(await folderWith(code))).toEqual(printed);

@@ -1,8 +1,8 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Message, Plugin } from 'esbuild';
+import type { Location, Message, Plugin } from 'esbuild';
 import { withoutTypes } from '../../machine/without-types.ts';
 
 /** A learner's program as one piece of JavaScript that any number of processes can run. */
@@ -65,7 +65,7 @@ export async function buildLibrary(
 
 /** Only Node decides whether code loads (`load-test.ts`), so esbuild's errors are the simulation's problem. */
 function leaving(file: string, error: unknown): Program {
-  const [first] = (error as { errors?: Message[] }).errors ?? [];
+  const [first] = errorsIn(error);
   if (!first) throw error;
   const { text, location } = first;
   const place = location && { file: location.file, line: location.line };
@@ -74,17 +74,43 @@ function leaving(file: string, error: unknown): Program {
   return { code, map, folder: dirname(file), file };
 }
 
+const errorsIn = (error: unknown): Message[] => (error as { errors?: Message[] }).errors ?? [];
+
 const readText = (path: string): string => readFileSync(path, 'utf8');
 
-/** @param options.footer the last line of the code */
+/** What esbuild says about an assignment to a constant or an import. Node objects only when that line runs. */
+const TO_CONSTANT = /^Cannot assign to (import |.* because it is a constant)/;
+
+/** Stands in for such a name: `__constant(attempts).value += 1`. */
+const CONSTANT = `const __constant = (value) => Object.defineProperty({}, 'value', {
+  get: () => value,
+  set() { throw new TypeError('Assignment to constant variable.'); },
+});`;
+
+/** @param assigned where this text assigns to constants */
+function withConstants(text: string, assigned: readonly Location[]): string {
+  if (assigned.length === 0) return text;
+  const lines = text.split('\n');
+  for (const { line, column, length } of assigned.toSorted((a, b) => b.column - a.column)) {
+    const part = (from: number, to?: number) => Buffer.from(lines[line - 1]!).toString('utf8', from, to);
+    lines[line - 1] = `${part(0, column)}__constant(${part(column, column + length)}).value${part(column + length)}`;
+  }
+  return lines.join('\n');
+}
+
+/**
+ * @param options.footer the last line of the code
+ * @param assigned where the code assigns to constants, once that's known
+ */
 async function bundle(
   file: string,
   contents: string,
   { footer = '', read = readText } = {},
+  assigned: readonly Location[] = [],
 ): Promise<Program> {
   const { build } = await import('esbuild');
   const folder = dirname(file);
-  const { outputFiles } = await build({
+  const building = build({
     stdin: { contents, resolveDir: folder, sourcefile: 'start.ts', loader: 'ts' },
     // Modules are named by their path from here.
     absWorkingDir: folder,
@@ -102,11 +128,18 @@ async function bundle(
     tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     // main.ts finds the system's module by its URL.
     supported: { 'dynamic-import': false },
-    plugins: [learnersModules(read)],
+    plugins: [learnersModules(read, folder, assigned)],
+    banner: { js: assigned.length > 0 ? CONSTANT : '' },
     footer: { js: footer },
   });
-  const [map, code] = outputFiles;
-  return { code: code!.text, map: map!.text, folder, file };
+  try {
+    const [map, code] = (await building).outputFiles;
+    return { code: code!.text, map: map!.text, folder, file };
+  } catch (error) {
+    const found = errorsIn(error).flatMap(({ text, location }) => (TO_CONSTANT.test(text) && location) || []);
+    if (found.length === 0 || assigned.length > 0) throw error;
+    return bundle(file, contents, { footer, read }, found);
+  }
 }
 
 /** Code that might have an enum, a namespace, or a parameter property, which Node can't run. */
@@ -135,7 +168,7 @@ function entry(folder: string, systems: readonly string[]): string {
 const NOT_TYPESCRIPT = /([^s]|[^t]s|[^.]ts)$/;
 
 /** Gets Node's modules from the simulated process, and gives each file what Node would. */
-const learnersModules = (read: typeof readText): Plugin => ({
+const learnersModules = (read: typeof readText, folder: string, assigned: readonly Location[]): Plugin => ({
   name: 'learners-modules',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: NOT_TYPESCRIPT }, ({ path, importer, resolveDir }) => {
@@ -152,7 +185,8 @@ const learnersModules = (read: typeof readText): Plugin => ({
       const text = isTyped ? read(path) : readText(path);
       // esbuild would compile such code, but Node refuses to run it.
       if (isTyped && NEEDS_COMPILER.test(text)) withoutTypes(text);
-      return { contents: withMeta(withRequire(text), path), loader: isTyped ? 'ts' : 'js' };
+      const here = assigned.filter(({ file }) => resolve(folder, file) === path);
+      return { contents: withConstants(withMeta(withRequire(text), path), here), loader: isTyped ? 'ts' : 'js' };
     });
   },
 });

@@ -30,6 +30,7 @@ const CLEAR_ERRORS: Sign[] = [
   ['#not-awaitable', /^TypeError: .*(can't be used in 'await'|can't be awaited|a coroutine was expected)/],
   ['#changed-in-loop', /^RuntimeError: .* (changed size|changed|mutated) during iteration/],
   ['#no-value-yet', /^(UnboundLocalError|ReferenceError: Cannot access)[^']*'(?<name>\w+)/],
+  ['#constant', /^TypeError: Assignment to constant/],
   ['#missing-new', /^TypeError: Class constructor (?<name>\w+)/],
   ['#wrong-arguments', /^TypeError: (?<name>\w+)[\w.]*\(\) (missing|takes|got)/],
   ['#recursion', /^(RecursionError|RangeError: Maximum call stack)/],
