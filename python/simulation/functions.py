@@ -17,6 +17,9 @@ from simulation.values import NotCallable, Values, find, in_python, includes, pa
 
 # A call that hasn't ended after this much virtual time, in s, never will.
 FOREVER_S = 30
+# A pause between calls that's longer than this passes in leaps, or a periodic task would run millions of times.
+LONG_PAUSE_MS = 3_600_000
+LEAPS = 10
 # How long a scenario goes on after its last call. Code can leave some of its work for the next moment.
 AFTERWARD_S = 0.001
 # When somebody sets the wall clock back. By then, the first calls have begun.
@@ -111,6 +114,11 @@ class Performance:
                 self._begun += 1
                 await self._run(call, index)
                 continue
+            if call["at"] - self._now > LONG_PAUSE_MS:
+                await asyncio.sleep(FOREVER_S)
+                for left in range(LEAPS, 0, -1):
+                    self._clock.now += ((call["at"] - self._now) / left - 2) / 1000
+                    await asyncio.sleep(0.001)
             if call["at"] > self._now:
                 await asyncio.sleep((call["at"] - self._now) / 1000)
             self._begun += 1

@@ -198,7 +198,7 @@ class Node:
             if self._shadowing:
                 give_up(unsimulated=(SHADOWS, self._shadowing, 1))
             # A loop that lets time pass, like one with `time.sleep` or `asyncio.sleep(0)`, always ends its turn.
-            watchdog.limit(SCENARIOS_CPU_S, lambda _: give_up(notCallable="it takes too long"))
+            watchdog.limit(SCENARIOS_CPU_S, lambda _: self._guard.notice("a computation that takes seconds"))
             self._channel.open(Alone())
             try:
                 # Only for now, because Windows can't delete a folder that a process is in.

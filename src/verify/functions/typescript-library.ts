@@ -19,6 +19,10 @@ import {
 /** A call that hasn't ended after this much virtual time never will, ms. */
 const FOREVER_MS = 30_000;
 
+/** A pause between calls that's longer than this, ms, passes in leaps, or a periodic timer would fire millions of times. */
+const LONG_PAUSE_MS = 3_600_000;
+const LEAPS = 10;
+
 /** How long a scenario goes on after its last call, ms. Code can leave some of its work for the next moment. */
 const AFTERWARD_MS = 1;
 
@@ -192,7 +196,7 @@ class Performance {
     const running: Promise<void>[] = [];
     for (const [index, call] of calls.entries()) {
       if (call.at === undefined && running.length > 0) await Promise.all(running.splice(0));
-      if (call.at !== undefined && call.at > this.#now) await this.#pass(call.at - this.#now);
+      if (call.at !== undefined && call.at > this.#now) await this.#passUntil(call.at);
       this.#begun = index + 1;
       const ended = this.#run(call, index);
       if (call.at === undefined) await ended;
@@ -233,6 +237,17 @@ class Performance {
 
   #pass(ms: number): Promise<void> {
     return new Promise((resolve) => this.#process.after(ms, resolve));
+  }
+
+  async #passUntil(at: number): Promise<void> {
+    if (at - this.#now > LONG_PAUSE_MS) {
+      await this.#pass(FOREVER_MS);
+      for (let left = LEAPS; left > 0; left--) {
+        this.#process.scheduler.now += (at - this.#now) / left - 2;
+        await this.#pass(1);
+      }
+    }
+    await this.#pass(at - this.#now);
   }
 
   async #run({ of, name, args }: Call, index: number): Promise<void> {
