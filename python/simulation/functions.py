@@ -30,18 +30,15 @@ SEED = 1
 class Functions:
     """Carries out scenarios. The clock starts at 0 for each of them."""
 
-    def __init__(self, clock: Clock, entropy: Entropy, output: io.StringIO) -> None:
-        """
-        Args:
-            output: What the functions print.
-        """
+    def __init__(self, clock: Clock, entropy: Entropy) -> None:
         self._clock = clock
         self._entropy = entropy
-        self._output = output
+        self._output = io.StringIO()
         self.outcomes: list[Any] = []
         """The outcomes of the latest scenarios, including the one in progress."""
         # If these tasks were collected, their `except` and `finally` blocks would run during a later scenario.
         self._unfinished: list[asyncio.Task[Any]] = []
+        self._running: Performance | None = None
         self._chances = Chances()
         self._epoch = clock.epoch
         # Each scenario has a loop of its own, but a learner's module may keep a lock for all of them.
@@ -56,8 +53,16 @@ class Functions:
             self._chances.fix(scenario.get("chance"))
             performance = Performance(scenario, self._clock, self._output)
             self.outcomes.append(performance.outcome)
+            self._running = performance
             self._run(performance)
+            self._running = None
             performance.note_prints()
+
+    def print(self, text: str) -> None:
+        """Takes what the program prints."""
+        self._output.write(text)
+        if self._running and text.endswith("\n"):
+            self._running.note_prints()
 
     def _run(self, performance: "Performance") -> None:
         """Runs a scenario until it ends or its time is up. The outcome says which calls haven't ended."""
@@ -129,8 +134,7 @@ class Performance:
     def note_prints(self) -> None:
         """Adds the lines that were printed since the last step."""
         if self._output.tell() > 0:
-            at = self._steps[-1][2] if self._steps else 0
-            self._steps += [("print", line, at) for line in self._output.getvalue().splitlines()]
+            self._steps += [("print", line, self._now) for line in self._output.getvalue().splitlines()]
             self._output.seek(0)
             self._output.truncate()
 

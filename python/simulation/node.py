@@ -5,7 +5,6 @@ import atexit
 import contextlib
 import gc
 import importlib
-import io
 import json
 import os
 import runpy
@@ -162,11 +161,10 @@ class Node:
             outbox: Gets a line of JSON for each list: `outcomes`, and `endless`, `unsimulated`, or
                 `notCallable` if not all scenarios have ended. In that case, the process ends.
         """
-        output = io.StringIO()
-        self._output.print = output.write
         self._clock.begin(epoch)
         os.environ.update(NODE_ID="node1", DATA_DIR=os.path.join(tempfile.gettempdir(), "dsc-data"))
-        functions = Functions(self._clock, self._entropy, output)
+        functions = Functions(self._clock, self._entropy)
+        self._output.print = functions.print
 
         def answer(**why: Any) -> None:
             watchdog.lift_limit()

@@ -179,6 +179,12 @@ class EverydayCode(unittest.TestCase):
         write("logging.root.addHandler(logging.StreamHandler())", "logging.error('once')")
         self.assertEqual(printed_by_a_call(reloads=True), "once\n")
 
+    def test_prints_at_the_right_time(self) -> None:
+        write("", "await asyncio.sleep(0.003); print('a', 1); await asyncio.sleep(0.004)")
+        [outcome] = host.call("learner", "work")["outcomes"]
+        printed = [(text, round(at)) for kind, text, at in outcome["steps"] if kind == "print"]
+        self.assertEqual(printed, [("a 1", 3)])
+
     def test_warns(self) -> None:
         write("import warnings", "warnings.warn('careful')")
         self.assertIn("UserWarning: careful", in_a_node()[1])

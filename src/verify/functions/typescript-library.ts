@@ -146,8 +146,8 @@ class Stage {
     this.#random = () => scenario.chance ?? seeded();
     const performance = new Performance(scenario, (file) => this.#load(file), this.#process);
     const last = scenario.calls.findLast(({ at }) => at !== undefined)?.at ?? 0;
-    const { output } = this.#process;
-    output.length = 0;
+    const { output, printedAt } = this.#process;
+    output.length = printedAt.length = 0;
     await new Promise<void>((resolve, reject) => {
       this.#process.after(0, () => performance.run().then(resolve, reject));
       scheduler.after(last + FOREVER_MS, undefined, resolve);
@@ -209,9 +209,9 @@ class Performance {
   /** Adds the lines that were printed since the last step. */
   notePrints(): void {
     const { steps } = this.outcome;
-    const { output } = this.#process;
+    const { output, printedAt } = this.#process;
     while (this.#linesNoted < output.length)
-      steps.push(['print', output[this.#linesNoted++]!, steps.at(-1)?.[2] ?? 0]);
+      steps.push(['print', output[this.#linesNoted]!, printedAt[this.#linesNoted++]!]);
   }
 
   /** An error that nobody caught has ended the process, and with it, the first call that was still running. */
