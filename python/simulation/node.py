@@ -211,22 +211,23 @@ class Node:
         _end_process(0)
 
     def _watch(
-        self, outbox: IO[bytes], on_endless: OnStuck, leave: Callable[[str, str | None, int | None], NoReturn]
+        self, outbox: IO[bytes], on_endless: OnStuck, leave: Callable[..., NoReturn]
     ) -> Watchdog:
         """Starts the watchdog and the guard.
 
         Args:
-            leave: Called with what isn't simulated, and the file and line that use it.
+            leave: Called with what isn't simulated, and the file and line that use it. `True` follows if
+                it took the watchdog to find that out.
         """
 
-        def report(what: str) -> NoReturn:
-            leave(what, *self._learners_place(sys._getframe()))
+        def report(what: str, *has_blocked: bool) -> NoReturn:
+            leave(what, *self._learners_place(sys._getframe()), *has_blocked)
 
         def on_busy(frame: FrameType | None) -> None:
             # A real thread wouldn't hold up the others.
             report("a thread that keeps running") if self._blocking.is_in_thread else on_endless(frame)
 
-        watchdog = Watchdog(self._channel, outbox, on_busy, lambda _: report(BLOCKS))
+        watchdog = Watchdog(self._channel, outbox, on_busy, lambda _: report(BLOCKS, True))
         watchdog.start()
         self._guard.report = report
         return watchdog

@@ -222,9 +222,9 @@ class EverydayCode(unittest.TestCase):
 
 
 class Leaving(unittest.TestCase):
-    def assert_leaves(self, what: str, line: int, file: str = "learner.py") -> None:
-        self.assertEqual(in_a_node()[0], ["unsimulated", what, file, line])
-        self.assertEqual(host.call("learner", "work").get("unsimulated"), [what, file, line])
+    def assert_leaves(self, what: str, line: int, file: str = "learner.py", *more: bool) -> None:
+        self.assertEqual(in_a_node()[0], ["unsimulated", what, file, line, *more])
+        self.assertEqual(host.call("learner", "work").get("unsimulated"), [what, file, line, *more])
 
     def test_names_the_line_and_cannot_be_caught(self) -> None:
         server = "import http.server as h; h.ThreadingHTTPServer(('', 0), h.BaseHTTPRequestHandler)"
@@ -267,7 +267,7 @@ class Leaving(unittest.TestCase):
             "import simulation.watchdog as w; w.MAX_IDLE_CHECKS = 2",
             "os.read(os.pipe()[0], 1)",
         )
-        self.assert_leaves("a call that blocks outside the simulation", BODY)
+        self.assert_leaves("a call that blocks outside the simulation", BODY, "learner.py", True)
         node = host.start()
         node.turn()
         self.assertTrue(node.line.startswith(b" "), node.line)

@@ -134,9 +134,10 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
       if (code < 0) this.end(null, signalName(-code));
       else this.end(code);
     },
-    unsimulated: (what: string, file: string | null, line: number | null) => {
+    unsimulated: (what: string, file: string | null, line: number | null, hasBlocked?: true) => {
       this.#hasExited = true;
-      this.#world.unsimulated ??= { node: this.name, what, ...(file && line && { place: { file, line } }) };
+      const place = file && line && { place: { file, line } };
+      this.#world.unsimulated ??= { node: this.name, what, ...place, ...(hasBlocked && { hasBlocked }) };
       this.end(null, 'SIGKILL');
     },
   };

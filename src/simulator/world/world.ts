@@ -17,6 +17,8 @@ export interface Unsimulated {
   what: string;
   /** Set if the operating system is the reason, rather than anything in the program. */
   isPlatformLimit?: true;
+  /** Set if it took seconds of real waiting to find this out. */
+  hasBlocked?: true;
   place?: Place;
 }
 

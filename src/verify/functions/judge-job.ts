@@ -35,7 +35,7 @@ export async function judgeFunctionJob(
   counter[0] = 0;
   const hanging = new Map(job.endless?.map(({ event, place }) => [event, place]));
   const { own, reference } = setup.functions!;
-  const judged = (how: Pick<JobResult, 'verdict' | 'failure' | 'problem'>): JobResult => {
+  const judged = (how: Pick<JobResult, 'verdict' | 'failure' | 'problem' | 'unsimulated'>): JobResult => {
     return { facts: [], ...how, ms: realNow() - began, virtualMs: 0, events: [] };
   };
   try {
@@ -65,7 +65,7 @@ export async function judgeFunctionJob(
     return judged({ verdict: 'pass' });
   } catch (error) {
     if (error instanceof LeftSimulation)
-      return judged({ verdict: 'inconclusive', problem: leftSimulation(error.by, true) });
+      return judged({ verdict: 'inconclusive', problem: leftSimulation(error.by, true), unsimulated: error.by });
     if (!(error instanceof NotCallable)) throw error;
     const why = `dsc can't call ${check.id} separately: ${error.message}.`;
     const next = 'Keep each function in its file and under its name, as in the starter code.';

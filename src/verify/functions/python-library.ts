@@ -14,7 +14,7 @@ interface Response {
   /** Where the last scenario hangs. */
   endless?: [file: string, line: number] | [null, null];
   /** What the last scenario used that isn't simulated, and where. */
-  unsimulated?: [what: string, file: string, line: number] | [what: string, null, null];
+  unsimulated?: [what: string, file: string | null, line: number | null, hasBlocked?: true];
   notCallable?: string;
 }
 
@@ -37,8 +37,9 @@ export class PythonLibrary implements Library {
     if (!response) throw new NotCallable('Python exited');
     const { outcomes, endless, unsimulated, notCallable } = response;
     if (unsimulated) {
-      const [what, file, line] = unsimulated;
-      throw new LeftSimulation({ node: 'node1', what, ...(file !== null && { place: { file, line } }) });
+      const [what, file, line, hasBlocked] = unsimulated;
+      const place = file && line && { place: { file, line } };
+      throw new LeftSimulation({ node: 'node1', what, ...place, ...(hasBlocked && { hasBlocked }) });
     }
     if (notCallable !== undefined) throw new NotCallable(notCallable);
     if (endless) outcomes.at(-1)!.calls[0]!.endless = placeOf(endless);

@@ -135,6 +135,7 @@ export class Workers {
         else if (message.type === 'failed') fail(message.error);
         else {
           settle();
+          if (message.result.unsimulated?.hasBlocked) blocked.by = message.result.unsimulated;
           resolve(message.result);
         }
       };

@@ -69,6 +69,13 @@ test('a server on threads can only be judged live, even if it starts while its m
   });
 });
 
+test("once a line has blocked, the other jobs don't wait for it again", async () => {
+  const impatient = '__import__("simulation.watchdog").watchdog.MAX_IDLE_CHECKS = 2';
+  const { unsimulated } = await judgeWith(`${impatient}; __import__("queue").SimpleQueue().get()`);
+  expect(unsimulated).toMatchObject({ hasBlocked: true, place: { file: FILE } });
+  expect(await workers.judge({ id: 'adds-up', seed: 1 })).toMatchObject({ unsimulated, ms: 0 });
+});
+
 test('an endless loop is a failure that names its line', async () => {
   const { verdict, failure } = await judgeWith('while True: pass');
   expect(verdict).toBe('fail');
