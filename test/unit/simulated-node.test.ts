@@ -3,10 +3,12 @@ import { builtinModules, createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeTree } from '../../src/machine/files/files.ts';
-import { buildProgram, compile, drive, NodeProcess, World } from '../../src/simulator/index.ts';
+import { buildLibrary, buildProgram, compile, drive, NodeProcess, World } from '../../src/simulator/index.ts';
 import { HARMLESS_MODULES } from '../../src/simulator/node/boundary.ts';
 import { whyNodeCannotLoad } from '../../src/simulator/node/load-test.ts';
 import { PARAMETERS } from '../../src/simulator/world/program-process.ts';
+import { NotCallable } from '../../src/verify/functions/scenario.ts';
+import { TypeScriptLibrary } from '../../src/verify/functions/typescript-library.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const require = createRequire(import.meta.url);
@@ -113,6 +115,17 @@ test.each([
   ['undeclared = 1;', expect.stringMatching(/^ReferenceError: undeclared is not defined/)],
 ])('a simulated node does what a real one would: %s', async (code, printed) => {
   expect(await simulate(await folderWith(code))).toEqual(printed);
+});
+
+test('modules can import each other after a top-level await', async () => {
+  const code = "import './helper.ts'; import { twice } from './other.ts'; export const n = 4; console.log(twice());";
+  const other = "import { n } from './main.ts'; import { two } from './helper.ts'; export const twice = () => two * n;";
+  expect(await simulate(await folderWith(code, { 'app/other.ts': other }))).toBe('8');
+});
+
+test("a top-level await that never ends keeps functions from being called, but isn't a bug in dsc", async () => {
+  const program = await buildLibrary(await folderWith('await new Promise(() => {}); export {};'), ['app/main']);
+  await expect(new TypeScriptLibrary(program).perform([{ calls: [] }])).rejects.toThrow(NotCallable);
 });
 
 test('a debug file is only on the simulated disk, and what is appended to it is shown', async () => {

@@ -98,6 +98,22 @@ function withConstants(text: string, assigned: readonly Location[]): string {
   return lines.join('\n');
 }
 
+/** Loads a module for another one, and waits for it, unless it's already waiting for that one. */
+const IMPORT =
+  'const __awaited = new Map(), __import = (importer, module) => {' +
+  ' for (let next = module; next; next = __awaited.get(next)) if (next === importer) return;' +
+  ' __awaited.set(importer, module); return module(); };';
+
+/** With a top-level `await`, esbuild lets modules that import each other wait for each other forever. Node doesn't. */
+function withCycles(code: string): string {
+  let importer: string | undefined;
+  const changed = code.replace(/^var (init_\S+) = __esm\(|^ {4}await (init_\w+)\(\);$/gm, (line, own, other) => {
+    importer = own ?? importer;
+    return other ? `await __import(${importer}, ${other});` : line;
+  });
+  return changed === code ? code : IMPORT + changed;
+}
+
 /**
  * @param options.footer the last line of the code
  * @param assigned where the code assigns to constants, once that's known
@@ -134,7 +150,7 @@ async function bundle(
   });
   try {
     const [map, code] = (await building).outputFiles;
-    return { code: code!.text, map: map!.text, folder, file };
+    return { code: withCycles(code!.text), map: map!.text, folder, file };
   } catch (error) {
     const found = errorsIn(error).flatMap(({ text, location }) => (TO_CONSTANT.test(text) && location) || []);
     if (found.length === 0 || assigned.length > 0) throw error;

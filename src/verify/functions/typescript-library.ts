@@ -99,8 +99,8 @@ class Stage {
 
   static async open(program: CompiledProgram): Promise<Stage> {
     const stage = new Stage(program);
-    const loaded = new Promise((resolve) => {
-      stage.#process.after(0, () => resolve(stage.#process.load([], ENVIRONMENT)));
+    const loaded = new Promise((resolve, reject) => {
+      stage.#process.after(0, () => stage.#process.load([], ENVIRONMENT).then(resolve, reject));
       stage.#world.scheduler.after(FOREVER_MS, undefined, () => resolve(undefined));
     });
     stage.#require = (await drive(stage.#world, loaded)) as Load;
