@@ -112,6 +112,10 @@ test.each([
     expect.stringMatching(/^so far\nTypeError: Assignment to constant variable.\n.*\n.*main.ts:2:/),
   ],
   ["import { two } from './helper.ts'; two = 3;", expect.stringMatching(/^TypeError: Assignment to constant/)],
+  [
+    `${FS} const { env } = process; try { process.loadEnvFile(); } catch (e) { env.A = e.code; } fs.writeFileSync('.env', 'A=1\\nB=2'); process.loadEnvFile(); console.log(env.A, env.B);`,
+    'ENOENT 2',
+  ],
   ['undeclared = 1;', expect.stringMatching(/^ReferenceError: undeclared is not defined/)],
 ])('a simulated node does what a real one would: %s', async (code, printed) => {
   expect(await simulate(await folderWith(code))).toEqual(printed);

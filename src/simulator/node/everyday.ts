@@ -3,7 +3,7 @@ import { Console } from 'node:console';
 import { isBuiltin } from 'node:module';
 import { join, resolve } from 'node:path';
 import { Readable, Writable } from 'node:stream';
-import { parseArgs } from 'node:util';
+import { parseArgs, parseEnv } from 'node:util';
 import type { BuiltIns } from '../world/built-ins.ts';
 import { notSimulated, type ProgramProcess } from '../world/program-process.ts';
 import { membersOf } from './boundary.ts';
@@ -41,6 +41,10 @@ export function processOf(node: Node, common: Record<string, unknown>, moduleOf:
       return true;
     },
     cwd: () => node.folder,
+    loadEnvFile: (path = '.env') => {
+      const { env } = moduleOf('process');
+      Object.assign(env, { ...parseEnv(moduleOf('fs').readFileSync(path, 'utf8')), ...env });
+    },
     emitWarning: (warning: unknown) => node.print(`Warning: ${warning}`),
     getBuiltinModule: (name: string) => (isBuiltin(name) ? moduleOf(name.replace(/^node:/, '')) : undefined),
   };
