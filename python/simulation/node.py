@@ -210,9 +210,7 @@ class Node:
             gc.collect(0)
         _end_process(0)
 
-    def _watch(
-        self, outbox: IO[bytes], on_endless: OnStuck, leave: Callable[..., NoReturn]
-    ) -> Watchdog:
+    def _watch(self, outbox: IO[bytes], on_endless: OnStuck, leave: Callable[..., NoReturn]) -> Watchdog:
         """Starts the watchdog and the guard.
 
         Args:

@@ -3,9 +3,10 @@ import { builtinModules, createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeTree } from '../../src/machine/files/files.ts';
-import { buildLibrary, buildProgram, compile, drive, NodeProcess, World } from '../../src/simulator/index.ts';
+import { buildProgram, compile, drive, NodeProcess, World } from '../../src/simulator/index.ts';
 import { HARMLESS_MODULES } from '../../src/simulator/node/boundary.ts';
 import { whyNodeCannotLoad } from '../../src/simulator/node/load-test.ts';
+import { buildLibrary } from '../../src/simulator/node/program.ts';
 import { PARAMETERS } from '../../src/simulator/world/program-process.ts';
 import { NotCallable } from '../../src/verify/functions/scenario.ts';
 import { TypeScriptLibrary } from '../../src/verify/functions/typescript-library.ts';
@@ -111,7 +112,10 @@ test.each([
     "const é = 1, n = 2; if (!n) é = 0; n ??= 3; console.log('so far');\nn++;",
     expect.stringMatching(/^so far\nTypeError: Assignment to constant variable.\n.*\n.*main.ts:2:/),
   ],
-  ["import { two } from './helper.ts'; two = 3;", expect.stringMatching(/^TypeError: Assignment to constant/)],
+  [
+    "import { two } from './helper.ts'; two = 3;",
+    expect.stringMatching(/^TypeError: Assignment to constant/),
+  ],
   [
     `${FS} const { env } = process; try { process.loadEnvFile(); } catch (e) { env.A = e.code; } fs.writeFileSync('.env', 'A=1\\nB=2'); process.loadEnvFile(); console.log(env.A, env.B);`,
     'ENOENT 2',
@@ -122,13 +126,17 @@ test.each([
 });
 
 test('modules can import each other after a top-level await', async () => {
-  const code = "import './helper.ts'; import { twice } from './other.ts'; export const n = 4; console.log(twice());";
-  const other = "import { n } from './main.ts'; import { two } from './helper.ts'; export const twice = () => two * n;";
+  const code =
+    "import './helper.ts'; import { twice } from './other.ts'; export const n = 4; console.log(twice());";
+  const other =
+    "import { n } from './main.ts'; import { two } from './helper.ts'; export const twice = () => two * n;";
   expect(await simulate(await folderWith(code, { 'app/other.ts': other }))).toBe('8');
 });
 
 test("a top-level await that never ends keeps functions from being called, but isn't a bug in dsc", async () => {
-  const program = await buildLibrary(await folderWith('await new Promise(() => {}); export {};'), ['app/main']);
+  const program = await buildLibrary(await folderWith('await new Promise(() => {}); export {};'), [
+    'app/main',
+  ]);
   await expect(new TypeScriptLibrary(program).perform([{ calls: [] }])).rejects.toThrow(NotCallable);
 });
 

@@ -93,7 +93,8 @@ function withConstants(text: string, assigned: readonly Location[]): string {
   const lines = text.split('\n');
   for (const { line, column, length } of assigned.toSorted((a, b) => b.column - a.column)) {
     const part = (from: number, to?: number) => Buffer.from(lines[line - 1]!).toString('utf8', from, to);
-    lines[line - 1] = `${part(0, column)}__constant(${part(column, column + length)}).value${part(column + length)}`;
+    lines[line - 1] =
+      `${part(0, column)}__constant(${part(column, column + length)}).value${part(column + length)}`;
   }
   return lines.join('\n');
 }
@@ -107,10 +108,13 @@ const IMPORT =
 /** With a top-level `await`, esbuild lets modules that import each other wait for each other forever. Node doesn't. */
 function withCycles(code: string): string {
   let importer: string | undefined;
-  const changed = code.replace(/^var (init_\S+) = __esm\(|^ {4}await (init_\w+)\(\);$/gm, (line, own, other) => {
-    importer = own ?? importer;
-    return other ? `await __import(${importer}, ${other});` : line;
-  });
+  const changed = code.replace(
+    /^var (init_\S+) = __esm\(|^ {4}await (init_\w+)\(\);$/gm,
+    (line, own, other) => {
+      importer = own ?? importer;
+      return other ? `await __import(${importer}, ${other});` : line;
+    },
+  );
   return changed === code ? code : IMPORT + changed;
 }
 
@@ -202,7 +206,10 @@ const learnersModules = (read: typeof readText, folder: string, assigned: readon
       // esbuild would compile such code, but Node refuses to run it.
       if (isTyped && NEEDS_COMPILER.test(text)) withoutTypes(text);
       const here = assigned.filter(({ file }) => resolve(folder, file) === path);
-      return { contents: withConstants(withMeta(withRequire(text), path), here), loader: isTyped ? 'ts' : 'js' };
+      return {
+        contents: withConstants(withMeta(withRequire(text), path), here),
+        loader: isTyped ? 'ts' : 'js',
+      };
     });
   },
 });

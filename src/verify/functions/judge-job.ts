@@ -65,7 +65,11 @@ export async function judgeFunctionJob(
     return judged({ verdict: 'pass' });
   } catch (error) {
     if (error instanceof LeftSimulation)
-      return judged({ verdict: 'inconclusive', problem: leftSimulation(error.by, true), unsimulated: error.by });
+      return judged({
+        verdict: 'inconclusive',
+        problem: leftSimulation(error.by, true),
+        unsimulated: error.by,
+      });
     if (!(error instanceof NotCallable)) throw error;
     const why = `dsc can't call ${check.id} separately: ${error.message}.`;
     const next = 'Keep each function in its file and under its name, as in the starter code.';
