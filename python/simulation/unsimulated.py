@@ -68,7 +68,9 @@ class Guard:
         self._forbid(threading.Thread, "start", "a thread")
         # Events, queues, semaphores, and futures all wait here.
         self._forbid(threading.Condition, "wait", "a call that waits for another thread")
-        self._forbid(socket.socket, "listen", "a socket of its own")
+        # Audit hooks hear of these only after the host was looked up, which fails for a simulated node's name.
+        for name in ("bind", "connect", "connect_ex", "listen", "sendto"):
+            self._forbid(socket.socket, name, "a socket of its own")
         self._forbid(selectors._BaseSelectorImpl, "__init__", "a selector or an event loop of its own")
         self._forbid(
             signal, "signal", "SIGALRM", lambda number, _: number == getattr(signal, "SIGALRM", None)

@@ -231,6 +231,9 @@ class Leaving(unittest.TestCase):
         for code, what in {
             server: SOCKET,
             "import socketserver as s; s.TCPServer(('', 0), s.BaseRequestHandler)": SOCKET,
+            server.replace("''", "'node1'"): SOCKET,
+            "socket.socket().connect(('node2', 8080))": SOCKET,
+            "socket.socket(type=socket.SOCK_DGRAM).sendto(b'', ('node2', 8125))": SOCKET,
             "socket.socket().listen()": SOCKET,
             "threading.Timer(1, print).start()": "a thread",
             "import queue; queue.Queue().get()": WAITS,
