@@ -121,7 +121,8 @@ class Performance:
                 continue
             if call["at"] - self._now > LONG_PAUSE_MS:
                 await asyncio.sleep(FOREVER_S)
-                for left in range(LEAPS, 0, -1):
+                # A leap would delay the timers of a call that's still running.
+                for left in range(LEAPS if all(each.done() for each in running) else 0, 0, -1):
                     self._clock.now += ((call["at"] - self._now) / left - 2) / 1000
                     await asyncio.sleep(0.001)
             if call["at"] > self._now:

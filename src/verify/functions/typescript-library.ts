@@ -242,7 +242,9 @@ class Performance {
   async #passUntil(at: number): Promise<void> {
     if (at - this.#now > LONG_PAUSE_MS) {
       await this.#pass(FOREVER_MS);
-      for (let left = LEAPS; left > 0; left--) {
+      // A leap would delay the timers of a call that's still running.
+      const isIdle = this.outcome.calls.slice(0, this.#begun).every((ended) => ended.at !== undefined);
+      for (let left = LEAPS; isIdle && left > 0; left--) {
         this.#process.scheduler.now += (at - this.#now) / left - 2;
         await this.#pass(1);
       }
