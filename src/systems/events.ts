@@ -3,11 +3,11 @@
  * show these events, in the words that they get here.
  */
 import type { FaultReference } from '../stack/faults/faults.ts';
-import type { TraceLine } from '../stack/trace-line.ts';
 import type { WireMessage } from '../stack/wire/protocol.ts';
 import { briefFields, readBody } from './bodies.ts';
 import type { Summary } from './message.ts';
 import type { Protocol } from './protocol.ts';
+import type { TraceLine } from './trace-line.ts';
 
 export type NodeEvent = MessageEvent | LogEvent | NoteEvent;
 

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { NodeView } from '../../src/observe/model/node-view.ts';
-import { parseTrace, traceWords } from '../../src/stack/trace-line.ts';
 import type { WireMessage } from '../../src/stack/wire/protocol.ts';
 import { MessageRecord } from '../../src/stack/wire/record.ts';
 import { ChatProbe } from '../../src/systems/chat/rooms.ts';
@@ -11,6 +10,7 @@ import type { Asker } from '../../src/systems/probe.ts';
 import { Protocol } from '../../src/systems/protocol.ts';
 import { ReplicasProbe } from '../../src/systems/store/replicas.ts';
 import { RingProbe } from '../../src/systems/store/ring.ts';
+import { parseTrace, traceWords } from '../../src/systems/trace-line.ts';
 import { QueueProbe } from '../../src/systems/workqueue/tasks.ts';
 
 const raft = new Protocol('consensus', 8);

@@ -3,7 +3,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { withoutTypes } from '../../machine/without-types.ts';
 
 /** The browser gets these parts of `src/` under the same relative paths, so that their imports work. */
-const FILES = /^(?:web|observe\/model|systems)\/(?:[\w-]+\/)*[\w-]+\.(?<type>ts|css)$/;
+const FILES = /^(?:(?:web|observe\/model|systems)\/(?:[\w-]+\/)*[\w-]+|verify\/verdict)\.(?<type>ts|css)$/;
 
 export interface BrowserFile {
   type: 'text/javascript' | 'text/css';

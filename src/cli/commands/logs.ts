@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import type { ChalkInstance } from 'chalk';
 import { ExitCode } from '../../machine/user-error.ts';
-import { parseTrace, traceWords } from '../../stack/trace-line.ts';
+import { parseTrace, traceWords } from '../../systems/trace-line.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { requireStack } from '../session/session-target.ts';

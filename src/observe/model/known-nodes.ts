@@ -1,6 +1,6 @@
 import type { StateChange } from '../../simulator/index.ts';
-import { parseTrace } from '../../stack/trace-line.ts';
 import { type LogEvent, traceEvent } from '../../systems/events.ts';
+import { parseTrace } from '../../systems/trace-line.ts';
 import type { Cluster, NodesEvent } from './events.ts';
 import type { NodeView } from './node-view.ts';
 

@@ -1,6 +1,6 @@
 import type { NodeStatus, Stack } from '../../stack/stack.ts';
-import { parseTrace } from '../../stack/trace-line.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { parseTrace } from '../../systems/trace-line.ts';
 import type { NodeResponse } from '../check.ts';
 import { CheckRecord } from '../trial/check-record.ts';
 import { RecordingClient } from '../trial/node-client.ts';
