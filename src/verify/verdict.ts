@@ -130,11 +130,11 @@ export interface ToWrite {
 }
 
 /**
- * The nudge to show beside a failure. A function has one only if it was chosen for this mistake, because its general
- * hint could lead away from the cause.
+ * The nudge to show beside a failure. If dsc knows the place, there's only one that was chosen for this mistake,
+ * because a general hint could lead away from the cause.
  */
 export function nudgeOf({ failure, hints }: Pick<CheckResult, 'failure' | 'hints'>): string | undefined {
-  return failure?.account && !failure.hints ? undefined : hints[0];
+  return (failure?.account || failure?.blame) && !failure.hints ? undefined : hints[0];
 }
 
 /** Part of a run, either in virtual time or on live nodes. */

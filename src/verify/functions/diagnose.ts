@@ -6,6 +6,7 @@ import { findFunction, type Sources } from '../../course/derive/our-versions.ts'
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import { lessonsPath } from '../../machine/package-root.ts';
 import type { Setup } from '../pool/jobs.ts';
+import { blameProvidedCode, type Swap } from '../report/blame.ts';
 import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
 import { findCulprit, type Versions } from './culprit.ts';
@@ -22,7 +23,7 @@ export interface Diagnosing extends Judging {
   libraryWith(changed: Sources): Promise<Library>;
 }
 
-/** Adds to a function's failure which function has the mistake, and a hint if that's a slip. */
+/** Adds to a function's failure which function or line has the mistake, and a hint if that's a slip. */
 export async function diagnose(
   failure: Failure,
   check: FunctionCheck,
@@ -36,6 +37,15 @@ export async function diagnose(
   // Each try of an endless loop would take seconds, and the failure already has its line.
   const isEndless = seen.calls.some(({ endless }) => endless);
   const other = isEndless ? undefined : await findCulprit(check, versions, judge);
+  const passesWith = async ({ file, text }: Swap) =>
+    !isEndless && (await judge(new Map([[file, text]]))) === 'pass';
+  const provided =
+    !other &&
+    (await blameProvidedCode({ ...setup, languages: [language] }, diagnosing.functions, passesWith));
+  if (provided) {
+    const { hints: _, ...rest } = failure;
+    return { ...rest, ...provided };
+  }
   const culprit = other ?? check;
   const [expected] = await reference.perform([scenario]);
   let slip = findSlip(culprit, versions, { scenario, seen, expected: expected!, hasCrashed: Boolean(place) });

@@ -7,7 +7,7 @@ import { removeFolder } from '../../machine/files/files.ts';
 import type { Job } from '../pool/jobs.ts';
 import { type Code, prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
-import type { Swap } from './culprit.ts';
+import type { Swap } from '../report/blame.ts';
 
 /** Folders that can be huge, such as a virtual environment. */
 const NOT_CODE = /^(\..+|node_modules|venv|__pycache__)$/;

@@ -2,10 +2,10 @@ import type { Check } from '../check.ts';
 import { isLiveOnly } from '../decide.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { type FinishedJob, type JobResult, NOT_CALLABLE } from '../pool/jobs.ts';
+import { blameFile } from '../report/blame.ts';
 import { type Judge, judgeInOrder, NOT_REACHED } from '../run.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import { type CheckResult, standingOf, type VerifyResult } from '../verdict.ts';
-import { findCulprit } from './culprit.ts';
 import { type Batch, handOut, isReview } from './hand-out.ts';
 import type { Reference } from './reference.ts';
 import { shrink } from './shrink.ts';
@@ -100,9 +100,10 @@ async function confirmed(
   const { failure, steps = [] } = result;
   if (!reference || !failure || failure.unwritten || failure.notStarted || job.isFunction) return result;
   const withCulprit = async ({ job, result }: FinishedJob): Promise<JobResult> => {
-    const culprit =
-      isFirst && (await findCulprit(options, (swap) => reference.passesWith(swap, job, options)));
-    return { ...result, failure: { ...result.failure!, ...culprit } };
+    const culprit = isFirst && (await blameFile(options, (swap) => reference.passesWith(swap, job, options)));
+    // A check's hints guess at the mistake, so they can only lead away from its place.
+    const { hints: _, ...failure } = result.failure!;
+    return culprit ? { ...result, failure: { ...failure, ...culprit } } : result;
   };
   if (steps.length > 0) {
     const shorter = await shrink(failed, (run) => workers.judge(run));

@@ -4,6 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { mutantsOf } from '../../../accuracy/alteration.ts';
 import { reportOf, SCREEN } from '../../../accuracy/screen.ts';
 import { withCode } from '../../../accuracy/solution.ts';
+import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
 import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
@@ -11,7 +12,7 @@ import { Reference } from '../../../src/verify/virtual/reference.ts';
 import { verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
 
 const [workers, reference] = [new Workers(1), new Reference()];
-afterAll(() => Promise.all([workers.close(), reference.close()]));
+afterAll(() => Promise.all([workers.close(), reference.close(), endSimulations()]));
 
 test.each(LANGUAGES)(
   'a broken promise points at the mistake, not at harmless changes (%s)',
@@ -48,6 +49,22 @@ test.each(LANGUAGES)(
     });
   },
 );
+
+test.each([
+  [2, 'blocked-by-backoff', 'lease', /workqueue.lease\.ts:\d+$/],
+  [6, 'begins-with-the-first-ping', 'join', /chat.connection\.ts:\d+$/],
+])("a function isn't blamed for a change to the provided code (%i, %s)", async (session, id, only, place) => {
+  const alteration = (await mutantsOf(session)).find((each) => each.id === id);
+  const { results } = await verifySolution({
+    session,
+    languages: ['typescript'],
+    runtime: 'simulated',
+    alteration,
+    only,
+  });
+  expect(results[0]!.failure).toMatchObject({ place: expect.stringMatching(place) });
+  expect(results[0]!.failure!.hints).toBeUndefined();
+});
 
 test("a node's prints are in the timeline, between the events around them", async () => {
   const mutants = await mutantsOf(2);
