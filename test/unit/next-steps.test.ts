@@ -113,7 +113,7 @@ test.each<[string, Partial<SummaryOptions>, string[]]>([
   expect(recommended.map(([, command]) => command)).toEqual(commands);
 });
 
-test('the report on a broken promise fits the terminal, with fewer events and short paths', async () => {
+test('the report on a broken promise fits the terminal from its timeline on, with fewer events and short paths', async () => {
   const rows = Array.from({ length: 24 }, (_, at) => {
     const event = { type: 'note', at, kind: 'note', node: 'node1', text: `event ${at}` } as const;
     return { at, kind: event.kind, from: event.node, label: event.text, event };
@@ -145,7 +145,10 @@ test('the report on a broken promise fits the terminal, with fewer events and sh
     }).join('\n');
   expect(await report(Infinity)).toContain('event 0');
   const text = await report(36);
-  const lines = text.split('\n').map((line) => Math.max(1, Math.ceil(line.length / 80)));
+  const lines = text
+    .slice(text.indexOf('Timeline'))
+    .split('\n')
+    .map((line) => Math.max(1, Math.ceil(line.length / 80)));
   expect(lines.reduce((sum, each) => sum + each)).toBeLessThan(36);
   expect(text).toContain('event 23');
   expect(text).toContain('at send (typescript/messaging/retry.ts:57:13)');

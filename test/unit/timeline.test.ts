@@ -231,8 +231,6 @@ test('for long lists, only the difference is described', () => {
     expected: 'the log: 30 items, and item 7 is {"index":7,"term":1}',
     seen: '30 items, and item 7 is {"index":7,"term":2}',
   });
-  expect(describeDifference(log.slice(0, 29), log, 'the log').seen).toBe(
-    '29 items, and item 30 is nothing more',
-  );
-  expect(describeDifference([1], [2], 'it')).toEqual({ expected: 'it is [2]', seen: '[1]' });
+  expect(describeDifference(log.slice(0, 29), log, 'the log').seen).toBe('29 items, and item 30 is missing');
+  expect(describeDifference([1], [2], 'it')).toEqual({ expected: 'it: [2]', seen: '[1]' });
 });

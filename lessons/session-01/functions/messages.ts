@@ -15,7 +15,7 @@ export const reply = fc.oneof(
   fc.constant<unknown>('ok'),
   json,
   json,
-  fc.boolean(),
+  fc.constantFrom(null, false, true),
 );
 
 /** The error with which a node refuses a message. */

@@ -28,7 +28,7 @@ const payloads = [...lookalikes, [LONG, `${LONG}.`, [LONG]]].map((few): unknown[
 /**
  * A time that never comes, but isn't too far away for a timer, epoch ms. Simulated clocks start on January 1, 2026.
  */
-const NEVER = Date.UTC(2026, 0, 13);
+const NEVER = Date.UTC(2026, 0, 13, 12);
 
 /** What a restarted broker knows about a task: it was leased before, and it's ready since then, or has to wait. */
 const past = fc.record({
@@ -144,7 +144,7 @@ export function requests(methods: Method[], lease = LONG_LEASE): fc.Arbitrary<Sc
   return fc
     .record({
       // What comes first is simplified first.
-      isFull: mostly(fc.constant(false), fc.constant(true)),
+      isFull: fc.constantFrom(false, false, true),
       // The contract doesn't say whether a lease that runs out soon begins before or after the disk write.
       pace: lease === LONG_LEASE ? mostly(fc.constant(BRISK), fc.constant(SLOW)) : fc.constant(BRISK),
       pastRetries: mostly(fc.constant(0), fc.constantFrom(1, 300)),

@@ -64,7 +64,7 @@ export const isAcknowledged: FunctionDescription = {
       ({ answers }) => answers[0].returns,
     );
     return {
-      'the entry': `reaches ${onAll ? 'all nodes' : onMajority ? 'a majority, but not all nodes' : 'no majority'}`,
+      'the entry': `reaches ${onAll ? 'all nodes' : onMajority ? 'a majority, but not all nodes' : 'only a minority of the nodes'}`,
     };
   },
   hintFor: (_seen, _expected, { calls }) => {

@@ -46,7 +46,10 @@ export const weakRead = {
     const last = calls.findLast(({ name }) => name === 'commit')!;
     const role = 'cutOff' in given! ? "leads, but can't reach the others" : 'is a follower';
     return {
-      'this node': last.at ? `${role}, and has applied up to entry ${last.args[0]} by ${last.at} ms` : role,
+      'this node':
+        last.at && last.args[0] !== 0
+          ? `${role}, and has applied up to entry ${last.args[0]} by ${last.at} ms`
+          : role,
     };
   },
 } satisfies Partial<FunctionDescription>;

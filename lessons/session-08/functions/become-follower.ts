@@ -41,7 +41,7 @@ export const becomeFollower: FunctionDescription = {
   id: 'becomeFollower',
   exercise: 'become-follower',
   file,
-  promise: '`becomeFollower` enters a later term with no vote and no leader',
+  promise: '`becomeFollower` makes a follower with no leader, and in a later term, no vote',
   chapter: 'consensus/12-raft-algorithm.md#terms',
   scenarios: fc
     .tuple(alsoInNewTerm(calls), fc.constantFrom(false, false, true))

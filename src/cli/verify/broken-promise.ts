@@ -35,10 +35,17 @@ export function brokenPromise(promise: string, failure: Failure, room: number, p
   );
   const shown = (lines: string[]) => lines.map((line) => withShownPaths(line, page));
   const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
+  const drawing = renderTimeline(timeline, paint, width - 4, events);
+  // If the top is off the screen, the lanes need their names again.
+  const isTooLong = heightOf([...drawing, ...verdict], width) > room;
+  if (isTooLong)
+    drawing.push(
+      ...renderTimeline({ ...timeline, earlier: 0 }, paint, width - 4).slice(0, -timeline.rows.length),
+    );
   return [
     ...section('The check started the nodes with', settings ? [settings] : [], page),
     ...block('The nodes printed', hasPrints ? [] : shown(output), page),
-    ...block('Timeline', shown(renderTimeline(timeline, paint, width - 4, events)), page),
+    ...block('Timeline', shown(drawing), page),
     ...verdict,
   ].slice(1);
 }

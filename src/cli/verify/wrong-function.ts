@@ -1,5 +1,6 @@
 /** Lays out a function's failure, so that its sentence is still on the screen when the report ends. */
 import widthOf from 'fast-string-width';
+import { spellMs } from '../../verify/functions/spell-value.ts';
 import type { Account, Fact, Failure, StoryEvent } from '../../verify/verdict.ts';
 import { type Page, paragraph, unbroken, wrap } from '../output/paragraph.ts';
 import { heightOf } from '../output/rows.ts';
@@ -78,7 +79,7 @@ function storyLines(
   whole: ReadonlySet<StoryEvent>,
   { paint, width }: Page,
 ): string[] {
-  const times = story.map(({ at }) => (story.at(-1)!.at < 1 ? '' : `${Math.round(at)} ms  `));
+  const times = story.map(({ at }) => (story.at(-1)!.at < 1 ? '' : `${spellMs(at, ' ')}  `));
   const column = Math.max(...times.map((time) => time.length));
   const lines: string[] = [];
   let [skipped, lastTime] = [0, ''];

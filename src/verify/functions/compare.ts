@@ -144,7 +144,7 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
   const end = isInItem || list < 0 ? path.length : list;
   const call = titleOf(about, pair);
   const outer = spellPlace(path.slice(start, list < 0 ? end : list), language);
-  const whole = start === 0 ? outer : `${outer && `${outer} in `}the result of ${call}`;
+  const whole = start === 0 ? outer : `${outer && `the field ${outer} in `}the result of ${call}`;
   const place = isInItem ? `${spellPlace(path.slice(list + 1), language)} in an item of ${whole}` : whole;
   const isOnly = scenario.calls.filter(({ probe }) => !probe).length === 1;
   const when = start > 0 ? '' : isOnly ? `after ${call}, ` : 'in the end, ';
