@@ -42,7 +42,7 @@ function briefValue(value: unknown): string {
   const text = typeof value === 'string' && value !== '' ? value : asJson(value);
   if (/^[0-9a-f]{8}-[0-9a-f-]{27}$/.test(text)) return text.slice(0, 8);
   if (text.length <= LONGEST_VALUE) return text;
-  if (Array.isArray(value)) return `[${value.length} items]`;
+  if (Array.isArray(value)) return `[${value.length} ${value.length === 1 ? 'item' : 'items'}]`;
   if (isObject(value)) {
     // The first simple fields say which task, entry, or message it is.
     const simple = Object.entries(value).filter(([, field]) => !isObject(field));

@@ -27,7 +27,7 @@ export const check: Check = {
     await trial.faults.kill('broker');
     await load.stop();
     trial.note(
-      `when the broker was killed, ${load.accepted.size} tasks were accepted and at least ${before.length} completed`,
+      `when the broker was killed, it had accepted ${load.accepted.size} tasks from the check, and completed at least ${before.length} from all senders`,
     );
     await trial.faults.restart('broker');
     for (const id of before)

@@ -105,8 +105,8 @@ export function factsOf(scenario: Scenario): Facts {
     'tasks before': known.length >= COMPLETED ? many : known.length > 0 ? known : undefined,
     maxRetries: fails || runsOut ? maxRetries : undefined,
     leaseMs: runsOut ? leaseMs : undefined,
-    backoffMs: fails
-      ? `here, ${pauseAfter(0)} ms for 0 earlier failures, ${pauseAfter(1)} for 1, and ${pauseAfter(2)} for more`
+    'right pause': fails
+      ? `${pauseAfter(0)} ms after 0 earlier failures, ${pauseAfter(1)} after 1, and ${pauseAfter(2)} after more, because every random number is 0.5 here`
       : undefined,
     disk: Number.isFinite(fullAt)
       ? `is full from ${fullAt} ms on, so sync fails`

@@ -149,9 +149,10 @@ export const coordinating = {
         ? `${value}, version ${entry.version}, timestamp ${entry.timestamp}`
         : 'no entry for the key';
       const then = writes ? `; ${write.throws ? "doesn't confirm" : 'confirms'} writes` : '';
+      const briefly = read.until ? ` for the first ${read.until} ms, and then not at all` : '';
       return [
         node,
-        `${read.throws ? "doesn't respond when asked for the key" : `responds with ${has}`}${then}`,
+        `${read.throws ? "doesn't respond when asked for the key" : `responds with ${has}${briefly}`}${then}`,
       ];
     });
     const spare = replicas > owners.length ? ` (REPLICAS is ${replicas})` : '';

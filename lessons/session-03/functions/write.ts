@@ -44,6 +44,8 @@ interface Write {
   status: number;
   /** Whether it was sent to any owner. */
   isSent: boolean;
+  /** Whether it asked the owners again after it was sent. */
+  startsOver: boolean;
   /** Whether too few owners responded from the start. */
   isRefusable: boolean;
   /** See `isHasty`. */
@@ -64,6 +66,8 @@ function writeOf(outcome: CallResults, scenario: Scenario): Write {
   return {
     status: ended.threw?.status ?? 200,
     isSent: isSent(outcome),
+    startsOver:
+      isSent(outcome) && outcome.fakes.findLast(({ name }) => name === 'send')!.args[1].type === 'read',
     isRefusable: owners.filter(({ read }) => read.throws).length >= owners.length / 2,
     isHasty: isHasty(outcome, scenario),
     holdsNew: held?.deleted === deleted && isDeepStrictEqual(held?.value, value),
@@ -83,13 +87,13 @@ const describeHeld = ({ held, holdsNew }: Write) =>
  * write that no client asked for.
  */
 const FOR_A_SINGLE_WRITE: Rules<[Write]> = {
-  'sends nothing before a 503': ({ status, isSent, isRefusable }) =>
+  'sends nothing before a 503': ({ status, isSent, startsOver, isRefusable }) =>
     status === 503 &&
     isSent && {
       expected:
         'a 503 promises that nothing happened, so write should throw it only before it tells any owner',
       seen: 'yours throws it afterward',
-      hint: isRefusable ? '#ask-first' : '#which-status',
+      hint: startsOver ? '#starts-over' : isRefusable ? '#ask-first' : '#which-status',
     },
   'waits for the owners that respond': ({ isHasty }) =>
     isHasty && {

@@ -295,10 +295,13 @@ function spellFake(call: FakeCall, telling: Storytelling): [text: string, result
   const { throws, returns, after, does } = answerTo(call, telling);
   const ms = after === 'timeout' ? Math.max(0, call.args.at(-1)) : after;
   const later = (word: string) => (ms === undefined ? '' : `${word} ${Math.round(ms)} ms`);
-  let result = later(', which takes');
-  if (throws) result = `, which ${throwVerb(telling)}s ${spellValue(throws, telling)}${later(' after')}`;
+  // The learner's code can be done, or have canceled the call, before its answer is due.
+  const isDue = call.at + (ms ?? 0) <= (telling.seen.steps?.at(-1)?.[2] ?? 0) + 1;
+  const which = (verb: string) => (isDue ? `, which ${verb}s` : `, which would ${verb}`);
+  let result = later(which('take'));
+  if (throws) result = `${which(throwVerb(telling))} ${spellValue(throws, telling)}${later(' after')}`;
   else if (returns !== undefined)
-    result = `, which returns ${spellBriefly(returns, telling)}${later(' after')}`;
+    result = `${which('return')} ${spellBriefly(returns, telling)}${later(' after')}`;
   if (!does) return [text, result];
   const other = does.args.map((arg) => spellBriefly(arg, telling)).join(', ');
   return [

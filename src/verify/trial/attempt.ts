@@ -101,7 +101,7 @@ async function expectNoNodeDied(trial: StackTrial): Promise<void> {
     const state = await trial.stack.state(service);
     if (state.status === 'running' || state.status === 'paused') continue;
     trial.broken({
-      expected: `${service} keeps running, no matter what it's sent`,
+      expected: `${service} keeps running, whatever happens around it`,
       seen: `it exited on its own during the check${describeExit(state)}`,
       about: { nodes: [service] },
       conclusive: true,

@@ -13,6 +13,7 @@ test.each([
   [2, 'complete', 'complete-keeps-the-lease', 'still has a lease'],
   [2, 'expireLeases', 'expiry-never-buries', 'above maxRetries'],
   [3, 'write', 'sloppy-quorum', "doesn't own the key"],
+  [3, 'write', 'unconfirmed-tries-again', 'starts over'],
   [4, 'majorityIndex', 'one-is-a-majority', 'How many are a majority?'],
   [5, 'strong', 'strong-does-not-look-first', 'await isReady'],
 ])('in session %i, %s gets the hint that fits %s', async (session, only, id, words) => {
