@@ -44,7 +44,7 @@ const NEEDS: readonly Need[] = [
   programs(/\/platforms\/other-laptops\./, 'micromamba'),
   programs(/\/platforms\/windows\./, 'wine', 'ld', 'micromamba'),
   programs(/\/docker\/(compose-up|docker-project|docker-runtime)\./, 'docker', 'docker-compose'),
-  programs(/\/process\/watch\./, 'tmux'),
+  programs(/\/process\/top\./, 'tmux'),
 ];
 
 const { values: args, positionals: folders } = parseArgs({

@@ -3,7 +3,7 @@ import { packagePath } from '../../src/machine/package-root.ts';
 import { type Failure, TERMINAL, writeReport } from './failure.ts';
 import { RecordedTerminal } from './recorded-terminal.ts';
 
-/** A node's line in `dsc watch`. The first group is its number. */
+/** A node's line in `dsc top`. The first group is its number. */
 const LEADER = /^.(\d) . node\d +running +leader/m;
 
 /**
@@ -19,7 +19,7 @@ export async function recordReadme({ command }: Failure, workspace: string, fold
     await terminal.open(workspace, { HOME, XDG_CACHE_HOME, PATH, npm_config_update_notifier: 'false' });
     await terminal.type('# Three nodes run your Raft. What if you kill their leader?');
     terminal.startOver();
-    await terminal.type('npx dsc watch');
+    await terminal.type('npx dsc top');
     const [, leader] = await terminal.waitFor(LEADER);
     await terminal.watch(1_500);
     for (let node = 1; node < Number(leader); node++) await terminal.press('Down');

@@ -38,8 +38,8 @@ const MODULES = {
   start: () => import('./commands/start.ts'),
   status: () => import('./commands/status.ts'),
   stop: () => import('./commands/stop.ts'),
+  top: () => import('./commands/top.ts'),
   verify: () => import('./commands/verify.ts'),
-  watch: () => import('./commands/watch.ts'),
 };
 
 type RunCommand<Name extends CommandName> = (options: OptionsOf<Name>, context: Context) => Promise<ExitCode>;
@@ -143,6 +143,9 @@ async function wrongUse(error: CommanderError, words: readonly string[]): Promis
       words,
     );
     fix = meant ? `Did you mean: ${meant}` : 'dsc --help shows all commands.';
+    // Other tools have both meanings of this word.
+    if (command === 'watch')
+      fix = 'Run "dsc" to verify after every save, or "dsc top" to see your cluster live.';
   }
   return new UserError(`${what[0]?.toUpperCase()}${what.slice(1).replace(/\.?$/, '.')}`, {
     code: error.code

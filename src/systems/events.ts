@@ -1,5 +1,5 @@
 /**
- * What nodes and clients do, as plain JSON. Timelines, replays, `dsc watch`, the panel, and the book's figures all
+ * What nodes and clients do, as plain JSON. Timelines, replays, `dsc top`, the panel, and the book's figures all
  * show these events, in the words that they get here.
  */
 import type { FaultReference } from '../stack/faults/faults.ts';

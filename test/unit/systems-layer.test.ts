@@ -7,7 +7,7 @@ import { packagePath } from '../../src/machine/package-root.ts';
 import { systemNamed } from '../../src/systems/systems.ts';
 
 /** The code that works for any system. */
-const GENERAL = ['observe', 'web', 'verify', 'book/clusters', 'cli/watch'];
+const GENERAL = ['observe', 'web', 'verify', 'book/clusters', 'cli/top'];
 
 const names = [...new Set((await loadLessons()).map(({ system }) => system))];
 const views = names.flatMap((name) => systemNamed(name).views);

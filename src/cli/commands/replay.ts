@@ -13,8 +13,8 @@ import { renderTable } from '../output/table.ts';
 import { renderTimeline } from '../output/timeline.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { startFailures } from '../session/start-failures.ts';
+import { ReplayScreen } from '../top/replay-screen.ts';
 import { MARKS } from '../verify/verdict-text.ts';
-import { ReplayScreen } from '../watch/replay-screen.ts';
 
 /** `dsc replay`: shows a check from a recorded run, step by step in a terminal and all at once elsewhere. */
 export async function run(options: OptionsOf<'replay'>, context: Context): Promise<ExitCode> {

@@ -138,7 +138,7 @@ function faultChoices({ tryNext, withoutLeader }: Lesson): Choice[] {
     {
       name: 'Live view',
       does: 'see your nodes; keys kill, pause, and cut them off',
-      command: commandLine('watch'),
+      command: commandLine('top'),
     },
     { name: 'Exercises', does: 'what the book asks you to break', command: commandLine('exercise') },
     ...tryNext.map(({ command, watch }) => ({

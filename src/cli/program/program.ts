@@ -106,7 +106,7 @@ function addClusterCommands(add: Add) {
       '--json',
       'print JSON',
     ),
-    add('watch', 'see your cluster live, and break it with a key', 'dsc watch').option(
+    add('top', 'see your cluster live, and break it with a key', 'dsc top').option(
       '--json',
       'print a line of JSON per event',
     ),

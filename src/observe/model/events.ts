@@ -6,7 +6,7 @@ import type { VerifyEvent } from '../../verify/run.ts';
 import type { NodeView } from './node-view.ts';
 
 /**
- * What happens in a cluster, as plain JSON: for `dsc watch`, for the panel next to the book, and in the
+ * What happens in a cluster, as plain JSON: for `dsc top`, for the panel next to the book, and in the
  * recording of a `dsc verify`. An event that reports a state is complete, so only the latest one counts. A
  * `message` is repeated, with the same `seq`, when more is known about it.
  */

@@ -23,8 +23,8 @@ const COMMANDS = [
   'start',
   'status',
   'stop',
+  'top',
   'verify',
-  'watch',
 ] as const;
 
 export type CommandName = (typeof COMMANDS)[number];

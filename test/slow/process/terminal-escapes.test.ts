@@ -64,8 +64,8 @@ test('JSON still has exactly what the node said', async () => {
   expect(json(await dsc(['status', '--json'], workspace)).nodes[0].health.role).toBe(ATTACK);
 });
 
-test("dsc watch shows them as text, too, and doesn't let them move the cursor", async () => {
-  const terminal = dscInTerminal(['watch'], workspace, 200);
+test("dsc top shows them as text, too, and doesn't let them move the cursor", async () => {
+  const terminal = dscInTerminal(['top'], workspace, 200);
   await terminal.shown('ZXZpbA');
   terminal.type('q');
   const { all } = await terminal.ended;

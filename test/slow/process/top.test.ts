@@ -19,7 +19,7 @@ let workspace: string;
 
 /** Creates a course folder with code that gives a new id to each later attempt. */
 beforeAll(async () => {
-  const folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-watch-')));
+  const folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-top-')));
   workspace = join(folder, 'course');
   const start = ['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace];
   expect((await dsc(start, folder)).exitCode).toBe(0);
@@ -32,9 +32,9 @@ beforeAll(async () => {
   };
 });
 
-/** Runs `dsc watch` until the end of the test. */
-function watching(...words: string[]) {
-  const child = execa(DSC[0]!, [DSC[1]!, 'watch', ...words], {
+/** Runs `dsc top` until the end of the test. */
+function top(...words: string[]) {
+  const child = execa(DSC[0]!, [DSC[1]!, 'top', ...words], {
     cwd: workspace,
     env: TEST_ENVIRONMENT,
     reject: false,
@@ -55,8 +55,8 @@ function nodeIn(events: readonly ClusterEvent[], name: string): NodeView | undef
   return last?.nodes.find((node) => node.name === name);
 }
 
-test('dsc watch --json reports killed and restarted nodes, and their messages', async () => {
-  const { child, events } = watching('--json');
+test('dsc top --json reports killed and restarted nodes, and their messages', async () => {
+  const { child, events } = top('--json');
   const status = (wanted: NodeView['status']) =>
     until(() => nodeIn(events(), 'node2')?.status === wanted, { withinMs: WITHIN, what: `node2 ${wanted}` });
   await status('running');
@@ -85,8 +85,8 @@ test('dsc watch --json reports killed and restarted nodes, and their messages', 
   expect((await child).exitCode).toBe(0);
 });
 
-test('dsc watch shows the progress of dsc verify, and the replay shows the same timeline', async () => {
-  const { child, lines } = watching();
+test('dsc top shows the progress of dsc verify, and the replay shows the same timeline', async () => {
+  const { child, lines } = top();
   await until(() => lines().some((line) => line.endsWith('node1: running, node')), {
     withinMs: WITHIN,
     what: 'the nodes',
@@ -162,7 +162,7 @@ async function terminal(...words: string[]) {
 }
 
 test('in a terminal, keys break and heal nodes, the screen adapts to its size, and is restored at the end', async () => {
-  const { screen, shows, press, tmux } = await terminal('watch');
+  const { screen, shows, press, tmux } = await terminal('top');
   await shows(/▸1 ○ node1 {2}running/);
   await press('Down');
   await shows(/k kill node2/);

@@ -8,42 +8,42 @@ import type { Context } from '../context.ts';
 import { injectFault } from '../faults/inject-fault.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { findObserved, requireStack } from '../session/session-target.ts';
-import { renderFrame } from '../watch/frame.ts';
-import { validKeys } from '../watch/node-keys.ts';
-import { PlainLines } from '../watch/plain.ts';
-import { Screen } from '../watch/screen.ts';
+import { renderFrame } from '../top/frame.ts';
+import { validKeys } from '../top/node-keys.ts';
+import { PlainLines } from '../top/plain.ts';
+import { Screen } from '../top/screen.ts';
 
 /** Shows what happens in the cluster until Ctrl-C: drawn in place in a terminal, and as lines elsewhere. */
-export async function run(options: OptionsOf<'watch'>, context: Context): Promise<ExitCode> {
+export async function run(options: OptionsOf<'top'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const { signal } = context;
   const ended = new AbortController();
-  const watch = (tell: (event: ClusterEvent) => void) =>
+  const follow = (tell: (event: ClusterEvent) => void) =>
     observe(
       { workspace, find: () => findObserved(workspace) },
       tell,
       AbortSignal.any([signal, ended.signal]),
     );
   if (options.json) {
-    await watch((event) => context.print(JSON.stringify(event)));
+    await follow((event) => context.print(JSON.stringify(event)));
   } else if (context.isTTY) {
-    const view = new WatchScreen(context);
-    const watching = watch((event) => view.take(event));
+    const view = new TopScreen(context);
+    const following = follow((event) => view.take(event));
     try {
       await view.run();
     } finally {
       ended.abort();
-      await watching;
+      await following;
     }
   } else {
     const lines = new PlainLines();
-    await watch((event) => context.print(...lines.take(event)));
+    await follow((event) => context.print(...lines.take(event)));
   }
   return ExitCode.ok;
 }
 
 /** The cluster on the screen, and the keys that act on it. */
-class WatchScreen {
+class TopScreen {
   readonly #context: Context;
   readonly #model = new ClusterModel();
   readonly #screen: Screen;

@@ -1,10 +1,10 @@
 import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
-import { happeningWords, renderFrame } from '../../src/cli/watch/frame.ts';
-import { validKeys } from '../../src/cli/watch/node-keys.ts';
-import { PlainLines } from '../../src/cli/watch/plain.ts';
-import { systemLines } from '../../src/cli/watch/system-lines.ts';
+import { happeningWords, renderFrame } from '../../src/cli/top/frame.ts';
+import { validKeys } from '../../src/cli/top/node-keys.ts';
+import { PlainLines } from '../../src/cli/top/plain.ts';
+import { systemLines } from '../../src/cli/top/system-lines.ts';
 import { ClusterModel } from '../../src/observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../src/observe/model/events.ts';
 import type { NodeView } from '../../src/observe/model/node-view.ts';

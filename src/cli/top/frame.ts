@@ -37,7 +37,7 @@ export function renderFrame(model: ClusterModel, options: FrameOptions): string[
   if (!cluster) {
     const words =
       cluster === null ? asTyped('No nodes are running here: dsc start session-1') : 'Looking ...';
-    return [paint.bold('dsc watch'), '', cut(words, width), '', cut('q quit', width)];
+    return [paint.bold('dsc top'), '', cut(words, width), '', cut('q quit', width)];
   }
   const title = cut(`Session ${cluster.session}: ${cluster.title} · ${cluster.runtime}`, width);
   const head = [paint.bold(title), '', ...nodeLines(model, options), ...faultLines(model, options)];
