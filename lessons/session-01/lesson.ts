@@ -30,6 +30,7 @@ export const lesson: Lesson = {
     },
     { id: 'receive', title: 'Handle each message once', file: 'messaging/inbox', symbol: 'receive' },
   ],
+  survived: ['many-losses', 'paused-peer', 'bad-day'],
   tryNext: [
     {
       command: 'dsc chaos pause node2',

@@ -41,6 +41,7 @@ export const lesson: Lesson = {
       symbol: 'expireLeases',
     },
   ],
+  survived: ['promised-is-on-disk', 'worker-dies', 'silent-worker'],
   tryNext: [
     {
       command: 'dsc chaos pause worker1',

@@ -35,6 +35,7 @@ export const lesson: Lesson = {
       symbol: 'merge',
     },
   ],
+  survived: ['promised-is-on-disk', 'acknowledged-is-readable', 'bad-day'],
   tryNext: [
     {
       command: 'dsc chaos partition node1 "node2,node3"',

@@ -41,6 +41,7 @@ export const lesson: Lesson = {
       symbol: 'observeTerm',
     },
   ],
+  survived: ['leader-dies', 'far-behind', 'power-failure'],
   tryNext: [
     {
       command: 'dsc chaos kill-leader',

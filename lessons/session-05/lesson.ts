@@ -36,6 +36,7 @@ export const lesson: Lesson = {
       symbol: 'strong',
     },
   ],
+  survived: ['one-copy', 'session-follows-its-client', 'bad-day'],
   tryNext: [
     {
       command: 'dsc chaos isolate node3',

@@ -27,6 +27,7 @@ export const lesson: Lesson = {
       symbol: 'publish',
     },
   ],
+  survived: ['slow-reader', 'cut-in-mid-message', 'many-come-and-go'],
   tryNext: [
     {
       command: 'dsc chaos kill chat1',

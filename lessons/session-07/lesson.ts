@@ -26,6 +26,7 @@ export const lesson: Lesson = {
       symbol: 'accept',
     },
   ],
+  survived: ['server-dies', 'comes-back-elsewhere', 'power-failure'],
   tryNext: [
     {
       command: 'dsc chaos partition chat1 chat2',

@@ -45,6 +45,7 @@ export const lesson: Lesson = {
       symbol: 'onRequestVoteResponse',
     },
   ],
+  survived: ['leader-dies', 'power-failure', 'bad-day'],
   tryNext: [
     {
       command: 'dsc chaos kill-leader',

@@ -35,6 +35,7 @@ export const lesson: Lesson = {
       symbol: 'advanceCommitIndex',
     },
   ],
+  survived: ['leader-dies', 'far-behind', 'power-failure'],
   tryNext: [
     {
       command: 'dsc chaos kill-leader',

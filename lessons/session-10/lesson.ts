@@ -41,6 +41,7 @@ export const lesson: Lesson = {
       symbol: 'confirmReads',
     },
   ],
+  survived: ['nothing-twice-over-leaders', 'one-copy', 'bad-day'],
   tryNext: [
     {
       command: 'dsc chaos kill-leader',

@@ -26,7 +26,7 @@ export interface Context {
   paint: ChalkInstance;
   /** Colors for stderr. */
   paintError: ChalkInstance;
-  /** Whether to show where an error came from. */
+  /** Whether to show every check of `dsc verify`, and where an error came from. */
   verbose: boolean;
   /**
    * Aborts when the command should end early. Once a command has used this, it has to clean up and end on its

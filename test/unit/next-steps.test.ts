@@ -5,9 +5,10 @@ import { welcome } from '../../src/cli/menu/welcome.ts';
 import { shownPath } from '../../src/cli/output/shown-path.ts';
 import { type SummaryOptions, verifySummary } from '../../src/cli/verify/verdict-text.ts';
 import type { Language } from '../../src/course/lessons/languages.ts';
-import { loadLesson } from '../../src/course/lessons/sessions.ts';
+import { loadLesson, loadLessons } from '../../src/course/lessons/sessions.ts';
 import { updateProgress } from '../../src/course/workspace/progress.ts';
 import type { Stack } from '../../src/stack/stack.ts';
+import { loadChecks } from '../../src/verify/load-checks.ts';
 import type { VerifyResult } from '../../src/verify/verdict.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -92,26 +93,34 @@ const OPTIONS: SummaryOptions = {
 };
 
 test.each<[string, Partial<SummaryOptions>, string[]]>([
-  ['running nodes', {}, ['solution 1 --diff', 'chaos pause node2', 'start session-2']],
+  ['all checks', {}, ['solution 1 --diff', 'start session-2']],
   [
-    'nodes that are gone again',
-    { nodesRun: false },
-    ['solution 1 --diff', 'start session-1', 'start session-2'],
-  ],
-  [
-    'nodes in another language',
-    { nodesRun: false, flags: { lang: 'py' } },
-    ['solution 1 --diff --lang py', 'start session-1 --lang py', 'start session-2'],
+    'checks in another language',
+    { flags: { lang: 'py' } },
+    ['solution 1 --diff --lang py', 'start session-2'],
   ],
   ['a single check', { whole: false }, ['verify 1 --runtime process']],
   ["the course's solution", { own: false }, []],
 ])('after %s pass, verify recommends what works', async (_what, options, commands) => {
   const lines = verifySummary(RESULT, await loadLesson(1), { ...OPTIONS, ...options });
-  const recommended = [
-    ...lines.join('\n').matchAll(/(?:Compare|Break it|Nodes|Next)\W+dsc (.*?)(?: {2}| \(|$)/gm),
-  ];
+  const recommended = [...lines.join('\n').matchAll(/(?:Compare|Nodes|Next)\W+dsc (.*?)(?: {2}| \(|$)/gm)];
   expect(recommended.map(([, command]) => command)).toEqual(commands);
 });
+
+test.each(await loadLessons())(
+  'a pass of session $number shows three facts, unless all are wanted',
+  async (lesson) => {
+    const checks = await loadChecks(lesson.number);
+    const results = checks.map(({ id }) => ({ ...RESULT.results[0]!, id, facts: [`fact of ${id}`] }));
+    const facts = (options: Partial<SummaryOptions>) =>
+      verifySummary({ ...RESULT, results }, lesson, { ...OPTIONS, ...options }).filter((line) =>
+        line.includes('fact of'),
+      );
+    expect(new Set(facts({})).size).toBe(3);
+    expect(facts({ verbose: true })).toHaveLength(checks.length);
+    expect(facts({ whole: false })).toHaveLength(checks.length);
+  },
+);
 
 test('the report on a broken promise fits the terminal from its timeline on, with fewer events and short paths', async () => {
   const rows = Array.from({ length: 24 }, (_, at) => {

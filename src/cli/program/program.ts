@@ -17,7 +17,7 @@ export function buildProgram(dispatch: Dispatch): Command {
     .description('Understand distributed systems by breaking them.')
     .usage('[command] [options]')
     .option('-V, --version', 'print the version')
-    .option('--verbose', 'show where an error came from')
+    .option('--verbose', 'show every check, and where an error came from')
     .helpOption('-h, --help', 'show this help')
     .exitOverride()
     .showSuggestionAfterError(true)

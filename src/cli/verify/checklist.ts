@@ -19,9 +19,10 @@ export interface Checklist {
 }
 
 /**
- * Prints each check with its result. In a terminal, also shows the current one. All functions that work share
- * a line, except that in watch mode, the one that was just edited doesn't wait for the others. What isn't written
- * yet is left to the summary, except with `--all`.
+ * Prints the results of the checks. In a terminal, also shows the current one. Promises that are kept share a line,
+ * unless they were asked for by name, or with `--verbose`. Without a terminal, that line grows by a dot for each.
+ * All functions that work share a line, too, except that in watch mode, the one that was just edited doesn't wait
+ * for the others. What isn't written yet is left to the summary, except with `--all`.
  */
 export async function startChecklist(plan: Plan, context: Context): Promise<Checklist> {
   const { target, functions, checks, justEdited } = plan;
@@ -32,29 +33,43 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
   const isFunction = (id: string) => checks.length > 0 && functions.some((each) => each.id === id);
   const endsLine = [justEdited, functions.at(-1)?.id];
   let right: CheckResult[] = [];
+  const isBrief = plan.whole && !context.verbose;
+  const keptLead = `  ${paint.green(MARKS.pass)} `;
+  let kept: CheckResult[] = [];
+  let ids: string[] = [];
   const showRight = () => {
+    progress.stop();
     if (right.length > 0) print(functionsLine(right, context));
-    right = [];
+    if (kept.length > 0) print(`${context.isTTY ? keptLead : ' '}${keptText(kept, context)}`);
+    [right, kept] = [[], []];
+  };
+  const keep = (result: CheckResult) => {
+    if (right.length > 0) showRight();
+    if (!context.isTTY) context.stdout.write(kept.length === 0 ? `${keptLead}.` : '.');
+    kept.push(result);
   };
   const show = (event: VerifyEvent) => {
     if (event.type === 'started') {
       const { lesson, languages } = target;
       const about = `${spellLanguages(languages)} · seed ${event.seed}`;
       if (isFirst) print(paint.bold(`Session ${lesson.number}: ${lesson.title}`), paint.dim(about));
+      if (isFirst || !isBrief) print('');
       isFirst = false;
+      ids = event.checks.map(({ id }) => id);
       const act =
         event.runtime === 'simulated' ? 'In virtual time' : `On live nodes (runtime ${event.runtime})`;
-      print('', paint.bold(act));
+      print(paint.bold(act));
     } else if (event.type === 'check-started') {
-      progress.step(inline(event.promise).replaceAll('`', ''));
+      progress.step(
+        `${ids.indexOf(event.id) + 1}/${ids.length} ${inline(event.promise).replaceAll('`', '')}`,
+      );
     } else if (event.type === 'finished') {
-      progress.stop();
       showRight();
     } else if (event.type === 'check-finished') {
       const isRight = isFunction(event.result.id) && event.result.verdict === 'pass';
       if (isRight) right.push(event.result);
+      else if (isBrief && event.result.verdict === 'pass') return keep(event.result);
       if ((event.result.toWrite && !plan.all) || (isRight && !endsLine.includes(event.result.id))) return;
-      progress.stop();
       showRight();
       if (isRight) return;
       print(checkLine(event.result, context));
@@ -63,7 +78,7 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
       if (problem?.code === LIVE_ONLY) print(paint.dim(paragraph('    ', problem.why, context.width)));
     }
   };
-  return { show, step: progress.step, end: () => progress.stop() };
+  return { show, step: progress.step, end: showRight };
 }
 
 /** A line of the checklist. */
@@ -84,10 +99,17 @@ function checkLine(result: CheckResult, { paint, width }: Page): string {
   );
 }
 
+function keptText(results: readonly CheckResult[], { paint }: Page): string {
+  return `${results.length} ${results.length === 1 ? 'promise' : 'promises'} kept ${paint.dim(timeOf(results))}`;
+}
+
+function timeOf(results: readonly CheckResult[]): string {
+  return seconds(results.reduce((sum, { ms }) => sum + ms, 0));
+}
+
 /** A single line for all functions that work. */
 function functionsLine(results: readonly CheckResult[], { paint, width }: Page): string {
   const names = results.map(({ id }) => id).join(', ');
-  const ms = results.reduce((sum, result) => sum + result.ms, 0);
-  const text = `Your functions do what they should: ${names} ${paint.dim(unbroken(seconds(ms)))}`;
+  const text = `Your functions do what they should: ${names} ${paint.dim(unbroken(timeOf(results)))}`;
   return paragraph(`  ${paint.green(MARKS.pass)} `, text, width);
 }

@@ -9,7 +9,7 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { junit } from '../../verify/report/reporters.ts';
 import type { Verdict, VerifyResult } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
-import { courseEntries, courseFinished, entryAfter } from '../menu/course-entries.ts';
+import { courseEntries, entryAfter } from '../menu/course-entries.ts';
 import { showError } from '../output/error.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { row } from '../output/rows.ts';
@@ -68,6 +68,7 @@ async function summarize(
     flags,
     own: !solution,
     whole,
+    verbose: context.verbose,
     nodesRun,
     next: solution ? [] : await afterPassing(result.session, context),
     run,
@@ -81,8 +82,10 @@ async function summarize(
 
 async function afterPassing(session: number, context: Context): Promise<string[]> {
   const next = entryAfter(await courseEntries(context.cwd), session);
-  if (!next) return ['', ...(await courseFinished(context))];
-  return [row('Next', `dsc start session-${next.number} ${context.paint.dim(`(${next.title})`)}`, context)];
+  const [command, note] = next
+    ? [`dsc start session-${next.number}`, next.title]
+    : ['dsc next', "you've finished the course; see where to go from here"];
+  return [row('Next', `${command} ${context.paint.dim(`(${note})`)}`, context)];
 }
 
 /** Saves the results for `dsc list`, `dsc hint`, `dsc progress`, and the menu. */

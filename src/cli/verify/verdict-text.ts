@@ -40,6 +40,8 @@ export interface SummaryOptions extends StartFailuresPage {
   own: boolean;
   /** Whether all checks of the session were requested. */
   whole: boolean;
+  /** Whether a pass of the whole session shows the facts of all checks, rather than three. */
+  verbose?: boolean;
   /** Whether nodes are still running after the command. */
   nodesRun: boolean;
   /** What to do once all checks of the session pass, in lines. */
@@ -183,17 +185,13 @@ function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
 
 /** Everything that was asked for was kept. That can be less than what it takes to pass the session. */
 function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
-  const { paint, own, whole, nodesRun, next, flags } = options;
-  const facts = result.results.flatMap((check) => check.facts);
+  const { paint, own, whole, next, flags } = options;
   const words = keptWords(result).replace(/^./, (letter) => letter.toUpperCase());
   const isPart = result.needLive.length > 0 || result.notJudged.length > 0;
   const title = isPart ? `${words} (${seconds(result.ms)}).` : `${words} in ${seconds(result.ms)}.`;
   const color = result.passed || !(whole || isPart) ? paint.green : paint;
   const lines = [color.bold(paragraph('', title, options.width))];
-  lines.push(
-    ...section('What this run showed', facts, options),
-    ...notJudgedSection(result.notJudged, options),
-  );
+  lines.push(...factsSection(result, lesson, options), ...notJudgedSection(result.notJudged, options));
   if (!own) return lines;
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
   if (!result.passed) {
@@ -203,12 +201,19 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
     return [...lines, '', paragraph('', missing, options.width), row('Next', both, options)];
   }
   const compare = commandLine('solution', { session: String(lesson.number), diff: true, lang: flags?.lang });
-  lines.push('', row('Compare', compare, options));
-  const fault = lesson.tryNext[0];
-  if (fault && nodesRun) {
-    lines.push(row('Break it', `${unbroken(fault.command)}   ${paint.dim(fault.watch)}`, options));
+  return [...lines, '', row('Compare', compare, options), ...next];
+}
+
+/** The facts of the session's most impressive checks, or of all that were asked for. */
+function factsSection({ results }: VerifyResult, { survived }: Lesson, options: SummaryOptions): string[] {
+  if (options.verbose || !options.whole) {
+    const facts = results.flatMap((check) => check.facts);
+    return section('What this run showed', facts, options);
   }
-  return [...lines, ...nodesToStart(lesson, options), ...next];
+  const { paint, width, own } = options;
+  const facts = survived.flatMap((id) => results.find((check) => check.id === id)?.facts[0] ?? []);
+  const title = `${paint.bold(`What ${own ? 'your' : 'the'} nodes survived`)} ${paint.dim('(--verbose shows more)')}`;
+  return facts.length === 0 ? [] : ['', `  ${title}`, ...facts.map((fact) => paragraph('  · ', fact, width))];
 }
 
 /**

@@ -14,6 +14,8 @@ export interface Lesson {
   steps: Record<Exclude<Activity, 'quiz'>, string>;
   /** In the order of the chapters' core exercises, which is how `dsc verify` asks for them. */
   exercises: Exercise[];
+  /** The three checks whose facts a pass shows. Each fact has to make sense without its promise. */
+  survived: [string, string, string];
   /** Faults to try after all checks pass: a dsc command and what to watch for. */
   tryNext: { command: string; watch: string }[];
   /** For `dsc chaos kill-leader` in a session without elections. Absent if the nodes elect a leader. */
