@@ -133,6 +133,11 @@ async function fail(thrown: unknown, words: readonly string[], context: Context)
  * `(Did you mean --json?)`.
  */
 async function wrongUse(error: CommanderError, words: readonly string[]): Promise<UserError> {
+  if (error.code === 'commander.help') {
+    // Commander has shown the overview, because `dsc help` was asked about a command that doesn't exist.
+    const unknown = `unknown command '${words[1] ?? words[0]}'`;
+    return wrongUse(new CommanderError(1, 'commander.unknownCommand', unknown), words.slice(1));
+  }
   const [what = '', suggestion] = error.message.replace(/^error: /, '').split('\n');
   const [command] = words.filter((word) => !word.startsWith('-'));
   let fix = suggestion?.replace(/^\(|\)$/g, '') ?? ['dsc', command, '--help'].filter(Boolean).join(' ');
@@ -145,7 +150,7 @@ async function wrongUse(error: CommanderError, words: readonly string[]): Promis
     fix = meant ? `Did you mean: ${meant}` : 'dsc --help shows all commands.';
     // Other tools have both meanings of this word.
     if (command === 'watch')
-      fix = 'Run "dsc" to verify after every save, or "dsc top" to see your cluster live.';
+      fix = 'To verify after every save, type "dsc". To see your cluster live: dsc top';
   }
   return new UserError(`${what[0]?.toUpperCase()}${what.slice(1).replace(/\.?$/, '.')}`, {
     code: error.code

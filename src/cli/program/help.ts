@@ -1,7 +1,40 @@
-import { type Command, type CommandUnknownOpts, Help, type HelpConfiguration } from 'commander';
+import { type Command, Help, type HelpConfiguration } from 'commander';
+import type { CommandName } from '../../observe/model/with-npx.ts';
 import { CHAOS_USAGE } from '../faults/chaos-usage.ts';
+import { asTyped } from '../output/as-typed.ts';
 
-export const AFTER_COMMANDS = `
+const ESSENTIALS = [
+  ['', 'start or continue the course; it leads you through'],
+  ['start <session>', 'go to a particular session'],
+  ['verify', 'check your code once'],
+  ['book', 'open the book where you are'],
+  ['stop', 'stop your nodes'],
+] as const;
+
+/** In two columns, the first half is about the course, and the second half is about the nodes. */
+const OTHERS: Record<Exclude<CommandName, 'start' | 'verify' | 'book' | 'stop'>, string> = {
+  list: 'sessions and their checks',
+  next: 'start the next session',
+  hint: 'help with a failure',
+  quiz: "this session's questions",
+  exercise: 'things to break and see',
+  solution: 'our code, or a diff',
+  reset: 'start a session over',
+  progress: "what you've passed",
+  completion: 'for bash, zsh, and fish',
+  top: 'your cluster, live',
+  status: 'which nodes are running',
+  logs: 'what the nodes print',
+  call: 'send a node a request',
+  chat: 'talk in your chat',
+  chaos: 'break something, or heal it',
+  replay: 'a failure, step by step',
+  simulate: 'a hundred bad days',
+  doctor: 'check this machine',
+};
+
+/** What follows the options of `dsc verify`. */
+export const EXIT_CODES = `
 Exit codes:
   0  success
   1  checks failed
@@ -9,10 +42,7 @@ Exit codes:
   3  the machine's fault: Docker, ports, disk
   4  a bug in dsc
   5  inconclusive: run it again
-130  interrupted
-
-Type "dsc" for a menu, or start with:
-  dsc start session-1`;
+130  interrupted`;
 
 const REQUEST_ITEMS = [
   ['to=node2', 'a field of the JSON body, with a string'],
@@ -34,7 +64,6 @@ export function helpWidth(): number {
 /** Commander's help, but on narrow terminals, descriptions go below their terms. */
 export const WRAPPED_HELP: HelpConfiguration = {
   minWidthToWrap: LEAST_ROOM,
-  subcommandTerm: termOf,
   formatItem(term, termWidth, description, helper) {
     const width = helper.helpWidth ?? helpWidth();
     if (width - termWidth - 4 >= LEAST_ROOM) {
@@ -45,9 +74,26 @@ export const WRAPPED_HELP: HelpConfiguration = {
   },
 };
 
-/** A command with its arguments. Its own help shows options and aliases. */
-function termOf(command: CommandUnknownOpts): string {
-  return `${command.name()} ${command.usage().replace('[options]', '')}`.replace(/ +/g, ' ').trim();
+/** `dsc --help`. It fits on one screen of 80 by 24. */
+export function overview(this: Command): string {
+  const dsc = asTyped('dsc help').replace('help', '');
+  const others = helpItems(this, Object.entries(OTHERS)).split('\n');
+  const half = Math.ceil(others.length / 2);
+  const columns = others.slice(0, half).map((left, row) => left.padEnd(39) + (others[half + row] ?? ''));
+  const say = (text: string) => new Help().boxWrap(text, helpWidth());
+  return [
+    say('Understand distributed systems by breaking them.'),
+    '\nAll you need:',
+    helpItems(
+      this,
+      ESSENTIALS.map(([words, does]) => [dsc + words, does]),
+    ),
+    '\nMore commands:',
+    ...(helpWidth() >= 80 ? columns : others),
+    '',
+    say(`${dsc}<command> --help shows a command's arguments and options.`),
+    say('--version prints the version, and --verbose shows more detail.\n'),
+  ].join('\n');
 }
 
 /** What follows the options of `dsc call`. */

@@ -1,7 +1,7 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 import type { CommandName } from '../../observe/model/with-npx.ts';
 import { asTyped } from '../output/as-typed.ts';
-import { AFTER_COMMANDS, faultHelp, helpWidth, itemHelp, WRAPPED_HELP } from './help.ts';
+import { EXIT_CODES, faultHelp, helpWidth, itemHelp, overview, WRAPPED_HELP } from './help.ts';
 
 /** A command's arguments and options by name, as this file declares them. */
 export type OptionsOf<Name extends CommandName> = MayBeUndefined<
@@ -14,22 +14,17 @@ export type Dispatch = <Name extends CommandName>(command: Name, options: Option
 /** Defines the command line. The commands' own code is imported only when they run. */
 export function buildProgram(dispatch: Dispatch): Command {
   const program = new Command('dsc')
-    .description('Understand distributed systems by breaking them.')
-    .usage('[command] [options]')
     .option('-V, --version', 'print the version')
     .option('--verbose', 'show every check, and where an error came from')
     .helpOption('-h, --help', 'show this help')
     .exitOverride()
     .showSuggestionAfterError(true)
     .configureOutput({ outputError: () => {}, getOutHelpWidth: helpWidth })
-    .configureHelp(WRAPPED_HELP)
-    .addHelpText('after', asTyped(AFTER_COMMANDS));
+    .configureHelp(WRAPPED_HELP);
+  program.helpInformation = overview;
   const add = adderFor(program, dispatch);
-  program.commandsGroup('The course:');
   addCourseCommands(add);
-  program.commandsGroup('Your nodes:');
   addClusterCommands(add);
-  program.commandsGroup('More:');
   addOtherCommands(add);
   program.helpCommand('help [command]', 'show how to use a command');
   return program;
@@ -54,6 +49,7 @@ function addCourseCommands(add: Add) {
     add('next', 'start the next session', 'dsc next').option('--yes', 'skip all questions'),
     add('verify [session] [check...]', 'check your nodes while faults hit them', 'dsc verify --watch')
       .aliases(['test', 'run', 'check'])
+      .addHelpText('after', EXIT_CODES)
       .addOption(new Option('--watch', 'verify again after every save').conflicts(['solution', 'repeat']))
       .option('--only <check...>', 'run only these checks; commas work too')
       .option('--all', 'continue after a check that fails')
@@ -72,7 +68,7 @@ function addCourseCommands(add: Add) {
       '--solution',
       'show our version of just this function',
     ),
-    add('book [chapter]', 'read the book in the browser, or here', 'dsc book 1 --terminal')
+    add('book [chapter]', 'open the book where you are, or at a chapter', 'dsc book --terminal')
       .option('--terminal', 'read it here')
       .option('--with-solution', 'in the terminal, also show the code that you write')
       .addOption(languageOption())
@@ -80,10 +76,10 @@ function addCourseCommands(add: Add) {
       .option('--port <n>', 'where to serve it (default: the same as last time)', portNumber)
       .option('--no-open', 'only print the address')
       .addOption(new Option('--until-stop', 'end with dsc stop').hideHelp()),
-    add('quiz [chapter]', "a chapter's questions, with answers explained", 'dsc quiz 1')
+    add('quiz [chapter]', "this session's unanswered quizzes, or one chapter's", 'dsc quiz')
       .option('--answers <letters>', 'grade these answers, one letter per question')
       .option('--json', 'print JSON'),
-    add('exercise [number]', 'check an exercise where you break something', 'dsc exercise 6.6')
+    add('exercise [number]', "list this session's things to break, or check one", 'dsc exercise 6.6')
       .option('--watch', "keep looking until it's done")
       .option('--json', 'print JSON'),
     add('solution [session]', 'write the complete solution to a folder', 'dsc solution --diff')

@@ -2,6 +2,7 @@ import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { buildProgram } from '../../../src/cli/program/program.ts';
 import { keepResults } from '../../../src/cli/verify/saved-results.ts';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { updateProgress } from '../../../src/course/workspace/progress.ts';
@@ -154,9 +155,14 @@ test('an unknown session is one clear error', async () => {
   expect(exitCode).toBe(2);
 });
 
-test('help ends with the exit codes, and every command has its own help', async () => {
+test('help fits on a screen and names every command, and each has its own help', async () => {
   const folder = await temporaryFolder();
-  expect((await dsc(['--help'], folder)).stdout).toMatch(/Exit codes:\n {2}0 +success/);
+  const help = (await dsc(['--help'], folder)).stdout;
+  expect(help.split('\n').length).toBeLessThan(24);
+  expect(help).not.toMatch(/.{81}/);
+  for (const command of buildProgram(async () => {}).commands) expect(help).toContain(` ${command.name()} `);
+  expect((await dsc(['verify', '--help'], folder)).stdout).toMatch(/Exit codes:\n {2}0 +success/);
+  expect((await dsc(['help', 'watch'], folder)).stderr).toMatch(/Unknown command 'watch'.\n.*"dsc".*dsc top/);
   const { stdout, exitCode } = await dsc(['start', '--help'], folder);
   expect(stdout).toContain('Example:\n  dsc start session-1 --lang py');
   expect(exitCode).toBe(0);
