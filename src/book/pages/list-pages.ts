@@ -29,7 +29,7 @@ export async function chapterPages(numbers: readonly number[]): Promise<(PageEnt
 }
 
 /**
- * @param text as a reader types it: `3`, `03`, `ch03`, `glossary`, or `03-queue-system`, optionally with a
+ * @param text as a reader types it: `3`, `03`, `ch03`, `glossary`, `03-queue-system`, or its path, optionally with a
  * `#heading`
  * @returns the page, and the heading's anchor
  * @throws UserError `no-such-page`
@@ -40,13 +40,13 @@ export async function findPage(text: string): Promise<PageEntry & { anchor: stri
   const wanted = name.toLowerCase().replace(/\.(md|html)$/, '');
   const number = parseChapterNumber(wanted);
   const found = pages.find((page) =>
-    number === undefined ? nameOf(page) === wanted : numberOf(page) === number,
+    number === undefined ? nameOf(page) === wanted || page.path === name : numberOf(page) === number,
   );
   if (found) return { ...found, anchor };
   throw new UserError(`The book has no page "${text}".`, {
     code: 'no-such-page',
     why: `It has ${pages.map(nameOf).join(', ')}.`,
-    fix: 'dsc book 1, or dsc book glossary',
+    fix: 'dsc book opens it where you are. Or name a page: dsc book 1, dsc book glossary',
     exitCode: ExitCode.usage,
   });
 }

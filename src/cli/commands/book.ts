@@ -1,23 +1,27 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { TerminalReader } from '../../book/directives/directive.ts';
 import { bookSource, buildBook, buildMissingBook, renderedBook } from '../../book/mdbook/mdbook.ts';
 import { findPage } from '../../book/pages/list-pages.ts';
 import type { PlainBook } from '../../book/server/plain-book.ts';
 import { parseLanguages } from '../../course/lessons/languages.ts';
-import { loadLesson } from '../../course/lessons/sessions.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import { chapterNumbers, loadLesson } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import { sameName } from '../../verify/functions/spell.ts';
 import type { Context } from '../context.ts';
+import { chapterLines } from '../output/chapter-lines.ts';
 import { printInPages } from '../output/pager.ts';
 import { unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
 import type { WorkspaceBackend } from '../session/panel-backend.ts';
+import { readResults } from '../verify/saved-results.ts';
 
 /** How often the server checks for a `dsc stop`, ms. */
 const LOOK_EVERY_MS = 1_000;
@@ -33,30 +37,56 @@ interface Place {
 }
 
 /**
- * `dsc book`: shows the book in the browser until Ctrl-C, or in the terminal. By default, opens the learner's
- * current chapter.
+ * `dsc book`: shows the book in the browser until Ctrl-C, or in the terminal. By default, opens it where
+ * the learner is, and lists the session's chapters.
  */
 export async function run(options: OptionsOf<'book'>, context: Context): Promise<ExitCode> {
   const workspace = await findWorkspace(context.cwd);
   const progress = workspace === undefined ? undefined : await readProgress(workspace);
-  const { path, anchor } = options.chapter
-    ? await findPage(options.chapter)
-    : { path: await pageToRead(progress), anchor: undefined };
+  const lesson = progress?.session ? await loadLesson(progress.session) : undefined;
+  // The page before the introduction is for readers without dsc.
+  const wanted =
+    options.chapter ?? (lesson ? await placeToRead(workspace!, lesson, progress!) : 'introduction');
+  const { path, anchor } = await findPage(wanted);
+  const listChapters = async () => {
+    if (!lesson || options.chapter) return;
+    const lines = await chapterLines('book', chapterNumbers(lesson), context);
+    context.print('', context.paint.bold(`Chapters in session ${lesson.number}:`), ...lines, '');
+  };
   if (options.terminal) {
     const language = options.lang ? parseLanguages(options.lang)[0] : progress?.languages[0];
     const reader = { language: language ?? 'typescript', withSolution: options.withSolution ?? false };
-    return read({ path, anchor }, reader, context);
+    await read({ path, anchor }, reader, context);
+    await listChapters();
+    return ExitCode.ok;
   }
-  if (!options.build) return serve({ path, anchor }, workspace, options, context);
+  if (!options.build) {
+    await listChapters();
+    return serve({ path, anchor }, workspace, options, context);
+  }
   await build(context);
   context.say(`The book is in ${unbroken(renderedBook())}`);
   return ExitCode.ok;
 }
 
-/** The first chapter of the latest session, or else the introduction: the page before it is for readers without dsc. */
-async function pageToRead(progress: Progress | undefined): Promise<string> {
-  const chapter = progress?.session ? (await loadLesson(progress.session)).chapters[0] : undefined;
-  return chapter ?? (await findPage('introduction')).path;
+/**
+ * Once the learner has written some of the session's code, the section about what failed or comes next. Until then,
+ * and after a pass, the first chapter whose quiz they haven't answered.
+ */
+async function placeToRead(workspace: string, lesson: Lesson, { quizzes }: Progress): Promise<string> {
+  const results = await readResults(workspace);
+  const hasBegun = Object.entries(results?.sessions[lesson.number] ?? {}).some(
+    ([id, verdict]) =>
+      (verdict === 'pass' || verdict === 'fail') &&
+      lesson.exercises.some(({ symbol }) => sameName(symbol, id)),
+  );
+  if (hasBegun && results?.latest && results.session === lesson.number) {
+    const { findCheck } = await import('../verify/find-check.ts');
+    // The results might be from a dsc that had other checks.
+    const found = await findCheck(results.latest, lesson.number).catch(() => undefined);
+    if (found) return found.check.chapter;
+  }
+  return lesson.chapters.find((page) => !quizzes?.[basename(page, '.md')]) ?? lesson.chapters[0]!;
 }
 
 async function build(context: Context): Promise<void> {
@@ -72,13 +102,12 @@ async function build(context: Context): Promise<void> {
   }
 }
 
-async function read(place: Place, reader: TerminalReader, context: Context): Promise<ExitCode> {
+async function read(place: Place, reader: TerminalReader, context: Context): Promise<void> {
   const { terminalPage } = await import('../../book/pages/terminal.ts');
   const { renderMarkdown } = await import('../output/markdown.ts');
   const markdown = await terminalPage(place.path, { anchor: place.anchor, ...reader });
   const width = context.width === Infinity ? Infinity : Math.min(context.width, WIDEST_TEXT);
   await printInPages(renderMarkdown(markdown, { paint: context.paint, width }), context);
-  return ExitCode.ok;
 }
 
 async function serve(

@@ -63,9 +63,14 @@ async function list(
     const mark = exercises[exercise] ? paint.green('✔') : paint.dim('·');
     context.print(paragraph(`  ${mark} ${exercise.padEnd(5)} `, task, width));
   }
-  const next = experiments.find(({ exercise }) => !exercises[exercise]) ?? experiments[0]!;
+  const next = experiments.find(({ exercise }) => !exercises[exercise]);
+  if (!next) return context.say('', "You've done them all.");
   const [chapter] = next.exercise.split('.');
-  context.say('', `The book says how: dsc book ${chapter}`, `Then run: dsc exercise ${next.exercise}`);
+  context.say(
+    '',
+    `The book says how: dsc book ${chapter}#exercises`,
+    `Then run: dsc exercise ${next.exercise}`,
+  );
 }
 
 /** @throws UserError if dsc can't check this exercise, or if it belongs to another session */

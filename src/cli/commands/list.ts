@@ -60,12 +60,12 @@ async function showSession(
     return ExitCode.ok;
   }
   const { paint, width } = context;
-  const read = chapters.map(({ number, title }) => [`  ${number}`, title, paint.dim(`dsc book ${number}`)]);
+  const { chapterLines } = await import('../output/chapter-lines.ts');
   context.print(
     paint.bold(`Session ${lesson.number}: ${lesson.title}`),
     '',
     paint.bold('Chapters'),
-    ...renderTable(read),
+    ...(await chapterLines('book', entry.chapters, context)),
   );
   const verified = checks.some(({ verdict, why }) => verdict !== null || why);
   const when = verified ? 'in your last run' : 'not verified yet';

@@ -6,47 +6,74 @@ import {
 } from '../../course/lessons/chapter.ts';
 import { optionLetter, rightLetter, type Score, score } from '../../course/lessons/quiz.ts';
 import { loadChapters } from '../../course/lessons/read-chapters.ts';
-import { loadLesson } from '../../course/lessons/sessions.ts';
 import { readProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
+import { chapterLines } from '../output/chapter-lines.ts';
 import { besideMarks, choose } from '../output/choose.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
 
-/** `dsc quiz`: asks a chapter's questions, or grades the answers in --answers. */
+/**
+ * `dsc quiz`: asks a chapter's questions, or grades the answers in --answers. Without a chapter, it takes those of
+ * the current session that haven't been answered: in a terminal all in turn, and elsewhere the first.
+ */
 export async function run(options: OptionsOf<'quiz'>, context: Context): Promise<ExitCode> {
   const workspace = await findWorkspace(context.cwd);
-  const chapter = await chooseChapter(options.chapter, workspace);
+  const { session = 0, quizzes = {} } = workspace === undefined ? {} : await readProgress(workspace);
+  const all = await loadChapters();
+  const own = all.filter((chapter) => chapter.session === (session || 1));
+  const due =
+    options.chapter === undefined
+      ? own.filter(({ name }) => !quizzes[name])
+      : [findChapter(options.chapter, all, own)];
+  const chapter = due[0] ?? own[0]!;
+  if (options.chapter === undefined && !options.json) {
+    const notes = own.map(({ name, quiz }) =>
+      quizzes[name]
+        ? ` (${quizzes[name].right} of ${quizzes[name].of} right)`
+        : ` (${quiz.length} questions)`,
+    );
+    const state = due.length > 0 ? 'Quizzes' : "You've answered every quiz";
+    context.say(context.paint.bold(`${state} in session ${chapter.session}:`));
+    context.print(...(await chapterLines('quiz', own.map(chapterNumber), context, notes)));
+  }
+  const announce = (each: Chapter) => {
+    if (!options.json) context.print('', context.paint.bold(`Chapter ${chapterNumber(each)}`));
+  };
   if (options.answers !== undefined) {
     const answers = lettersOf(options.answers, chapter);
+    announce(chapter);
     await finish(chapter, answers, workspace, options, context);
-  } else if (options.json || !context.isTTY) {
-    show(chapter, options, context);
+  } else if (options.json) {
+    const questions = chapter.quiz.map(({ id, ask, options }) => ({
+      id,
+      ask,
+      options: options.map(({ text }) => text),
+    }));
+    const chapters = own.map(({ name }) => ({ name, best: quizzes[name] ?? null }));
+    context.print(JSON.stringify({ chapter: chapter.name, questions, chapters }, null, 2));
   } else {
-    const answers = await ask(chapter, context);
-    await finish(chapter, answers, workspace, options, context);
+    for (const each of context.isTTY ? due : due.slice(0, 1)) {
+      announce(each);
+      if (context.isTTY) await finish(each, await ask(each, context), workspace, options, context);
+      else show(each, context);
+    }
   }
   return ExitCode.ok;
 }
 
-/** The named chapter, or else the first one of the latest session or of the course. */
-async function chooseChapter(text: string | undefined, workspace: string | undefined): Promise<Chapter> {
-  const chapters = await loadChapters();
-  if (text === undefined) {
-    const session = workspace === undefined ? 0 : (await readProgress(workspace)).session;
-    const pages = session > 0 ? (await loadLesson(session)).chapters : [];
-    return chapters.find(({ page }) => page === pages[0]) ?? chapters[0]!;
-  }
+/** @param own the chapters of the current session */
+function findChapter(text: string, all: readonly Chapter[], own: readonly Chapter[]): Chapter {
   const number = parseChapterNumber(text);
-  const found = chapters.find((chapter) => chapter.name === text || chapterNumber(chapter) === number);
+  const found = all.find((chapter) => chapter.name === text || chapterNumber(chapter) === number);
   if (found) return found;
   throw new UserError(`There's no quiz for chapter "${text}".`, {
     code: 'no-such-chapter',
-    why: `Chapters with a quiz: ${chapters.map(chapterNumber).join(', ')}.`,
-    fix: 'dsc quiz 1',
+    why: `Chapters 1 to ${all.length} have one. In session ${own[0]!.session}: ${own.map(({ name }) => name).join(', ')}.`,
+    fix: 'dsc quiz',
     exitCode: ExitCode.usage,
   });
 }
@@ -63,16 +90,7 @@ function lettersOf(text: string, { name, quiz }: Chapter): string[] {
 }
 
 /** Prints just the questions, for output that isn't a terminal. */
-function show(chapter: Chapter, { json }: OptionsOf<'quiz'>, context: Context): void {
-  if (json) {
-    const questions = chapter.quiz.map(({ id, ask, options }) => ({
-      id,
-      ask,
-      options: options.map(({ text }) => text),
-    }));
-    context.print(JSON.stringify({ chapter: chapter.name, questions }, null, 2));
-    return;
-  }
+function show(chapter: Chapter, context: Context): void {
   for (const [index, question] of chapter.quiz.entries()) {
     context.print(questionText(`${index + 1}. `, question, context));
     for (const [option, { text }] of question.options.entries()) {

@@ -2,14 +2,17 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findPage } from '../../../src/book/pages/list-pages.ts';
 import { readCommand } from '../../../src/cli/output/read-command.ts';
+import { keepResults } from '../../../src/cli/verify/saved-results.ts';
 import { rightLetter } from '../../../src/course/lessons/quiz.ts';
 import { loadChapters } from '../../../src/course/lessons/read-chapters.ts';
 import { availableSessions } from '../../../src/course/lessons/sessions.ts';
+import { updateProgress } from '../../../src/course/workspace/progress.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { dscInTerminal } from '../../support/terminal.ts';
 
 test('without a terminal, a quiz shows its questions but not the answers', async () => {
   const shown = await dsc(['quiz', '2'], await temporaryFolder());
@@ -32,6 +35,53 @@ test('answers are graded and explained, and the best result is kept', async () =
   expect(worse).toMatchObject({ right: right.length - 1, of: right.length });
   const { quizzes } = json(await dsc(['progress', '--json'], workspace));
   expect(quizzes).toEqual({ '01-what-is-ds': { right: right.length, of: right.length } });
+});
+
+/** A course folder in session 8, where the quiz of its first chapter is answered. */
+async function inSession8(): Promise<string> {
+  const workspace = await createWorkspace(await temporaryFolder(), ['python']);
+  await updateProgress(workspace, (progress) => {
+    progress.session = 8;
+    progress.quizzes = { '11-what-is-consensus': { right: 2, of: 6 } };
+  });
+  return workspace;
+}
+
+test("without a chapter, the quiz asks what the session's learner hasn't answered, chapter by chapter", async () => {
+  const workspace = await inSession8();
+  const piped = (await dsc(['quiz'], workspace)).stdout;
+  expect(piped).toMatch(/dsc quiz 11 +What Is Consensus\? \(2 of 6 right\)/);
+  expect(piped).toContain('Answer with: dsc quiz 12 --answers');
+  expect(json(await dsc(['quiz', '--json'], workspace)).chapter).toBe('12-raft-algorithm');
+  const terminal = dscInTerminal(['quiz'], workspace);
+  for (const { quiz } of (await loadChapters()).slice(11, 13)) {
+    for (const index of quiz.keys()) {
+      await terminal.shown(`${index + 1}/${quiz.length} `);
+      await terminal.shown('navigate');
+      terminal.type('\r');
+    }
+  }
+  expect((await terminal.ended).exitCode).toBe(0);
+  const again = (await dsc(['quiz'], workspace)).stdout;
+  expect(again).toContain("You've answered every quiz in session 8");
+  expect(again).not.toContain('Answer with');
+});
+
+test('without a chapter, the book opens at the next chapter, and at the next function once one is written', async () => {
+  const workspace = await inSession8();
+  const opened = async () => (await dsc(['book', '--terminal'], workspace)).stdout;
+  const [first, second] = await loadFunctions(8, 'python');
+  const unwritten = ({ id, chapter }: { id: string; chapter: string }) => ({
+    id,
+    verdict: 'fail' as const,
+    hints: first!.hints,
+    toWrite: { name: id, title: '', place: '', chapter, order: 0 },
+  });
+  await keepResults(workspace, 8, [unwritten(first!)], true);
+  expect(await opened()).toMatch(/^[^\n]*The Raft Algorithm\n.*dsc book 13 +Raft: Leader Election/s);
+  await keepResults(workspace, 8, [{ ...first!, verdict: 'pass' }, unwritten(second!)], true);
+  const section = await dsc(['book', second!.chapter, '--terminal'], workspace);
+  expect((await opened()).slice(0, 500)).toBe(section.stdout.slice(0, 500));
 });
 
 test('too few answers, or an unknown chapter, are usage errors', async () => {
