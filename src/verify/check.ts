@@ -161,6 +161,11 @@ export interface Broken {
   expected: string;
   /** What happened instead. */
   seen: string;
+  /**
+   * The harm that's done, as a short clause that makes sense to a client without the check: `node1 and node3 both lead
+   * in term 4`. Leave it out if only a peer would notice. It's what learners read about a bug in one of their functions.
+   */
+  damage?: string | undefined;
   /** Default: the last response or frame that a client got. */
   about?: Subject | undefined;
   /** Rows that prove it: requests, responses, states. At most twelve are shown. */

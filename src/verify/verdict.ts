@@ -41,7 +41,9 @@ export class CheckEnded extends Error {
   }
 }
 
-export interface Failure extends Required<Pick<Broken, 'expected' | 'seen' | 'evidence'>> {
+export interface Failure
+  extends Required<Pick<Broken, 'expected' | 'seen' | 'evidence'>>,
+    Pick<Broken, 'damage'> {
   /** Help that fits this cause better than the check's own hints. */
   hints?: Hints;
   /**

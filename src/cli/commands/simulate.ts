@@ -1,28 +1,40 @@
 import { join } from 'node:path';
+import { findServer } from '../../book/server/served-book.ts';
 import { writeSolution } from '../../course/derive/write-solution.ts';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
+import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import type { ExitCode } from '../../machine/user-error.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { Workers } from '../../verify/pool/workers.ts';
+import type { VerifyResult } from '../../verify/verdict.ts';
 import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
+import { findDamage, type NoDamage } from '../../verify/virtual/damage.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
+import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
-import { seconds, section } from '../output/rows.ts';
+import { heightOf, row, seconds, section } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
-import { requireCode } from '../verify/plan.ts';
+import { planVerify, requireCode } from '../verify/plan.ts';
 import { EXIT_CODES } from '../verify/present.ts';
 import { recordVirtual } from '../verify/two-acts.ts';
-import { verifySummary } from '../verify/verdict-text.ts';
+import { type SummaryOptions, verifySummary } from '../verify/verdict-text.ts';
 
 const SEEDS = 100;
 /** Without a terminal, reports progress after this many runs. */
 const REPORT_EVERY = 250;
+
+const NO_DAMAGE: Record<NoDamage, (name: string) => string> = {
+  passes: (name) => `${name} passes when dsc calls it, so there's no bug to show.`,
+  'not-callable': (name) => `dsc can't judge ${name} yet, so there's no bug to show.`,
+  'not-found': (name) =>
+    `${name} is wrong, but it didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.`,
+};
 
 /**
  * `dsc simulate`: puts simulated nodes through random operations and faults, which are different for each
@@ -30,6 +42,9 @@ const REPORT_EVERY = 250;
  */
 export async function run(options: OptionsOf<'simulate'>, context: Context): Promise<ExitCode> {
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
+  // A function's name can come first, and is enough to find its session.
+  const isNamed = options.session === undefined || sessionNumber(options.session) !== undefined;
+  if (options.function !== undefined || !isNamed) return simulateFunction(options, context);
   const find = options.solution ? solutionTarget : findTarget;
   const target = await find(context.cwd, options.session);
   if (options.lang) target.languages = parseLanguages(options.lang);
@@ -80,6 +95,70 @@ async function watched(
   }
 }
 
+/** `dsc simulate onRequestVote`: tells what the bug in one function does to a cluster. */
+async function simulateFunction(options: OptionsOf<'simulate'>, context: Context): Promise<ExitCode> {
+  const { session, lang, json, seed = 1 } = options;
+  const check = options.function === undefined ? [] : [options.function];
+  const { target, functions, checks } = await planVerify(
+    { session, check, lang },
+    context.cwd,
+  );
+  const typed = { session: String(target.lesson.number), lang };
+  if (functions.length === 0 || options.solution || options.seeds !== undefined) {
+    throw new UserError(
+      checks[0]
+        ? `${checks[0].id} is a check, not a function.`
+        : "--seeds and --solution don't work with a function.",
+      {
+        code: 'usage',
+        fix: checks[0]
+          ? commandLine('verify', { ...typed, check: [checks[0].id] })
+          : commandLine('simulate', { ...typed, function: functions[0]!.id }),
+        exitCode: ExitCode.usage,
+      },
+    );
+  }
+  const name = functions[0]!.id;
+  const progress = await ProgressLine.create(context, json);
+  progress.step(`looking for a cluster that ${name} breaks`);
+  const code = { ...target, composeFile: composeFile(packagePath(), target.lesson) };
+  const damage = await findDamage({ ...code, name, seed, signal: context.signal }).finally(() =>
+    progress.stop(),
+  );
+  if (typeof damage === 'string') {
+    if (json) context.print(JSON.stringify({ function: name, seed, damage: null, why: damage }));
+    else {
+      const next = commandLine('verify', { ...typed, check: [name] });
+      context.print(paragraph('', NO_DAMAGE[damage](name), context.width), row('Next', next, context));
+    }
+    return damage === 'passes' ? ExitCode.ok : ExitCode.inconclusive;
+  }
+  const { result, sentence } = damage;
+  const run = await recordVirtual(damage, target);
+  const command = commandLine('simulate', { ...typed, function: name });
+  if (json)
+    context.print(
+      JSON.stringify({
+        ...result,
+        function: name,
+        damage: sentence,
+        run,
+        again: `${command} --seed ${seed}`,
+      }),
+    );
+  else {
+    const headline = paragraph('', `Here's what your ${name} does: ${sentence}.`, context.width);
+    const page = pageFor(result, run, command, options, context);
+    const height = page.height - heightOf([headline], context.width) + 1;
+    const book = (await findServer(target.workspace))?.url;
+    // The sentence takes the place of the count of promises, at the end, where it's always on the screen.
+    const story = verifySummary(result, target.lesson, { ...page, own: true, height, book }).slice(0, -1);
+    context.print(...story, context.paint.bold(headline));
+  }
+  await context.written();
+  return EXIT_CODES[result.verdict];
+}
+
 /**
  * What the learner sees: the first broken promise, as `dsc verify` explains it, or what the nodes went
  * through.
@@ -89,10 +168,11 @@ function report(
   { result, runs }: Simulation,
   run: string | undefined,
   lesson: Lesson,
-  { solution, lang }: OptionsOf<'simulate'>,
+  options: OptionsOf<'simulate'>,
   context: Context,
 ): string[] {
-  const { paint, width, cwd, stdout } = context;
+  const { paint } = context;
+  const { solution, lang } = options;
   if (result.verdict === 'pass') {
     const days = runs === 1 ? 'a bad day' : `${runs} bad days`;
     const title = `Every promise was kept through ${days}, in ${seconds(result.ms)}.`;
@@ -101,12 +181,23 @@ function report(
       ...section(`What happened with seed ${result.seed}`, result.results[0]!.facts, context),
     ];
   }
-  return verifySummary(result, lesson, {
+  const command = commandLine('simulate', { session: String(lesson.number), solution, lang });
+  return verifySummary(result, lesson, pageFor(result, run, command, options, context));
+}
+
+function pageFor(
+  result: VerifyResult,
+  run: string | undefined,
+  command: string,
+  { lang }: OptionsOf<'simulate'>,
+  { paint, width, cwd, stdout }: Context,
+): SummaryOptions {
+  return {
     paint,
     width,
     height: (stdout as NodeJS.WriteStream).rows || Infinity,
     shownPath: (path) => shownPath(cwd, path),
-    command: commandLine('simulate', { session: String(lesson.number), solution, lang }),
+    command,
     flags: { lang },
     sameRun: `--seed ${result.seed}`,
     own: false,
@@ -115,5 +206,5 @@ function report(
     next: [],
     run,
     book: undefined,
-  });
+  };
 }

@@ -149,7 +149,7 @@ function addClusterCommands(add: Add) {
 function addOtherCommands(add: Add) {
   return [
     add(
-      'simulate [session]',
+      'simulate [session] [function]',
       'give your nodes a hundred bad days, in virtual time',
       'dsc simulate 2 --seeds 1000',
     )

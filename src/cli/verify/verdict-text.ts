@@ -86,7 +86,8 @@ export function verifySummary(result: VerifyResult, lesson: Lesson, options: Sum
     const note = paint.dim(`(${sameRun(others[0]!, result, options)} says why)`);
     lines.push(row('Also', `${others.map(({ id }) => id).join(', ')} ${note}`, options));
   }
-  return [...lines, ...nodesToStart(lesson, options), ...foot];
+  // Live nodes say nothing about a function that's wrong.
+  return [...lines, ...(first.failure?.culprit ? [] : nodesToStart(lesson, options)), ...foot];
 }
 
 /** What to write, where, and where to read about it. */
@@ -127,7 +128,8 @@ function broken(check: CheckResult, result: VerifyResult, options: SummaryOption
     ...(blame ? [row('', inline(blame, paint), options)] : []),
     ...afterFailure(check, result, options),
   ];
-  const room = options.height - LAST_LINES - (options.nodesRun ? 0 : 1) - heightOf(footer, width);
+  const room =
+    options.height - LAST_LINES - (options.nodesRun || failure.culprit ? 0 : 1) - heightOf(footer, width);
   if (account) return [...wrongFunction(failure, account, room - 1, options), '', ...footer];
   return [...brokenPromise(check.promise, failure, room, options), ...footer];
 }
@@ -137,7 +139,14 @@ function afterFailure(check: CheckResult, result: VerifyResult, options: Summary
   const { paint } = options;
   const lines = hintRow(check, options);
   lines.push(readRow(check.chapter, options), row('Again', sameRun(check, result, options), options));
-  if (options.run && !check.failure!.account) {
+  const { account, culprit } = check.failure!;
+  if (account && culprit && options.own) {
+    const typed = { session: String(result.session), function: culprit, lang: options.flags?.lang };
+    lines.push(
+      row('Damage', `${commandLine('simulate', typed)} ${paint.dim('(see it break a cluster)')}`, options),
+    );
+  }
+  if (options.run && !account) {
     lines.push(row('Replay', `dsc replay ${paint.dim('(step by step)')}`, options));
     if (options.book) lines.push(row('', replayAddress(options.book, options.run, check), options));
   }

@@ -23,8 +23,8 @@ export interface Code {
  * Reads everything that workers need to judge checks.
  * @throws NodeDidNotStart if Node can't load the code
  */
-export async function prepare(code: Code): Promise<Setup> {
-  return { ...(await prepareCode(code)), cluster: await prepareCluster(code) };
+export async function prepare(code: Code, signal?: AbortSignal): Promise<Setup> {
+  return { ...(await prepareCode(code)), cluster: await prepareCluster(code, signal) };
 }
 
 /** Finds what workers need for both functions and checks. */

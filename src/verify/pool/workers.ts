@@ -128,6 +128,7 @@ export class Workers {
         clearInterval(pings);
         worker.off('message', take);
         worker.off('error', fail);
+        worker.off('exit', settle);
       };
       const take = (message: FromWorker) => {
         if (message.type === 'pong') silence = undefined;
@@ -172,6 +173,7 @@ export class Workers {
       pings.unref();
       worker.on('message', take);
       worker.on('error', fail);
+      worker.on('exit', settle);
       tell(worker, { type: 'judge', job, lane });
     });
   }

@@ -48,6 +48,7 @@ export async function explain(
   return {
     expected: how.expected,
     seen: how.seen,
+    ...(how.damage && { damage: how.damage }),
     ...(how.hints && { hints: how.hints }),
     evidence: [...(await troubleIn(outputs, trial)), ...(how.evidence ?? [])],
     settings: spellSettings(trial.settings),

@@ -1,16 +1,12 @@
-import { cp, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { writeSolution } from '../../course/derive/write-solution.ts';
-import { installNodePackages } from '../../course/workspace/node-packages.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import type { Job } from '../pool/jobs.ts';
 import { type Code, prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 import type { Swap } from '../report/blame.ts';
-
-/** Folders that can be huge, such as a virtual environment. */
-const NOT_CODE = /^(\..+|node_modules|venv|__pycache__)$/;
+import { copyCode } from './patched-copy.ts';
 
 /**
  * The course's own solution. If it fails a check, too, then the check is wrong, or its world is too harsh,
@@ -34,16 +30,10 @@ export class Reference {
   }
 
   /** Whether a copy of the learner's code passes, with one file swapped. A copy that doesn't start doesn't pass. */
-  async passesWith({ language, file, text }: Swap, job: Job, theirs: Code): Promise<boolean> {
+  async passesWith(swap: Swap, job: Job, theirs: Code): Promise<boolean> {
     this.#workers ??= new Workers(1);
     this.#session = undefined;
-    const code = await this.#newCode(async (folder) => {
-      const filter = (path: string) => !NOT_CODE.test(basename(path));
-      for (const each of new Set(theirs.languages))
-        await cp(theirs.code[each], join(folder, each), { recursive: true, dereference: true, filter });
-      await writeFile(join(folder, language, file), text);
-      await installNodePackages(folder);
-    });
+    const code = await this.#newCode((folder) => copyCode(theirs, [swap], folder));
     const setup = await prepare({ ...theirs, code }).catch(() => undefined);
     if (!setup) return false;
     this.#workers.setUp(setup);
