@@ -127,7 +127,7 @@ test('the commands that lessons put in the menu can be typed', async () => {
 test.each([
   ['strat 1', 'commander.unknownCommand', 'strat'],
   ['verify --al', 'commander.unknownOption', 'Did you mean --all?'],
-  ['start', 'commander.missingArgument', 'session'],
+  ['chaos', 'commander.missingArgument', 'fault'],
   ['list 1 now', 'commander.excessArguments', ''],
   ['start 1 --runtime podman', 'commander.invalidArgument', 'docker, process'],
   ['verify --watch --solution', 'commander.conflictingOption', '--solution'],

@@ -29,10 +29,11 @@ import { parseSettings } from '../session/settings.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
 import { ignoredByStart } from '../verify/learners-compose.ts';
 
-/** Sets up the session's files and starts its nodes. Ctrl-C leaves nothing running. */
+/** Sets up a session's files and starts its nodes; by default, the current session's. Ctrl-C leaves nothing running. */
 export async function run(options: OptionsOf<'start'>, context: Context): Promise<ExitCode> {
-  const lesson = await loadLesson(parseSession(options.session));
   const found = await findWorkspace(options.dir ? resolve(context.cwd, options.dir) : context.cwd);
+  const latest = async () => (found && (await readProgress(found)).session) || 1;
+  const lesson = await loadLesson(options.session === undefined ? await latest() : parseSession(options.session));
   if (found && !(await mayWriteFiles(found, options.yes, context))) return ExitCode.ok;
   const directory = found ?? (await chooseDirectory(options, context));
   const languages = await chooseLanguages(options, found, context);
@@ -136,7 +137,7 @@ async function chooseDirectory(options: OptionsOf<'start'>, context: Context): P
     throw new UserError('Where should the course folder be?', {
       code: 'directory-needed',
       why: "There's no course folder here yet, and dsc can't ask without a terminal.",
-      fix: `dsc start ${options.session} --yes   (creates ${relative(context.cwd, proposal) || 'it here'}), or --dir <folder>`,
+      fix: `dsc start ${options.session ?? 'session-1'} --yes   (creates ${relative(context.cwd, proposal) || 'it here'}), or --dir <folder>`,
       exitCode: ExitCode.usage,
     });
   }

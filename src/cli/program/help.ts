@@ -5,7 +5,7 @@ import { asTyped } from '../output/as-typed.ts';
 
 const ESSENTIALS = [
   ['', 'start or continue the course; it leads you through'],
-  ['start <session>', 'go to a particular session'],
+  ['start [session]', 'start your nodes, or go to another session'],
   ['verify', 'check your code once'],
   ['book', 'open the book where you are'],
   ['stop', 'stop your nodes'],

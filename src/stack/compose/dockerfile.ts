@@ -11,7 +11,7 @@ export async function readEntrypoint(file: string): Promise<string[]> {
     throw new UserError(`${file} is missing.`, {
       code: 'dockerfile-missing',
       why: 'It says how to start a node.',
-      fix: 'dsc start <session> puts missing files back; it never overwrites yours.',
+      fix: 'dsc start puts missing files back; it never overwrites yours.',
       cause,
     });
   });

@@ -80,7 +80,7 @@ async function contextFiles({ context, dockerfile }: Build): Promise<ImageFile[]
     throw new UserError(`${path} is missing.`, {
       code: 'dockerfile-missing',
       why: 'It says how to build and start a node.',
-      fix: 'dsc start <session> puts missing files back; it never overwrites yours.',
+      fix: 'dsc start puts missing files back; it never overwrites yours.',
       cause,
     });
   });

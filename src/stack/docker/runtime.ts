@@ -346,7 +346,7 @@ function notThere(service: string): UserError {
   return new UserError(`${service} has no container.`, {
     code: 'docker-no-container',
     why: "It hasn't been started yet, or its container was removed.",
-    fix: 'dsc start <session> starts the nodes.',
+    fix: 'dsc start starts the nodes.',
   });
 }
 
@@ -354,6 +354,6 @@ function notBuilt(service: string): UserError {
   return new UserError(`The image for ${service} is missing.`, {
     code: 'docker-no-image',
     why: "It hasn't been built yet, or it was removed.",
-    fix: 'dsc start <session> builds it.',
+    fix: 'dsc start builds it.',
   });
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { findPage } from '../../../src/book/pages/list-pages.ts';
 import { readCommand } from '../../../src/cli/output/read-command.ts';
 import { keepResults } from '../../../src/cli/verify/saved-results.ts';
@@ -82,6 +82,13 @@ test('without a chapter, the book opens at the next chapter, and at the next fun
   await keepResults(workspace, 8, [{ ...first!, verdict: 'pass' }, unwritten(second!)], true);
   const section = await dsc(['book', second!.chapter, '--terminal'], workspace);
   expect((await opened()).slice(0, 500)).toBe(section.stdout.slice(0, 500));
+});
+
+test('without a session, dsc start means the current one', async () => {
+  const workspace = await inSession8();
+  onTestFinished(async () => void (await dsc(['stop'], workspace)));
+  const started = await dsc(['start', '--lang', 'ts', '--runtime', 'process', '--json'], workspace);
+  expect(json(started).session).toBe(8);
 });
 
 test('too few answers, or an unknown chapter, are usage errors', async () => {
