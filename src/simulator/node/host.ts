@@ -113,7 +113,7 @@ const MAX_MESSAGES = 50_000;
 const TOO_MUCH = 'more messages and timers than a simulation can handle';
 
 /** No events are left, but something is still waiting. */
-export class Deadlock extends Error {}
+class Deadlock extends Error {}
 
 /**
  * Lets virtual time pass until the promise settles. The next event doesn't begin until everything that the last one

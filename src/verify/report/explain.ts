@@ -71,7 +71,7 @@ export async function explain(
 }
 
 /** The last lines that the learner's code printed, without stack frames inside Node.js or Python. */
-export function newestOf(lines: readonly string[]): string[] {
+function newestOf(lines: readonly string[]): string[] {
   const own = lines.filter((line) => !INTERNAL.test(line));
   return own.slice(-MAX_OUTPUT_LINES).map((line) => line.slice(0, LONGEST_LINE));
 }
