@@ -33,7 +33,9 @@ import { ignoredByStart } from '../verify/learners-compose.ts';
 export async function run(options: OptionsOf<'start'>, context: Context): Promise<ExitCode> {
   const found = await findWorkspace(options.dir ? resolve(context.cwd, options.dir) : context.cwd);
   const latest = async () => (found && (await readProgress(found)).session) || 1;
-  const lesson = await loadLesson(options.session === undefined ? await latest() : parseSession(options.session));
+  const lesson = await loadLesson(
+    options.session === undefined ? await latest() : parseSession(options.session),
+  );
   if (found && !(await mayWriteFiles(found, options.yes, context))) return ExitCode.ok;
   const directory = found ?? (await chooseDirectory(options, context));
   const languages = await chooseLanguages(options, found, context);

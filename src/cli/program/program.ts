@@ -36,7 +36,11 @@ function addCourseCommands(add: Add) {
       '--json',
       'print JSON',
     ),
-    add('start [session]', "set up a session's files and start its nodes (default: this session)", 'dsc start session-1 --lang py')
+    add(
+      'start [session]',
+      "set up a session's files and start its nodes (default: this session)",
+      'dsc start session-1 --lang py',
+    )
       .addOption(languageOption())
       .addOption(runtimeOption())
       .option('--dir <folder>', 'your course folder, or where to create it (default: ./dsc-course)')

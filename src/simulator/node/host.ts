@@ -112,9 +112,6 @@ const MAX_EVENTS = 500_000;
 const MAX_MESSAGES = 50_000;
 const TOO_MUCH = 'more messages and timers than a simulation can handle';
 
-/** No events are left, but something is still waiting. */
-class Deadlock extends Error {}
-
 /**
  * Lets virtual time pass until the promise settles. The next event doesn't begin until everything that the last one
  * triggered is done.
@@ -149,7 +146,7 @@ export function drive<T>(world: World, promise: Promise<T>): Promise<T> {
         return resolve();
       }
       const event = scheduler.next();
-      if (!event) return fail(new Deadlock('nothing will ever happen again'));
+      if (!event) return fail(new Error('nothing will ever happen again'));
       const node = event.owner === host ? undefined : event.owner?.name;
       sentBefore = node ? world.network.sent : Number.POSITIVE_INFINITY;
       if (node && (scheduler.count > lastEvent || world.network.sent > MAX_MESSAGES))
