@@ -33,6 +33,8 @@ export interface Context {
    * own.
    */
   readonly signal: AbortSignal;
+  /** If set, it's told about each step of a long operation, and nothing is printed about them. */
+  onStep?(text: string): void;
   /** Writes lines to stdout without wrapping them. Control characters become text: see `printable`. */
   print(...lines: string[]): void;
   /** Writes sentences to stdout, each on a line of its own that wraps at the terminal's width. */
@@ -80,6 +82,16 @@ export function processContext(options: { verbose: boolean }): Context {
     },
     written: () => interruption.written(),
   };
+}
+
+/** The same context with some changes. Unlike a copy, it follows the terminal's size. */
+export function changed(context: Context, changes: Partial<Context>): Context {
+  return Object.setPrototypeOf(changes, context);
+}
+
+/** Whether a person can read the output and press keys, even if the terminal can't move its cursor. */
+export function hasKeyboard({ stdin, stdout, env }: Context): boolean {
+  return Boolean(stdin.isTTY && (stdout as NodeJS.WriteStream).isTTY) && !isCI(env);
 }
 
 /** CI servers set CI=true or CI=1. People can disable it with CI=false. */

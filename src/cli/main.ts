@@ -78,7 +78,7 @@ export async function main(argv: readonly string[]): Promise<ExitCode> {
     if (words.length > 0) await buildProgram(dispatch).parseAsync(words, { from: 'user' });
     else {
       await beforeCommand(context, { saysVersion: true });
-      exitCode = await (await import('./commands/menu.ts')).run(context);
+      exitCode = await (await import('./commands/loop.ts')).run(context);
     }
     await context.written().catch(forgiveReader);
     return exitCode;

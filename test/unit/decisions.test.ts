@@ -21,7 +21,6 @@ const READS: Readonly<Record<string, string>> = {
   'src/book/pages/minutes.ts': "exercises on the book's pages",
   'src/book/pages/terminal.ts': "folded answers on the book's pages",
   'src/book/directives/transcript.ts': 'the first line of a transcript',
-  'src/cli/menu/menu.ts': 'commands to type',
   'src/cli/output/highlight.ts': 'the HTML that highlight.js produces',
   'src/course/derive/': 'source code',
   'src/course/lessons/located-yaml.ts': 'errors of the YAML parser',

@@ -1,7 +1,7 @@
 import { readFile, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Edits } from '../../src/cli/verify/edits.ts';
+import { Edits } from '../../src/cli/loop/edits.ts';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import { writeTree } from '../../src/machine/files/files.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';

@@ -2,7 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { watchFolders } from '../../src/cli/verify/watch-folders.ts';
+import { watchFolders } from '../../src/cli/loop/watch-folders.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { until } from '../../src/machine/wait.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -123,7 +123,7 @@ test.runIf(canLimit).each(LIMITS)(
     const folder = await temporaryFolder();
     await mkdir(join(folder, 'messaging'));
     const program = `
-    const { watchFolders } = await import(${JSON.stringify(packagePath('src/cli/verify/watch-folders.ts'))});
+    const { watchFolders } = await import(${JSON.stringify(packagePath('src/cli/loop/watch-folders.ts'))});
     await watchFolders([${JSON.stringify(folder)}], { changed: console.log, polls: console.log });
     console.log('ready');`;
     const script = `echo ${allowed} > /proc/sys/user/${limit} && exec "$0" --input-type=module -e "$1"`;

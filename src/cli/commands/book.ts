@@ -56,7 +56,7 @@ export async function run(options: OptionsOf<'book'>, context: Context): Promise
   if (options.terminal) {
     const language = options.lang ? parseLanguages(options.lang)[0] : progress?.languages[0];
     const reader = { language: language ?? 'typescript', withSolution: options.withSolution ?? false };
-    await read({ path, anchor }, reader, context);
+    await printInPages(await placeAsText({ path, anchor }, reader, context), context);
     await listChapters();
     return ExitCode.ok;
   }
@@ -102,12 +102,13 @@ async function build(context: Context): Promise<void> {
   }
 }
 
-async function read(place: Place, reader: TerminalReader, context: Context): Promise<void> {
+/** A page of the book, or one of its sections, laid out for the terminal. */
+export async function placeAsText(place: Place, reader: TerminalReader, context: Context): Promise<string> {
   const { terminalPage } = await import('../../book/pages/terminal.ts');
   const { renderMarkdown } = await import('../output/markdown.ts');
   const markdown = await terminalPage(place.path, { anchor: place.anchor, ...reader });
   const width = context.width === Infinity ? Infinity : Math.min(context.width, WIDEST_TEXT);
-  await printInPages(renderMarkdown(markdown, { paint: context.paint, width }), context);
+  return renderMarkdown(markdown, { paint: context.paint, width });
 }
 
 async function serve(

@@ -28,23 +28,43 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
     context.say('No check failed in your last run.', 'Next: dsc solution --diff');
     return ExitCode.ok;
   }
-  const progress = await readProgress(workspace);
-  const { session, check } = await findCheck(wanted.id, wanted.session, progress.languages[0]);
-  if (options.solution) {
-    context.print(...(await renderSolution(check, session, progress.languages, context)));
-    return ExitCode.ok;
+  const hint = await takeHint(workspace, wanted);
+  const isSolution = options.solution === true;
+  context.print(...(await hintLines(hint, isSolution, context)), '');
+  const { id, chapter } = hint.check;
+  if (isSolution) context.say("Your file hasn't changed. Compare the two, and then run dsc verify.");
+  else if (hint.given === 1) context.say(context.paint.dim(`Where to look: dsc hint ${id}`));
+  else {
+    const ours = `Still stuck? See our version: ${unbroken(`dsc hint ${id} --solution`)}`;
+    context.say(`Read: ${readCommand(chapter)}`, ...(isFunction(hint.check) ? [ours] : []));
   }
+  return ExitCode.ok;
+}
+
+interface Hint {
+  /** With the hints that fit its latest failure. */
+  check: Property;
+  session: number;
+  languages: readonly Language[];
+  /** How many of its hints to show. */
+  given: 1 | 2;
+}
+
+/** Finds the next hint for a function or check, and records that it was given. */
+export async function takeHint(workspace: string, wanted: { session: number; id: string }): Promise<Hint> {
+  const progress = await readProgress(workspace);
+  const { languages } = progress;
+  const { session, check } = await findCheck(wanted.id, wanted.session, languages[0]);
   const results = await readResults(workspace);
   const shown =
     results?.session === session ? (results.hints?.[wanted.id] ?? results.hints?.[check.id]) : undefined;
   const before = sessionProgress(progress, session).hints[check.id];
   const given = before === undefined && !shown ? 1 : 2;
-  const hints = shown ?? helpWith(check, undefined, progress.languages);
-  context.print(...renderHint({ ...check, hints }, given, context));
   await updateProgress(workspace, (progress) => {
     sessionProgress(progress, session).hints[check.id] = given;
   });
-  return ExitCode.ok;
+  const hints = shown ?? helpWith(check, undefined, languages);
+  return { check: { ...check, hints }, session, languages, given };
 }
 
 /** Sessions have checks with the same name. A report's `dsc hint bad-day` is about the session that was verified. */
@@ -70,40 +90,22 @@ async function firstFailing(workspace: string): Promise<{ session: number; id: s
   });
 }
 
-function renderHint(check: Property, given: 1 | 2, context: Context): string[] {
+/**
+ * @param isSolution whether to show our version of the function instead
+ * @throws UserError if that's asked for, but the check isn't a function
+ */
+export async function hintLines(hint: Hint, isSolution: boolean, context: Context): Promise<string[]> {
+  if (isSolution) return renderSolution(hint, context);
+  const { check, given } = hint;
   const { paint, width } = context;
-  const [nudge, place] = check.hints;
-  const lines = [
-    paint.bold(paragraph('', inline(check.promise, paint), width)),
-    '',
-    paragraph('  ', inline(nudge, paint), width),
-  ];
-  if (given === 2)
-    lines.push(
-      paragraph('  ', inline(place, paint), width),
-      '',
-      paragraph('', `Read: ${readCommand(check.chapter)}`, width),
-      ...(isFunction(check)
-        ? [
-            paragraph(
-              '',
-              `Still stuck? See our version: ${unbroken(`dsc hint ${check.id} --solution`)}`,
-              width,
-            ),
-          ]
-        : []),
-    );
-  else lines.push('', paint.dim(paragraph('', `Where to look: dsc hint ${check.id}`, width)));
-  return lines;
+  const hints = check.hints.slice(0, given).map((text) => paragraph('  ', inline(text, paint), width));
+  return [paint.bold(paragraph('', inline(check.promise, paint), width)), '', ...hints];
 }
 
 const isFunction = (check: Property): check is FunctionCheck => 'scenarios' in check;
 
-/** @throws UserError if the check isn't a function */
 async function renderSolution(
-  check: Property,
-  session: number,
-  languages: readonly Language[],
+  { check, session, languages }: Hint,
   { paint, width }: Context,
 ): Promise<string[]> {
   if (!isFunction(check))
@@ -123,8 +125,5 @@ async function renderSolution(
     const title = `Our version of ${name}, from ${language}/${exerciseFile(check.file, language)}`;
     lines.push(paint.bold(paragraph('', title, width)), '', highlight(dedent(text), language, paint), '');
   }
-  return [
-    ...lines,
-    paragraph('', "Your file hasn't changed. Compare the two, and then run dsc verify.", width),
-  ];
+  return lines.slice(0, -1);
 }

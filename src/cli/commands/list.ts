@@ -54,12 +54,12 @@ async function showSession(
   const entry = entries.find(({ number }) => number === lesson.number)!;
   const { chapterPages } = await import('../../book/pages/list-pages.ts');
   const chapters = await chapterPages(entry.chapters);
-  const checks = await checksOf(lesson.number, context.cwd);
   if (json) {
+    const checks = await checksOf(lesson.number, context.cwd);
     context.print(JSON.stringify({ ...entry, chapters, checks }, null, 2));
     return ExitCode.ok;
   }
-  const { paint, width } = context;
+  const { paint } = context;
   const { chapterLines } = await import('../output/chapter-lines.ts');
   context.print(
     paint.bold(`Session ${lesson.number}: ${lesson.title}`),
@@ -67,22 +67,28 @@ async function showSession(
     paint.bold('Chapters'),
     ...(await chapterLines('book', entry.chapters, context)),
   );
-  const verified = checks.some(({ verdict, why }) => verdict !== null || why);
-  const when = verified ? 'in your last run' : 'not verified yet';
-  context.print('', `${paint.bold('Checks')} ${paint.dim(`(${when})`)}`);
-  const column = Math.max(...checks.map(({ id }) => id.length));
-  for (const { id, promise, verdict } of checks) {
-    context.print(
-      paragraph(`  ${markOf(verdict, context)} ${id.padEnd(column)}  `, inline(promise, paint), width),
-    );
-  }
-  const open = checks.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
-  context.print(...notJudgedSection(open, context));
+  context.print('', ...(await renderChecks(lesson.number, context)));
   const next = entry.current
     ? await nextStep(entries, context)
     : [asTyped(`Next: dsc start session-${lesson.number}`)];
   context.print('', ...next);
   return ExitCode.ok;
+}
+
+/** A session's functions and checks, each with a mark for its last result. */
+export async function renderChecks(session: number, context: Context): Promise<string[]> {
+  const { paint, width } = context;
+  const checks = await checksOf(session, context.cwd);
+  const verified = checks.some(({ verdict, why }) => verdict !== null || why);
+  const column = Math.max(...checks.map(({ id }) => id.length));
+  const open = checks.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
+  return [
+    `${paint.bold('Checks')} ${paint.dim(`(${verified ? 'in your last run' : 'not verified yet'})`)}`,
+    ...checks.map(({ id, promise, verdict }) =>
+      paragraph(`  ${markOf(verdict, context)} ${id.padEnd(column)}  `, inline(promise, paint), width),
+    ),
+    ...notJudgedSection(open, context),
+  ];
 }
 
 /** The functions and checks of a session, in order, each with its last result; null if there's none, and perhaps why. */

@@ -99,10 +99,7 @@ async function watched(
 async function simulateFunction(options: OptionsOf<'simulate'>, context: Context): Promise<ExitCode> {
   const { session, lang, json, seed = 1 } = options;
   const check = options.function === undefined ? [] : [options.function];
-  const { target, functions, checks } = await planVerify(
-    { session, check, lang },
-    context.cwd,
-  );
+  const { target, functions, checks } = await planVerify({ session, check, lang }, context.cwd);
   const typed = { session: String(target.lesson.number), lang };
   if (functions.length === 0 || options.solution || options.seeds !== undefined) {
     throw new UserError(

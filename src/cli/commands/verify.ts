@@ -8,6 +8,7 @@ export async function run(options: OptionsOf<'verify'>, context: Context): Promi
   // The workers load their modules while this thread loads the rest of its own.
   const workers = options.live ? undefined : new Workers();
   try {
+    if (options.watch) return await (await import('../loop/loop.ts')).runLoop(options, context, workers);
     const { verifyInMode } = await import('../verify/modes.ts');
     return await verifyInMode(options, context, workers);
   } finally {

@@ -55,7 +55,7 @@ export async function nextStep(
   context: Pick<Context, 'cwd' | 'paint'>,
 ): Promise<string[]> {
   const current = entries.find((entry) => entry.current);
-  if (current && current.state !== 'passed') return [asTyped('Next: dsc verify')];
+  if (current && current.state !== 'passed') return [asTyped('Next: npx dsc')];
   const next = entryAfter(entries, current?.number ?? 0);
   return next ? [asTyped(`Next: dsc start session-${next.number}`)] : courseFinished(context);
 }

@@ -108,7 +108,7 @@ export function nextSteps(lesson: Lesson, here: string, book: BookBeside | undef
     : book?.why
       ? [`Read:  ${chapter} --terminal`, note(`The book can't be shown in a browser: ${book.why}`)]
       : [`Read:  ${chapter}   ${paint.dim('(--terminal: here)')}`];
-  const commands = [...(here === '.' ? [] : [`cd ${shellWord(here)}`]), 'npx dsc verify'];
+  const commands = [...(here === '.' ? [] : [`cd ${shellWord(here)}`]), 'npx dsc'];
   return [
     ...read,
     ...commands.map((command, at) => `${at === 0 ? 'Next:' : '     '}  ${paint.bold(command)}`),

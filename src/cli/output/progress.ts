@@ -32,7 +32,8 @@ export class ProgressLine {
 
   /** Shows the current step. */
   readonly step = (text: string): void => {
-    if (this.#quiet || text === this.#last) return;
+    this.#context.onStep?.(text);
+    if (this.#quiet || this.#context.onStep || text === this.#last) return;
     this.#last = text;
     if (this.#spinner)
       this.#spinner.start(cut(printable(text, false), this.#context.widthOfErrors - SPINNER.length));

@@ -8,6 +8,9 @@ import { asTyped } from '../output/as-typed.ts';
  */
 const SAME_INTERRUPTION_MS = 1_000;
 
+/** How many programs have been given the terminal. */
+let inForeground = 0;
+
 /** Nothing is reading the output anymore, because the pipe's reader exited or the terminal was closed. */
 export class BrokenPipe extends Error {
   override readonly name = 'BrokenPipe';
@@ -55,6 +58,7 @@ export class Interruption {
   }
 
   #receive(name: NodeJS.Signals): void {
+    if (name === 'SIGINT' && inForeground > 0) return;
     const { signal } = this.#controller;
     if (!signal.aborted) {
       this.#interruptedAt = performance.now();
@@ -78,13 +82,19 @@ export class Interruption {
   }
 }
 
-/** Runs a program that controls the terminal. Ctrl-C ends only that program, and dsc continues afterward. */
-export async function runInForeground<T>(program: () => Promise<T>): Promise<T> {
-  const ignore = () => {};
-  process.on('SIGINT', ignore);
+/**
+ * Runs a program that controls the terminal. Ctrl-C ends only that program, and dsc continues afterward.
+ * @param program its signal aborts on Ctrl-C
+ */
+export async function runInForeground<T>(program: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const interrupted = new AbortController();
+  const interrupt = () => interrupted.abort();
+  process.on('SIGINT', interrupt);
+  inForeground += 1;
   try {
-    return await program();
+    return await program(interrupted.signal);
   } finally {
-    process.off('SIGINT', ignore);
+    inForeground -= 1;
+    process.off('SIGINT', interrupt);
   }
 }

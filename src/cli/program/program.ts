@@ -54,7 +54,15 @@ function addCourseCommands(add: Add) {
     add('verify [session] [check...]', 'check your nodes while faults hit them', 'dsc verify --watch')
       .aliases(['test', 'run', 'check'])
       .addHelpText('after', EXIT_CODES)
-      .addOption(new Option('--watch', 'verify again after every save').conflicts(['solution', 'repeat']))
+      .addOption(
+        new Option('--watch', 'the same as dsc by itself, but with these options').conflicts([
+          'solution',
+          'repeat',
+          'json',
+          'reporter',
+          'output',
+        ]),
+      )
       .option('--only <check...>', 'run only these checks; commas work too')
       .option('--all', 'continue after a check that fails')
       .option('--json', 'print JSON')
@@ -174,7 +182,7 @@ function addOtherCommands(add: Add) {
   ] as const;
 }
 
-/** The declarations that `commandWords` looks up. They're built once, because a menu needs a dozen commands. */
+/** The declarations that `commandWords` looks up. They're built once, because some screens need a dozen commands. */
 let declarations: Command | undefined;
 
 /**

@@ -1,6 +1,7 @@
-import { emitKeypressEvents, type Key } from 'node:readline';
 import type { Context } from '../context.ts';
 import { printable } from '../output/printable.ts';
+import { heightOf } from '../output/rows.ts';
+import { readKeys } from './keys.ts';
 
 /** The minimum time between two frames, in ms. */
 const DRAW_EVERY_MS = 100;
@@ -23,8 +24,11 @@ export class Screen {
   readonly #draw: (size: Size) => string[];
   #timer: NodeJS.Timeout | undefined;
   #closed = false;
+  /** The last frame, and when it was drawn. */
+  #shown = '';
+  #shownAt = 0;
 
-  /** @param draw returns the lines of a frame, none of them wider than the screen */
+  /** @param draw returns the lines of a frame; one that's wider than the screen takes several rows */
   constructor(context: Context, draw: (size: Size) => string[]) {
     this.#context = context;
     this.#output = context.stdout as NodeJS.WriteStream;
@@ -36,31 +40,26 @@ export class Screen {
    * @param onKey called with each key's name; ends the screen if it returns true
    */
   async run(onKey: (key: string) => boolean): Promise<void> {
-    const { stdin, signal } = this.#context;
     const restore = () => this.#close();
     process.once('exit', restore);
-    const redraw = () => this.refresh();
+    const redraw = () => {
+      this.#shown = '';
+      this.refresh();
+    };
     try {
       this.#output.write(ENTER);
       this.#output.on('resize', redraw);
-      emitKeypressEvents(stdin);
-      stdin.setRawMode(true);
-      stdin.resume();
-      await new Promise<void>((resolve) => {
-        const end = () => resolve();
-        if (signal.aborted) end();
-        signal.addEventListener('abort', end, { once: true });
-        stdin.on('keypress', (text: string | undefined, key: Key) => {
-          // In raw mode, Ctrl-C is an ordinary key.
-          if ((key.ctrl && key.name === 'c') || onKey(nameOf(text, key))) end();
-          this.refresh();
-        });
-        stdin.on('end', end);
+      this.refresh();
+      const press = (key: string) => {
         this.refresh();
+        return onKey(key);
+      };
+      await readKeys(this.#context, press, (isAway) => {
+        this.#output.write(isAway ? LEAVE : ENTER);
+        redraw();
       });
     } finally {
       this.#output.off('resize', redraw);
-      stdin.removeAllListeners('keypress');
       process.off('exit', restore);
       this.#close();
     }
@@ -69,10 +68,13 @@ export class Screen {
   /** Draws again soon. */
   refresh(): void {
     if (this.#closed) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      this.#show();
-    }, DRAW_EVERY_MS);
+    this.#timer ??= setTimeout(
+      () => {
+        this.#timer = undefined;
+        this.#show();
+      },
+      Math.max(0, this.#shownAt + DRAW_EVERY_MS - performance.now()),
+    );
   }
 
   #show(): void {
@@ -83,8 +85,12 @@ export class Screen {
     // Clearing the whole screen would make it flicker, so each line is cleared before it's drawn. Clearing
     // the rest of a line after drawing it would erase the last character of a line that fills the screen's
     // width.
-    const below = lines.length < size.height ? '\r\n\x1b[J' : '';
-    this.#output.write(`\x1b[H${lines.map((line) => `\x1b[K${line}`).join('\r\n')}${below}`);
+    const below = heightOf(lines, size.width) < size.height ? '\r\n\x1b[J' : '';
+    const cleared = (line: string) =>
+      heightOf([line], size.width) > 1 ? `\x1b[J\x1b[?7h${line}\x1b[?7l` : `\x1b[K${line}`;
+    const frame = `\x1b[H${lines.map(cleared).join('\r\n')}${below}`;
+    if (frame !== this.#shown) this.#output.write(frame);
+    [this.#shown, this.#shownAt] = [frame, performance.now()];
   }
 
   #close(): void {
@@ -96,8 +102,4 @@ export class Screen {
     if (stdin.isTTY) stdin.setRawMode(false);
     stdin.pause();
   }
-}
-
-function nameOf(text: string | undefined, key: Key): string {
-  return key.name ?? text ?? '';
 }

@@ -19,7 +19,7 @@ import { useCourseSettings } from './learners-compose.ts';
 /** The nodes that `dsc verify` checks, and what happens to them afterward. */
 export interface CheckedNodes {
   stack: Stack;
-  /** `restart` if they belong to the learner or to `--watch`, `remove` if they were started for this run. */
+  /** `restart` if they belong to the learner or to the loop, `remove` if they were started for this run. */
   afterward: 'restart' | 'remove';
   /** The home folder of nodes that run alongside the learner's. It's removed with them. */
   aside?: string;

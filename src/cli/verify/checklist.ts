@@ -21,17 +21,16 @@ export interface Checklist {
 /**
  * Prints the results of the checks. In a terminal, also shows the current one. Promises that are kept share a line,
  * unless they were asked for by name, or with `--verbose`. Without a terminal, that line grows by a dot for each.
- * All functions that work share a line, too, except that in watch mode, the one that was just edited doesn't wait
- * for the others. What isn't written yet is left to the summary, except with `--all`.
+ * All functions that work share a line, too. What isn't written yet is left to the summary, except with `--all`.
  */
 export async function startChecklist(plan: Plan, context: Context): Promise<Checklist> {
-  const { target, functions, checks, justEdited } = plan;
+  const { target, functions, checks } = plan;
+  if (plan.display) return { ...plan.display, step: () => {}, end: () => {} };
   if (plan.json || plan.junit === 'stdout') return { show: () => {}, step: () => {}, end: () => {} };
   const { paint, print } = context;
   const progress = await ProgressLine.create(context, !context.isTTY);
   let isFirst = true;
   const isFunction = (id: string) => checks.length > 0 && functions.some((each) => each.id === id);
-  const endsLine = [justEdited, functions.at(-1)?.id];
   let right: CheckResult[] = [];
   const isBrief = plan.whole && !context.verbose;
   const keptLead = `  ${paint.green(MARKS.pass)} `;
@@ -69,7 +68,8 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
       const isRight = isFunction(event.result.id) && event.result.verdict === 'pass';
       if (isRight) right.push(event.result);
       else if (isBrief && event.result.verdict === 'pass') return keep(event.result);
-      if ((event.result.toWrite && !plan.all) || (isRight && !endsLine.includes(event.result.id))) return;
+      if ((event.result.toWrite && !plan.all) || (isRight && event.result.id !== functions.at(-1)?.id))
+        return;
       showRight();
       if (isRight) return;
       print(checkLine(event.result, context));

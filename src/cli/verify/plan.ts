@@ -11,9 +11,17 @@ import { canBeLive, type Wanted } from '../../verify/decide.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { isCalled, loadFunctions } from '../../verify/functions/load-functions.ts';
 import { loadChecks } from '../../verify/load-checks.ts';
+import type { VerifyEvent } from '../../verify/run.ts';
+import type { VerifyResult } from '../../verify/verdict.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
 import { findCheck, unknownCheck } from './find-check.ts';
+
+/** Follows a run, and gets its verdict. */
+export interface Display {
+  show(event: VerifyEvent): void;
+  verdict(verified: { result: VerifyResult; run: string | undefined; healed: string[] }): void;
+}
 
 /** What the options of a `dsc verify` mean in this workspace. */
 export interface Plan extends Wanted {
@@ -22,8 +30,8 @@ export interface Plan extends Wanted {
   solution: boolean;
   /** The learner's functions that are judged on their own. */
   functions: readonly FunctionCheck[];
-  /** In watch mode, the id of the function that the learner is working on. */
-  justEdited?: string | undefined;
+  /** Shows the run, which otherwise is printed. */
+  display?: Display;
   /** Whether to continue after a check that doesn't pass. */
   all: boolean;
   /** Decides all random choices of the run. */

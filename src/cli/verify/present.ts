@@ -44,7 +44,8 @@ export interface Verified {
 export async function present(verified: Verified, plan: Plan, context: Context): Promise<void> {
   const { result } = verified;
   if (plan.junit === 'stdout') context.print(junit(result).trimEnd());
-  if (plan.json) context.print(JSON.stringify(result));
+  if (plan.display) plan.display.verdict(verified);
+  else if (plan.json) context.print(JSON.stringify(result));
   else if (plan.junit !== 'stdout') await summarize(verified, plan, context);
   // Save it after printing it, because the verdict counts even if it can't be saved.
   if (!plan.solution) {
@@ -74,10 +75,13 @@ async function summarize(
     run,
     book: (await findServer(target.workspace))?.url,
   });
-  context.print(...lines);
-  if (healed.length === 0) return;
+  context.print(...lines, ...healedNote(healed, context));
+}
+
+/** Says that the learner's own faults are gone, if there were any. */
+export function healedNote(healed: readonly string[], { width }: Context): string[] {
   const note = `Your nodes are running again, without the faults you had injected: ${healed.join('; ')}.`;
-  context.print('', paragraph('', note, context.width));
+  return healed.length === 0 ? [] : ['', paragraph('', note, width)];
 }
 
 async function afterPassing(session: number, context: Context): Promise<string[]> {
@@ -88,7 +92,7 @@ async function afterPassing(session: number, context: Context): Promise<string[]
   return [row('Next', `${command} ${context.paint.dim(`(${note})`)}`, context)];
 }
 
-/** Saves the results for `dsc list`, `dsc hint`, `dsc progress`, and the menu. */
+/** Saves the results for `dsc list`, `dsc hint`, and `dsc progress`. */
 async function remember(result: VerifyResult, { target, whole }: Plan): Promise<void> {
   await keepResults(target.workspace, result.session, result.results, whole, result.notJudged);
   if (!whole) return;

@@ -42,6 +42,8 @@ export interface SummaryOptions extends StartFailuresPage {
   whole: boolean;
   /** Whether a pass of the whole session shows the facts of all checks, rather than three. */
   verbose?: boolean;
+  /** Whether keys take the place of commands, as in the loop. */
+  hasKeys?: boolean;
   /** Whether nodes are still running after the command. */
   nodesRun: boolean;
   /** What to do once all checks of the session pass, in lines. */
@@ -60,12 +62,12 @@ export function verifySummary(result: VerifyResult, lesson: Lesson, options: Sum
   const first = firstToExplain(result.results);
   if (result.verdict === 'pass') return ['', ...passed(result, lesson, options)];
   const sum = `${count(result)} · ${seconds(result.ms)} · seed ${result.seed}`;
-  const foot = ['', paint.dim(paragraph('', sum, width))];
+  const foot = options.hasKeys ? [] : ['', paint.dim(paragraph('', sum, width))];
   if (!first || isLiveOnly(first)) return ['', ...unjudged(result, options), ...foot];
   if (first.failure?.notStarted) return ['', ...broken(first, result, options), ...foot];
   const lines: string[] = [];
   const { length: later } = result.notJudged.filter(({ reason }) => reason === 'not-reached');
-  if (later > 0 && !first.toWrite) {
+  if (later > 0 && !first.toWrite && !options.hasKeys) {
     const more = `${later} more will be checked once this promise is kept (or now, with --all)`;
     lines.push(paint.dim(paragraph('  · ', more, width)));
   }
@@ -95,7 +97,7 @@ function toWrite({ name, title, place, chapter }: ToWrite, options: SummaryOptio
   return [
     row('To write', `${options.paint.bold(name)}: ${title}`, options),
     row('Where', unbroken(options.shownPath(place)), options),
-    readRow(chapter, options),
+    ...(options.hasKeys ? [] : [readRow(chapter, options)]),
   ];
 }
 
@@ -129,7 +131,10 @@ function broken(check: CheckResult, result: VerifyResult, options: SummaryOption
     ...afterFailure(check, result, options),
   ];
   const room =
-    options.height - LAST_LINES - (options.nodesRun || failure.culprit ? 0 : 1) - heightOf(footer, width);
+    options.height -
+    (options.hasKeys ? 0 : LAST_LINES) -
+    (options.nodesRun || failure.culprit ? 0 : 1) -
+    heightOf(footer, width);
   if (account) return [...wrongFunction(failure, account, room - 1, options), '', ...footer];
   return [...brokenPromise(check.promise, failure, room, options), ...footer];
 }
@@ -137,7 +142,8 @@ function broken(check: CheckResult, result: VerifyResult, options: SummaryOption
 /** Where to get help with a broken promise, and how to replay it. */
 function afterFailure(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
   const { paint } = options;
-  const lines = hintRow(check, options);
+  const lines = hintRow(check, { ...options, own: options.own && !options.hasKeys });
+  if (options.hasKeys) return lines;
   lines.push(readRow(check.chapter, options), row('Again', sameRun(check, result, options), options));
   const { account, culprit } = check.failure!;
   if (account && culprit && options.own) {
@@ -201,7 +207,7 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   const color = result.passed || !(whole || isPart) ? paint.green : paint;
   const lines = [color.bold(paragraph('', title, options.width))];
   lines.push(...factsSection(result, lesson, options), ...notJudgedSection(result.notJudged, options));
-  if (!own) return lines;
+  if (!own || (options.hasKeys && result.passed)) return lines;
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
   if (!result.passed) {
     const act = result.runtime === 'simulated' ? 'on live nodes' : 'in virtual time';
@@ -221,7 +227,7 @@ function factsSection({ results }: VerifyResult, { survived }: Lesson, options: 
   }
   const { paint, width, own } = options;
   const facts = survived.flatMap((id) => results.find((check) => check.id === id)?.facts[0] ?? []);
-  const title = `${paint.bold(`What ${own ? 'your' : 'the'} nodes survived`)} ${paint.dim('(--verbose shows more)')}`;
+  const title = `${paint.bold(`What ${own ? 'your' : 'the'} nodes survived`)} ${options.hasKeys ? '' : paint.dim('(--verbose shows more)')}`;
   return facts.length === 0 ? [] : ['', `  ${title}`, ...facts.map((fact) => paragraph('  · ', fact, width))];
 }
 

@@ -19,7 +19,7 @@ export function wrongFunction(
   { expected, seen }: Failure,
   { facts, story }: Account,
   room: number,
-  page: Page,
+  page: Page & { hasKeys?: boolean },
 ): string[] {
   const top = [page.paint.red.bold(paragraph('✖ ', `${expected}, ${seen}`, page.width))];
   const forStory = story.length === 0 ? 0 : LEAST_LINES + 1;
@@ -29,7 +29,8 @@ export function wrongFunction(
   const whole = storyLines(story, new Set(story), new Set(story), page);
   const title = `  ${page.paint.bold('What happened')}`;
   if (whole.length <= left) return [...top, title, ...whole];
-  const note = page.paint.dim('(shortened; add "| more" to the command to see all of it)');
+  const how = page.hasKeys ? 'press m' : 'add "| more" to the command';
+  const note = page.paint.dim(`(shortened; ${how} to see all of it)`);
   return [...top, `${title} ${note}`, ...fitted(story, left, page)];
 }
 

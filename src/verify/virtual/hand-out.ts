@@ -122,7 +122,7 @@ async function judgeSeeds(
 /** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
 async function judgeInputs(check: FunctionCheck, options: Batch, signal: AbortSignal): Promise<FinishedJob> {
   const { seed, workers, functions } = options;
-  // In watch mode, the first function is the one that was just edited.
+  // In the loop, the first function is the one that was just edited.
   const isFirst = check === functions?.[0];
   const { inputs = isReview(check, options) && !isFirst ? REVIEW_INPUTS : INPUTS } = options;
   const job = { id: check.id, isFunction: true, seed, inputs };

@@ -29,7 +29,7 @@ export async function verifySimulated(options: SimulatedOptions): Promise<Verify
   try {
     return await judgeInOrder(promises, virtualJudge(promises, options, over.signal), options);
   } finally {
-    // In watch mode, the next save needs the workers.
+    // In the loop, the next save needs the workers.
     over.abort();
   }
 }
@@ -106,7 +106,7 @@ async function confirmed(
     return culprit ? { ...result, failure: { ...failure, ...culprit } } : result;
   };
   if (steps.length > 0) {
-    const shorter = await shrink(failed, (run) => workers.judge(run));
+    const shorter = await shrink(failed, (run) => workers.judge(run, options.signal));
     if (shorter !== failed && (await reference.passes(shorter.job, options))) return withCulprit(shorter);
   }
   if (await reference.passes(job, options)) return withCulprit(failed);

@@ -1,0 +1,21 @@
+import { renderEntries } from '../commands/list.ts';
+import type { Context } from '../context.ts';
+import { courseEntries } from '../menu/course-entries.ts';
+import { choose } from '../output/choose.ts';
+import { commandWords } from '../program/program.ts';
+import { mayReplaceNodes } from '../session/replace-nodes.ts';
+import { runDsc } from './foreground.ts';
+
+/**
+ * Lets the learner choose a session, and starts it.
+ * @returns false if they chose none
+ */
+export async function chooseSession(context: Context): Promise<boolean> {
+  const entries = await courseEntries(context.cwd);
+  const stay = entries.flatMap(({ current, number }) => (current ? `Stay in session ${number}` : []));
+  const chosen = await choose('Which session?', [...stay, ...renderEntries(entries, context)], context);
+  const entry = entries[chosen - stay.length];
+  if (!entry || !(await mayReplaceNodes(entry, context))) return false;
+  await runDsc(commandWords('start', { session: `session-${entry.number}` }), context);
+  return true;
+}

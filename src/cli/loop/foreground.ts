@@ -1,0 +1,21 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { packagePath } from '../../machine/package-root.ts';
+import type { Context } from '../context.ts';
+import { readKeys } from '../top/keys.ts';
+
+/**
+ * Runs a command in this terminal, as if it had been typed.
+ * @param words those after `dsc`
+ * @returns its exit code, or null if a signal ended it
+ */
+export async function runDsc(words: readonly string[], { cwd }: Context): Promise<number | null> {
+  const child = spawn(process.execPath, [packagePath('bin', 'dsc.js'), ...words], { cwd, stdio: 'inherit' });
+  return (await once(child, 'exit'))[0];
+}
+
+/** Leaves what's on the screen there until the learner has read it. */
+export async function waitForEnter(context: Context): Promise<void> {
+  context.print('', context.paint.bold('Press Enter to continue.'));
+  await readKeys(context, (key) => ['return', 'q', 'escape'].includes(key));
+}

@@ -1,0 +1,110 @@
+import { readProgress } from '../../course/workspace/progress.ts';
+import { stateFolder } from '../../course/workspace/workspace.ts';
+import { atomicWrite } from '../../machine/files/atomic-write.ts';
+import { readJson } from '../../machine/files/files.ts';
+import { withLock } from '../../machine/files/lock.ts';
+import { sleep } from '../../machine/wait.ts';
+import { codeVersion } from '../../stack/code-version.ts';
+import type { Stack } from '../../stack/stack.ts';
+import type { Workers } from '../../verify/pool/workers.ts';
+import type { VerifyResult } from '../../verify/verdict.ts';
+import { Reference } from '../../verify/virtual/reference.ts';
+import type { Context } from '../context.ts';
+import type { OptionsOf } from '../program/program.ts';
+import { openStack, type SessionTarget } from '../session/session-target.ts';
+import type { CheckedNodes } from '../verify/checked-nodes.ts';
+import { type Display, type Plan, planVerify } from '../verify/plan.ts';
+import { verifyOnce } from '../verify/two-acts.ts';
+import { Edits } from './edits.ts';
+
+/** How long to wait for another command, ms. The first files that `dsc next` writes already start a run. */
+const WAIT_FOR_OTHERS_MS = 120_000;
+
+/** A learner who hasn't saved anything for this long is looking at the result, ms. */
+const TYPING_STOPS_AFTER_MS = 2_000;
+
+/** Why there's a run: the learner has come to this session, saved a file, or asked for it. */
+export type Occasion = 'arrived' | 'saved' | 'asked';
+
+/** Verifies again and again. Between runs, the nodes are back to normal, and other commands can use the folder. */
+export class Judge {
+  readonly #options: OptionsOf<'verify'>;
+  readonly #workers: Workers | undefined;
+  readonly #edits = new Edits();
+  #reference = new Reference();
+  /** Nodes that a run started. They're kept for the next one, because starting them takes time. */
+  #own: Stack | undefined;
+  /** A failure's seed is used until the code passes, or else a rare bug would come and go. */
+  #seed: number | undefined;
+
+  /** @param workers undefined to use only live nodes */
+  constructor(options: OptionsOf<'verify'>, workers: Workers | undefined) {
+    this.#options = options;
+    this.#workers = workers;
+  }
+
+  /** What the next run would be about. */
+  plan(cwd: string): Promise<Plan> {
+    return planVerify({ ...this.#options, seed: this.#options.seed ?? this.#seed }, cwd);
+  }
+
+  /**
+   * Judges the current session, beginning with the function that was just edited.
+   * @param displayFor called before the run begins
+   * @throws the reason of the context's signal if it aborts
+   */
+  async run(occasion: Occasion, context: Context, displayFor: (plan: Plan) => Display): Promise<void> {
+    const { signal } = context;
+    const plan = await this.plan(context.cwd);
+    const { target } = plan;
+    plan.functions = this.#edits.latestFirst(plan.functions, target);
+    plan.display = displayFor(plan);
+    const file = stateFolder(target.workspace, 'last-pass.json');
+    // A save doesn't wait for the version.
+    const version = versionOf(target).catch(() => undefined);
+    if (occasion === 'arrived' && plan.whole) {
+      const last = await readJson<{ version: string; result: VerifyResult }>(file, (it) => it.result.passed);
+      if (last && last.version === (await version))
+        return plan.display.verdict({ result: last.result, run: undefined, healed: [] });
+    }
+    const beforeLive = async () => {
+      if (occasion === 'saved') await sleep(TYPING_STOPS_AFTER_MS, signal);
+      signal.throwIfAborted();
+      return true;
+    };
+    const onNodes = (nodes: CheckedNodes) => {
+      if (nodes.afterward !== 'remove' || nodes.aside) return;
+      this.#own = nodes.stack;
+      nodes.afterward = 'restart';
+    };
+    const threads = this.#workers && { workers: this.#workers, reference: this.#reference };
+    const verify = () => verifyOnce(plan, context, { threads, beforeLive, onNodes });
+    try {
+      const result = await withLock(target.workspace, 'verify', verify, {
+        waitMs: WAIT_FOR_OTHERS_MS,
+        signal,
+      });
+      this.#seed = result.verdict === 'fail' ? result.seed : undefined;
+      await atomicWrite(file, JSON.stringify({ version: await version, result })).catch(() => {});
+    } catch (error) {
+      // It might still be looking into a failure of this run.
+      await this.#reference.close();
+      this.#reference = new Reference();
+      throw error;
+    }
+  }
+
+  /** Removes the nodes that a run started, unless another command has replaced them with its own. */
+  async close({ home }: SessionTarget): Promise<void> {
+    await this.#reference.close();
+    const present = this.#own && (await openStack(home));
+    if (present?.placement.control?.token === this.#own?.placement.control?.token) await present?.remove();
+  }
+}
+
+/** Changes with the code, the session, and dsc itself. */
+async function versionOf({ workspace, lesson, languages, code }: SessionTarget): Promise<string> {
+  const { dsc, sessions } = await readProgress(workspace);
+  const versions = await Promise.all(languages.map((language) => codeVersion(code[language])));
+  return JSON.stringify([dsc, lesson.number, sessions[lesson.number]?.startedAt, versions]);
+}

@@ -1,0 +1,99 @@
+/** The loop's two ways to show a frame: on the whole screen, or as lines that are only ever appended. */
+import { once } from 'node:events';
+import { wrapAnsi } from 'fast-wrap-ansi';
+import type { Context } from '../context.ts';
+import { cut } from '../output/cut.ts';
+import { paragraph, unbroken } from '../output/paragraph.ts';
+import { readKeys } from '../top/keys.ts';
+import { Screen, type Size } from '../top/screen.ts';
+
+export interface Frame {
+  title: string;
+  /** @param room how many lines fit; Infinity if there's no limit */
+  body(room: number): string[];
+  /** Whether the body's end matters most if it doesn't fit. */
+  fromEnd?: boolean;
+  /** What dsc is doing right now. Undefined if it's waiting for the learner. */
+  busy?: string | undefined;
+  /** Each key's name, and what it does. */
+  keys: [string, string][];
+}
+
+export interface Terminal {
+  /** Shows frames until Ctrl-C, an interruption, or a key for which `onKey` returns true. */
+  run(onKey: (key: string) => boolean): Promise<void>;
+  /** Has to be called when the frame has changed. */
+  refresh(): void;
+}
+
+/** Marks a row that continues a line that's too long for the screen. */
+const CONTINUED = '\0';
+
+const WAITING = 'dsc checks your code whenever you save it.';
+
+function keysLine({ keys }: Frame, { paint, width }: Context): string {
+  const each = keys.map(([key, does]) => unbroken(`${paint.bold(key)} ${does}`));
+  return paragraph('', each.join(`${unbroken(' ·')} `), width);
+}
+
+/** Keeps the title at the top and the keys at the bottom. What's between them scrolls if it doesn't fit. */
+export function wholeScreen(context: Context, current: () => Frame): Terminal {
+  const { paint } = context;
+  let [top, room, firstLines] = [0, 1, ''];
+  const draw = ({ width, height }: Size) => {
+    const frame = current();
+    const keys = keysLine(frame, context).split('\n');
+    room = Math.max(1, height - keys.length - 3);
+    const split = (line: string) => wrapAnsi(line, width, { hard: true, trim: false, wordWrap: false });
+    const lines = frame.body(room).join('\n').split('\n');
+    const body = lines.flatMap((line) => split(line).replaceAll('\n', `\n${CONTINUED}`).split('\n'));
+    const begins = frame.title + body.slice(0, 3).join();
+    if (begins !== firstLines) top = frame.fromEnd ? Infinity : 0;
+    firstLines = begins;
+    top = Math.max(0, Math.min(top, body.length - room));
+    const rows = Array.from({ length: room }, (_, line) => body[top + line] ?? '').join('\n');
+    // An address can be clicked only if it's the terminal that wraps it.
+    const shown = rows.replaceAll(`\n${CONTINUED}`, '').replace(CONTINUED, '').split('\n');
+    const more = `Lines ${top + 1} to ${top + room} of ${body.length}. The arrow keys and Space scroll.`;
+    const status = frame.busy ?? (body.length > room ? more : WAITING);
+    return [paint.bold(cut(frame.title, width)), '', ...shown, paint.dim(cut(status, width)), ...keys];
+  };
+  const screen = new Screen(context, draw);
+  const scrolls = (key: string) =>
+    ({ up: -1, down: 1, pageup: -room, pagedown: room, space: room })[key] ?? 0;
+  return {
+    refresh: () => screen.refresh(),
+    run: (onKey) =>
+      screen.run((key) => {
+        top += scrolls(key);
+        return onKey(key);
+      }),
+  };
+}
+
+/** Prints only what's new, and nothing about progress. That suits screen readers, logs, and pipes. */
+export function appendedLines(context: Context, current: () => Frame): Terminal {
+  const { stdin, signal, print } = context;
+  let printed: string[] = [];
+  let [isOpen, lastKeys] = [false, ''];
+  const refresh = () => {
+    if (!isOpen) return;
+    const frame = current();
+    const lines = [frame.title, ...frame.body(Infinity)];
+    const continues = printed.every((line, index) => line === lines[index]);
+    const added = continues ? lines.slice(printed.length) : ['', ...lines];
+    const keys = frame.busy ? '' : stdin.isTTY ? `Keys: ${keysLine(frame, context)}` : 'Ctrl-C quits.';
+    print(...added, ...(keys && (added.length > 0 || keys !== lastKeys) ? ['', WAITING, keys] : []));
+    [printed, lastKeys] = [lines, keys];
+  };
+  return {
+    refresh,
+    async run(onKey) {
+      isOpen = true;
+      refresh();
+      if (stdin.isTTY) await readKeys(context, onKey);
+      else if (!signal.aborted) await once(signal, 'abort');
+      isOpen = false;
+    },
+  };
+}
