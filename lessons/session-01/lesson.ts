@@ -31,21 +31,18 @@ export const lesson: Lesson = {
     { id: 'receive', title: 'Handle each message once', file: 'messaging/inbox', symbol: 'receive' },
   ],
   survived: ['many-losses', 'paused-peer', 'bad-day'],
-  tryNext: [
-    {
-      command: 'dsc chaos pause node2',
-      watch:
-        'Send node2 an "add" with a deadline of 800 ms, and you get a 504. After dsc chaos resume node2, look at its /inbox.',
-    },
-    {
-      command: 'dsc chaos loss 30% node2',
-      watch: 'Most sends still succeed. The attempts in the responses show what that costs.',
-    },
-    {
-      command: 'dsc chaos delay 5000ms node2',
-      watch: 'To node1, a slow node looks exactly like a dead one.',
-    },
-  ],
+  useIt: {
+    text: 'Have node1 send node2 a message. Then order the same pizza twice, and see that node2 counts it only once.',
+    commands: [
+      'dsc call node1 POST /send to=node2 type=echo data=hello',
+      'dsc call node2 POST /message id=pizza type=add from=node1 to=node2 data.n:=1',
+      'dsc call node2 POST /message id=pizza type=add from=node1 to=node2 data.n:=1',
+    ],
+  },
+  breakIt: {
+    text: 'node2 freezes while node1 is sending it messages.',
+    commands: ['dsc chaos pause node2 --predict'],
+  },
   withoutLeader: {
     tryNow:
       'Now run dsc status. Once your code works, send the dead node a message from another one, and count the attempts.',

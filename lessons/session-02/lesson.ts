@@ -42,21 +42,18 @@ export const lesson: Lesson = {
     },
   ],
   survived: ['promised-is-on-disk', 'worker-dies', 'silent-worker'],
-  tryNext: [
-    {
-      command: 'dsc chaos pause worker1',
-      watch:
-        'Post {"op":"sleep","ms":3000} a few times. When the lease runs out, another worker does the task again.',
-    },
-    {
-      command: 'dsc chaos kill broker',
-      watch: 'After dsc chaos restart broker, every task that got a 201 is still there.',
-    },
-    {
-      command: 'dsc chaos kill worker1',
-      watch: '/stats counts its task as processing until the lease runs out. Then another worker gets it.',
-    },
-  ],
+  useIt: {
+    text: 'Give your broker a task, and then ask what became of it. Three workers are waiting to lease it.',
+    commands: [
+      'dsc call broker POST /task id=hello data=world --only id',
+      'dsc call broker GET /task/hello --only status result',
+      'dsc call broker GET /stats',
+    ],
+  },
+  breakIt: {
+    text: 'A worker dies in the middle of a task.',
+    commands: ['dsc chaos kill worker1 --for 7s --predict'],
+  },
   withoutLeader: {
     instead: 'broker',
     tryNow:

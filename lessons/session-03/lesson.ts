@@ -36,22 +36,18 @@ export const lesson: Lesson = {
     },
   ],
   survived: ['promised-is-on-disk', 'acknowledged-is-readable', 'bad-day'],
-  tryNext: [
-    {
-      command: 'dsc chaos partition node1 "node2,node3"',
-      watch: 'PUT the same key to node1 and to node2, and then read it from both.',
-    },
-    {
-      command: 'dsc chaos isolate node3',
-      watch:
-        'Write to node1, and then heal. A GET to node3 returns the new value right away, although node3 missed the write.',
-    },
-    {
-      command: 'dsc chaos kill node2',
-      watch:
-        'Two of three owners are a majority, so reads and writes still work. Kill one more, and they stop.',
-    },
-  ],
+  useIt: {
+    text: 'Write a key through one node, and read it through another. Your ring tells both of them who owns it.',
+    commands: [
+      'dsc call node1 PUT /apple value=red',
+      'dsc call node3 GET /apple',
+      'dsc call node2 GET /_owner/apple',
+    ],
+  },
+  breakIt: {
+    text: 'The network splits, and node1 is alone on its side.',
+    commands: ['dsc chaos partition node1 node2,node3 --predict'],
+  },
   withoutLeader: {
     tryNow:
       'Now run dsc status. Once your code works, write and read a key on another node: two of its three owners are enough.',

@@ -42,19 +42,16 @@ export const lesson: Lesson = {
     },
   ],
   survived: ['leader-dies', 'far-behind', 'power-failure'],
-  tryNext: [
-    {
-      command: 'dsc chaos kill-leader',
-      watch: 'Watch dsc status. For about a second, nobody leads. Then another node does, in a later term.',
-    },
-    {
-      command: 'dsc chaos pause node1',
-      watch:
-        'If node1 led, the others elect a new leader. Run dsc chaos resume node1, and for a moment two nodes say that they lead.',
-    },
-    {
-      command: 'dsc chaos delay 300ms node2',
-      watch: 'Writes are as fast as before, because two of three nodes are enough.',
-    },
-  ],
+  useIt: {
+    text: 'Write the same key through two nodes. Both writes go to the leader that your nodes elected, which puts them in order.',
+    commands: [
+      'dsc call node1 PUT /song value=first',
+      'dsc call node2 PUT /song value=second',
+      'dsc call node3 GET /song',
+    ],
+  },
+  breakIt: {
+    text: 'The leader dies while a client is writing.',
+    commands: ['dsc chaos kill-leader --predict'],
+  },
 };

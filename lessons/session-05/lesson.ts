@@ -37,20 +37,16 @@ export const lesson: Lesson = {
     },
   ],
   survived: ['one-copy', 'session-follows-its-client', 'bad-day'],
-  tryNext: [
-    {
-      command: 'dsc chaos isolate node3',
-      watch:
-        'PUT to node1, and then GET from node3 with ?consistency=eventual and ?consistency=strong. You get the old value, or none.',
-    },
-    {
-      command: 'dsc chaos kill-leader',
-      watch:
-        'Immediately GET with ?consistency=eventual and ?consistency=strong. One works, and the other needs a leader.',
-    },
-    {
-      command: 'dsc chaos delay 300ms node2',
-      watch: 'Read from node2 at each level, and see how long each read takes.',
-    },
-  ],
+  useIt: {
+    text: 'Write a key, and read it at two levels. An eventual read stays on the node that you ask, but a strong read needs the leader and a majority.',
+    commands: [
+      'dsc call node1 PUT /track?ack=all value:=7',
+      'dsc call node2 GET /track?consistency=eventual',
+      'dsc call node3 GET /track?consistency=strong',
+    ],
+  },
+  breakIt: {
+    text: 'No node dies, but every message between them takes 1.5 seconds longer.',
+    commands: ['dsc chaos delay 1500ms --predict'],
+  },
 };

@@ -28,16 +28,14 @@ export const lesson: Lesson = {
     },
   ],
   survived: ['slow-reader', 'cut-in-mid-message', 'many-come-and-go'],
-  tryNext: [
-    {
-      command: 'dsc chaos kill chat1',
-      watch: 'Restart it, and the page reconnects on its own. But nobody has kept what was said before.',
-    },
-    {
-      command: 'dsc chat --user alice --room general --node chat2',
-      watch: "You're on the other server. Whatever you say, nobody on chat1 hears it.",
-    },
-  ],
+  useIt: {
+    text: 'Open your chat in two browser windows, join the room, and talk to yourself:\n  {chat1}/?userId=alice&roomId=garden\n  {chat1}/?userId=bob&roomId=garden\nYou can join them from this terminal, too. Ctrl-C leaves the room.',
+    commands: ['dsc chat --user carol --room garden'],
+  },
+  breakIt: {
+    text: 'The server freezes while Alice is talking to Bob.',
+    commands: ['dsc chaos pause chat1 --predict'],
+  },
   withoutLeader: {
     tryNow:
       'Now run dsc status. Once your code works, keep a chat open while its server dies and comes back, and watch it reconnect.',

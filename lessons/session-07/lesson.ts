@@ -27,21 +27,14 @@ export const lesson: Lesson = {
     },
   ],
   survived: ['server-dies', 'comes-back-elsewhere', 'power-failure'],
-  tryNext: [
-    {
-      command: 'dsc chaos partition chat1 chat2',
-      watch:
-        'Write in a room whose messages the other server numbers, and you get room_unavailable. Heal the network, and the waiting message is sent once.',
-    },
-    {
-      command: 'dsc chaos kill chat1',
-      watch: 'Its rooms wait for it. Restart it, and the numbers continue where they left off.',
-    },
-    {
-      command: 'dsc chaos delay 500ms chat1',
-      watch: 'Messages arrive late, but everyone still sees the same order.',
-    },
-  ],
+  useIt: {
+    text: 'Open your chat in two browser windows, one on each server, and talk across them:\n  {chat1}/?userId=alice&roomId=garden\n  {chat2}/?userId=bob&roomId=garden\nThen join from this terminal, and see what you missed. Ctrl-C leaves the room.',
+    commands: ['dsc chat --user carol --room garden --node chat2'],
+  },
+  breakIt: {
+    text: 'The two servers lose touch while Alice is talking to Bob.',
+    commands: ['dsc chaos isolate chat1 --for 12s --predict'],
+  },
   withoutLeader: {
     instead: 'sequencer',
     tryNow:

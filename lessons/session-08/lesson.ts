@@ -46,20 +46,13 @@ export const lesson: Lesson = {
     },
   ],
   survived: ['leader-dies', 'power-failure', 'bad-day'],
-  tryNext: [
-    {
-      command: 'dsc chaos kill-leader',
-      watch: 'Watch dsc status. For about a second, nobody leads. Then another node does, in a later term.',
-    },
-    {
-      command: 'dsc chaos pause node1',
-      watch:
-        'If node1 led, the others elect a new leader. Run dsc chaos resume node1, and for a moment two nodes say that they lead, in different terms.',
-    },
-    {
-      command: 'dsc chaos isolate node3',
-      watch:
-        'Wait for ten seconds while its term goes up. Then run dsc chaos heal. The higher term makes the current leader step down, and a new election follows.',
-    },
-  ],
+  useIt: {
+    text: 'Your nodes have held an election. Ask each of them how it went.',
+    commands: [
+      'dsc call node1 GET /status --only state currentTerm votedFor',
+      'dsc call node2 GET /status --only state currentTerm votedFor',
+      'dsc call node3 GET /status --only state currentTerm votedFor',
+    ],
+  },
+  breakIt: { text: 'The leader dies without warning.', commands: ['dsc chaos kill-leader --predict'] },
 };

@@ -36,20 +36,17 @@ export const lesson: Lesson = {
     },
   ],
   survived: ['leader-dies', 'far-behind', 'power-failure'],
-  tryNext: [
-    {
-      command: 'dsc chaos kill-leader',
-      watch:
-        'Send GET /log to the others. Everything that was acknowledged is there, and the new term begins with an entry that has no command.',
-    },
-    {
-      command: 'dsc chaos isolate node1',
-      watch:
-        'If node1 leads, a POST /command that you send to it right away gets a 504. Run dsc chaos heal, and look for the entry in GET /log.',
-    },
-    {
-      command: 'dsc chaos pause node3',
-      watch: 'Commands still work. Run dsc chaos resume node3, and its log catches up.',
-    },
-  ],
+  useIt: {
+    text: "Offer a command to each node. Only the leader accepts it, and then it's in the others' logs, too.",
+    commands: [
+      'dsc call node1 POST /command key=movie value=Friday --only index term error leader',
+      'dsc call node2 POST /command key=movie value=Friday --only index term error leader',
+      'dsc call node3 POST /command key=movie value=Friday --only index term error leader',
+      'dsc call node1 GET /log',
+    ],
+  },
+  breakIt: {
+    text: 'The leader dies while a client is sending commands.',
+    commands: ['dsc chaos kill-leader --predict'],
+  },
 };

@@ -42,20 +42,16 @@ export const lesson: Lesson = {
     },
   ],
   survived: ['nothing-twice-over-leaders', 'one-copy', 'bad-day'],
-  tryNext: [
-    {
-      command: 'dsc chaos kill-leader',
-      watch:
-        'Write in a loop with X-Client-Id and X-Request-Id, and repeat every request that gets no response. Nothing takes effect twice.',
-    },
-    {
-      command: 'dsc chaos isolate node1',
-      watch:
-        'Send GET /kv/<key> and GET /kv/<key>?local=true to node1. One refuses, and the other may return an old value.',
-    },
-    {
-      command: 'dsc chaos loss 20% node2',
-      watch: 'Reads and writes sometimes take longer, but they are as correct as before.',
-    },
-  ],
+  useIt: {
+    text: 'Use your store as a lock. Ann and Bob ask different nodes for it, and only one of them can have it.',
+    commands: [
+      'dsc call node1 PUT /kv/lock value=ann expected:=null',
+      'dsc call node2 PUT /kv/lock value=bob expected:=null --only error value',
+      'dsc call node3 GET /kv/lock',
+    ],
+  },
+  breakIt: {
+    text: 'The network falls apart, and no node can reach another.',
+    commands: ['dsc chaos partition node1 node2 node3 --predict'],
+  },
 };

@@ -43,7 +43,7 @@ const COMMANDS = [
   'docker compose down',
   'docker rm -f dsc-messages-node1',
   ...Object.entries(CHAOS_USAGE).map(([name, { args }]) => `dsc chaos ${name} ${args}`.trim()),
-  ...lessons.flatMap(({ tryNext }) => tryNext.map(({ command }) => command)),
+  ...lessons.flatMap(({ breakIt }) => breakIt.commands),
 ];
 
 test.each(COMMANDS)('"%s" stays on one line', (command) => {

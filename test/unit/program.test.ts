@@ -118,8 +118,9 @@ test('options conflict only with options that exist', () => {
   }
 });
 
-test('the commands that lessons put in the menu can be typed', async () => {
-  for (const { command } of (await loadLessons()).flatMap(({ tryNext }) => tryNext)) {
+test('the commands that lessons run after a pass can be typed', async () => {
+  const tries = (await loadLessons()).flatMap(({ useIt, breakIt }) => [useIt, breakIt]);
+  for (const command of tries.flatMap(({ commands }) => commands)) {
     expect(await typed(command.replace(/^dsc /, '')), command).toBeDefined();
   }
 });

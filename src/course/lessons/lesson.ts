@@ -16,8 +16,10 @@ export interface Lesson {
   exercises: Exercise[];
   /** The three checks whose facts a pass shows. Each fact has to make sense without its promise. */
   survived: [string, string, string];
-  /** Faults to try after all checks pass: a dsc command and what to watch for. */
-  tryNext: { command: string; watch: string }[];
+  /** After the pass: something to do with the learner's running nodes. */
+  useIt: ToTry;
+  /** After that: a fault for `predictions.ts` to ask about. */
+  breakIt: ToTry;
   /** For `dsc chaos kill-leader` in a session without elections. Absent if the nodes elect a leader. */
   withoutLeader?: {
     /** The node that matters most. By default, it's the first one that's running. */
@@ -25,6 +27,13 @@ export interface Lesson {
     /** What to try while it's dead. It must make sense on an untouched starter, too. */
     tryNow: string;
   };
+}
+
+export interface ToTry {
+  /** A few sentences. `{chat1}` stands for that node's address. */
+  text: string;
+  /** What Enter runs, in order. Spaces separate the words, so there are no quotes. */
+  commands: string[];
 }
 
 export interface Exercise {
