@@ -39,9 +39,9 @@ export const lesson: Lesson = {
   useIt: {
     text: "Offer a command to each node. Only the leader accepts it, and then it's in the others' logs, too.",
     commands: [
-      'dsc call node1 POST /command key=movie value=Friday --only index term error leader',
-      'dsc call node2 POST /command key=movie value=Friday --only index term error leader',
-      'dsc call node3 POST /command key=movie value=Friday --only index term error leader',
+      'dsc call node1 POST /command key=movie value=Friday --only index leader',
+      'dsc call node2 POST /command key=movie value=Friday --only index leader',
+      'dsc call node3 POST /command key=movie value=Friday --only index leader',
       'dsc call node1 GET /log',
     ],
   },

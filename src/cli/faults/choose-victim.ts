@@ -57,7 +57,8 @@ export async function chooseVictim(stack: Stack, { number, withoutLeader }: Less
 }
 
 /** If several nodes say that they lead, the highest term counts: an old leader might not know that it was replaced. */
-async function findLeader(stack: Stack, session: number): Promise<Victim> {
+/** Waits for an election that is under way. @throws UserError `no-leader` */
+export async function findLeader(stack: Stack, session: number): Promise<Victim> {
   const deadline = performance.now() + ELECTED_WITHIN_MS;
   for (;;) {
     const isLast = performance.now() >= deadline;

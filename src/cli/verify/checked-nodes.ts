@@ -119,7 +119,8 @@ export async function putBack(
   }
 }
 
-function fits(stack: Stack, target: SessionTarget, runtime: RuntimeName | undefined): boolean {
+/** Whether these are the nodes of this session, built from the code in these folders. */
+export function fits(stack: Stack, target: SessionTarget, runtime: RuntimeName | undefined): boolean {
   const codeOf = (index: number) => target.code[languageOf(target.languages, index)];
   return (
     stack.name === target.lesson.stack &&

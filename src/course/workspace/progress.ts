@@ -16,6 +16,8 @@ export interface SessionProgress {
   passedAt?: string;
   /** The languages of the nodes that passed, as learners type them: `ts`, `ts,py`. Missing in older files. */
   passedIn?: string[];
+  /** How many of the steps after the pass are done or skipped. */
+  stepsDone?: number;
   /** How many times it was verified. */
   runs: number;
   /** How many hints were shown for each check. */

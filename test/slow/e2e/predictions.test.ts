@@ -2,11 +2,11 @@ import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { availableSessions } from '../../../src/course/lessons/sessions.ts';
+import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { until } from '../../../src/machine/wait.ts';
 import { dsc, json } from '../../support/dsc.ts';
 
-/** For each session, faults, and what dsc has to measure while they last. */
+/** For each session, faults, and what dsc has to measure while they last. The first is the lesson's own. */
 const FAULTS: Readonly<Record<number, { fault: string; right: RegExp[] }[]>> = {
   1: [
     { fault: 'pause node2', right: [/^none/, /^2 or 3/, /^all/] },
@@ -16,18 +16,32 @@ const FAULTS: Readonly<Record<number, { fault: string; right: RegExp[] }[]>> = {
     { fault: 'kill worker1 --for 7s', right: [/some|all/, /^one/, /^no time/] },
     { fault: 'kill broker', right: [/^none/, /./, /^until/] },
   ],
-  3: [{ fault: 'partition node1|node2,node3', right: [/^2/, /^1/, /^1/] }],
+  3: [{ fault: 'partition node1 node2,node3', right: [/^2/, /^1/, /^1/] }],
   4: [{ fault: 'kill-leader', right: [/node/, /^(less|longer)/, /^2/] }],
   5: [{ fault: 'delay 1500ms', right: [/nobody/, /^until/, /^none/] }],
   6: [{ fault: 'pause chat1', right: [/^until/, /^yes/, /^all/] }],
   7: [{ fault: 'isolate chat1 --for 12s', right: [/^until/, /^no/, /^all/] }],
   8: [{ fault: 'kill-leader', right: [/node/, /^(less|longer)/, /^by/] }],
   9: [{ fault: 'kill-leader', right: [/node/, /^(less|longer)/, /^2/] }],
-  10: [{ fault: 'partition node1|node2|node3', right: [/nobody/, /^until/, /^none/] }],
+  10: [{ fault: 'partition node1 node2 node3', right: [/nobody/, /^until/, /^none/] }],
+};
+
+/** For each session, what its `useIt` has to show for its text to be true. */
+const USED: Readonly<Record<number, RegExp>> = {
+  1: /"reply": "hello".*"counter": 1 .*"counter": 1 /s,
+  2: /"id": "hello".*"status": "(pending|processing|completed)".*"failed": 0/s,
+  3: /"value": "red".*"value": "red".*"owners"/s,
+  4: /"first".*"servedBy": "(\w+)".*"second".*"servedBy": "\1".*"key": "song"/s,
+  5: /"value": 7.*"value": 7.*"servedBy": "node2".*"value": 7/s,
+  6: /you are in "garden"/,
+  7: /you are in "garden"/,
+  8: /"state": "leader"/,
+  9: /(?=(.*"leader": "node){2}).*"movie"/s,
+  10: /"value": "ann".*"mismatch", "value": "ann".*"value": "ann"/s,
 };
 
 test.each(await availableSessions())(
-  'session %d measures what a fault does, and undoes it',
+  'session %d can be used as its lesson says, measures what a fault does, and undoes it',
   async (session) => {
     const folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-predictions-')));
     const workspace = join(folder, 'course');
@@ -38,6 +52,18 @@ test.each(await availableSessions())(
     const lang = session % 2 === 0 ? 'ts' : 'py';
     const start = `start ${session} --solution --runtime process --yes --lang ${lang} --dir ${workspace}`;
     expect(await dsc(start.split(' '), folder)).toMatchObject({ exitCode: 0 });
+    const { useIt, breakIt, withoutLeader } = await loadLesson(session);
+    const hasLeader = async () =>
+      json(await dsc(['status', '--json'], workspace)).nodes.every(({ health }: any) => health?.leader);
+    if (!withoutLeader) await until(hasLeader, { withinMs: 60_000, what: 'a leader' });
+    let shown = '';
+    for (const command of useIt.commands) {
+      const { exitCode, stdout, stderr } = await dsc(command.split(' ').slice(1), workspace);
+      expect(exitCode, command).toBe(0);
+      shown += stdout + stderr;
+    }
+    expect(shown).toMatch(USED[session]!);
+    expect(breakIt.commands).toEqual([`dsc chaos ${FAULTS[session]![0]!.fault} --predict`]);
     for (const { fault, right } of FAULTS[session]!) {
       const predict = () => dsc(['chaos', ...fault.split(' '), '--predict', '--json'], workspace);
       // Before the first election, there's nothing to measure.

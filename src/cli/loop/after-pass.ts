@@ -1,0 +1,136 @@
+/** What the loop leads through once a session is passed: use it, break it, the quiz, and the next session. */
+import { chapterNumbers } from '../../course/lessons/sessions.ts';
+import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
+import { shellWord } from '../../machine/shell-word.ts';
+import { ExitCode } from '../../machine/user-error.ts';
+import type { Stack } from '../../stack/stack.ts';
+import type { Context } from '../context.ts';
+import { findLeader } from '../faults/choose-victim.ts';
+import { courseEntries, courseFinished, entryAfter } from '../menu/course-entries.ts';
+import { asTyped } from '../output/as-typed.ts';
+import { type Page, paragraph } from '../output/paragraph.ts';
+import { commandLine } from '../program/program.ts';
+import { findStack, requireStack, type SessionTarget } from '../session/session-target.ts';
+import { fits } from '../verify/checked-nodes.ts';
+import { runDsc } from './foreground.ts';
+
+export interface Step {
+  /** `step 1 of 4` */
+  place: string;
+  title: string;
+  lines(page: Page): string[];
+  /** What Enter does. It needs the terminal, and can start another session. @throws UserError */
+  enter?: { label: string; run(context: Context): Promise<void> };
+  /** Goes on to the next step. Absent in the last one. */
+  skip?(): Promise<void>;
+}
+
+const ADDRESS = /\{(\w+)\}/g;
+
+/** The step where the learner is. Looking at it changes nothing, and starts no nodes. */
+export async function currentStep(target: SessionTarget, context: Context): Promise<Step> {
+  const { workspace, lesson } = target;
+  const at = (await readProgress(workspace)).sessions[lesson.number]?.stepsDone ?? 0;
+  const steps = [useIt, breakIt, quiz];
+  const place = `step ${Math.min(at, steps.length) + 1} of ${steps.length + 1}`;
+  const skip = async () => {
+    await updateProgress(workspace, (progress) => {
+      sessionProgress(progress, lesson.number).stepsDone = at + 1;
+    });
+  };
+  const step = steps[at];
+  if (!step) return { place, ...(await nextSession(target, context)) };
+  return { place, skip, ...(await step(target, skip)) };
+}
+
+type Content = Omit<Step, 'place' | 'skip'>;
+type Done = () => Promise<void>;
+
+async function useIt(target: SessionTarget, done: Done): Promise<Content> {
+  const { text, commands } = target.lesson.useIt;
+  const title = 'Use what you built';
+  if (!text.match(ADDRESS)) {
+    return { title, lines: linesOf(text), enter: running('send the requests', commands, done, target) };
+  }
+  const stack = await readyNodes(target);
+  if (!stack) {
+    const enter = running('start your nodes', [], async () => {}, target);
+    return { title, lines: linesOf("First, your nodes have to be running your latest code."), enter };
+  }
+  const lines = linesOf(text.replace(ADDRESS, (_, node) => stack.url(node)));
+  return { title, lines, enter: running('join from here', commands, done, target) };
+}
+
+function breakIt(target: SessionTarget, done: Done): Content {
+  const { text, commands } = target.lesson.breakIt;
+  const lines = linesOf(`${text} Predict what will happen, and then try it on your nodes. They're healed afterward.`);
+  return { title: 'Break it', lines, enter: running('predict', commands, done, target) };
+}
+
+function quiz({ lesson }: SessionTarget, done: Done): Content {
+  const numbers = chapterNumbers(lesson).map(String);
+  const chapters = `chapter${numbers.length > 1 ? 's' : ''} ${new Intl.ListFormat('en').format(numbers)}`;
+  const lines = linesOf(`Test yourself on ${chapters}. Every answer comes with an explanation.`);
+  return { title: 'The quiz', lines, enter: running('take the quiz', [commandLine('quiz')], done) };
+}
+
+async function nextSession({ workspace, lesson }: SessionTarget, context: Context): Promise<Content> {
+  const next = entryAfter(await courseEntries(workspace), lesson.number);
+  if (!next) {
+    const ending = await courseFinished(context);
+    return { title: 'The end', lines: () => ending };
+  }
+  const start = commandLine('start', { session: `session-${next.number}` });
+  return {
+    title: `Session ${next.number}: ${next.title}`,
+    lines: linesOf("Its nodes replace the ones that are running now, and you keep all the code you've written."),
+    enter: running(`start session ${next.number}`, [start], async () => {}),
+  };
+}
+
+function linesOf(text: string): Step['lines'] {
+  return ({ width }) => text.split('\n').flatMap((line) => (line.startsWith(' ') ? line : paragraph('', line, width).split('\n')));
+}
+
+/**
+ * Shows and runs each command, until one fails or is interrupted.
+ * @param done called if all of them succeed
+ * @param nodes the session whose nodes the commands need
+ */
+function running(label: string, commands: readonly string[], done: Done, nodes?: SessionTarget) {
+  const run = async (context: Context) => {
+    if (nodes) await startNodes(nodes, context);
+    for (const command of commands) {
+      const words = command.split(' ');
+      context.print(context.paint.bold(asTyped(`$ ${words.map((word) => shellWord(word)).join(' ')}`)));
+      if ((await runDsc(words.slice(1), context)) !== ExitCode.ok) return;
+      context.print('');
+    }
+    await done();
+  };
+  return { label, run };
+}
+
+/** The session's nodes, if all of them run the learner's current code, without a fault. */
+async function readyNodes(target: SessionTarget): Promise<Stack | undefined> {
+  const stack = await findStack(target);
+  // Nodes from `docker compose up` are the learner's to restart.
+  if (!stack || stack.isByHand) return stack;
+  const isReady =
+    fits(stack, target, undefined) &&
+    (await stack.faults.ledger()).length === 0 &&
+    (await stack.withOldCode()).length === 0 &&
+    (await stack.status()).every(({ state }) => state.status === 'running');
+  return isReady ? stack : undefined;
+}
+
+/** Starts the nodes unless they're ready, and waits for a leader if they elect one. */
+async function startNodes(target: SessionTarget, context: Context): Promise<void> {
+  const { lesson, workspace } = target;
+  if (!(await readyNodes(target))) {
+    const { run: start } = await import('../commands/start.ts');
+    await start({ session: String(lesson.number), book: false }, { ...context, print: () => {} });
+    context.say('Your nodes are running your latest code, with empty data.', '');
+  }
+  if (!lesson.withoutLeader) await findLeader((await requireStack(workspace)).stack, lesson.number);
+}
