@@ -1,8 +1,8 @@
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
-import { type CourseEntry, entryAfter, nextEntry, nextStep } from '../../src/cli/menu/course-entries.ts';
-import { welcome } from '../../src/cli/menu/welcome.ts';
 import { shownPath } from '../../src/cli/output/shown-path.ts';
+import { type CourseEntry, entryAfter, nextEntry, nextStep } from '../../src/cli/session/course-entries.ts';
+import { welcome } from '../../src/cli/session/welcome.ts';
 import { type SummaryOptions, verifySummary } from '../../src/cli/verify/verdict-text.ts';
 import type { Language } from '../../src/course/lessons/languages.ts';
 import { loadLesson, loadLessons } from '../../src/course/lessons/sessions.ts';

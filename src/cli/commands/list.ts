@@ -5,13 +5,13 @@ import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import type { Standing } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
-import { type CourseEntry, courseEntries, nextStep } from '../menu/course-entries.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { renderTable } from '../output/table.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { type CourseEntry, courseEntries, nextStep } from '../session/course-entries.ts';
 
 /** `dsc list`: the sessions, and how far the learner has gotten; with a session, its chapters and checks. */
 export async function run(options: OptionsOf<'list'>, context: Context): Promise<ExitCode> {

@@ -1,7 +1,7 @@
 import { ExitCode } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
-import { courseEntries, courseFinished, nextEntry } from '../menu/course-entries.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { courseEntries, courseFinished, nextEntry } from '../session/course-entries.ts';
 import { mayReplaceNodes } from '../session/replace-nodes.ts';
 
 /** `dsc next`: starts the next session. */

@@ -17,7 +17,6 @@ import { createSessionStack } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Context } from '../context.ts';
-import { type BookBeside, nextSteps, welcome } from '../menu/welcome.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -27,6 +26,7 @@ import { removeEarlier } from '../session/replace-nodes.ts';
 import { codeFolders, openStack, type SessionTarget, sessionTarget } from '../session/session-target.ts';
 import { parseSettings } from '../session/settings.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
+import { type BookBeside, nextSteps, welcome } from '../session/welcome.ts';
 import { ignoredByStart } from '../verify/learners-compose.ts';
 
 /** Sets up a session's files and starts its nodes; by default, the current session's. Ctrl-C leaves nothing running. */

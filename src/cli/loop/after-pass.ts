@@ -6,10 +6,10 @@ import { ExitCode } from '../../machine/user-error.ts';
 import type { Stack } from '../../stack/stack.ts';
 import type { Context } from '../context.ts';
 import { findLeader } from '../faults/choose-victim.ts';
-import { courseEntries, courseFinished, entryAfter } from '../menu/course-entries.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { commandLine } from '../program/program.ts';
+import { courseEntries, courseFinished, entryAfter } from '../session/course-entries.ts';
 import { findStack, requireStack, type SessionTarget } from '../session/session-target.ts';
 import { fits } from '../verify/checked-nodes.ts';
 import { runDsc } from './foreground.ts';
@@ -55,7 +55,7 @@ async function useIt(target: SessionTarget, done: Done): Promise<Content> {
   const stack = await readyNodes(target);
   if (!stack) {
     const enter = running('start your nodes', [], async () => {}, target);
-    return { title, lines: linesOf("First, your nodes have to be running your latest code."), enter };
+    return { title, lines: linesOf('First, your nodes have to be running your latest code.'), enter };
   }
   const lines = linesOf(text.replace(ADDRESS, (_, node) => stack.url(node)));
   return { title, lines, enter: running('join from here', commands, done, target) };
@@ -63,7 +63,9 @@ async function useIt(target: SessionTarget, done: Done): Promise<Content> {
 
 function breakIt(target: SessionTarget, done: Done): Content {
   const { text, commands } = target.lesson.breakIt;
-  const lines = linesOf(`${text} Predict what will happen, and then try it on your nodes. They're healed afterward.`);
+  const lines = linesOf(
+    `${text} Predict what will happen, and then try it on your nodes. They're healed afterward.`,
+  );
   return { title: 'Break it', lines, enter: running('predict', commands, done, target) };
 }
 
@@ -83,13 +85,18 @@ async function nextSession({ workspace, lesson }: SessionTarget, context: Contex
   const start = commandLine('start', { session: `session-${next.number}` });
   return {
     title: `Session ${next.number}: ${next.title}`,
-    lines: linesOf("Its nodes replace the ones that are running now, and you keep all the code you've written."),
+    lines: linesOf(
+      "Its nodes replace the ones that are running now, and you keep all the code you've written.",
+    ),
     enter: running(`start session ${next.number}`, [start], async () => {}),
   };
 }
 
 function linesOf(text: string): Step['lines'] {
-  return ({ width }) => text.split('\n').flatMap((line) => (line.startsWith(' ') ? line : paragraph('', line, width).split('\n')));
+  return ({ width }) =>
+    text
+      .split('\n')
+      .flatMap((line) => (line.startsWith(' ') ? line : paragraph('', line, width).split('\n')));
 }
 
 /**

@@ -3,7 +3,7 @@ import { readCompose } from '../../stack/compose/read-compose.ts';
 import type { Report } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
 import type { Context } from '../context.ts';
-import type { CourseEntry } from '../menu/course-entries.ts';
+import type { CourseEntry } from './course-entries.ts';
 import { findObserved } from './session-target.ts';
 
 /**
