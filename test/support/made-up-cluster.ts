@@ -10,6 +10,9 @@ export class MadeUpCluster implements PanelBackend {
   /** The recorded check to return. */
   recording: RecordedCheck | undefined;
 
+  /** The course's language. */
+  written = 'typescript';
+
   get watching(): number {
     return this.#watchers.size;
   }
@@ -35,6 +38,10 @@ export class MadeUpCluster implements PanelBackend {
 
   async recorded(run: string): Promise<RecordedCheck | undefined> {
     return run === 'one' ? this.recording : undefined;
+  }
+
+  async language(): Promise<string> {
+    return this.written;
   }
 
   async code(): Promise<undefined> {}

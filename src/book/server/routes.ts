@@ -39,14 +39,15 @@ export class PanelRoutes {
     this.#cluster = cluster;
   }
 
-  /** Adds the panel to the page at this path. */
-  addPanel(page: string, pathname: string): string {
+  /** Adds the panel to the page at this path, and the course's language, which `theme/head.hbs` reads. */
+  async addPanel(page: string, pathname: string): Promise<string> {
     const folder = `${pathToRoot(pathname)}panel/src/web/panel`;
     const parts = [
       `<link rel="stylesheet" href="${folder}/panel.css">`,
       `<script type="module" src="${folder}/panel.ts"></script>`,
     ];
-    return page.replace('</head>', () => `${parts.join('\n')}\n</head>`);
+    const html = `<html data-language="${(await this.#cluster.language()) ?? ''}" `;
+    return page.replace('<html ', html).replace('</head>', () => `${parts.join('\n')}\n</head>`);
   }
 
   /** @returns false if the request isn't for the panel */

@@ -59,7 +59,7 @@ export async function serveBook(
     const page = (await readPage(folder, pathname)) ?? (await plain?.page(pathname));
     if (page === undefined) return files(request, response);
     response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' });
-    response.end(routes ? routes.addPanel(page, pathname) : page);
+    response.end(routes ? await routes.addPanel(page, pathname) : page);
   };
   const server = createServer((request, response) => {
     // If the book is being built again, a file can disappear before it's opened.

@@ -88,6 +88,11 @@ export class WorkspaceBackend implements PanelBackend {
     return check && { check, events };
   }
 
+  async language(): Promise<string | undefined> {
+    // The book must open even if dsc.json is damaged.
+    return (await readProgress(this.#workspace).catch(() => undefined))?.languages[0];
+  }
+
   async code(): Promise<LearnersCode | undefined> {
     const { session, languages } = await readProgress(this.#workspace);
     if (session === 0 || !languages.includes('typescript')) return undefined;

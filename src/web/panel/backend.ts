@@ -53,6 +53,8 @@ export interface PanelBackend {
    * @returns undefined if there's no such run or check
    */
   recorded(run: string, check?: string): Promise<RecordedCheck | undefined>;
+  /** The language that pages show until the reader chooses one: `typescript` or `python`. */
+  language(): Promise<string | undefined>;
   /** Undefined if the learner doesn't write TypeScript. */
   code(): Promise<LearnersCode | undefined>;
   /**

@@ -37,7 +37,7 @@ const CONNECTION = {
   refused: MOVED,
 };
 
-const wide = window.matchMedia('(min-width: 1400px)');
+const wide = window.matchMedia('(min-width: 1280px)');
 const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
 
 /** The panel next to the text, and the button in the book's menu that opens and closes it. */
@@ -228,7 +228,12 @@ class Panel {
     this.#root.hidden = !open;
     this.#connect();
     this.#toggle.setAttribute('aria-expanded', String(open));
+    // The text wraps differently beside the panel, and browsers don't keep the reader's place then.
+    const blocks = [...document.querySelectorAll('main > *')];
+    const place = blocks.find((block) => block.getBoundingClientRect().top > 0);
+    const top = place?.getBoundingClientRect().top ?? 0;
     document.documentElement.classList.toggle('ui-open', open);
+    if (place && scrollY > 0) scrollBy(0, place.getBoundingClientRect().top - top);
   }
 
   async #send(what: string, args: string[]): Promise<void> {
