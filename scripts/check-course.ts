@@ -15,6 +15,7 @@ import { checkHintKeys, checkHints } from './course/hints.ts';
 import { checkMinutes } from './course/minutes.ts';
 import { checkMutants } from './course/mutants.ts';
 import { deriveStarters } from './course/starters.ts';
+import { checkTasks } from './course/tasks.ts';
 import { checkTerms } from './course/terms.ts';
 import { checkTwins } from './course/twins.ts';
 import { checkTypes, hasMypy } from './course/types.ts';
@@ -31,6 +32,7 @@ const catches = await readCatches();
 for (const session of sessions) {
   report(await checkChecks(session, catches));
   report(await checkFunctions(session));
+  report(await checkTasks(session));
   report(await checkExperiments(session));
   report(await checkHints(session));
   report(await checkHintKeys(session));

@@ -12,17 +12,11 @@ export const lesson: Lesson = {
       'Stale reads; four promises, from cheap to expensive; what "as if there were only one copy" means',
     diagram: 'A stale read; a token at work; a strong read; a history drawn as bars',
     demo: 'A client hops between three nodes, and one of them is slow',
-    exercise: 'isAcknowledged, eventual, session, strong',
+    exercise: 'eventual, session, strong, isAcknowledged',
     run: 'dsc verify, and the bill: how long each level takes',
     summary: 'So far, clients ask. Now the server wants to speak first',
   },
   exercises: [
-    {
-      id: 'acknowledge',
-      title: 'How many nodes have to confirm?',
-      file: 'store/replicated/acknowledge',
-      symbol: 'isAcknowledged',
-    },
     {
       id: 'weak-reads',
       title: 'What this node has, and what this client has seen',
@@ -34,6 +28,12 @@ export const lesson: Lesson = {
       title: 'As if there were only one copy',
       file: 'store/replicated/reads',
       symbol: 'strong',
+    },
+    {
+      id: 'acknowledge',
+      title: 'How many nodes have to confirm?',
+      file: 'store/replicated/acknowledge',
+      symbol: 'isAcknowledged',
     },
   ],
   survived: ['one-copy', 'session-follows-its-client', 'bad-day'],

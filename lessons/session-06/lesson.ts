@@ -12,20 +12,20 @@ export const lesson: Lesson = {
       "One connection on which both sides can talk, and how it dies; speakers who don't know their listeners",
     diagram: 'An upgrade, and the frames after it; the states of a connection; a topic and its subscribers',
     demo: 'The phones on the counter, and the megaphone',
-    exercise: 'onPing and sweep, onClose, join and leave, publish',
+    exercise: 'onPing and sweep, publish, join and leave, onClose',
     run: 'dsc verify; pause a client',
     summary: 'Two servers, and silence between them',
   },
   exercises: [
     { id: 'heartbeat', title: 'Is anyone still there?', file: 'chat/heartbeat', symbol: 'sweep' },
-    { id: 'on-close', title: 'Clean up after a connection', file: 'chat/on-close', symbol: 'onClose' },
-    { id: 'join-leave', title: 'Who is in which room', file: 'chat/rooms', symbol: 'join' },
     {
       id: 'publish',
       title: 'Send to everyone, and wait for no one',
       file: 'chat/publish',
       symbol: 'publish',
     },
+    { id: 'join-leave', title: 'Who is in which room', file: 'chat/rooms', symbol: 'join' },
+    { id: 'on-close', title: 'Clean up after a connection', file: 'chat/on-close', symbol: 'onClose' },
   ],
   survived: ['slow-reader', 'cut-in-mid-message', 'many-come-and-go'],
   useIt: {

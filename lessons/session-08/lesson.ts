@@ -15,7 +15,7 @@ export const lesson: Lesson = {
     concept: 'Three friends and one movie; majorities; terms; when a node may vote, and for which candidate',
     diagram: "The paper's figure 2 as a map; an election; a split vote; an old leader that comes back",
     demo: 'Equal timeouts, and nobody ever leads; then random ones',
-    exercise: 'onElectionTimeout, onRequestVote, onRequestVoteResponse, becomeFollower',
+    exercise: 'becomeFollower, onElectionTimeout, onRequestVote, onRequestVoteResponse',
     run: 'dsc verify, and dsc chaos kill-leader',
     summary: 'A leader with nothing to say',
   },

@@ -125,7 +125,7 @@ export interface ToWrite {
   title: string;
   /** An absolute path and a line. */
   place: string;
-  /** The section that teaches it: `fundamentals/02-message-passing.md#duplicates`. */
+  /** Where the book asks for it: `fundamentals/02-message-passing.md#write-receive`. */
   chapter: string;
   /** Its exercise's position among those of its system, from 0. */
   order: number;

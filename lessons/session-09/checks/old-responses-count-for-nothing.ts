@@ -18,7 +18,7 @@ export const check: Check = {
     'A follower accepted entries, another leader replaced them, and now the first leader leads again. The old response arrives. Is it still true?',
     "onAppendEntriesResponse: before anything else, drop a response that isn't from currentTerm.",
   ],
-  chapter: 'consensus/14-log-replication.md#old-messages',
+  chapter: 'consensus/14-log-replication.md#old-responses',
   services: [SUBJECT],
   // Leaves enough time for a message between two elections.
   settings: { ...campaigning, ELECTION_MIN_MS: '800', ELECTION_MAX_MS: '900' },

@@ -156,7 +156,7 @@ export const onAppendEntriesResponse: FunctionDescription = {
   exercise: 'append-entries-response',
   file,
   promise: "`onAppendEntriesResponse` remembers how far each peer's log matches, and never goes back",
-  chapter: 'consensus/14-log-replication.md#old-messages',
+  chapter: 'consensus/14-log-replication.md#old-responses',
   parameters: ['node', 'sent', 'message'],
   scenarios: responses,
   rules: { 'sends nothing to a peer that has everything': sendsNoEcho },

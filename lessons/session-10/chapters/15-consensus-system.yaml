@@ -1,5 +1,5 @@
 page: consensus/15-consensus-system.md
-minutes: { review: 5, concept: 19, diagram: 1, demo: 9, exercise: 24, run: 7, quiz: 4, summary: 2 }
+minutes: { review: 5, concept: 20, diagram: 1, demo: 9, exercise: 24, run: 7, quiz: 4, summary: 2 }
 
 objectives:
   apply: explain what a replicated state machine is, and what its apply is allowed to depend on

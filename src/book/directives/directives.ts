@@ -13,6 +13,7 @@ import { chapterOf, type Directive, type Use } from './directive.ts';
 import { quiz } from './quiz.ts';
 import { schedule } from './schedule.ts';
 import { fileOf, shownText } from './transcript.ts';
+import { write } from './write.ts';
 
 const objectives: Directive = {
   html: (use) => {
@@ -76,4 +77,5 @@ export const DIRECTIVES: Readonly<Record<string, Directive<string | Promise<stri
   schedule,
   terms,
   transcript,
+  write,
 };

@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CodeRegion, deriveRegions } from '../../course/derive/derive-tree.ts';
+import { loadTasks, type Task } from '../../course/derive/tasks.ts';
 import type { Chapter } from '../../course/lessons/chapter.ts';
 import { LANGUAGES, type Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
@@ -19,6 +20,7 @@ export interface Sources {
   pages: PageEntry[];
   chapters: Chapter[];
   lessons: Lesson[];
+  tasks: Task[];
   /** Text of each `compose/<name>/docker-compose.yml`. */
   compose: Map<string, string>;
   transcripts: Map<string, Transcript>;
@@ -37,7 +39,16 @@ export async function readSources(): Promise<Sources> {
   const regions = Object.fromEntries(
     await Promise.all(LANGUAGES.map(async (language) => [language, await deriveRegions(language)] as const)),
   ) as Sources['regions'];
-  return { regions, pages, chapters, lessons, compose, transcripts, problems };
+  return {
+    regions,
+    pages,
+    chapters,
+    lessons,
+    tasks: await loadTasks(lessons),
+    compose,
+    transcripts,
+    problems,
+  };
 }
 
 async function readCompose(): Promise<Map<string, string>> {

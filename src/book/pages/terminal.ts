@@ -4,6 +4,7 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { howToSeeSolution } from '../directives/code.ts';
 import type { TerminalReader } from '../directives/directive.ts';
 import { DIRECTIVES } from '../directives/directives.ts';
+import { writesIn } from '../directives/write.ts';
 import { commonMarkdown } from './common-markdown.ts';
 import { headingsOf } from './links.ts';
 import { type Piece, piecesOf } from './page.ts';
@@ -12,7 +13,7 @@ import { readSources, type Sources } from './sources.ts';
 /**
  * A page as common Markdown for the terminal.
  * @param page its path below `book/src/`
- * @param options.anchor return only the section with this heading
+ * @param options.anchor return only the section with this heading, or this task and what explains it
  * @throws UserError `no-such-heading`
  */
 export async function terminalPage(
@@ -23,10 +24,22 @@ export async function terminalPage(
     readFile(packagePath('book', 'src', page), 'utf8'),
     readSources(),
   ]);
-  const pieces = piecesOf(source).map((piece) => forTerminal(piece, page, options, sources));
+  const task = taskPieces(source, options.anchor);
+  const pieces = (task ?? piecesOf(source)).map((piece) => forTerminal(piece, page, options, sources));
   const whole = (await Promise.all(pieces)).join('\n');
-  const markdown = options.anchor === undefined ? whole : sectionOf(whole, options.anchor);
+  const markdown = task || options.anchor === undefined ? whole : sectionOf(whole, options.anchor);
   return markdown.replace(/^(#+ .*?) \{ #[\w-]+ \}$/gm, '$1');
+}
+
+/** From the start of a function's explanation to its task, without other tasks. Undefined if the anchor isn't a task's. */
+function taskPieces(source: string, anchor: string | undefined): Piece[] | undefined {
+  const task = writesIn(piecesOf(source)).find((each) => each.anchor === anchor);
+  if (!task) return undefined;
+  const start = headingsOf(source).find((heading) => heading.anchor === task.from)?.line ?? task.line;
+  const lines = source.split('\n').slice(start - 1, task.line);
+  return piecesOf(lines.join('\n')).filter((piece) =>
+    writesIn([piece]).every((each) => each.anchor === anchor),
+  );
 }
 
 /** From the heading to the next one of the same or a higher level. */

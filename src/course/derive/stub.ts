@@ -7,7 +7,7 @@ export interface Stub {
   session: number;
   /** The exercise's id. */
   id: string;
-  /** The exercise's text from `exercises.md`. */
+  /** The exercise's text from `exercises.md`. Its backticks are only for the book. */
   text: string;
   /** Lines to use instead of the one that throws "not implemented". */
   code: readonly string[];
@@ -18,7 +18,10 @@ export interface Stub {
 /** The lines of a stub: a comment that says what to do, and an error that names the missing exercise. */
 export function stubLines({ session, id, text, code, indent }: Stub, language: Language): string[] {
   const mark = `${indent}${language === 'python' ? '#' : '//'} `;
-  const [first = '', ...more] = text.split(/\n\n+|\n(?=\d+\. )/).map((block) => block.replace(/\s+/g, ' '));
+  const [first = '', ...more] = text
+    .replaceAll('`', '')
+    .split(/\n\n+|\n(?=\d+\. )/)
+    .map((block) => block.replace(/\s+/g, ' '));
   const intro = `TODO(session ${session}):`;
   const blocks = isStep(first) ? [intro, first, ...more] : [`${intro} ${first}`, ...more];
   const comment = blocks.flatMap((block) => {

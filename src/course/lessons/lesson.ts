@@ -12,7 +12,7 @@ export interface Lesson {
   chapters: string[];
   /** What each part of the session is about. The chapters say how long it takes. */
   steps: Record<Exclude<Activity, 'quiz'>, string>;
-  /** In the order of the chapters' core exercises, which is how `dsc verify` asks for them. */
+  /** In the order in which the chapters and dsc ask for them. */
   exercises: Exercise[];
   /** The three checks whose facts a pass shows. Each fact has to make sense without its promise. */
   survived: [string, string, string];

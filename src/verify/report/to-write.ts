@@ -4,6 +4,7 @@ import { definitionLine } from '../../course/derive/our-versions.ts';
 import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
+import { taskPlace } from '../../course/lessons/task-place.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import type { ToWrite } from '../verdict.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
@@ -36,7 +37,7 @@ export async function findToWrite(
     const [nearest] = (await loadFunctions(number, language))
       .filter(({ exercise }) => exercise === id)
       .sort((one, other) => definitionLine(above, other.id) - definitionLine(above, one.id));
-    return { name: nearest!.id, title, place: `${path}:${line}`, chapter: nearest!.chapter, order };
+    return { name: nearest!.id, title, place: `${path}:${line}`, chapter: taskPlace(nearest!), order };
   }
   return undefined;
 }

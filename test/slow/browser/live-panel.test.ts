@@ -3,7 +3,8 @@ import { rm, symlink } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { basename, join } from 'node:path';
-import type { Page } from 'playwright-core';
+import { pathToFileURL } from 'node:url';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { PlainBook } from '../../../src/book/server/plain-book.ts';
 import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
@@ -17,6 +18,7 @@ const CHAPTER = 'consensus/13-raft-leader-election.html';
 /** Without diagrams, a page loads in half the time. */
 const PLAIN_PAGE = 'promises/consensus.html';
 const WIDE = { width: 1600, height: 1000 };
+const LAPTOP = { width: 1366, height: 768 };
 const MEDIUM = { width: 1100, height: 900 };
 const PHONE = { width: 390, height: 844 };
 const THEMES = ['light', 'rust', 'coal', 'navy', 'ayu'];
@@ -43,6 +45,7 @@ afterEach(async () => {
   visits = [];
   cluster.begin([]);
   cluster.acts.length = 0;
+  cluster.written = 'typescript';
   expect(complaints).toEqual([]);
 });
 
@@ -115,6 +118,56 @@ test("every system's view is readable in every theme, on a screen and a phone", 
     const overflow = await panel(page).evaluate((root) => root.scrollWidth - root.clientWidth);
     expect({ kind, overflow }).toEqual({ kind, overflow: 0 });
   }
+});
+
+describe('a link to a task', () => {
+  const TASK = '#write-on-request-vote';
+  // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
+  const shown = (part: Locator) => part.innerText();
+
+  test.each([
+    ['laptop', LAPTOP, 'light', 'navy'],
+    ['phone', PHONE, 'navy', 'light'],
+  ])("shows it in the course's language on a %s", async (name, viewport, theme, other) => {
+    cluster.written = 'python';
+    const page = await read({ viewport, theme }, CHAPTER + TASK);
+    await page.locator('figure.diagram svg').first().waitFor();
+    cluster.begin(madeUpEvents('raft', Date.now()));
+    if (viewport === LAPTOP) await panel(page).getByText('Terms, votes, and logs').waitFor();
+    const task = page.locator(TASK);
+    expect(await shown(task)).toMatch(/Now write on_request_vote\n.*python\/consensus\/election\.py/s);
+    expect(await shown(task)).not.toContain('election.ts');
+    const box = (await task.boundingBox())!;
+    expect(box.y).toBeGreaterThan(50);
+    expect(box.y).toBeLessThan(viewport.height / 3);
+    expect(box.x + box.width).toBeLessThan(viewport === LAPTOP ? (await panel(page).boundingBox())!.x : 390);
+    expect(box.width).toBeGreaterThan(viewport === LAPTOP ? 620 : 340);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(
+      0,
+    );
+    for (const each of [theme, other]) {
+      await page.evaluate((id) => document.getElementById(id)!.click(), `mdbook-theme-${each}`);
+      expect(await seriousViolations(page, false, TASK)).toEqual([]);
+      await picture(page, `task-${name}-${each}`);
+    }
+    // The reader's own choice wins from then on.
+    await task.getByRole('tab', { name: 'TypeScript' }).click();
+    await page.goto(`${server.url}/fundamentals/02-message-passing.html`);
+    expect(await shown(page.locator('#write-backoff-ms'))).toContain('Now write backoffMs');
+  });
+
+  test('is readable on paper, and without JavaScript', async () => {
+    const both = /Now write onRequestVote\n.*Now write on_request_vote\n/s;
+    const page = await read({}, CHAPTER + TASK);
+    await page.emulateMedia({ media: 'print' });
+    expect(await shown(page.locator(TASK))).toMatch(/^Now write onRequestVote\n.*check it\.$/s);
+    await picture(page, 'task-print');
+    const plain = await book.browser.newPage({ javaScriptEnabled: false });
+    await plain.goto(pathToFileURL(join(book.folder, CHAPTER)).href + TASK);
+    expect(await shown(plain.locator(TASK))).toMatch(both);
+    await picture(plain, 'task-no-script');
+    await plain.close();
+  });
 });
 
 describe('the panel', () => {

@@ -39,6 +39,6 @@ export function buildRing(nodes: readonly string[], vnodes: number): Point[] {
  */
 export function ownersOf(ring: readonly Point[], key: string, replicas: number): string[] {
   // TODO(session 3): Find the first point that isn't before the key's hash32, and keep going from there until
-  // you have `replicas` different nodes. What comes after the last point?
+  // the number of different nodes equals replicas. What comes after the last point?
   throw new Error('not implemented: build-ring');
 }

@@ -50,5 +50,5 @@ def owners_of(ring: Sequence[Point], key: str, replicas: int) -> list[str]:
         The owners in clockwise order; fewer than `replicas` if there aren't enough nodes.
     """
     # TODO(session 3): Find the first point that isn't before the key's hash32, and keep going from there
-    # until you have `replicas` different nodes. What comes after the last point?
+    # until the number of different nodes equals replicas. What comes after the last point?
     raise NotImplementedError("not implemented: build-ring")

@@ -1,0 +1,72 @@
+import { inLanguage } from '../../course/derive/stub.ts';
+import type { Task } from '../../course/derive/tasks.ts';
+import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
+import { taskAnchor } from '../../course/lessons/task-place.ts';
+import type { Piece } from '../pages/page.ts';
+import { languageTabs } from './code.ts';
+import type { Directive, Use } from './directive.ts';
+
+/**
+ * `{{#write onRequestVote one-vote-a-term}}` asks for a function of the chapter's session, with the task that's
+ * also in its stub. The second word is the anchor of the heading where its explanation starts.
+ */
+export const write: Directive = {
+  html: (use) => {
+    const task = taskOf(use);
+    if (!task) return '';
+    const { session, name, file } = task;
+    const data = `data-session="${session}" data-function="${name}" data-file="${file}"`;
+    return [
+      `<div class="task" id="${taskAnchor(name)}" ${data}>`,
+      languageTabs((language) => `<div class="task-text">\n\n${inWords(task, language, use)}\n\n</div>`),
+      `<a class="task-back" href="#${wordsOf(use.argument).from}">Back to the explanation</a>`,
+      '</div>',
+    ].join('\n\n');
+  },
+  terminal: (use, { language }) => {
+    const task = taskOf(use);
+    return task ? inWords(task, language, use).replace(/^/gm, '> ') : '';
+  },
+};
+
+/** A `{{#write}}` in a page. */
+export interface WritePiece {
+  name: string;
+  /** Its own anchor, and that of the heading where its explanation starts. */
+  anchor: string;
+  from: string;
+  /** From 1. */
+  line: number;
+}
+
+/** The functions that a page asks for, in order. */
+export function writesIn(pieces: readonly Piece[]): WritePiece[] {
+  return pieces.flatMap((piece) => {
+    if (piece.kind !== 'directive' || piece.name !== 'write') return [];
+    const { name, from } = wordsOf(piece.argument);
+    return { name, from, anchor: taskAnchor(name), line: piece.line };
+  });
+}
+
+function wordsOf(argument: string): { name: string; from: string } {
+  const [name = '', from = ''] = argument.split(' ');
+  return { name, from };
+}
+
+function taskOf({ argument, sources, chapter, report }: Use): Task | undefined {
+  const { name } = wordsOf(argument);
+  const task = sources.tasks.find((each) => each.session === chapter?.session && each.name === name);
+  if (!task) report(`learners don't write a function "${name}" in this page's session`);
+  return task;
+}
+
+function inWords(task: Task, language: Language, { sources }: Use): string {
+  const { session, name, file, text } = task;
+  const isFirst = sources.tasks.find((each) => each.session === session) === task;
+  const start = isFirst ? ` (\`npx dsc start session-${session}\` puts it there)` : '';
+  return [
+    `**Now write \`${inLanguage(name, language)}\`**`,
+    inLanguage(text, language),
+    `It's in \`${language}/${exerciseFile(file, language)}\`${start}. Keep \`npx dsc\` running, and save the file to check it.`,
+  ].join('\n\n');
+}

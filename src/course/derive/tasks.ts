@@ -1,0 +1,31 @@
+import { exerciseFile } from '../lessons/languages.ts';
+import type { Lesson } from '../lessons/lesson.ts';
+import { solutionFiles } from './derive-tree.ts';
+import { loadExerciseTexts } from './exercise-texts.ts';
+
+/** A function that learners write. */
+export interface Task {
+  session: number;
+  /** In TypeScript. */
+  name: string;
+  /** Without an extension: `messaging/retry`. */
+  file: string;
+  /** Markdown from the session's `exercises.md`, for `inLanguage`. */
+  text: string;
+}
+
+/** The functions that learners write in these sessions, in the order in which dsc asks for them. */
+export async function loadTasks(lessons: readonly Lesson[]): Promise<Task[]> {
+  const [files, texts] = await Promise.all([solutionFiles('typescript'), loadExerciseTexts()]);
+  return lessons.flatMap(({ number: session, exercises }) =>
+    exercises.flatMap(({ id, file }) => {
+      const source = files.get(exerciseFile(file, 'typescript')) ?? '';
+      const gaps = [...source.matchAll(new RegExp(`^( *)  // @exercise ${session} ${id}$`, 'gm'))];
+      return gaps.map(({ 1: indent, index }, gap) => {
+        const definition = new RegExp(`^${indent}(?:export |async |function )*(\\w+)[<(]`, 'gm');
+        const name = [...source.slice(0, index).matchAll(definition)].at(-1)?.[1] ?? '';
+        return { session, name, file, text: texts.get(id)?.[gap] ?? '' };
+      });
+    }),
+  );
+}
