@@ -46,8 +46,8 @@ export class PanelRoutes {
       `<link rel="stylesheet" href="${folder}/panel.css">`,
       `<script type="module" src="${folder}/panel.ts"></script>`,
     ];
-    const html = `<html data-language="${(await this.#cluster.language()) ?? ''}" `;
-    return page.replace('<html ', html).replace('</head>', () => `${parts.join('\n')}\n</head>`);
+    const html = `<html data-language="${(await this.#cluster.language()) ?? ''}"`;
+    return page.replace('<html', html).replace('</head>', () => `${parts.join('\n')}\n</head>`);
   }
 
   /** @returns false if the request isn't for the panel */
