@@ -16,7 +16,7 @@ class Replica:
 
     def __init__(self, journal: Journal, remembered: Remembered, mode: Mode, trace: Trace) -> None:
         self._journal = journal
-        self._mode = mode
+        self._mode: Mode = mode
         self._trace = trace
         self._entries = remembered.entries
         self._conflicts = remembered.conflicts
