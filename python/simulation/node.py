@@ -2,6 +2,7 @@
 
 import asyncio
 import atexit
+import builtins
 import contextlib
 import gc
 import importlib
@@ -165,6 +166,7 @@ class Node:
         os.environ.update(NODE_ID="node1", DATA_DIR=os.path.join(tempfile.gettempdir(), "dsc-data"))
         functions = Functions(self._clock, self._entropy)
         self._output.print = functions.print
+        self._skip_prompts(functions)
 
         def answer(**why: Any) -> None:
             watchdog.lift_limit()
@@ -209,6 +211,24 @@ class Node:
             # The next scenarios reuse this memory, which is much cheaper than getting more from the system.
             gc.collect(0)
         _end_process(0)
+
+    def _skip_prompts(self, functions: Functions) -> None:
+        """Makes calls that wait for someone to type return at once. A scenario's outcome names the first one."""
+
+        def skip(call: str) -> str:
+            file, line = self._learners_place(sys._getframe())
+            for outcome in functions.outcomes[-1:]:
+                outcome.setdefault("leftover", {"call": call, "place": {"file": file, "line": line}})
+            return ""
+
+        def skip_pdb(event: str, _: object) -> None:
+            # Importing pdb in advance would delay every verdict.
+            if event == "pdb.Pdb":
+                sys.modules["pdb"].Pdb.set_trace = lambda *_, **__: skip("pdb.set_trace()")
+
+        sys.breakpointhook = lambda *_, **__: skip("breakpoint()")
+        builtins.input = lambda *_: skip("input()")
+        sys.addaudithook(skip_pdb)
 
     def _watch(self, outbox: IO[bytes], on_endless: OnStuck, leave: Callable[..., NoReturn]) -> Watchdog:
         """Starts the watchdog and the guard.

@@ -10,6 +10,9 @@ from typing import Protocol
 
 from shared.config import ConfigError, Environment
 
+# The calls that wait for someone to type, by the event that Python reports for them.
+PROMPTS = {"builtins.breakpoint": "breakpoint()", "pdb.Pdb": "pdb.set_trace()", "builtins.input": "input()"}
+
 
 class Program(Protocol):
     """The program that runs in this process. `stop` finishes its work and then releases everything."""
@@ -37,7 +40,18 @@ async def main(args: list[str], env: Environment) -> None:
     await program.stop()
 
 
+def exit_at_prompt(event: str, _: object) -> None:
+    """No one can type to a node that runs in the background, so it names the line and exits."""
+    if event in PROMPTS:
+        calls = [call for call in traceback.extract_stack()[:-1] if not call.filename.endswith("pdb.py")]
+        error = f"RuntimeError: a leftover {PROMPTS[event]} stopped this node"
+        print(*traceback.format_list(calls[-1:]), error, sep="", file=sys.stderr, flush=True)
+        os._exit(1)
+
+
 if __name__ == "__main__":
+    if not sys.stdout.isatty():
+        sys.addaudithook(exit_at_prompt)
     try:
         asyncio.run(main(sys.argv[1:], os.environ))
         # Don't let unfinished work keep the process running.

@@ -52,14 +52,22 @@
  * thread runs no worlds, so it imports only a few files of `node/`, and starts faster.
  */
 export { SimulatedCluster } from './cluster.ts';
-export { afterMessages, drive, realNow, runningNode, stopClockForFiles } from './node/host.ts';
+export {
+  afterMessages,
+  drive,
+  realNow,
+  replaceBuiltIns,
+  runningNode,
+  stopClockForFiles,
+} from './node/host.ts';
 export { compile, NodeProcess, onLeaving } from './node/node-process.ts';
 export { buildProgram, type Program } from './node/program.ts';
+export { standStill } from './node/real-work.ts';
 export { placeOfError } from './node/stack-traces.ts';
 export { type Callable, type Caller, PythonInterpreter, PythonProgram } from './python/interpreter.ts';
 export { PythonProcess } from './python/process.ts';
 export { SpawnedProgram } from './python/spawned-program.ts';
 export type { MakeNode, Recording, StateChange } from './runtime.ts';
 export { EPOCH } from './world/clock.ts';
-export type { CompiledProgram } from './world/program-process.ts';
+export { type CompiledProgram, PARAMETERS } from './world/program-process.ts';
 export { LeftSimulation, type Place, type Unsimulated, World } from './world/world.ts';

@@ -9,6 +9,7 @@ export async function run(options: OptionsOf<'verify'>, context: Context): Promi
   const workers = options.live ? undefined : new Workers();
   try {
     if (options.watch) return await (await import('../loop/loop.ts')).runLoop(options, context, workers);
+    if (options.debug) return await (await import('../verify/debug.ts')).debug(options, context, workers!);
     const { verifyInMode } = await import('../verify/modes.ts');
     return await verifyInMode(options, context, workers);
   } finally {

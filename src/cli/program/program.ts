@@ -63,6 +63,11 @@ function addCourseCommands(add: Add) {
           'output',
         ]),
       )
+      .addOption(
+        new Option('--debug', "step through a function's failing call").conflicts(
+          'watch all json reporter output solution live seeds repeat'.split(' '),
+        ),
+      )
       .option('--only <check...>', 'run only these checks; commas work too')
       .option('--all', 'continue after a check that fails')
       .option('--json', 'print JSON')

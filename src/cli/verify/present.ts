@@ -94,7 +94,7 @@ async function afterPassing(session: number, context: Context): Promise<string[]
 
 /** Saves the results for `dsc list`, `dsc hint`, and `dsc progress`. */
 async function remember(result: VerifyResult, { target, whole }: Plan): Promise<void> {
-  await keepResults(target.workspace, result.session, result.results, whole, result.notJudged);
+  await keepResults(target.workspace, result.session, result.results, whole, result.notJudged, result.seed);
   if (!whole) return;
   await updateProgress(target.workspace, (progress) => {
     const session = sessionProgress(progress, result.session);

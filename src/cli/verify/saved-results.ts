@@ -22,6 +22,8 @@ export interface Results {
   hints?: Record<string, Hints>;
   /** The check or function that the last run's report was about, if one failed or isn't written yet. */
   latest?: string | undefined;
+  /** The check or function that failed first in the last run, and that run's seed. */
+  failed?: { id: string; seed: number } | undefined;
 }
 
 /** @returns undefined if nothing has been verified here yet */
@@ -42,6 +44,7 @@ export async function keepResults(
   results: readonly Pick<CheckResult, 'id' | 'verdict' | 'hints' | 'failure' | 'toWrite'>[],
   whole: boolean,
   notJudged: readonly NotJudged[] = [],
+  seed = 0,
 ): Promise<void> {
   const { sessions = {}, hints: before, session: last } = (await readResults(workspace)) ?? {};
   const verdicts = Object.fromEntries([
@@ -51,6 +54,7 @@ export async function keepResults(
   const failed = results.flatMap((result) =>
     standingOf(result) === 'fail' ? { ...result, id: result.failure?.culprit ?? result.id } : [],
   );
+  const first = results.find((result) => standingOf(result) === 'fail');
   const isOpen = ([id]: [string, unknown]) => !whole && last === session && !(id in verdicts);
   const stillFailing = Object.entries(before ?? {}).filter(isOpen);
   const kept: Results = {
@@ -64,6 +68,7 @@ export async function keepResults(
       ),
     },
     latest: failed[0]?.id ?? firstToExplain(results)?.toWrite?.name,
+    failed: first && { id: first.id, seed },
   };
   await mkdir(stateFolder(workspace), { recursive: true });
   await atomicWrite(fileOf(workspace), `${JSON.stringify(kept, null, 2)}\n`);

@@ -146,6 +146,12 @@ function afterFailure(check: CheckResult, result: VerifyResult, options: Summary
   if (options.hasKeys) return lines;
   lines.push(readRow(check.chapter, options), row('Again', sameRun(check, result, options), options));
   const { account, culprit } = check.failure!;
+  if (account && options.own) {
+    const typed = { session: String(result.session), debug: true, lang: options.flags?.lang } as const;
+    lines.push(
+      row('Debug', `${commandLine('verify', typed)} ${paint.dim('(step through this call)')}`, options),
+    );
+  }
   if (account && culprit && options.own) {
     const typed = { session: String(result.session), function: culprit, lang: options.flags?.lang };
     lines.push(

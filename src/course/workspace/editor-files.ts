@@ -25,7 +25,16 @@ export async function editorFiles(): Promise<GivenFile[]> {
     '.gitattributes': '* text=auto eol=lf\n',
     'README.md': README,
   };
-  return Object.entries(files).map(([path, text]) => ({ path, content: Buffer.from(text) }));
+  return [...asFiles(files), ...debuggerFiles()];
+}
+
+/** Lets VS Code debug `dsc verify --debug`, in either language. */
+export function debuggerFiles(): GivenFile[] {
+  return asFiles({ '.vscode/launch.json': json(LAUNCH), '.vscode/debug_dsc.py': DEBUG_DSC });
+}
+
+function asFiles(texts: Record<string, string>): GivenFile[] {
+  return Object.entries(texts).map(([path, text]) => ({ path, content: Buffer.from(text) }));
 }
 
 /**
@@ -57,6 +66,52 @@ const TSCONFIG = {
   },
   include: ['typescript'],
 };
+
+const ROOT = `\${workspaceFolder}`;
+const IN_TERMINAL = { request: 'launch', cwd: ROOT, console: 'integratedTerminal' };
+
+const LAUNCH = {
+  version: '0.2.0',
+  configurations: [
+    {
+      name: 'Failing call (TypeScript)',
+      type: 'node',
+      ...IN_TERMINAL,
+      program: `${ROOT}/run-dsc.js`,
+      args: ['verify', '--debug', '--lang', 'ts'],
+      skipFiles: ['<node_internals>/**', '**/src/{simulator,verify}/**'],
+    },
+    {
+      name: 'Failing call (Python)',
+      type: 'debugpy',
+      ...IN_TERMINAL,
+      program: `${ROOT}/.vscode/debug_dsc.py`,
+      python: `${ROOT}/.venv/bin/python3`,
+      windows: { python: `${ROOT}/.venv/Scripts/python.exe` },
+      env: { PYTHONHASHSEED: '0', PYTHONDONTWRITEBYTECODE: '1', PYTHONUTF8: '1' },
+      rules: ['simulation', '__main__'].map((module) => ({ module, include: false })),
+    },
+  ],
+};
+
+const DEBUG_DSC = `"""Asks dsc for the failing call, and runs it in this process, where VS Code's debugger sees it."""
+
+import importlib
+import json
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+with tempfile.TemporaryDirectory() as folder:
+    file = Path(folder, "call.json")
+    command = ["node", "run-dsc.js", "verify", "--debug", "--lang", "py", *sys.argv[1:]]
+    subprocess.run(command, env={**os.environ, "DSC_CALL_FILE": str(file)})
+    if file.exists():
+        sys.path[0], sys.argv[1:] = json.loads(file.read_bytes())["dsc"], [str(file)]
+        importlib.import_module("simulation.debugging")
+`;
 
 const PYPROJECT = `[project]
 name = "dsc-course"
@@ -100,6 +155,7 @@ const README = `# My distributed systems course
 | \`npx dsc\` | shows a menu with your next steps |
 | \`npx dsc verify\` | checks your live nodes while faults hit them |
 | \`npx dsc verify --watch\` | checks them again after every save |
+| \`npx dsc verify --debug\` | steps through a function's failing call; in VS Code, press F5 |
 | \`npx dsc hint\` | helps with the first check that failed |
 | \`npx dsc chaos kill node2\` | breaks something; \`npx dsc chaos heal\` undoes it |
 | \`npx dsc exercise\` | lists the exercises where you break something, and checks them |

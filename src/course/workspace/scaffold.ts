@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
 import { packagePath } from '../../machine/package-root.ts';
 import { deriveTree } from '../derive/derive-tree.ts';
 import type { Language } from '../lessons/languages.ts';
@@ -16,7 +17,7 @@ import {
 } from './compose-folder.ts';
 import { rememberInstallation, withDscCommand } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
-import { editorFiles, fillNodeModules } from './editor-files.ts';
+import { debuggerFiles, editorFiles, fillNodeModules } from './editor-files.ts';
 import { readProgress, updateProgress } from './progress.ts';
 import { stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
@@ -64,7 +65,8 @@ export async function scaffold(
 
 /**
  * Restores files that nodes need but a clone of the workspace lacks, because git ignores them. Writes the
- * Compose file only if it's missing. In a copy of a workspace, writes `.env` again, because the copied one
+ * Compose file and the debugger's settings only if they're missing.
+ * In a copy of a workspace, writes `.env` again, because the copied one
  * names the original's Compose project. The caller holds the workspace's lock.
  * @returns the learner's changes that have no effect
  */
@@ -72,6 +74,8 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
   if (!existsSync(composeFile(workspace, lesson))) {
     await writeAll(workspace, await composeFiles(packagePath(), lesson));
   }
+  const missing = debuggerFiles().filter(({ path }) => !existsSync(join(workspace, path)));
+  if (missing.length > 0) await writeAll(workspace, missing);
   await fillNodeModules(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
   if (!(await otherVersion(workspace))) await rememberInstallation(workspace);

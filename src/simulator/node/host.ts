@@ -55,11 +55,18 @@ export function enter(world: World): SimulatedProcess {
   awaited = undefined;
   host = new SimulatedProcess(world.scheduler, 'dsc', world.randomFor('dsc'));
   const { globals, modules } = nodeBuiltInsOf(world, host, { lookMs: 0 });
-  replace(globalThis, globals);
-  for (const name of MODULES) replace(require(`node:${name}`), modules[name]!);
-  syncBuiltinESMExports();
+  replaceBuiltIns(globals, (name) => modules[name]!);
   return host;
 }
+
+/** Replaces globals, and the members of `MODULES`, for all code in this thread. */
+export function replaceBuiltIns(globals: Members, moduleOf: (name: string) => Members | undefined): void {
+  replace(globalThis, globals);
+  for (const name of MODULES) replace(require(`node:${name}`), moduleOf(name) ?? {});
+  syncBuiltinESMExports();
+}
+
+type Members = Record<string, unknown>;
 
 /** Some of Node's own properties can't be assigned, only redefined. */
 function replace(target: object, values: Record<string, unknown>): void {

@@ -141,6 +141,8 @@ async function bundle(
     platform: 'node',
     // Node runs the code as it's written, and esbuild's stand-in for `using` rethrows old errors in a loop.
     target: 'esnext',
+    // The inspector that looks for endless loops would halt there, and so would an editor's.
+    drop: ['debugger'],
     sourcemap: 'external',
     sourcesContent: false,
     logLevel: 'silent',

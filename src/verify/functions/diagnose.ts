@@ -82,10 +82,10 @@ async function judgeAgain(
   { largest: _, ...check }: FunctionCheck,
   scenario: Scenario,
   changed: Sources,
-  { libraryWith, reference, language, seed }: Diagnosing,
+  { libraryWith, reference, language, seed, allowsBreakpoints }: Diagnosing,
 ): Promise<'pass' | 'fail' | undefined> {
   const library = await libraryWith(changed);
-  const judging = { library, reference, language, seed, inputs: 1 };
+  const judging = { library, reference, language, seed, allowsBreakpoints, inputs: 1 };
   const found = await judgeFunction({ ...check, scenarios: fc.constant(scenario) }, judging).finally(() =>
     library.reset(),
   );

@@ -35,6 +35,8 @@ export interface Judging {
   inputs: number;
   /** Which half of the work to do. Default: both. */
   half?: Half;
+  /** Whether a leftover `breakpoint()` is no violation. */
+  allowsBreakpoints?: boolean | undefined;
 }
 
 /** An input for which a function does something wrong, and what that is. */
@@ -140,12 +142,12 @@ function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly Ca
   const { facts, story } = accountOf(violation, telling);
   const endless = seen.calls.find((call) => call.endless)?.endless;
   const [ended, ours] = [seen, pair.expected].map(({ calls }) => calls[Number(violation.about)]);
-  const place = (endless !== true && endless) || (ended?.crashed && ended.thrownAt);
+  const place = seen.leftover?.place || (endless !== true && endless) || (ended?.crashed && ended.thrownAt);
   if (ended?.thrownAt && !place && !ours?.threw) {
     const label = pair.language === 'python' ? 'Raised at' : 'Thrown at';
     rows.push({ label, text: `${ended.thrownAt.file}:${ended.thrownAt.line}` });
   }
-  const account = { facts: [...rows, ...facts], story };
+  const account = seen.leftover ? { facts: [], story: [] } : { facts: [...rows, ...facts], story };
   return {
     ...violation,
     scenario,
@@ -184,7 +186,7 @@ interface Found {
 async function firstFailing(
   check: FunctionDescription,
   inputs: fc.Value<Scenario>[],
-  { library, reference, language }: Judging,
+  { library, reference, language, allowsBreakpoints }: Judging,
   work = { steps: 0 },
 ): Promise<Found | undefined> {
   const scenarios = inputs.map(({ value }) => value);
@@ -194,6 +196,15 @@ async function firstFailing(
   for (const [index, seen] of all.entries()) {
     const input = inputs[index]!;
     const pair = { check, scenario: input.value, expected: expected[index]!, seen, language };
+    if (allowsBreakpoints) delete seen.leftover;
+    if (seen.leftover) {
+      const { call, place } = seen.leftover;
+      const finding = {
+        expected: `${check.id} should run without stopping`,
+        seen: `yours has a leftover ${call} (${place.file}:${place.line})`,
+      };
+      return { input, pair, finding, isFinal: true };
+    }
     const unwritten = unwrittenIn(seen);
     if (unwritten) return { input, pair, finding: { expected: '', seen: '' }, unwritten, isFinal: true };
     const endless = seen.calls.find((call) => call.endless)?.endless;

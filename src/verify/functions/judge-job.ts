@@ -5,6 +5,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Callable } from '../../simulator/index.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
+import type { Hints } from '../check.ts';
 import { type Job, type JobResult, leftSimulation, NOT_CALLABLE, type Setup } from '../pool/jobs.ts';
 import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
@@ -17,6 +18,11 @@ import { PythonLibrary } from './python-library.ts';
 import { type Library, NotCallable } from './scenario.ts';
 import { sameName, spellName } from './spell.ts';
 import { TypeScriptLibrary } from './typescript-library.ts';
+
+const LEFTOVER: Hints = [
+  'Remove it. To stop there, run dsc verify --debug.',
+  'Without --debug, dsc calls your function hundreds of times, and no one is there to type.',
+];
 
 /**
  * Judges one of the learner's functions, in each language that the nodes run.
@@ -35,7 +41,9 @@ export async function judgeFunctionJob(
   counter[0] = 0;
   const hanging = new Map(job.endless?.map(({ event, place }) => [event, place]));
   const { own, reference } = setup.functions!;
-  const judged = (how: Pick<JobResult, 'verdict' | 'failure' | 'problem' | 'unsimulated'>): JobResult => {
+  const judged = (
+    how: Pick<JobResult, 'verdict' | 'failure' | 'problem' | 'unsimulated' | 'call'>,
+  ): JobResult => {
     return { facts: [], ...how, ms: realNow() - began, virtualMs: 0, events: [] };
   };
   try {
@@ -58,9 +66,10 @@ export async function judgeFunctionJob(
           ? new PythonLibrary(python!, changed)
           : new TypeScriptLibrary(await rebuild(setup, changed), counter, hanging);
       let failure = await explain(check, found, language, setup);
-      if (!found.unwritten)
+      if (found.outcome.leftover) failure.hints = LEFTOVER;
+      else if (!found.unwritten)
         failure = await diagnose(failure, check, found, { ...judging, functions, libraryWith }, setup);
-      return judged({ verdict: 'fail', failure });
+      return judged({ verdict: 'fail', failure, call: { scenario: found.scenario, language } });
     }
     return judged({ verdict: 'pass' });
   } catch (error) {

@@ -60,7 +60,7 @@ function placeOf([file, line]: NonNullable<Response['endless']>): Place | true {
 const { rawJSON } = JSON as typeof JSON & { rawJSON: (text: string) => unknown };
 
 /** JSON has neither Maps nor Sets. In Python, type hints say what to turn an object or a list into. */
-function withoutMaps(value: unknown): unknown {
+export function withoutMaps(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (isSpecial(value) && value.$ === 'float') return rawJSON(value.value.toFixed(1));
   if (Array.isArray(value) || value instanceof Set) return [...value].map(withoutMaps);

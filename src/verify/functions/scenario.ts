@@ -83,6 +83,8 @@ export interface CallResults {
   steps?: Step[];
   /** The names of the fields that the code read in the scenario's data. */
   read?: string[];
+  /** The first call that would have waited for someone to type, such as `breakpoint()`. It was skipped. */
+  leftover?: { call: string; place: Place };
 }
 
 /** A call begins or ends, a fake is called, or a line is printed. Numbers are indexes, and `at` is in ms. */

@@ -52,11 +52,11 @@ export class TypeScriptLibrary implements Library {
    * it
    */
   constructor(
-    program: Program,
+    program: Program | CompiledProgram,
     counter: Int32Array<ArrayBufferLike> = new Int32Array(1),
     hanging: Hanging = new Map(),
   ) {
-    this.#program = compile(program);
+    this.#program = typeof program === 'function' ? program : compile(program);
     this.#counter = counter;
     this.#hanging = hanging;
   }

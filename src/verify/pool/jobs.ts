@@ -2,6 +2,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Program, Recording, Unsimulated } from '../../simulator/index.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
+import type { Scenario } from '../functions/scenario.ts';
 import type { VerifyEvent } from '../run.ts';
 import type { AttemptResult } from '../trial/attempt.ts';
 import type { Endless } from './endless.ts';
@@ -48,6 +49,8 @@ export interface Job {
   inputs?: number;
   /** Which half of the work this job does. Default: both. */
   half?: Half;
+  /** See `Judging`. */
+  allowsBreakpoints?: boolean | undefined;
   seed: number;
   /** Whether to return a recording, even if the check passes. */
   record?: boolean;
@@ -93,6 +96,8 @@ export interface JobResult extends AttemptResult {
   /** The steps of a random run, including those that were left out. */
   steps?: string[];
   recording?: Recording;
+  /** What shows a function's failure. */
+  call?: { scenario: Scenario; language: Language };
   /** Set if a program left the simulation, so that this run says nothing about it. */
   unsimulated?: Unsimulated;
 }

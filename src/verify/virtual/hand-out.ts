@@ -23,6 +23,8 @@ export interface Batch extends RunOptions {
   functions?: readonly FunctionCheck[];
   /** How many inputs each function gets. By default, that depends on the function. */
   inputs?: number;
+  /** See `Judging`. */
+  allowsBreakpoints?: boolean;
   workers: Workers;
 }
 
@@ -121,11 +123,11 @@ async function judgeSeeds(
 
 /** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
 async function judgeInputs(check: FunctionCheck, options: Batch, signal: AbortSignal): Promise<FinishedJob> {
-  const { seed, workers, functions } = options;
+  const { seed, workers, functions, allowsBreakpoints } = options;
   // In the loop, the first function is the one that was just edited.
   const isFirst = check === functions?.[0];
   const { inputs = isReview(check, options) && !isFirst ? REVIEW_INPUTS : INPUTS } = options;
-  const job = { id: check.id, isFunction: true, seed, inputs };
+  const job = { id: check.id, isFunction: true, seed, inputs, allowsBreakpoints };
   const isShared = isFirst || check === functions?.at(-1);
   if (!isShared) return { result: await workers.judge(job, signal), job };
   // The second half has the largest input, so it needs the head start.

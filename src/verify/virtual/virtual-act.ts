@@ -15,6 +15,8 @@ export interface SimulatedOptions extends Batch {
   reference?: Pick<Reference, 'passes' | 'passesWith'>;
   /** Called with the first run that fails, and its recording. */
   onRecording?: (failed: JobResult) => void;
+  /** Called with what shows the failure, if the first one is a function's. */
+  onCall?: (call: NonNullable<JobResult['call']>) => void;
 }
 
 /**
@@ -75,6 +77,7 @@ function virtualJudge(
       const final = await unlessAborted(confirmed(finished, isFirst, options), signal);
       const { ms, verdict, facts, failure, problem, recording } = final;
       if (verdict === 'fail' && isFirst && recording) onRecording?.(final);
+      if (isFirst && result.call && !failure?.unwritten) options.onCall?.(result.call);
       return { ms, attempts: 1, verdict, facts, ...(failure && { failure }), ...(problem && { problem }) };
     },
     endsRun(result) {

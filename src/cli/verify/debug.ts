@@ -1,0 +1,172 @@
+import { readFile, realpath, writeFile } from 'node:fs/promises';
+import inspector from 'node:inspector';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { serialize } from 'node:v8';
+import { execa } from 'execa';
+import { findFunction } from '../../course/derive/our-versions.ts';
+import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
+import { composeFile } from '../../course/workspace/compose-folder.ts';
+import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
+import { moduleExtension, packagePath } from '../../machine/package-root.ts';
+import { pythonEnvironment } from '../../machine/python.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { ENVIRONMENT, firstModules } from '../../simulator/python/interpreter.ts';
+import { EPOCH } from '../../simulator/world/clock.ts';
+import type { DebuggedCall } from '../../verify/functions/debugged-call.ts';
+import { loadFunctions } from '../../verify/functions/load-functions.ts';
+import { prepareFunctions } from '../../verify/functions/prepare-functions.ts';
+import { withoutMaps } from '../../verify/functions/python-library.ts';
+import type { JobResult } from '../../verify/pool/jobs.ts';
+import type { Workers } from '../../verify/pool/workers.ts';
+import { firstToExplain } from '../../verify/verdict.ts';
+import { verifySimulated } from '../../verify/virtual/virtual-act.ts';
+import type { Context } from '../context.ts';
+import { printable } from '../output/printable.ts';
+import { shownPath } from '../output/shown-path.ts';
+import { runInForeground } from '../program/interruption.ts';
+import type { OptionsOf } from '../program/program.ts';
+import { type Plan, planVerify } from './plan.ts';
+import { EXIT_CODES } from './present.ts';
+import { readResults } from './saved-results.ts';
+import { verifySummary } from './verdict-text.ts';
+import { wrongFunction } from './wrong-function.ts';
+
+/** A breakpoint in either language, unless it's in a comment. */
+const BREAKPOINT = /^(?:(?!#|\/[/*]| \* ).)*\b(debugger\b|breakpoint\(|set_trace\()/m;
+
+const COMMANDS = 'n: next line, s: step in, c: continue, p x: print x, l: list, q: quit';
+
+/**
+ * Finds the call that shows a function's failure, and runs it once more with the terminal attached. It saves nothing
+ * and takes no lock, so it can run beside other commands. It doesn't use `context.signal`, because Ctrl-C belongs to
+ * the debugger.
+ * @throws UserError if only checks are named
+ */
+export async function debug(
+  options: OptionsOf<'verify'>,
+  context: Context,
+  workers: Workers,
+): Promise<ExitCode> {
+  const plan = await planVerify(options, context.cwd);
+  if (plan.functions.length === 0) throw notAFunction(plan);
+  const { lesson, workspace, code } = plan.target;
+  const { failed } = (await readResults(workspace)) ?? {};
+  const functions = plan.functions.toSorted(
+    (a, b) => Number(b.id === failed?.id) - Number(a.id === failed?.id),
+  );
+  const seed = options.seed ?? failed?.seed ?? plan.seed;
+  const source = { ...plan.target, composeFile: composeFile(packagePath(), lesson) };
+  let call: JobResult['call'];
+  const run = { functions, checks: [], seed, workers, all: false, signal: new AbortController().signal };
+  const judge = (allowsBreakpoints: boolean) =>
+    verifySimulated({
+      ...source,
+      ...run,
+      allowsBreakpoints,
+      onEvent() {},
+      onCall: (found) => (call = found),
+    });
+  let result = await judge(true);
+  // Without a wrong result, a call that reaches a breakpoint will do.
+  const isRight = !call;
+  if (isRight && source.languages.includes('python')) result = await judge(false);
+  await workers.close();
+  const first = firstToExplain(result.results);
+  if (!call || !first?.failure?.account) {
+    const page = {
+      ...context,
+      ...plan,
+      height: Infinity,
+      shownPath: (path: string) => shownPath(context.cwd, path),
+    };
+    const which = plan.whole
+      ? 'All your functions work'
+      : `dsc found nothing wrong with ${functions.map(({ id }) => id).join(', ')}`;
+    context.say(
+      first ? "There's no failing call to debug yet." : `${which}, so there's no failing call to debug.`,
+    );
+    const rest = { own: true, nodesRun: true, next: [], run: undefined, book: undefined };
+    if (first) context.print(...verifySummary(result, lesson, { ...page, ...rest }));
+    return EXIT_CODES[result.verdict];
+  }
+  const { failure } = first;
+  const { scenario, language } = call;
+  const folder = await realpath(code[language]);
+  const isInEditor = Boolean(language === 'python' ? context.env.DSC_CALL_FILE : inspector.url());
+  const canStop = !isInEditor && context.stdin.isTTY;
+  const stop = canStop ? await firstLine(failure.culprit ?? first.id, plan, language, folder) : undefined;
+  const ending = ['', ...wrongFunction(failure, failure.account!, Infinity, context)];
+  if (isRight) ending.push('  Apart from that, dsc found nothing wrong with it.');
+  context.say(
+    isRight
+      ? `Running a call of ${first.id}.`
+      : `Running the call where ${failure.expected}, but ${failure.seen}.`,
+  );
+  if (isInEditor) context.say('To stop at a line, click to the left of its number, and start again.');
+  else if (canStop)
+    context.say(`It stops at ${stop ? `the first line of ${stop.name}` : 'your breakpoints'}.`, COMMANDS);
+  context.print('');
+  await context.written();
+  const modules =
+    language === 'python' ? firstModules(folder, lesson.system) : (await prepareFunctions(source)).modules!;
+  await runCall({ scenario, folder, modules, stop }, language, ending, context);
+  return ExitCode.checksFailed;
+}
+
+function notAFunction({ checks, command }: Plan): UserError {
+  return new UserError(`${checks[0]!.id} needs a whole cluster, and --debug runs a single call.`, {
+    code: 'not-a-function',
+    why: 'For a check, add prints to your code. Its report shows them, and so does dsc replay.',
+    fix: `${command} --debug finds a function that fails.`,
+    exitCode: ExitCode.usage,
+  });
+}
+
+/** @returns where a function begins; undefined if the learner's code has breakpoints of its own */
+async function firstLine(
+  id: string,
+  { target }: Plan,
+  language: Language,
+  folder: string,
+): Promise<DebuggedCall['stop']> {
+  const functions = await loadFunctions(target.lesson.number, target.languages[0]!);
+  const sources = new Map<string, string>();
+  for (const path of functions.map(({ file }) => exerciseFile(file, language)))
+    sources.set(path, await readFile(join(folder, path), 'utf8').catch(() => ''));
+  const named = functions.find((each) => each.id === id)!;
+  const found = findFunction(sources, named, language);
+  if (!found || [...sources.values()].some((text) => BREAKPOINT.test(text))) return undefined;
+  return { name: found.name, line: found.line, path: join(folder, exerciseFile(named.file, language)) };
+}
+
+/** Runs a call, and then prints `ending`. If `.vscode/debug_dsc.py` has started dsc, it does both itself. */
+async function runCall(
+  call: DebuggedCall,
+  language: Language,
+  ending: string[],
+  context: Context,
+): Promise<void> {
+  const dsc = packagePath('python');
+  const forPython = { ...call, scenario: withoutMaps(call.scenario), epoch: EPOCH / 1_000, dsc };
+  if (language === 'python' && context.env.DSC_CALL_FILE) {
+    const text = printable(`${ending.join('\n')}\n`, context.paint.level > 0);
+    return writeFile(context.env.DSC_CALL_FILE, JSON.stringify({ ...forPython, ending: text }));
+  }
+  const entry = new URL(`../../verify/functions/debugged-call${moduleExtension}`, import.meta.url);
+  const [program, args, settings] =
+    language === 'python'
+      ? [
+          await pythonEnvironment(() => {}),
+          ['-u', '-m', 'simulation.debugging'],
+          { cwd: dsc, env: ENVIRONMENT },
+        ]
+      : [process.execPath, [fileURLToPath(entry)], { cwd: call.folder }];
+  const file = join(createTemporaryFolder('debug'), 'call');
+  await runInForeground(async () => {
+    await writeFile(file, language === 'python' ? JSON.stringify(forPython) : serialize(call));
+    await execa(program, [...args, file], { ...settings, stdio: 'inherit', reject: false });
+    await removeFolder(join(file, '..'));
+  });
+  context.print(...ending);
+}

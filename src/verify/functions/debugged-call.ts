@@ -1,0 +1,49 @@
+/**
+ * A process that carries out one scenario in virtual time. It loads the learner's own files rather than a bundle, so
+ * that any debugger shows them. Its argument is a file with a `DebuggedCall`, from `v8.serialize`.
+ */
+import { readFileSync } from 'node:fs';
+import inspector from 'node:inspector';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { deserialize } from 'node:v8';
+import { PARAMETERS, replaceBuiltIns, standStill, stopClockForFiles } from '../../simulator/index.ts';
+import type { Scenario } from './scenario.ts';
+import { debugInTerminal, type Stop } from './terminal-debugger.ts';
+import { TypeScriptLibrary } from './typescript-library.ts';
+
+export interface DebuggedCall {
+  scenario: Scenario;
+  /** The real path of the learner's code. */
+  folder: string;
+  /** What to import first, as the language names modules. */
+  modules: readonly string[];
+  /** The function at whose first line to stop. */
+  stop: Stop | undefined;
+}
+
+/** The globals that tell the time, or give random numbers. `console` stays real. */
+const SIMULATED = /^(set|clear|performance|Date|Math|AbortSignal)/;
+
+const file = process.argv[2]!;
+const { scenario, folder, modules, stop }: DebuggedCall = deserialize(readFileSync(file));
+
+async function load(...values: any[]): Promise<unknown> {
+  const given = Object.fromEntries(PARAMETERS.map((name, index) => [name, values[index]]));
+  const globals = Object.fromEntries(Object.entries(given).filter(([name]) => SIMULATED.test(name)));
+  replaceBuiltIns(globals, (name) => (name.startsWith('timers') ? { ...given.__builtIn(name) } : undefined));
+  Object.assign(process, { hrtime: given.process.hrtime, uptime: given.process.uptime });
+  Object.assign(process.env, given.process.env, { DATA_DIR: dirname(file) });
+  const loaded = new Map<string, unknown>();
+  // A module that this call doesn't need may well be broken.
+  const urls = modules.map((name) => [name, pathToFileURL(join(folder, `${name}.ts`)).href] as const);
+  for (const [name, url] of urls) loaded.set(name, await standStill(import(url)).catch(() => undefined));
+  return (name: string) => loaded.get(name);
+}
+
+// As when a function is judged, only its results count.
+process.on('unhandledRejection', () => {});
+stopClockForFiles();
+// An editor's debugger has opened the inspector.
+if (!inspector.url()) debugInTerminal(folder, stop);
+await new TypeScriptLibrary(load).perform([scenario]);
