@@ -81,7 +81,7 @@ export const typescript: Mutant[] = [
     id: 'owners-repeat',
     mistake: 'takes the next REPLICAS points, even if they belong to the same node',
     ignores:
-      "Find the first point that isn't before the key's hash32, and keep going from there until you have `replicas` different nodes.",
+      "Find the first point that isn't before the key's hash32, and keep going from there until the number of different nodes equals replicas.",
     file: RING,
     replace: [['if (!owners.includes(node)) owners.push(node);', 'owners.push(node);']],
   },

@@ -16,17 +16,22 @@ export async function checkDemands(session: number): Promise<Problem[]> {
   const demands = new Set(exercises.flatMap(({ id }) => (all.get(id) ?? []).flatMap(demandsIn)));
   const ignoring = (await mutantsOf(session)).filter(({ ignores }) => ignores !== undefined);
   const ignored = new Set(ignoring.map(({ ignores }) => ignores));
-  const unproven = [...demands].filter((demand) => !ignored.has(demand));
-  const outdated = ignoring.filter(({ ignores }) => !demands.has(ignores!));
+  const unproven = [...demands].filter((demand) => !ignored.has(plain(demand)));
+  const outdated = ignoring.filter(({ ignores }) => ![...demands].map(plain).includes(ignores!));
   return [
     ...unproven.map((demand) => {
       const add = `quote it in "ignores" of one in ${mutants}, or make it a question`;
-      return problemAt(texts, demand, `no mutant ignores "${demand}": ${add}`);
+      return problemAt(texts, demand, `no mutant ignores "${plain(demand)}": ${add}`);
     }),
     ...outdated.map(({ id, ignores }) =>
       problemAt(mutants, `id: '${id}'`, `${texts} doesn't demand "${ignores}": correct "ignores" here`),
     ),
   ];
+}
+
+/** Mutants quote a sentence as it is in the stub, without backticks. */
+function plain(demand: string): string {
+  return demand.replaceAll('`', '');
 }
 
 /** The sentences of an exercise's text, except for questions. */

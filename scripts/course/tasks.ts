@@ -39,7 +39,9 @@ export async function checkTasks(
       asked.push(name);
     }
   }
-  if (asked.join() !== wanted.join()) {
+  // A missing stub has its own report.
+  const hasStubs = lesson.exercises.every(({ symbol }) => wanted.includes(symbol));
+  if (hasStubs && asked.join() !== wanted.join()) {
     const message = `session ${session} needs one {{#write}} each for ${wanted.join(', ')}, in this order, but it has ${asked.join(', ') || 'none'}`;
     problems.push({ file: `book/src/${lesson.chapters[0]}`, line: 1, message });
   }

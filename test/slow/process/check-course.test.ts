@@ -75,16 +75,24 @@ const BREAKS = [
   {
     what: 'a session with core exercises for more than 25 minutes',
     file: 'book/src/real-time/08-websockets.md',
-    from: '`sweep`** (7 minutes)',
-    to: '`sweep`** (10 minutes)',
+    from: '#write-sweep) (7 minutes)',
+    to: '#write-sweep) (10 minutes)',
     problem: /^book\/src\/real-time\/08-websockets.md:1: session 6 has core exercises for 27 minutes/,
   },
   {
     what: 'a core exercise that does not say how long it takes',
     file: 'book/src/fundamentals/03-queue-system.md',
-    from: '`lease`** (6 minutes)',
-    to: '`lease`**',
+    from: '#write-lease) (6 minutes)',
+    to: '#write-lease)',
     problem: /^book\/src\/fundamentals\/03-queue-system.md:\d+: say on this line how long/,
+  },
+  {
+    what: 'a function that the book never asks for',
+    file: 'book/src/real-time/10-chat-system.md',
+    from: /^\{\{#write catchUp .*\n/m,
+    to: '',
+    problem:
+      /^book\/src\/real-time\/10-chat-system.md:1: session 7 needs one .* but it has sequence, accept$/,
   },
   {
     what: 'a term that is never explained',
