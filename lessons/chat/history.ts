@@ -64,6 +64,7 @@ export async function sameHistory(trial: Trial, room: string, atLeast: number): 
       trial.expect(first < 0, () => ({
         expected: `number ${first + 1} of ${room} is the same message at both servers`,
         seen: `chat1: "${one![first]!.content}", chat2: "${two![first]!.content}"`,
+        damage: `chat1 and chat2 show different messages as number ${first + 1} of ${room}`,
         about: { values: [one![first]!.content, two![first]!.content] },
         conclusive: true,
       }));

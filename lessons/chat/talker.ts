@@ -133,6 +133,7 @@ export class Talker {
       this.#trial.expect(message.sequenceNumber === this.last + 1, {
         expected: `${this.#client!.who} gets number ${this.last + 1} of ${this.room} next, over whichever connection`,
         seen: `number ${message.sequenceNumber}`,
+        damage: `${this.user} gets message ${message.sequenceNumber} of ${this.room} when message ${this.last + 1} is next`,
         about: { nodes: [this.#client!.socket.name], values: [message.content] },
         evidence: [`over all its connections, it got ${this.#shownNumbers()}`],
       });
@@ -167,6 +168,7 @@ export function expectOneTruth(
       trial.expect(kept?.id === id, {
         expected: `"${content}", acknowledged as number ${sequenceNumber}, is number ${sequenceNumber} of ${talker.room}`,
         seen: kept ? `"${kept.content}" is` : `the history ends at ${history.length}`,
+        damage: `"${content}" was acknowledged, and then ${history.some((each) => each.id === id) ? 'got another number' : 'lost'}`,
         about: { values: [content, kept?.content] },
       });
     }
@@ -178,6 +180,7 @@ export function expectOneTruth(
     trial.expect(first === message, {
       expected: 'a message that was sent again with the same clientMessageId exists once',
       seen: `"${message.content}" is in the history as #${first.sequenceNumber} and as #${message.sequenceNumber}`,
+      damage: `"${message.content}" was said once, and shows up twice`,
       about: { values: [message.content] },
     });
   }

@@ -38,7 +38,7 @@ export async function command(
       node = among.includes(leaderHint) ? leaderHint : among[(among.indexOf(node) + 1) % among.length]!;
       return undefined;
     },
-    { seen: () => seen },
+    { seen: () => seen, damage: `a client's write of ${key} is never acknowledged, however often it tries` },
   );
 }
 

@@ -70,6 +70,10 @@ export class Messages {
     this.#trial.expect(entries.length === times, () => ({
       expected: `${node} handles the message ${times === 1 ? 'once' : `${times} times`}: ${why}`,
       seen: `its inbox has it ${entries.length} times`,
+      damage:
+        entries.length > times
+          ? `a message is sent once, and ${node} handles it ${entries.length} times`
+          : undefined,
       about: { nodes: [node], values: [mark, ...entries.map(({ id }) => id)], fields: { event: 'apply' } },
       evidence: entries.map((entry) => `inbox of ${node}: ${JSON.stringify(entry)}`),
       conclusive: entries.length > times,

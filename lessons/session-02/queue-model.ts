@@ -116,6 +116,10 @@ export class QueueModel {
       this.#trial.expect(response.status === 204 ? ready.length < count : task !== undefined, () => ({
         expected: `a worker that asks gets ${ready.map(({ id }) => id).join(' or ') || 'a 204, because no task is ready'}`,
         seen: `it got ${response.status === 204 ? 'a 204' : this.#describe(response.body?.task?.id)}`,
+        damage:
+          response.status === 204
+            ? `${ready[0]?.id} is ready, but a worker is told that there's nothing to do`
+            : `a worker gets ${this.#describe(response.body?.task?.id)}`,
         about: { values: [...ready.map(({ id }) => id), response.body?.task?.id] },
         conclusive: true,
       }));
@@ -124,6 +128,7 @@ export class QueueModel {
       this.#trial.expect(count > 1 || !older, () => ({
         expected: `a worker gets the task that has been ready the longest: ${older!.id}`,
         seen: `it got ${task.id}`,
+        damage: `${task.id} jumps the queue, ahead of ${older!.id}`,
         about: { values: [older!.id, task.id] },
         conclusive: true,
       }));
@@ -224,7 +229,12 @@ export class QueueModel {
     await this.#untilCertain();
     const { id, payload, status, retries, result } = task;
     const response = await this.#broker.call('GET', `/task/${id}`);
-    this.#trial.expectStatus(response, 200, `GET /task/${id} ${when}`);
+    this.#trial.expectStatus(
+      response,
+      200,
+      `GET /task/${id} ${when}`,
+      response.status === 404 ? `${id} was accepted, and then lost` : undefined,
+    );
     const { body } = response;
     const seen = {
       payload: body?.payload,
@@ -232,14 +242,24 @@ export class QueueModel {
       retries: body?.retries,
       result: body?.result,
     };
-    this.#trial.expectEqual(seen, { payload, status, retries, result }, `task ${id} ${when}`, {
-      values: [id],
-    });
+    const damage =
+      seen.status === status ? undefined : `${when}, ${id} is ${seen.status}, though it should be ${status}`;
+    this.#trial.expectEqual(
+      seen,
+      { payload, status, retries, result },
+      `task ${id} ${when}`,
+      { values: [id] },
+      damage,
+    );
   }
 
   async #expect(method: string, path: string, body: unknown, status: number): Promise<void> {
     const response = await this.#broker.call(method, path, body);
-    this.#trial.expectStatus(response, status, `${method} ${path} with ${brief(body)}`);
+    const damage =
+      status === 409 && response.status === 200
+        ? `the broker accepts ${method} ${path} from a worker that no longer holds the task`
+        : undefined;
+    this.#trial.expectStatus(response, status, `${method} ${path} with ${brief(body)}`, damage);
   }
 
   /** Lets time pass until no lease or pause is just about to end, and notes which ones have ended. */

@@ -58,7 +58,7 @@ export class Store extends KeyValues {
         }
         return true;
       },
-      { seen: () => seen },
+      { seen: () => seen, damage: `the nodes never agree that ${key} is ${brief(value)}` },
     );
   }
 }

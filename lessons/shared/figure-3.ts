@@ -72,17 +72,29 @@ export async function expectFigure3(
     }
     const votes = type === 'RequestVote' ? [from, ...(vote ? [to] : [])] : [];
     for (const voter of votes) {
-      settled.once(`${voter}'s vote in term ${number}`, from, at, {
-        nodes: [voter],
-        fields: { type: 'RequestVote', term: number },
-      });
+      settled.once(
+        `${voter}'s vote in term ${number}`,
+        from,
+        at,
+        {
+          nodes: [voter],
+          fields: { type: 'RequestVote', term: number },
+        },
+        (before) => `${voter} votes for both ${before} and ${from} in term ${number}, so both could win`,
+      );
       term.votes.set(voter, from);
     }
     if (!['AppendEntries', 'Replicate', 'Heartbeat'].includes(type)) continue;
-    settled.once(`the leader of term ${number}`, from, at, {
-      nodes: [from, term.leader],
-      fields: { term: number },
-    });
+    settled.once(
+      `the leader of term ${number}`,
+      from,
+      at,
+      {
+        nodes: [from, term.leader],
+        fields: { term: number },
+      },
+      (before) => `${before} and ${from} both lead in term ${number}`,
+    );
     term.leader = from;
     term.ledAt ??= at;
     const commitIndex = data.leaderCommit ?? data.commitIndex;
@@ -120,6 +132,7 @@ function expectRemembered(
     trial.expect(isKept, {
       expected: `${id} remembers what it told another node: that it was in term ${term}${vote ? `, and voted for ${vote}` : ''}`,
       seen: `later, it was in term ${currentTerm}, and had voted for ${votedFor ?? 'no node'}`,
+      damage: vote && `${id} votes for ${vote} in term ${term}, and then forgets it, so it could vote twice`,
       about: { nodes: [id], fields: { term } },
       at,
       conclusive: true,
@@ -137,6 +150,7 @@ function expectLeadersComplete(trial: Trial, terms: readonly [number, Term][]): 
       trial.expect(known === undefined || known.entry.term === entry.term, () => ({
         expected: `entry ${index}, which the leader of term ${known!.by} had committed, stays the same: ${brief(known!.entry)}`,
         seen: `the leader of term ${number} has ${brief(entry)}`,
+        damage: `entry ${index} was committed, and then the leader of term ${number} replaced it`,
         about: { fields: { index } },
         at,
         conclusive: true,
@@ -158,6 +172,7 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
     trial.expect(place < UNSEEN_TERMS || isMajority(voters), () => ({
       expected: `${leader}, which leads in term ${number}, was elected by more than half of ${size} nodes`,
       seen: `it got the votes of ${voters.join(' and ') || 'no node'}`,
+      damage: `${leader} leads in term ${number} with only ${voters.length} of ${size} votes`,
       about: { nodes: [leader], fields: { type: 'RequestVote', term: number } },
       at: ledAt,
       conclusive: true,
@@ -173,6 +188,7 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
       trial.expect(commitIndex <= safe, () => ({
         expected: `${leader}, which leads in term ${number}, commits only what more than half of ${size} nodes have: up to entry ${safe}`,
         seen: `it told the others that everything up to entry ${commitIndex} was committed`,
+        damage: `${leader} commits entry ${commitIndex} before a majority has it, so one crash could lose it`,
         about: { nodes: [leader], fields: { index: commitIndex } },
         at,
         conclusive: true,
@@ -194,13 +210,14 @@ class Settled {
    * @param what names the fact: "the leader of term 3"
    * @param at when a message showed it, epoch ms
    */
-  once(what: string, value: unknown, at: number, about: Subject): void {
+  once(what: string, value: unknown, at: number, about: Subject, damage?: (before: unknown) => string): void {
     if (!this.#facts.has(what)) this.#facts.set(what, value);
     const before = this.#facts.get(what);
     // The fields of an entry can be in any order.
     this.#trial.expect(isDeepStrictEqual(before, value), () => ({
       expected: `${what} never changes: ${brief(before)}`,
       seen: brief(value),
+      damage: damage?.(before),
       about,
       at,
       conclusive: true,

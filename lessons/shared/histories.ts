@@ -90,6 +90,7 @@ async function expectLinearizable(
     trial.broken({
       expected: `${workload.name} look as if there were one copy of ${judgment.key}`,
       seen: judgment.sentence,
+      damage: judgment.sentence.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, ''),
       about: { values: [judgment.key] },
       conclusive: true,
       evidence: judgment.drawing,

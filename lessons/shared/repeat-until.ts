@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial } from '../../src/verify/check.ts';
+import type { NodeResponse, Trial, Waiting } from '../../src/verify/check.ts';
 import { brief } from './brief.ts';
 
 /** Responses that say nothing about the key: the request had no effect (503), or may have had one (504). */
@@ -17,7 +17,7 @@ export function repeatUntil(
   expected: string,
   send: () => Promise<NodeResponse>,
   isPromised: (response: NodeResponse) => boolean,
-  { withinMs = 10_000 } = {},
+  { withinMs = 10_000, damage }: Pick<Waiting, 'withinMs' | 'damage'> = {},
 ): Promise<NodeResponse> {
   let seen = '';
   return trial.eventually(
@@ -27,7 +27,7 @@ export function repeatUntil(
       seen = `${response.status} ${brief(response.body)}`;
       return isPromised(response) && response;
     },
-    { withinMs, seen: () => seen },
+    { withinMs, seen: () => seen, damage },
   );
 }
 
@@ -44,9 +44,15 @@ export function decided(
   statuses: number | number[],
   send: () => Promise<NodeResponse>,
 ): Promise<NodeResponse> {
-  return repeatUntil(trial, `${what} gets a ${[statuses].flat().join(' or ')}`, send, (response) => {
-    if (UNDECIDED.includes(response.status)) return false;
-    trial.expectStatus(response, statuses, what);
-    return true;
-  });
+  return repeatUntil(
+    trial,
+    `${what} gets a ${[statuses].flat().join(' or ')}`,
+    send,
+    (response) => {
+      if (UNDECIDED.includes(response.status)) return false;
+      trial.expectStatus(response, statuses, what);
+      return true;
+    },
+    { damage: `${what} fails, however often the client tries` },
+  );
 }

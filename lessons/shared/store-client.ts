@@ -44,8 +44,11 @@ export abstract class StoreClient<Options> {
   async expectValue(node: string, key: string, value: unknown, why: string, options?: Options): Promise<any> {
     const what = `${this.describe('GET', node, key, options)} (${why})`;
     const response = await decided(this.trial, what, [200, 404], () => this.get(node, key, options));
-    this.trial.expectStatus(response, 200, what);
-    this.trial.expectEqual(response.body?.value, value, `the value that ${what} returns`);
+    const found =
+      response.status === 404 ? "says that there's no such key" : `returns ${brief(response.body?.value)}`;
+    const damage = `${key} should be ${brief(value)}, but ${node} ${found}`;
+    this.trial.expectStatus(response, 200, what, damage);
+    this.trial.expectEqual(response.body?.value, value, `the value that ${what} returns`, undefined, damage);
     return response.body;
   }
 
@@ -70,6 +73,7 @@ export abstract class StoreClient<Options> {
     this.trial.expect(UNDECIDED.includes(status) || (status === 200 && body?.value === value), {
       expected: `${this.describe('GET', node, key, options)} (${why}) returns ${JSON.stringify(value)}, or 503 or 504, and nothing older`,
       seen: `${status} ${brief(body)}`,
+      damage: `${key} = ${brief(value)} was acknowledged, but ${node} still returns ${brief(body?.value ?? status)}`,
       about: { message: response },
       conclusive: true,
     });

@@ -190,6 +190,8 @@ export interface Waiting {
   withinMs?: number;
   /** Describes what was seen instead. */
   seen?: () => string;
+  /** See `Broken`. */
+  damage?: string | undefined;
   /** See `Broken`. A function is called when the time is up. */
   about?: Subject | (() => Subject);
   /** Whether the nodes might only have had bad luck so far. If so, the time limit starts over, a few times. */
@@ -220,9 +222,9 @@ export interface Trial {
   /** Calls `broken` unless the condition holds. */
   expect(condition: boolean, how: Broken | (() => Broken)): asserts condition;
   /** The response's status must be one of these; `what` names the request in a learner's words. */
-  expectStatus(response: NodeResponse, statuses: number | number[], what: string): void;
-  /** Deep equality of JSON values. For `about`, see `Broken`. */
-  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject): void;
+  expectStatus(response: NodeResponse, statuses: number | number[], what: string, damage?: string): void;
+  /** Deep equality of JSON values. For `about` and `damage`, see `Broken`. */
+  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, damage?: string): void;
   /**
    * Polls until the probe returns something other than undefined, null, or false, and returns that. After
    * `withinMs` (scaled for a slow machine), the promise is broken. An error from the probe ends the polling.

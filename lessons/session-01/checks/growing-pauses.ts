@@ -73,6 +73,7 @@ async function expectOutOfStep(trial: Trial, messages: Messages, deadlineMs: num
   trial.expect(count < ENOUGH_PAUSES || !areEqual, {
     expected: 'two nodes that send to the same peer pause for different times, so that they get out of step',
     seen: `node1 and node3 both paused for ${list(one.slice(0, count))} ms`,
+    damage: 'node1 and node3 retry in lockstep, so they hit a struggling peer at the same moments',
     hints: [
       'Both nodes run the same code. What could make their pauses different?',
       'Look at the random numbers for the pauses. With a fixed seed, every node draws the same ones.',
@@ -95,6 +96,7 @@ function judgeGrowth(trial: Trial, pauses: number[][], level: number): void {
   trial.expect(Math.max(...gaps) >= least - GRAIN_MS, () => ({
     expected: `after ${level + 1} failed attempts, the pause is at least ${least} ms`,
     seen: `the longest of ${gaps.length} pauses was ${Math.round(Math.max(...gaps))} ms`,
+    damage: `after ${level + 1} failures in a row, senders still hammer their peer every ${Math.round(Math.max(...gaps))} ms`,
     evidence: pauses.map(row),
   }));
 }
@@ -107,6 +109,7 @@ function judgeMaximum(trial: Trial, pauses: number[][]): void {
   trial.expect(middle <= Math.max(2 * MAX_MS, trial.patience(MAX_MS)), () => ({
     expected: `the pauses stop growing at ${MAX_MS} ms (BACKOFF_MAX_MS)`,
     seen: `after ${FAR_LEVEL + 1} or more failed attempts, half of the pauses were longer than ${Math.round(middle)} ms`,
+    damage: `senders pause for ${Math.round(middle)} ms and more, so they're slow to notice that a peer is back`,
     evidence: pauses.map(row),
   }));
 }
@@ -139,6 +142,7 @@ function judgeJitter(trial: Trial, pauses: number[][]): void {
   trial.expect(spread >= MAX_MS / 4, () => ({
     expected: `the ${longest.length} longest pauses of ${SENDS} senders are spread over about ${MAX_MS / 2} ms`,
     seen: `most of them are within ${spread.toFixed(1)} ms of each other`,
+    damage: `${SENDS} senders retry in lockstep, so they all hit a struggling peer at once`,
     evidence: pauses.map(row),
   }));
 }

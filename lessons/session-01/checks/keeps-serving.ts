@@ -47,6 +47,7 @@ export const check: Check = {
     trial.expect(!ended, {
       expected: `node2 responds to ${SENDS} echoes while one message keeps it busy for ${busyMs} ms and ${IN_VAIN} of its own sends wait for a peer`,
       seen: 'it responded only after those had ended',
+      damage: 'one slow message keeps all other clients of node2 waiting',
     });
     const [response, ...given] = await waiting;
     trial.expectStatus(response!, 200, 'the slow message');

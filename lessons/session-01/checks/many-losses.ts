@@ -38,6 +38,7 @@ export const check: Check = {
     trial.expect(grown >= ADDS - unknown && grown <= ADDS, {
       expected: `node2's counter grows by ${ADDS}${unknown > 0 ? `, less up to ${unknown} of unknown outcome` : ''}`,
       seen: `it grew by ${grown}`,
+      damage: `clients add 1 to a counter ${ADDS} times, and it grows by ${grown}`,
     });
     const attempts = responses.reduce((sum, response) => sum + (response.body?.attempts ?? 0), 0);
     trial.fact(

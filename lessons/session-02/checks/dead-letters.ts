@@ -63,6 +63,7 @@ async function deliverUntilFailed(trial: Trial, queue: Queue, id: string, says: 
       trial.expect(rows.length <= MAX_RETRIES + 1, {
         expected: `${id} is given out ${MAX_RETRIES + 1} times, and then its status is "failed" (MAX_RETRIES is ${MAX_RETRIES})`,
         seen: `it was given out again, in delivery ${rows.length}`,
+        damage: `${id} keeps failing, and the broker doesn't give up on it when it should`,
         about: { values: [id] },
         evidence: rows,
       });

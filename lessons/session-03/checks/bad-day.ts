@@ -97,6 +97,7 @@ async function expectOneValue(
     },
     {
       seen: () => nodes.map((node, n) => `${node}: ${brief(seen[n])}`).join(', '),
+      damage: `the faults are over, but not every node has the last write of ${key}`,
       about: { nodes, values: [key] },
     },
   );

@@ -34,6 +34,10 @@ export const check: Check = {
       trial.expect(response.status === 503 || (response.status === 504 && response === write), {
         expected: `${what} is refused: 503 no_quorum (504 if an owner already got the write)`,
         seen: `${response.status} ${brief(response.body)}`,
+        damage:
+          response.status === 200
+            ? `a node that's cut off from the majority still responds with a 200`
+            : undefined,
       });
     }
     if (write.status === 503)
@@ -68,6 +72,7 @@ async function healed(trial: Trial, store: Store, node: string, key: string, ver
     trial.expect(body?.value !== 'from the minority', {
       expected: 'a write that was refused never shows up',
       seen: `${node} returned ${brief(body)}`,
+      damage: `a write was refused, but ${node} returns it anyway`,
     });
     return status === 200;
   };

@@ -47,7 +47,14 @@ export const check: Check = {
     trial.expectStatus(one, 200, `PUT with ack=one ${alone}`);
     const two = await client.put(leader, trial.unique('two'), 'for two', {});
     trial.expectStatus(two, [503, 504], `PUT without ack, which means ack=majority, ${alone}`);
-    trial.expectStatus(await all, 504, `PUT with ack=all at ${leader}, while ${away} is isolated,`);
+    trial.expectStatus(
+      await all,
+      504,
+      `PUT with ack=all at ${leader}, while ${away} is isolated,`,
+      (await all).status === 200
+        ? `a write with ack=all is acknowledged, though ${away} doesn't have it`
+        : undefined,
+    );
     await trial.faults.heal();
     const log = await cluster.logsAgree();
     const fate = log.some(({ value }) => value === 'for one') ? 'survived' : 'was lost';

@@ -96,6 +96,9 @@ class House {
       isRight,
       {
         seen: () => `it was told: ${statuses().join(', ') || 'nothing'}`,
+        damage: isThere
+          ? `${user} is in ${room}, but ${client.who} doesn't see that`
+          : `${user} is gone, but ${client.who} still sees them in ${room}`,
         about: { nodes: [client.user], fields: { userId: user, roomId: room } },
       },
     );

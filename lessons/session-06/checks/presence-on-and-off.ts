@@ -42,6 +42,7 @@ export const check: Check = {
     trial.expect(!alice.view(room).statusesOf('bob').includes('offline'), {
       expected: 'bob closes one of his two connections and is still online',
       seen: 'alice was told that he is offline',
+      damage: 'bob closes one of his two windows, and alice sees him go offline',
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
     expectOnline(trial, await presenceOf(trial, 'chat1', room), ['alice', 'bob'], path);

@@ -32,6 +32,7 @@ export const check: Check = {
     trial.expect(silentMs >= TIMEOUT_MS - GRAIN_MS, {
       expected: `bob stays online until he has been silent for ${TIMEOUT_MS} ms`,
       seen: `alice was told that he is offline ${silentMs} ms after his last ping`,
+      damage: `bob is shown as offline only ${silentMs} ms after his last ping`,
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
     trial.expect(lastSeen >= pingedAt - GRAIN_MS && lastSeen <= respondedAt + GRAIN_MS, {

@@ -48,7 +48,13 @@ export const check: Check = {
       const responses = await Promise.all(requests);
       const later = await there.say(room, 'once', id);
       for (const response of responses)
-        trial.expectEqual(response, later, `the message with the id ${id}`, { values: [id] });
+        trial.expectEqual(
+          response,
+          later,
+          `the message with the id ${id}`,
+          { values: [id] },
+          'a message is sent again, and gets two different acknowledgments',
+        );
       trial.expectEqual(later.sequenceNumber, last + 1, `its number in ${room}`);
       const other = await bob.say(room, 'from another user', id);
       trial.expectEqual(other.sequenceNumber, last + 2, `the number of bob's message with the same id`);

@@ -52,7 +52,12 @@ async function oneAfterTheOther(trial: Trial, store: KeyValues): Promise<void> {
       if (one.status === 504) trial.inconclusive(`${what} got no response in time.`, 'Run it again.');
       return one.status !== 503 && one;
     });
-    trial.expectStatus(response, holds ? 200 : 409, what);
+    trial.expectStatus(
+      response,
+      holds ? 200 : 409,
+      what,
+      `a compare-and-set of ${key} ${holds ? 'fails' : "isn't refused"} ${why}`,
+    );
     if (holds) {
       holding = value;
       continue;
@@ -75,6 +80,7 @@ async function race(trial: Trial, store: KeyValues, round: number): Promise<void
   trial.expect(winners.length <= 1, {
     expected: `of ${CLIENTS} clients that expect ${key} not to exist, at most one is told that it was first`,
     seen: `clients ${winners.join(', ')} were told so`,
+    damage: `${winners.length} clients are each told that they were the first to set ${key}`,
     about: { values: [key] },
   });
   if (winners.length === 0 || responses.some(({ status }) => status === 504)) return;

@@ -78,6 +78,8 @@ async function appendRepeatedly(
       { value: again.body?.value, version: again.body?.version },
       { value: first.body?.value, version: first.body?.version },
       `the value and version in the response to request 1, sent again to ${node},`,
+      undefined,
+      'a client sends the same request again, and gets a different response',
     );
   }
   await store.expectValue('node2', key, 'a', 'request 1 appended it, and was sent to all nodes');

@@ -51,6 +51,9 @@ export async function judgeCheck(
   const outcome = await cluster.run(attempt).catch(liveOnly);
   // The best explanation comes first.
   outcome.failure?.evidence.unshift(...describeEndless(world, endless));
+  const stuck = [...world.endless.values()].find(Boolean);
+  if (outcome.failure && stuck)
+    outcome.failure.damage = `${stuck} hangs in an endless loop, and serves no one`;
   const recording = (record || outcome.verdict === 'fail') && { recording: cluster.recording() };
   const ms = realNow() - began;
   return { ...outcome, ms, virtualMs: world.scheduler.now, events, steps, ...recording };

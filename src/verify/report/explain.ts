@@ -45,10 +45,15 @@ export async function explain(
   const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
   const printed = lines.map(({ text }) => text);
   const unwritten = stubsIn([how.seen]) ?? stubsIn(printed);
+  let { damage } = how;
+  for (const node of trial.services) {
+    if (!record.stopped.has(node) && (await stack.state(node)).status === 'exited')
+      damage = `${node} crashes`;
+  }
   return {
     expected: how.expected,
     seen: how.seen,
-    ...(how.damage && { damage: how.damage }),
+    ...(damage && { damage }),
     ...(how.hints && { hints: how.hints }),
     evidence: [...(await troubleIn(outputs, trial)), ...(how.evidence ?? [])],
     settings: spellSettings(trial.settings),

@@ -149,19 +149,21 @@ export class StackTrial implements Trial {
     if (!condition) this.broken(typeof how === 'function' ? how() : how);
   }
 
-  expectStatus(response: NodeResponse, statuses: number | number[], what: string): void {
+  expectStatus(response: NodeResponse, statuses: number | number[], what: string, damage?: string): void {
     const wanted = [statuses].flat();
     this.expect(wanted.includes(response.status), () => ({
       expected: `${what} gets a ${wanted.join(' or ')}`,
       seen: `${response.status} ${JSON.stringify(response.body)}`,
+      damage: damage ?? (response.status >= 500 ? `${what} fails with a ${response.status}` : undefined),
       about: { message: response },
     }));
   }
 
-  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject): void {
+  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, damage?: string): void {
     this.expect(isDeepStrictEqual(actual, expected), () => ({
       ...describeDifference(actual, expected, what),
       about,
+      damage,
     }));
   }
 
@@ -194,7 +196,7 @@ export class StackTrial implements Trial {
           options.seen?.() ??
           `it still hadn't happened after ${((performance.now() - began) / 1000).toFixed(1)} s`;
         const about = typeof options.about === 'function' ? options.about() : options.about;
-        throw new TooLate(this.#withEvidence({ expected: what, seen, about }));
+        throw new TooLate(this.#withEvidence({ expected: what, seen, about, damage: options.damage }));
       }
       await this.#wait(pauseMs);
       pauseMs = Math.min(100, pauseMs * 1.5);

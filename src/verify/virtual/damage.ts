@@ -122,7 +122,7 @@ async function damageOf(
     { ...search, checks: [check], all: false, onEvent: (event) => events.push(event) },
   );
   return {
-    sentence: failure.damage ?? `the nodes break the promise "${check.promise}"`,
+    sentence: failure.damage ?? `it breaks the promise "${check.promise}"`,
     result,
     events,
     failed,
