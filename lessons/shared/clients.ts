@@ -57,7 +57,7 @@ export function startClients(
       const reached = new Promise<void>((resolve) => waiting.set(goal, resolve));
       const inTime = trial.eventually(`${count} more ${what}`, () => succeeded >= goal, {
         seen: () => `${succeeded - goal + count} of ${count}`,
-        damage: `the cluster stops serving its clients: too few ${what}`,
+        damage: `clients keep trying, but hardly any ${what}`,
       });
       await Promise.race([reached, inTime, running.then(() => inTime)]);
     },

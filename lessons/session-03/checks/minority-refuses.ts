@@ -36,7 +36,7 @@ export const check: Check = {
         seen: `${response.status} ${brief(response.body)}`,
         damage:
           response.status === 200
-            ? `a node that's cut off from the majority still responds with a 200`
+            ? `node1 is cut off, and still serves ${key} as if it were up to date`
             : undefined,
       });
     }

@@ -39,7 +39,12 @@ export const check: Check = {
         'A node reaches its peers only by their URLs in PEERS. The provided code does that.',
       );
     }
-    trial.expectStatus(response, 504, `PUT /${key} at node1, when no other owner could get the write`);
+    trial.expectStatus(
+      response,
+      504,
+      `PUT /${key} at node1, when no other owner could get the write`,
+      response.status === 200 ? `a write of ${key} is acknowledged, though only node1 has it` : undefined,
+    );
     trial.expectEqual(response.body?.error, 'timeout', 'the error of that PUT');
     await Promise.all(traps.map((trap) => trap.remove()));
     // The write may or may not have happened. But no other value may appear.

@@ -11,7 +11,7 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
 import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
-import { findDamage, type NoDamage } from '../../verify/virtual/damage.ts';
+import type { NoDamage } from '../../verify/virtual/damage.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
@@ -20,6 +20,7 @@ import { heightOf, row, seconds, section } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
+import { recordDamage } from '../verify/damage.ts';
 import { planVerify, requireCode } from '../verify/plan.ts';
 import { EXIT_CODES } from '../verify/present.ts';
 import { recordVirtual } from '../verify/two-acts.ts';
@@ -31,7 +32,7 @@ const REPORT_EVERY = 250;
 
 const NO_DAMAGE: Record<NoDamage, (name: string) => string> = {
   passes: (name) => `${name} passes when dsc calls it, so there's no bug to show.`,
-  'not-callable': (name) => `dsc can't judge ${name} yet, so there's no bug to show.`,
+  unclear: (name) => `dsc can't judge ${name} on its own yet, so there's no bug to show.`,
   'not-found': (name) =>
     `${name} is wrong, but it didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.`,
 };
@@ -98,62 +99,42 @@ async function watched(
 /** `dsc simulate onRequestVote`: tells what the bug in one function does to a cluster. */
 async function simulateFunction(options: OptionsOf<'simulate'>, context: Context): Promise<ExitCode> {
   const { session, lang, json, seed = 1 } = options;
-  const check = options.function === undefined ? [] : [options.function];
-  const { target, functions, checks } = await planVerify({ session, check, lang }, context.cwd);
-  const typed = { session: String(target.lesson.number), lang };
+  const { target, functions } = await planVerify(
+    { session, check: [options.function ?? ''], lang },
+    context.cwd,
+  );
   if (functions.length === 0 || options.solution || options.seeds !== undefined) {
-    throw new UserError(
-      checks[0]
-        ? `${checks[0].id} is a check, not a function.`
-        : "--seeds and --solution don't work with a function.",
-      {
-        code: 'usage',
-        fix: checks[0]
-          ? commandLine('verify', { ...typed, check: [checks[0].id] })
-          : commandLine('simulate', { ...typed, function: functions[0]!.id }),
-        exitCode: ExitCode.usage,
-      },
-    );
+    throw new UserError('That only works for one of your functions, without --seeds and --solution.', {
+      code: 'usage',
+      fix: `dsc list ${target.lesson.number} shows the functions.`,
+      exitCode: ExitCode.usage,
+    });
   }
   const name = functions[0]!.id;
+  const typed = { session: String(target.lesson.number), function: name, check: [name], lang };
   const progress = await ProgressLine.create(context, json);
   progress.step(`looking for a cluster that ${name} breaks`);
-  const code = { ...target, composeFile: composeFile(packagePath(), target.lesson) };
-  const damage = await findDamage({ ...code, name, seed, signal: context.signal }).finally(() =>
+  const damage = await recordDamage(target, { name, seed, signal: context.signal }).finally(() =>
     progress.stop(),
   );
   if (typeof damage === 'string') {
-    if (json) context.print(JSON.stringify({ function: name, seed, damage: null, why: damage }));
-    else {
-      const next = commandLine('verify', { ...typed, check: [name] });
-      context.print(paragraph('', NO_DAMAGE[damage](name), context.width), row('Next', next, context));
-    }
+    const why = paragraph('', NO_DAMAGE[damage](name), context.width);
+    if (json) context.print(JSON.stringify({ damage: null, why: damage, seed }));
+    else context.print(why, row('Next', commandLine('verify', typed), context));
     return damage === 'passes' ? ExitCode.ok : ExitCode.inconclusive;
   }
-  const { result, sentence } = damage;
-  const run = await recordVirtual(damage, target);
-  const command = commandLine('simulate', { ...typed, function: name });
-  if (json)
-    context.print(
-      JSON.stringify({
-        ...result,
-        function: name,
-        damage: sentence,
-        run,
-        again: `${command} --seed ${seed}`,
-      }),
-    );
-  else {
-    const headline = paragraph('', `Here's what your ${name} does: ${sentence}.`, context.width);
-    const page = pageFor(result, run, command, options, context);
-    const height = page.height - heightOf([headline], context.width) + 1;
-    const book = (await findServer(target.workspace))?.url;
-    // The sentence takes the place of the count of promises, at the end, where it's always on the screen.
-    const story = verifySummary(result, target.lesson, { ...page, own: true, height, book }).slice(0, -1);
-    context.print(...story, context.paint.bold(headline));
-  }
+  const { result, sentence, run } = damage;
+  const { culprit } = result.results[0]!.failure!;
+  const headline = paragraph('', `Here's what your ${culprit} does: ${sentence}.`, context.width);
+  const page = pageFor(result, run, commandLine('simulate', typed), options, context);
+  // The sentence takes the place of the count of promises, at the end, where it's always on the screen.
+  const height = page.height - heightOf([headline], context.width) + 1;
+  const book = (await findServer(target.workspace))?.url;
+  const story = verifySummary(result, target.lesson, { ...page, own: true, height, book }).slice(0, -1);
+  if (json) context.print(JSON.stringify({ ...result, damage: sentence, run }));
+  else context.print(...story, context.paint.bold(headline));
   await context.written();
-  return EXIT_CODES[result.verdict];
+  return ExitCode.checksFailed;
 }
 
 /**

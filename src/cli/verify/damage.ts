@@ -1,5 +1,6 @@
 import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
+import type { Code } from '../../verify/pool/prepare.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import { type DamageOptions, findDamage } from '../../verify/virtual/damage.ts';
 import { commandLine } from '../program/program.ts';
@@ -29,21 +30,19 @@ export async function showDamage(
   target: SessionTarget,
   { seed, signal }: Pick<DamageOptions, 'seed' | 'signal'>,
 ): Promise<ShownDamage | undefined> {
-  const { lesson } = target;
+  const damage = await recordDamage(target, { name, seed, signal });
+  if (typeof damage === 'string') return undefined;
+  const command = commandLine('simulate', { session: String(target.lesson.number), function: name, seed });
+  return { sentence: damage.sentence, check: damage.result.results[0]!, run: damage.run, command };
+}
+
+/** The same with all details. See `findDamage`. */
+export async function recordDamage(target: SessionTarget, what: Omit<DamageOptions, keyof Code>) {
   const damage = await findDamage({
     ...target,
-    composeFile: composeFile(packagePath(), lesson),
-    name,
-    seed,
-    signal,
+    ...what,
+    composeFile: composeFile(packagePath(), target.lesson),
   });
-  signal.throwIfAborted();
-  if (typeof damage === 'string') return undefined;
-  const command = commandLine('simulate', { session: String(lesson.number), function: name, seed });
-  return {
-    sentence: damage.sentence,
-    check: damage.result.results[0]!,
-    run: await recordVirtual(damage, target),
-    command,
-  };
+  what.signal.throwIfAborted();
+  return typeof damage === 'string' ? damage : { ...damage, run: await recordVirtual(damage, target) };
 }

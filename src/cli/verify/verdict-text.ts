@@ -155,7 +155,11 @@ function afterFailure(check: CheckResult, result: VerifyResult, options: Summary
   if (account && culprit && options.own) {
     const typed = { session: String(result.session), function: culprit, lang: options.flags?.lang };
     lines.push(
-      row('Damage', `${commandLine('simulate', typed)} ${paint.dim('(see it break a cluster)')}`, options),
+      row(
+        'Damage',
+        `${commandLine('simulate', { ...typed, seed: result.seed })} ${paint.dim('(in a cluster)')}`,
+        options,
+      ),
     );
   }
   if (options.run && !account) {

@@ -11,20 +11,19 @@ import { type Code, prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 import { judgeInOrder, type VerifyEvent } from '../run.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
-import { standingOf } from '../verdict.ts';
 import type { Simulation } from './bad-days.ts';
 import { copyWithOurVersions } from './patched-copy.ts';
 import { shrink } from './shrink.ts';
 import { unlessAborted, verifySimulated } from './virtual-act.ts';
 
-/** How many bad days are tried before most other checks, and how many after them. */
-const BAD_DAYS = { first: 2, last: 10 };
+/** How many bad days are tried. Every other check is tried once. */
+const BAD_DAYS = 12;
 
 /** The search runs while the learner works, so it leaves most of a large machine alone. */
 const THREADS = 2;
 
 export interface DamageOptions extends Code {
-  /** The function's name, in either language. */
+  /** The function's name, in either language. If it fails because of another one, the search is about that one. */
   name: string;
   /** With the same code, the same seed gives the same story. */
   seed: number;
@@ -37,8 +36,8 @@ export interface Damage extends Omit<Simulation, 'runs'> {
   sentence: string;
 }
 
-/** Why there's no damage to show: the function passes, it can't be called (yet), or nothing broke. */
-export type NoDamage = 'passes' | 'not-callable' | 'not-found';
+/** Why there's no damage to show. It's `unclear` if the function isn't written, can't be called, or isn't to blame. */
+export type NoDamage = 'passes' | 'unclear' | 'not-found';
 
 /**
  * Looks for a cluster that the bug in this function breaks, in virtual time. Other functions that are wrong or
@@ -57,20 +56,17 @@ export async function findDamage(options: DamageOptions): Promise<Damage | NoDam
     for (const language of new Set(options.languages)) {
       const search = { ...options, ...threads, languages: [language], folder };
       const functions = await loadFunctions(lesson.number, language);
-      const { results } = await verifySimulated({
-        ...search,
-        functions,
-        checks: [],
-        all: true,
-        onEvent() {},
-      });
-      const own = functions.find((each) => isCalled(each, name))!;
+      const named = functions.find((each) => isCalled(each, name))!;
+      // The first function gets all of its inputs, even if it's from an earlier session.
+      const calls = { functions: [...new Set([named, ...functions])], checks: [], all: true };
+      const { results } = await verifySimulated({ ...search, ...calls, onEvent() {} });
       const resultOf = ({ id }: FunctionCheck) => results.find((result) => result.id === id);
+      const culprits = results.map(({ failure }) => failure?.culprit);
+      const culprit = culprits.includes(named.id) ? named.id : resultOf(named)?.failure?.culprit;
+      const own = functions.find(({ id }) => id === culprit);
       const others = functions.filter((each) => each !== own && resultOf(each)?.verdict === 'fail');
-      const failed = results.filter((result) => standingOf(result) === 'fail');
-      if (failed.some(({ id, failure }) => failure!.account && [id, failure!.culprit].includes(own.id)))
-        return (await damageOf(own, others, search)) ?? 'not-found';
-      if (resultOf(own)?.verdict !== 'pass') return 'not-callable';
+      if (own) return (await damageOf(own, others, search)) ?? 'not-found';
+      if (resultOf(named)?.verdict !== 'pass') return 'unclear';
     }
     return 'passes';
   } finally {
@@ -89,22 +85,18 @@ interface Search extends DamageOptions {
   folder: string;
 }
 
-async function damageOf(
-  own: FunctionCheck,
-  others: FunctionCheck[],
-  search: Search,
-): Promise<Damage | undefined> {
+async function damageOf(own: FunctionCheck, others: FunctionCheck[], search: Search) {
   const { lesson, workers, control, folder, seed, signal } = search;
   const buggy = await copyWithOurVersions(search, others, join(folder, 'buggy'));
   const fixed = await copyWithOurVersions(search, [...others, own], join(folder, 'fixed'));
   if (!buggy || !fixed) return undefined;
-  const setups = await Promise.all(
-    [buggy, fixed].map((copy) => prepare(copy, signal).catch(() => undefined)),
+  const [withBug, without] = await Promise.all([prepare(buggy, signal), prepare(fixed, signal)]).catch(
+    () => [],
   );
   signal.throwIfAborted();
-  if (!setups[0] || !setups[1]) return undefined;
-  workers.setUp(setups[0]);
-  control.setUp(setups[1]);
+  if (!withBug || !without) return undefined;
+  workers.setUp(withBug);
+  control.setUp(without);
   const checks = await loadChecks(lesson.number);
   const found = await unlessAborted(bestRun(jobsFor(own, checks, seed), search), signal);
   if (!found) return undefined;
@@ -121,26 +113,17 @@ async function damageOf(
     { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge, endsRun: () => true },
     { ...search, checks: [check], all: false, onEvent: (event) => events.push(event) },
   );
-  return {
-    sentence: failure.damage ?? `it breaks the promise "${check.promise}"`,
-    result,
-    events,
-    failed,
-  };
+  const promise = check.promise.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());
+  return { sentence: failure.damage ?? `it breaks the promise that ${promise}`, result, events, failed };
 }
 
 /** The runs to try, in order. Checks from the function's own section of the book are the most likely to break. */
 function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], seed: number): Job[] {
-  const badDay = checks.at(-1)!;
-  const days = Array.from({ length: BAD_DAYS.first + BAD_DAYS.last }, (_, day) => ({
-    id: badDay.id,
-    seed: seed + day,
-  }));
+  const others = checks.slice(0, -1);
   const once = (isNear: boolean) =>
-    checks
-      .filter((each) => each !== badDay && (each.chapter === chapter) === isNear)
-      .map(({ id }) => ({ id, seed }));
-  return [...once(true), ...days.slice(0, BAD_DAYS.first), ...once(false), ...days.slice(BAD_DAYS.first)];
+    others.flatMap((each) => ((each.chapter === chapter) === isNear ? { id: each.id, seed } : []));
+  const days = Array.from({ length: BAD_DAYS }, (_, day) => ({ id: checks.at(-1)!.id, seed: seed + day }));
+  return [...once(true), ...days.slice(0, 2), ...once(false), ...days.slice(2)];
 }
 
 /** The first confirmed failure that says what its damage is, or else the first confirmed one, shrunk. */
