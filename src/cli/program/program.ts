@@ -167,7 +167,7 @@ function addOtherCommands(add: Add) {
   return [
     add(
       'simulate [session] [function]',
-      'give your nodes a hundred bad days, in virtual time',
+      "give your nodes bad days, or see what a function's bug does",
       'dsc simulate 2 --seeds 1000',
     )
       .option('--seeds <n>', 'how many bad days (default: 100)', wholeNumber)

@@ -1,0 +1,72 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
+import { findFunction } from '../../../src/course/derive/our-versions.ts';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { exerciseFile, type Language } from '../../../src/course/lessons/languages.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { findTarget } from '../../../src/cli/session/session-target.ts';
+import { showDamage } from '../../../src/cli/verify/damage.ts';
+import { Workers } from '../../../src/verify/pool/workers.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const VOTE = { id: 'onRequestVote', file: 'consensus/election' };
+const IS_FREE = { typescript: /const isFree = .*/, python: /is_free = .*/ };
+
+/** A learner who has written only `onRequestVote`, with this in place of the line that looks at an earlier vote. */
+async function learner(line: string, language: Language = 'typescript') {
+  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), [language]);
+  await writeSolution(workspace, 8);
+  const starter = await deriveTree(language, { session: 8, kind: 'starter' });
+  const solved = await deriveTree(language, { session: 8, kind: 'snapshot' });
+  const written = findFunction(solved, VOTE, language)!.text.replace(IS_FREE[language], line);
+  const file = exerciseFile(VOTE.file, language);
+  const text = starter.get(file)!.replace(findFunction(starter, VOTE, language)!.text, written);
+  const path = join(workspace, language, file);
+  await writeFile(path, text);
+  return { workspace, place: `${path}:${text.split('\n').findIndex((each) => each.includes(line)) + 1}` };
+}
+
+test('a wrong function breaks a cluster before the others are written, and the printed command repeats that', async () => {
+  const { workspace } = await learner('const isFree = true;');
+  const verified = await dsc(['verify', '8', 'onRequestVote'], workspace);
+  const words = /Damage +(?:npx )?dsc (simulate .* --seed \d+)/.exec(verified.stdout)![1]!.split(' ');
+  const told = await dsc(words, workspace);
+  expect(told.exitCode).toBe(1);
+  expect(told.stdout).toContain(words.join(' '));
+  const { check } = json(await dsc(['replay', '--json'], workspace));
+  const { damage, results } = json(await dsc([...words, '--json'], workspace));
+  expect(damage).toMatch(/node\d (votes for both|and node\d both lead)/);
+  expect(told.stdout.replace(/\s+/g, ' ')).toContain(`Here's what your onRequestVote does: ${damage}.`);
+  expect(results[0].failure.timeline).toEqual(check.failure.timeline);
+});
+
+test("a story has the learner's paths and lines, although our functions moved them", async () => {
+  const { workspace, place } = await learner("const isFree = true; if (from) throw new Error('oops');");
+  const options = { seed: 1, signal: new AbortController().signal };
+  const damage = await showDamage(VOTE.id, await findTarget(workspace, '8'), options);
+  expect(JSON.stringify(damage!.check.failure)).toContain(`${place}:`);
+});
+
+test('a correct function and an unwritten one have no damage', async () => {
+  const { workspace } = await learner('const isFree = [null, from].includes(node.votedFor);');
+  const why = async (name: string) => json(await dsc(['simulate', '8', name, '--json'], workspace)).why;
+  expect([await why('onRequestVote'), await why('onElectionTimeout')]).toEqual(['passes', 'unclear']);
+});
+
+test.each([
+  ['typescript', 'const isFree = true; while (isFree);'],
+  ['python', 'is_free = all(iter(lambda: True, False))'],
+] as const)('aborting ends the search, even in an endless loop in %s', async (language, line) => {
+  const { workspace } = await learner(line, language);
+  const saved = new AbortController();
+  const judge = vi.spyOn(Workers.prototype, 'judge');
+  const search = showDamage(VOTE.id, await findTarget(workspace, '8'), { seed: 1, signal: saved.signal });
+  await vi.waitUntil(() => judge.mock.calls.some(([job]) => !job.isFunction), { timeout: 120_000 });
+  judge.mockRestore();
+  saved.abort(new Error('saved again'));
+  // It rejects only after its threads have ended.
+  await expect(search).rejects.toThrow('saved again');
+});
