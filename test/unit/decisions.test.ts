@@ -35,6 +35,7 @@ const READS: Readonly<Record<string, string>> = {
   'src/verify/functions/prepare-functions.ts': 'source code',
   'src/verify/functions/slips.ts': 'source code, and errors of Node and Python',
   'src/verify/functions/story.ts': 'stack traces of Node and Python',
+  'src/verify/virtual/patched-copy.ts': 'stack traces of Node and Python',
   'src/verify/report/blame.ts': 'source code',
   'src/verify/report/not-implemented.ts': 'what a stub of the starter throws',
 };

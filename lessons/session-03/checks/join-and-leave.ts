@@ -95,6 +95,11 @@ async function expectPlaces(
       }
       return true;
     },
-    { seen: () => seen, about: () => ({ values: [wrong] }), withinMs: 5_000 },
+    {
+      seen: () => seen,
+      about: () => ({ values: [wrong] }),
+      withinMs: 5_000,
+      damage: 'after the ring changes, some keys end up on the wrong node',
+    },
   );
 }

@@ -8,6 +8,7 @@ import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { sameName } from '../../verify/functions/spell.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
 import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
@@ -99,18 +100,16 @@ async function watched(
 /** `dsc simulate onRequestVote`: tells what the bug in one function does to a cluster. */
 async function simulateFunction(options: OptionsOf<'simulate'>, context: Context): Promise<ExitCode> {
   const { session, lang, json, seed = 1 } = options;
-  const { target, functions } = await planVerify(
-    { session, check: [options.function ?? ''], lang },
-    context.cwd,
-  );
-  if (functions.length === 0 || options.solution || options.seeds !== undefined) {
+  const wanted = options.function ?? session!;
+  const { target, functions } = await planVerify({ session, check: [wanted], lang }, context.cwd);
+  const name = functions.find(({ id }) => sameName(id, wanted))?.id;
+  if (!name || options.solution || options.seeds !== undefined) {
     throw new UserError('That only works for one of your functions, without --seeds and --solution.', {
       code: 'usage',
       fix: `dsc list ${target.lesson.number} shows the functions.`,
       exitCode: ExitCode.usage,
     });
   }
-  const name = functions[0]!.id;
   const typed = { session: String(target.lesson.number), function: name, check: [name], lang };
   const progress = await ProgressLine.create(context, json);
   progress.step(`looking for a cluster that ${name} breaks`);

@@ -154,13 +154,8 @@ function afterFailure(check: CheckResult, result: VerifyResult, options: Summary
   }
   if (account && culprit && options.own) {
     const typed = { session: String(result.session), function: culprit, lang: options.flags?.lang };
-    lines.push(
-      row(
-        'Damage',
-        `${commandLine('simulate', { ...typed, seed: result.seed })} ${paint.dim('(in a cluster)')}`,
-        options,
-      ),
-    );
+    const command = commandLine('simulate', { ...typed, seed: result.seed });
+    lines.push(row('Damage', `${command} ${paint.dim('(in a cluster)')}`, options));
   }
   if (options.run && !account) {
     lines.push(row('Replay', `dsc replay ${paint.dim('(step by step)')}`, options));

@@ -4,7 +4,8 @@ import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
-import { isCalled, loadFunctions } from '../functions/load-functions.ts';
+import { loadFunctions } from '../functions/load-functions.ts';
+import { sameName } from '../functions/spell.ts';
 import { loadChecks } from '../load-checks.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 import { type Code, prepare } from '../pool/prepare.ts';
@@ -56,7 +57,7 @@ export async function findDamage(options: DamageOptions): Promise<Damage | NoDam
     for (const language of new Set(options.languages)) {
       const search = { ...options, ...threads, languages: [language], folder };
       const functions = await loadFunctions(lesson.number, language);
-      const named = functions.find((each) => isCalled(each, name))!;
+      const named = functions.find(({ id }) => sameName(id, name))!;
       // The first function gets all of its inputs, even if it's from an earlier session.
       const calls = { functions: [...new Set([named, ...functions])], checks: [], all: true };
       const { results } = await verifySimulated({ ...search, ...calls, onEvent() {} });

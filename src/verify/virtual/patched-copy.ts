@@ -1,4 +1,5 @@
 /** Copies of the learner's code, with some of ours in it. */
+import { lstatSync } from 'node:fs';
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -17,7 +18,7 @@ const PLACE = /(\w+[\\/][\w-]+\.(?:ts|py))(:|", line )(\d+)/g;
 
 /** Copies the code into a folder, ready to run, with other texts in place of some files. */
 export async function copyCode(theirs: Code, swaps: readonly Swap[], folder: string): Promise<void> {
-  const filter = (path: string) => !NOT_CODE.test(basename(path));
+  const filter = (path: string) => !NOT_CODE.test(basename(path)) || lstatSync(path).isFile();
   for (const each of new Set(theirs.languages))
     await cp(theirs.code[each], join(folder, each), { recursive: true, dereference: true, filter });
   for (const { language, file, text } of swaps) await writeFile(join(folder, language, file), text);

@@ -1,13 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { findTarget } from '../../../src/cli/session/session-target.ts';
+import { showDamage } from '../../../src/cli/verify/damage.ts';
 import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import { findFunction } from '../../../src/course/derive/our-versions.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { exerciseFile, type Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { findTarget } from '../../../src/cli/session/session-target.ts';
-import { showDamage } from '../../../src/cli/verify/damage.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
