@@ -101,7 +101,7 @@ export async function debug(
   context.say(
     isRight
       ? `Running a call of ${first.id}.`
-      : `Running the call where ${failure.expected}, but ${failure.seen}.`,
+      : `Repeating this failure: ${failure.expected}, ${failure.seen}.`,
   );
   if (isInEditor) context.say('To stop at a line, click to the left of its number, and start again.');
   else if (canStop)

@@ -66,7 +66,10 @@ const say = (text: string) => void writeSync(1, `${text}\n`);
 function ask(): string {
   writeSync(1, '(debug) ');
   const bytes: number[] = [];
-  for (const byte = Buffer.alloc(1); bytes.at(-1) !== 10; bytes.push(byte[0]!))
-    if (readSync(0, byte) === 0) return 'c';
-  return Buffer.from(bytes).toString().trim();
+  try {
+    for (const byte = Buffer.alloc(1); bytes.at(-1) !== 10 && readSync(0, byte) > 0; ) bytes.push(byte[0]!);
+  } catch {
+    // On Windows, the end of a pipe is an error.
+  }
+  return bytes.length > 0 ? Buffer.from(bytes).toString().trim() : 'c';
 }
