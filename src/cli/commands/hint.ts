@@ -41,7 +41,8 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
   return ExitCode.ok;
 }
 
-interface Hint {
+/** A hint that a learner has asked for. */
+export interface Hint {
   /** With the hints that fit its latest failure. */
   check: Property;
   session: number;

@@ -113,7 +113,10 @@ async function startInWorkspace(
   const book = options.book ? await serveBeside(target, progress) : undefined;
   progress.stop();
   if (options.json) context.print(JSON.stringify({ ...describe(target, stack), book: book?.url }));
-  else context.print(...nextSteps(lesson, here, book, context));
+  else {
+    const goesOn = Boolean(context.env.DSC_IN_LOOP) && (await findWorkspace(context.cwd)) === workspace;
+    context.print(...nextSteps(lesson, goesOn ? undefined : here, book, context));
+  }
   return ExitCode.ok;
 }
 

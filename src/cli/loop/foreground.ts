@@ -5,12 +5,12 @@ import type { Context } from '../context.ts';
 import { readKeys } from '../top/keys.ts';
 
 /**
- * Runs a command in this terminal, as if it had been typed.
+ * Runs a command in this terminal, as if it had been typed. `DSC_IN_LOOP` tells it that the loop goes on afterward.
  * @param words those after `dsc`
  * @returns its exit code, or null if a signal ended it
  */
-export async function runDsc(words: readonly string[], { cwd }: Context): Promise<number | null> {
-  const child = spawn(process.execPath, [packagePath('bin', 'dsc.js'), ...words], { cwd, stdio: 'inherit' });
+export async function runDsc(words: readonly string[], { cwd, env }: Context): Promise<number | null> {
+  const child = spawn(process.execPath, [packagePath('bin', 'dsc.js'), ...words], { cwd, env: { ...env, DSC_IN_LOOP: '1' }, stdio: 'inherit' });
   return (await once(child, 'exit'))[0];
 }
 

@@ -7,7 +7,7 @@ import { ExitCode } from '../../machine/user-error.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
 import { type CheckResult, firstToExplain } from '../../verify/verdict.ts';
-import { hintLines, takeHint } from '../commands/hint.ts';
+import { type Hint, hintLines, takeHint } from '../commands/hint.ts';
 import { type Context, changed } from '../context.ts';
 import { renderError, showError } from '../output/error.ts';
 import { inline } from '../output/inline.ts';
@@ -60,11 +60,13 @@ interface State {
   damage?: ShownDamage | undefined;
   step?: Step;
   page?: Page | undefined;
-  /** Sentences below the verdict: warnings, and the address of the book once it was opened. */
+  /** Warnings, shown below the verdict. */
   notes: string[];
+  /** A sentence with the address of what the learner has just opened. */
+  link?: string;
+  /** Whether the book was opened in the browser. */
   wasOpened?: boolean;
-  /** How many hints were given for this failure. */
-  hints?: 1 | 2;
+  hint?: Hint;
 }
 
 /**
@@ -132,7 +134,7 @@ class Loop {
       await this.#judge.close(this.#target);
     }
     this.#crash.signal.throwIfAborted();
-    context.say(this.#frame().title, ...(await farewell(this.#target)));
+    context.say(this.#frame().title, ...(await farewell(this.#target, context)));
     return chosen ? ExitCode.ok : ExitCode.interrupted;
   }
 
@@ -243,7 +245,7 @@ class Loop {
       },
       verdict: (verified) => {
         const judged: Judged = { ...verified, plan, functions };
-        this.#update(state, { judged });
+        this.#update(state, { judged, busy: judged.result.passed ? 'Saving your progress' : undefined });
         this.#try(async () => {
           judged.book = (await findServer(plan.target.workspace))?.url;
           const { failure } = firstToExplain(judged.result.results) ?? {};
@@ -275,7 +277,7 @@ class Loop {
   #frame(): Frame {
     const context = this.#context;
     const { paint, width, cwd, verbose } = context;
-    const { news, busy, judged, error, damage, step, page, notes } = this.#state;
+    const { news, busy, judged, error, damage, step, page, notes, link } = this.#state;
     const { number, title } = this.#target.lesson;
     const place = [judged && placeOf(judged), step?.place].flatMap((part) => (part ? `, ${part}` : []));
     const failure = judged && firstToExplain(judged.result.results)?.failure;
@@ -285,7 +287,7 @@ class Loop {
       const below = [
         ...(story ? ['', paragraph('', story, width)] : []),
         ...(step ? ['', paint.bold(step.title), ...step.lines(context)] : []),
-        ...notes.flatMap((note) => ['', paragraph('', note, width)]),
+        ...[...notes, ...(link ? [link] : [])].flatMap((note) => ['', paragraph('', note, width)]),
         ...(error ? ['', renderError(error, { paint, width, cwd, verbose, json: false })] : []),
       ];
       // The damage has its room from the start, so that the verdict doesn't change when it's found.
@@ -319,10 +321,12 @@ class Loop {
     if (judged && check?.failure && !check.failure.notStarted) {
       const id = subjectOf(judged.result)!;
       const isOwn = judged.plan.functions.some((each) => each.id === id);
-      if (page?.name === 'hint' && state.hints === 2) {
-        if (isOwn) keys.push(['h', 'our version', () => this.#hint(id, true)]);
+      const { hint } = state;
+      if (page?.name === 'hint' && hint?.given === 2) {
+        const show = () => this.#open('solution', () => hintLines(hint, true, context));
+        if (isOwn) keys.push(['h', 'our version', show]);
       } else if (page?.name !== 'solution')
-        keys.push(['h', page?.name === 'hint' ? 'where to look' : 'hint', () => this.#hint(id, false)]);
+        keys.push(['h', page?.name === 'hint' ? 'where to look' : 'hint', () => this.#hint(id)]);
     }
     const place = check?.toWrite?.chapter ?? check?.chapter ?? this.#target.lesson.chapters[0]!;
     if (page?.name !== 'read')
@@ -333,7 +337,7 @@ class Loop {
         const { run } = story;
         const foreground = async (context: Context) => {
           const address = judged.book && replayAddress(judged.book, run, story.check);
-          if (address) state.notes = [`To see it break beside the chapter: ${address}`];
+          if (address) state.link = `To see it break beside the chapter: ${address}`;
           await (await import('../commands/replay.ts')).run({ run, check: story.check.id }, context);
           return false;
         };
@@ -358,17 +362,23 @@ class Loop {
     return keys;
   }
 
+  /** The page is there at once, so that the next key is about it, even if its lines take a moment. */
   async #open(name: Page['name'], load: Page['load']): Promise<void> {
-    const state = this.#state;
-    state.page = { name, load, lines: await load() };
+    const page: Page = { name, load, lines: [] };
+    this.#state.page = page;
+    page.lines = await load();
   }
 
-  /** A nudge, then where to look, and then our version of the function. */
-  async #hint(id: string, isSolution: boolean): Promise<void> {
+  /** A nudge, and the next time, where to look. */
+  #hint(id: string): Promise<void> {
+    const state = this.#state;
     const { workspace, lesson } = this.#target;
-    const hint = await takeHint(workspace, { session: lesson.number, id });
-    this.#state.hints = hint.given;
-    await this.#open(isSolution ? 'solution' : 'hint', () => hintLines(hint, isSolution, this.#context));
+    // Hints depend on the run's saved results.
+    const taken = this.#runs.then(() => takeHint(workspace, { session: lesson.number, id }));
+    return this.#open('hint', async () => {
+      state.hint = await taken;
+      return hintLines(state.hint, false, this.#context);
+    });
   }
 
   /** Opens a place in the browser if the book is served. Otherwise, and the second time, shows it here. */
@@ -386,7 +396,7 @@ class Loop {
     this.#update(state, {
       wasOpened: true,
       page: undefined,
-      notes: [`If your browser doesn't open: ${url}`],
+      link: `If your browser doesn't open: ${url}`,
     });
     const { openInBrowser } = await import('../../machine/open-browser.ts');
     await openInBrowser(url, stateFolder(workspace)).catch(() => {});

@@ -1,5 +1,6 @@
 /** What the loop shows, as lines. */
 import { findServer } from '../../book/server/served-book.ts';
+import { shellWord } from '../../machine/shell-word.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/verdict.ts';
@@ -91,8 +92,8 @@ export async function listLines({ lesson }: SessionTarget, context: Context): Pr
 }
 
 /** What's still running after the loop, and how to go on. */
-export async function farewell({ home, workspace }: SessionTarget): Promise<string[]> {
+export async function farewell({ home, workspace }: SessionTarget, { cwd }: Context): Promise<string[]> {
   const [nodes, book] = await Promise.all([openStack(home).catch(() => undefined), findServer(workspace)]);
   const running = [...(nodes ? ['your nodes'] : []), ...(book ? ['the book'] : [])].join(' and ');
-  return [...(running ? [`Still running: ${running}. To stop: dsc stop`] : []), 'To continue: npx dsc'];
+  return [...(running ? [`Still running: ${running}. To stop: dsc stop`] : []), `To continue: ${cwd.startsWith(workspace) ? '' : `cd ${shellWord(shownPath(cwd, workspace))}, and then `}npx dsc`];
 }

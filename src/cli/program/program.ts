@@ -51,7 +51,7 @@ function addCourseCommands(add: Add) {
       .option('--no-book', "don't serve the book beside your nodes")
       .option('--json', 'print JSON'),
     add('next', 'start the next session', 'dsc next').option('--yes', 'skip all questions'),
-    add('verify [session] [check...]', 'check your nodes while faults hit them', 'dsc verify --watch')
+    add('verify [session] [check...]', 'check your nodes while faults hit them', 'dsc verify --all')
       .aliases(['test', 'run', 'check'])
       .addHelpText('after', EXIT_CODES)
       .addOption(

@@ -98,8 +98,11 @@ async function languageNotes({ lesson, languages, before, here, written }: Start
   });
 }
 
-/** Where to read, and the command that comes next. */
-export function nextSteps(lesson: Lesson, here: string, book: BookBeside | undefined, page: Page): string[] {
+/**
+ * Where to read, and the command that comes next.
+ * @param here the course folder; undefined if there's nothing to type
+ */
+export function nextSteps(lesson: Lesson, here: string | undefined, book: BookBeside | undefined, page: Page): string[] {
   const { paint, width } = page;
   const chapter = `npx ${readCommand(lesson.chapters[0]!)}`;
   const note = (text: string) => paint.dim(paragraph('       ', text, width));
@@ -108,6 +111,7 @@ export function nextSteps(lesson: Lesson, here: string, book: BookBeside | undef
     : book?.why
       ? [`Read:  ${chapter} --terminal`, note(`The book can't be shown in a browser: ${book.why}`)]
       : [`Read:  ${chapter}   ${paint.dim('(--terminal: here)')}`];
+  if (here === undefined) return read;
   const commands = [...(here === '.' ? [] : [`cd ${shellWord(here)}`]), 'npx dsc'];
   return [
     ...read,

@@ -152,9 +152,8 @@ const README = `# My distributed systems course
 
 | command | what it does |
 | --- | --- |
-| \`npx dsc\` | shows a menu with your next steps |
+| \`npx dsc\` | checks your code whenever you save it, and leads you through the session |
 | \`npx dsc verify\` | checks your live nodes while faults hit them |
-| \`npx dsc verify --watch\` | checks them again after every save |
 | \`npx dsc verify --debug\` | steps through a function's failing call; in VS Code, press F5 |
 | \`npx dsc hint\` | helps with the first check that failed |
 | \`npx dsc chaos kill node2\` | breaks something; \`npx dsc chaos heal\` undoes it |
