@@ -140,7 +140,7 @@ async function untilHealthy(folder: string): Promise<number> {
   return performance.now() - began;
 }
 
-/** How soon `dsc verify --watch` responds to a save. */
+/** How soon the loop responds to a save. */
 async function watch(): Promise<void> {
   const { measureWatch } = await import('./watch.ts');
   rows = await measureWatch();

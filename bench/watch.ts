@@ -1,4 +1,4 @@
-/** Measures how soon `dsc verify --watch` responds to a save. */
+/** Measures how soon the loop responds to a save. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFile } from 'node:fs/promises';
@@ -48,7 +48,7 @@ async function timeSaves(workspace: string, session: number, language: Language)
   try {
     const saves: { first: number; all: number }[] = [];
     while (saves.length < SAVES) {
-      await printed('Watching');
+      await printed('whenever you save');
       output = '';
       const began = performance.now();
       await appendFile(path, '\n');

@@ -16,7 +16,7 @@ export function dscInTerminal(
 ) {
   const command = [process.execPath, packagePath('bin', 'dsc.js'), ...words].join(' ');
   const { CI: _ci, ...env } = process.env;
-  const child = execa('script', ['-qec', `stty columns ${columns} rows 40 && exec ${command}`, '/dev/null'], {
+  const child = execa('script', ['-qec', `stty columns ${columns} rows ${more.LINES ?? 40} && exec ${command}`, '/dev/null'], {
     cwd,
     env: { ...env, ...TEST_ENVIRONMENT, TERM: 'xterm', ...more },
     extendEnv: false,

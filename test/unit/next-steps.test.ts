@@ -28,7 +28,7 @@ function course(states: string, current: number): CourseEntry[] {
 
 test.each([
   ['..........', 0, 'dsc start session-1'],
-  ['s.........', 1, 'dsc verify'],
+  ['s.........', 1, 'npx dsc'],
   ['p.........', 1, 'dsc start session-2'],
   ['...p......', 4, 'dsc start session-5'],
   ['p.p..p....', 3, 'dsc start session-4'],

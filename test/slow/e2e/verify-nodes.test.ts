@@ -4,7 +4,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { dscInTerminal } from '../../support/terminal.ts';
 
 const DSC = packagePath('bin', 'dsc.js');
 
@@ -43,18 +42,4 @@ test("verify leaves running nodes running, another session's nodes untouched, an
     (await dsc(['verify', 'says-it-is-there', '--live', '--runtime', 'process'], workspace)).exitCode,
   ).toBe(0);
   expect((await dsc(['status'], workspace)).stderr).toContain('No nodes are running');
-});
-
-test("verify --watch continues with the next session when that's started", async () => {
-  const workspace = join(await temporaryFolder(), 'course');
-  await dsc(['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace], '/tmp');
-  onTestFinished(async () => void (await dsc(['stop'], workspace)));
-  const { type, shown, ended } = dscInTerminal(['verify', '--watch'], workspace);
-  await shown('q quit');
-  expect((await dsc(['start', 'session-2', '--runtime', 'process'], workspace)).exitCode).toBe(0);
-  await shown('changed');
-  await shown('Session 2: The work queue');
-  await shown('q quit');
-  type('q');
-  expect((await ended).exitCode).toBe(1);
 });

@@ -103,12 +103,6 @@ test("in CI, dsc doesn't ask questions, even in a terminal", async () => {
   expect([exitCode, stdout]).toEqual([2, expect.stringContaining('--yes')]);
 });
 
-test('without a terminal, dsc without a command says what to type', async () => {
-  const { stdout, exitCode } = await dsc([], await workspaceOfSession1());
-  expect(exitCode).toBe(0);
-  expect(stdout).toMatch(/Nobody answers.*Next: dsc verify$/s);
-});
-
 test("colors are used only if they're requested", async () => {
   const workspace = await workspaceOfSession1();
   const color = String.fromCharCode(27);

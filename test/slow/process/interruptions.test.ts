@@ -105,7 +105,7 @@ test('Ctrl-C in a terminal stops dsc verify in the middle of a check', async () 
 
 test('a second dsc in the same workspace reports the first one', async () => {
   const workspace = await startedWorkspace();
-  const { child, printed } = running(['verify', '--watch', '--live', '--all'], workspace);
+  const { child, printed } = running(['verify', '--live', '--all'], workspace);
   await printed('Session 1');
   const second = await dsc(['verify'], workspace);
   expect(second.exitCode).toBe(3);

@@ -1,0 +1,104 @@
+import { readFile, rename, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { dscInTerminal } from '../../support/terminal.ts';
+
+const STUB = "throw new Error('not implemented: backoff');";
+
+async function startedCourse() {
+  const workspace = join(await temporaryFolder(), 'course');
+  await dsc(['start', '1', '--runtime', 'process', '--yes', '--no-book', '--dir', workspace], '/tmp');
+  onTestFinished(async () => void (await dsc(['stop'], workspace)));
+  const file = join(workspace, 'typescript', 'messaging', 'retry.ts');
+  const starter = await readFile(file, 'utf8');
+  /** Saves a body for backoffMs the way some editors do: writes a new file and renames it. */
+  const write = async (body: string) => {
+    await writeFile(`${file}.new`, starter.replace(STUB, body));
+    await rename(`${file}.new`, file);
+  };
+  return { workspace, write };
+}
+
+test('the loop says what to write, judges every save, has help on its keys, and follows other commands', async () => {
+  const { workspace, write } = await startedCourse();
+  const { type, shown, ended } = dscInTerminal([], workspace, 80, { LINES: '24' });
+  await shown('Session 1, function 1 of 3');
+  expect(await shown('q quit')).not.toMatch(/dsc book|debug/);
+
+  await write('return (;');
+  await shown('retry.ts:42');
+  await write("throw new Error('first mistake');");
+  await write("throw new Error('second mistake');");
+  await shown('second');
+  await shown('d debug');
+
+  type('h');
+  await shown('doubles the pause');
+  type('h');
+  await shown('h our version');
+  type('h');
+  await shown('Math.random()');
+  type('r');
+  await shown('exponential backoff');
+  await shown('Lines 1 to 20 of');
+  type('\x1b[B');
+  await shown('Lines 2 to 21 of');
+  type('l');
+  await shown('✖ backoffMs');
+
+  await write('const most = Math.min(timing.backoffBaseMs * 2 ** failures, timing.backoffMaxMs); return (most * (1 + Math.random())) / 2;');
+  await shown('function 2 of 3');
+  expect(await shown('q quit')).toMatch(/backoffMs works.*To write +sendWithRetry/s);
+
+  expect((await dsc(['start', '2', '--no-book'], workspace)).exitCode).toBe(0);
+  await shown('Session 2, function 1 of');
+  type('q');
+  await shown('Still running: your nodes.');
+  expect((await ended).exitCode).toBe(0);
+});
+
+test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that the loop started end with it', async () => {
+  const { workspace } = await startedCourse();
+  await dsc(['stop'], workspace);
+  await writeSolution(workspace, 1);
+  const first = dscInTerminal([], workspace);
+  await first.shown('passed, step 1 of 4');
+  for (const step of [2, 3]) {
+    first.type('s');
+    await first.shown(`step ${step} of 4`);
+  }
+  first.type('\r');
+  await first.shown('❯');
+  first.type('\x03');
+  await first.shown('Press Enter to continue');
+  first.type('\r');
+  await first.shown('step 3 of 4');
+  first.type('\x03');
+  expect(await first.shown('To continue')).not.toContain('Still running');
+  expect((await first.ended).exitCode).toBe(130);
+  expect((await dsc(['status'], workspace)).stderr).toContain('No nodes are running');
+
+  const second = dscInTerminal([], workspace);
+  await second.shown('passed, step 3 of 4');
+  second.type('q');
+  await second.ended;
+  expect(json(await dsc(['replay', '--list', '--json'], workspace)).runs).toHaveLength(1);
+});
+
+test('with TERM=dumb, the loop only appends lines, and without a terminal, dsc verifies once', async () => {
+  const { workspace, write } = await startedCourse();
+  const { type, shown, ended } = dscInTerminal([], workspace, 80, { TERM: 'dumb' });
+  await shown('Keys: h hint');
+  await write('return 1;');
+  await shown('retry.ts changed.');
+  await shown('✖ backoffMs(');
+  type('m');
+  await shown('--only backoffMs --seed');
+  type('q');
+  expect((await ended).stdout).not.toContain('\x1b');
+
+  expect(await dsc([], workspace)).toMatchObject({ exitCode: 1, stdout: expect.stringContaining('✖ backoffMs(') });
+});
