@@ -16,13 +16,17 @@ export function dscInTerminal(
 ) {
   const command = [process.execPath, packagePath('bin', 'dsc.js'), ...words].join(' ');
   const { CI: _ci, ...env } = process.env;
-  const child = execa('script', ['-qec', `stty columns ${columns} rows ${more.LINES ?? 40} && exec ${command}`, '/dev/null'], {
-    cwd,
-    env: { ...env, ...TEST_ENVIRONMENT, TERM: 'xterm', ...more },
-    extendEnv: false,
-    reject: false,
-    all: true,
-  });
+  const child = execa(
+    'script',
+    ['-qec', `stty columns ${columns} rows ${more.LINES ?? 40} && exec ${command}`, '/dev/null'],
+    {
+      cwd,
+      env: { ...env, ...TEST_ENVIRONMENT, TERM: 'xterm', ...more },
+      extendEnv: false,
+      reject: false,
+      all: true,
+    },
+  );
   onTestFinished(() => void child.kill('SIGKILL'));
   let output = '';
   child.all.on('data', (text) => {

@@ -1,8 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { packagePath } from '../../machine/package-root.ts';
-import type { Context } from '../context.ts';
+import { type Context, changed } from '../context.ts';
 import { readKeys } from '../top/keys.ts';
+
+/** How long it takes to read the keys that are waiting, ms. */
+const TYPED_AHEAD_MS = 50;
 
 /**
  * Runs a command in this terminal, as if it had been typed. `DSC_IN_LOOP` tells it that the loop goes on afterward.
@@ -10,12 +13,18 @@ import { readKeys } from '../top/keys.ts';
  * @returns its exit code, or null if a signal ended it
  */
 export async function runDsc(words: readonly string[], { cwd, env }: Context): Promise<number | null> {
-  const child = spawn(process.execPath, [packagePath('bin', 'dsc.js'), ...words], { cwd, env: { ...env, DSC_IN_LOOP: '1' }, stdio: 'inherit' });
+  const child = spawn(process.execPath, [packagePath('bin', 'dsc.js'), ...words], {
+    cwd,
+    env: { ...env, DSC_IN_LOOP: '1' },
+    stdio: 'inherit',
+  });
   return (await once(child, 'exit'))[0];
 }
 
 /** Leaves what's on the screen there until the learner has read it. */
 export async function waitForEnter(context: Context): Promise<void> {
+  // Keys that were pressed before this don't count.
+  await readKeys(changed(context, { signal: AbortSignal.timeout(TYPED_AHEAD_MS) }), () => false);
   context.print('', context.paint.bold('Press Enter to continue.'));
   await readKeys(context, (key) => ['return', 'q', 'escape'].includes(key));
 }

@@ -90,6 +90,8 @@ class Loop {
   /** Aborts with an error that ends the loop. */
   readonly #crash = new AbortController();
   #target: SessionTarget;
+  /** Those of the target's session, once they're loaded. */
+  #functions: Promise<Judged['functions']> | undefined;
   #state: State = { news: [], notes: [], busy: 'Checking your code' };
   /** Undefined while something else has the terminal. No run begins then. */
   #terminal: Terminal | undefined;
@@ -165,6 +167,8 @@ class Loop {
         showError(error, this.#context);
       });
       if (waits !== false && this.#context.isTTY) await waitForEnter(this.#context);
+      // Ctrl-C has also ended esbuild's process. This makes the next run start another.
+      if (interrupted.aborted) await (await import('esbuild')).stop();
     });
     this.#state.page = undefined;
     await this.#try(() => this.#followSession());
@@ -175,7 +179,7 @@ class Loop {
     const { lesson, languages, workspace } = this.#target;
     const { target } = await this.#judge.plan(workspace);
     if (target.lesson.number !== lesson.number || `${target.languages}` !== `${languages}`) {
-      this.#target = target;
+      [this.#target, this.#functions] = [target, undefined];
       this.#state = { news: [], notes: [], busy: 'Checking your code' };
       this.#again('arrived');
     } else if (this.#state.step) this.#state.step = await currentStep(target, this.#context);
@@ -209,7 +213,8 @@ class Loop {
         stderr: { write: (text) => void state.notes.push(text.trimEnd()) },
       });
       await this.#try(async () => {
-        const functions = await ownFunctions(this.#target);
+        this.#functions ??= ownFunctions(this.#target);
+        const functions = await this.#functions;
         await this.#judge.run(due.occasion, quiet, (plan) =>
           this.#displayFor(plan, functions, state, signal),
         );
@@ -251,7 +256,9 @@ class Loop {
           const { failure } = firstToExplain(judged.result.results) ?? {};
           if (!failure?.account || !failure.culprit || failure.unwritten) return;
           const { showDamage } = await import('../verify/damage.ts');
-          state.damage = await showDamage(failure.culprit, plan.target, { seed: judged.result.seed, signal });
+          const search = showDamage(failure.culprit, plan.target, { seed: judged.result.seed, signal });
+          // The verdict stands without it.
+          state.damage = await search.catch(() => undefined);
         }, signal);
       },
     };

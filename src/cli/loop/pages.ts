@@ -1,8 +1,10 @@
 /** What the loop shows, as lines. */
 import { findServer } from '../../book/server/served-book.ts';
+import { loadTasks } from '../../course/derive/tasks.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
+import { sameName } from '../../verify/functions/spell.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/verdict.ts';
 import { renderChecks, renderEntries } from '../commands/list.ts';
 import type { Context } from '../context.ts';
@@ -26,7 +28,7 @@ export interface Judged extends Omit<Verified, 'nodesRun'> {
 /** The functions that learners write in this session, in the order in which dsc asks for them. */
 export async function ownFunctions({ lesson, languages }: SessionTarget): Promise<FunctionCheck[]> {
   const all = await loadFunctions(lesson.number, languages[0]!);
-  return lesson.exercises.flatMap(({ id }) => all.filter(({ exercise }) => exercise === id));
+  return (await loadTasks([lesson])).flatMap(({ name }) => all.filter(({ id }) => sameName(id, name)));
 }
 
 /** The id of the function or check that the learner has to work on. */
@@ -95,5 +97,8 @@ export async function listLines({ lesson }: SessionTarget, context: Context): Pr
 export async function farewell({ home, workspace }: SessionTarget, { cwd }: Context): Promise<string[]> {
   const [nodes, book] = await Promise.all([openStack(home).catch(() => undefined), findServer(workspace)]);
   const running = [...(nodes ? ['your nodes'] : []), ...(book ? ['the book'] : [])].join(' and ');
-  return [...(running ? [`Still running: ${running}. To stop: dsc stop`] : []), `To continue: ${cwd.startsWith(workspace) ? '' : `cd ${shellWord(shownPath(cwd, workspace))}, and then `}npx dsc`];
+  return [
+    ...(running ? [`Still running: ${running}. To stop: dsc stop`] : []),
+    `To continue: ${cwd.startsWith(workspace) ? '' : `cd ${shellWord(shownPath(cwd, workspace))}, and then `}npx dsc`,
+  ];
 }

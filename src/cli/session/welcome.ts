@@ -102,7 +102,12 @@ async function languageNotes({ lesson, languages, before, here, written }: Start
  * Where to read, and the command that comes next.
  * @param here the course folder; undefined if there's nothing to type
  */
-export function nextSteps(lesson: Lesson, here: string | undefined, book: BookBeside | undefined, page: Page): string[] {
+export function nextSteps(
+  lesson: Lesson,
+  here: string | undefined,
+  book: BookBeside | undefined,
+  page: Page,
+): string[] {
   const { paint, width } = page;
   const chapter = `npx ${readCommand(lesson.chapters[0]!)}`;
   const note = (text: string) => paint.dim(paragraph('       ', text, width));

@@ -48,8 +48,18 @@ test('the loop says what to write, judges every save, has help on its keys, and 
   await shown('Lines 2 to 21 of');
   type('l');
   await shown('✖ backoffMs');
+  type('b');
+  await shown('d debug');
+  type('d');
+  await shown('Running the call');
+  type('\x03');
+  await shown('Press Enter to continue');
+  type('\r');
+  await shown('d debug');
 
-  await write('const most = Math.min(timing.backoffBaseMs * 2 ** failures, timing.backoffMaxMs); return (most * (1 + Math.random())) / 2;');
+  await write(
+    'const most = Math.min(timing.backoffBaseMs * 2 ** failures, timing.backoffMaxMs); return (most * (1 + Math.random())) / 2;',
+  );
   await shown('function 2 of 3');
   expect(await shown('q quit')).toMatch(/backoffMs works.*To write +sendWithRetry/s);
 
@@ -100,5 +110,8 @@ test('with TERM=dumb, the loop only appends lines, and without a terminal, dsc v
   type('q');
   expect((await ended).stdout).not.toContain('\x1b');
 
-  expect(await dsc([], workspace)).toMatchObject({ exitCode: 1, stdout: expect.stringContaining('✖ backoffMs(') });
+  expect(await dsc([], workspace)).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringContaining('✖ backoffMs('),
+  });
 });
