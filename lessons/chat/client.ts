@@ -213,7 +213,7 @@ export class ChatClient {
     this.#trial.broken({
       expected,
       seen: `the connection of ${this.who} ${how}`,
-      damage: `${this.who} gets disconnected`,
+      damage: `${this.user} gets disconnected`,
     });
   }
 
@@ -228,7 +228,7 @@ export class ChatClient {
     this.#trial.expect(messages.length === 0 && presence.length === 0, {
       expected: `${this.who} gets no messages from ${roomId}, which it hasn't joined`,
       seen: brief(messages[0] ?? presence[0]),
-      damage: `${this.who} sees what happens in ${roomId} without having joined it`,
+      damage: `${this.user} sees what happens in ${roomId} without having joined it`,
     });
   }
 
@@ -258,7 +258,7 @@ export class ChatClient {
     this.#trial.broken({
       expected: `${this.who} gets the messages of ${roomId} in order from ${before + 1} on, each once: the next is ${before + 1 + wrong}`,
       seen: wrong > 0 ? `${numbers[wrong]} came after ${numbers[wrong - 1]}` : `${numbers[wrong]} came first`,
-      damage: `${this.who} gets message ${numbers[wrong]} of ${roomId} when message ${before + 1 + wrong} is next`,
+      damage: `${this.user} gets message ${numbers[wrong]} of ${roomId} when message ${before + 1 + wrong} is next`,
       about: { nodes: [this.socket.name], fields: { roomId, sequenceNumber: numbers[wrong] } },
       evidence: [`${this.who} got ${runs(numbers)}`],
       conclusive: true,
@@ -283,7 +283,7 @@ export class ChatClient {
       {
         withinMs,
         seen: () => `it got ${runs(this.view(roomId).messages.map(({ sequenceNumber }) => sequenceNumber))}`,
-        damage: `${this.who} misses messages in ${roomId}`,
+        damage: `${this.user} misses messages in ${roomId}`,
         about: { nodes: [this.socket.name], values: [roomId] },
       },
     );
@@ -302,7 +302,7 @@ export class ChatClient {
       {
         withinMs: WITHIN_MS,
         seen: () => `it was told: ${this.view(roomId).statusesOf(userId).join(', ') || 'nothing'}`,
-        damage: `${userId} is ${status}, but ${this.who} never finds out`,
+        damage: `${userId} is ${status}, but ${this.user} never finds out`,
         about: { nodes: [this.socket.name, userId], values: [roomId] },
       },
     );
@@ -338,7 +338,7 @@ export class ChatClient {
       {
         withinMs: WITHIN_MS,
         seen: () => this.#seenSince(from),
-        damage: `${this.who} never gets ${what}`,
+        damage: `${this.user} never gets ${what}`,
         about: { nodes: [this.socket.name] },
       },
     );

@@ -51,7 +51,11 @@ export const check: Check = {
         }
         return true;
       },
-      { seen: () => seen, about: () => ({ values: [differing] }) },
+      {
+        seen: () => seen,
+        about: () => ({ values: [differing] }),
+        damage: 'the network heals, but the nodes keep different values for one key',
+      },
     );
     trial.fact(`${PAIRS} keys were written on both sides at once, and all owners agree on each of them`);
   },

@@ -97,8 +97,8 @@ class House {
       {
         seen: () => `it was told: ${statuses().join(', ') || 'nothing'}`,
         damage: isThere
-          ? `${user} is in ${room}, but ${client.who} doesn't see that`
-          : `${user} is gone, but ${client.who} still sees them in ${room}`,
+          ? `${user} is in ${room}, but ${client.user} doesn't see that`
+          : `${user} is gone, but ${client.user} still sees them in ${room}`,
         about: { nodes: [client.user], fields: { userId: user, roomId: room } },
       },
     );
