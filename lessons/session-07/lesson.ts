@@ -33,7 +33,7 @@ export const lesson: Lesson = {
   },
   breakIt: {
     text: 'The two servers lose touch while Alice is talking to Bob.',
-    commands: ['dsc chaos isolate chat1 --for 12s --predict'],
+    commands: ['dsc chaos isolate chat1 --for 15s --predict'],
   },
   withoutLeader: {
     instead: 'sequencer',

@@ -20,7 +20,7 @@ const FAULTS: Readonly<Record<number, { fault: string; right: RegExp[] }[]>> = {
   4: [{ fault: 'kill-leader', right: [/node/, /^(less|longer)/, /^2/] }],
   5: [{ fault: 'delay 1500ms', right: [/nobody/, /^until/, /^none/] }],
   6: [{ fault: 'pause chat1', right: [/^until/, /^yes/, /^all/] }],
-  7: [{ fault: 'isolate chat1 --for 12s', right: [/^until/, /^no/, /^all/] }],
+  7: [{ fault: 'isolate chat1 --for 15s', right: [/^until/, /^no/, /^all/] }],
   8: [{ fault: 'kill-leader', right: [/node/, /^(less|longer)/, /^by/] }],
   9: [{ fault: 'kill-leader', right: [/node/, /^(less|longer)/, /^2/] }],
   10: [{ fault: 'partition node1 node2 node3', right: [/nobody/, /^until/, /^none/] }],
