@@ -107,11 +107,11 @@ function linesOf(text: string): Step['lines'] {
 function running(label: string, commands: readonly string[], done: Done, nodes?: SessionTarget) {
   const run = async (context: Context) => {
     if (nodes) await startNodes(nodes, context);
-    for (const command of commands) {
+    for (const [index, command] of commands.entries()) {
+      if (index > 0) context.print('');
       const words = command.split(' ');
       context.print(context.paint.bold(asTyped(`$ ${words.map((word) => shellWord(word)).join(' ')}`)));
       if ((await runDsc(words.slice(1), context)) !== ExitCode.ok) return;
-      context.print('');
     }
     await done();
   };

@@ -85,11 +85,13 @@ export function healedNote(healed: readonly string[], { width }: Context): strin
 }
 
 async function afterPassing(session: number, context: Context): Promise<string[]> {
-  const next = entryAfter(await courseEntries(context.cwd), session);
-  const [command, note] = next
-    ? [`dsc start session-${next.number}`, next.title]
-    : ['dsc next', "you've finished the course; see where to go from here"];
-  return [row('Next', `${command} ${context.paint.dim(`(${note})`)}`, context)];
+  const entries = await courseEntries(context.cwd);
+  const next = entryAfter(entries, session);
+  const noted = (command: string, note: string) => `${command} ${context.paint.dim(`(${note})`)}`;
+  const after = next ? `dsc start session-${next.number}` : noted('dsc next', "you've finished the course");
+  if (!entries.some(({ number, current }) => current && number === session)) return [row('Next', after, context)];
+  const loop = noted('npx dsc', 'use what you built, break it, and take the quiz');
+  return [row('Next', loop, context), row('Then', after, context)];
 }
 
 /** Saves the results for `dsc list`, `dsc hint`, and `dsc progress`. */
