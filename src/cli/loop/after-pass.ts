@@ -4,7 +4,7 @@ import { readProgress, sessionProgress, updateProgress } from '../../course/work
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import type { Stack } from '../../stack/stack.ts';
-import type { Context } from '../context.ts';
+import { type Context, changed } from '../context.ts';
 import { findLeader } from '../faults/choose-victim.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
@@ -136,7 +136,7 @@ async function startNodes(target: SessionTarget, context: Context): Promise<void
   const { lesson, workspace } = target;
   if (!(await readyNodes(target))) {
     const { run: start } = await import('../commands/start.ts');
-    await start({ session: String(lesson.number), book: false }, { ...context, print: () => {} });
+    await start({ session: String(lesson.number), book: false }, changed(context, { print: () => {} }));
     context.say('Your nodes are running your latest code, with empty data.', '');
   }
   if (!lesson.withoutLeader) await findLeader((await requireStack(workspace)).stack, lesson.number);

@@ -89,7 +89,8 @@ async function afterPassing(session: number, context: Context): Promise<string[]
   const next = entryAfter(entries, session);
   const noted = (command: string, note: string) => `${command} ${context.paint.dim(`(${note})`)}`;
   const after = next ? `dsc start session-${next.number}` : noted('dsc next', "you've finished the course");
-  if (!entries.some(({ number, current }) => current && number === session)) return [row('Next', after, context)];
+  if (!entries.some(({ number, current }) => current && number === session))
+    return [row('Next', after, context)];
   const loop = noted('npx dsc', 'use what you built, break it, and take the quiz');
   return [row('Next', loop, context), row('Then', after, context)];
 }
