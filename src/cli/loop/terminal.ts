@@ -75,16 +75,17 @@ export function wholeScreen(context: Context, current: () => Frame): Terminal {
 export function appendedLines(context: Context, current: () => Frame): Terminal {
   const { stdin, signal, print } = context;
   let printed: string[] = [];
-  let [isOpen, lastKeys] = [false, ''];
+  let [isOpen, lastTitle, lastKeys] = [false, '', ''];
   const refresh = () => {
     if (!isOpen) return;
     const frame = current();
-    const lines = [frame.title, ...frame.body(Infinity)];
-    const continues = printed.every((line, index) => line === lines[index]);
-    const added = continues ? lines.slice(printed.length) : ['', ...lines];
+    const lines = frame.body(Infinity);
+    const firstNew = lines.findIndex((line, index) => line !== printed[index]);
+    const title = frame.title === lastTitle ? [] : ['', frame.title];
+    const added = [...title, ...(firstNew < 0 ? [] : lines.slice(firstNew))];
     const keys = frame.busy ? '' : stdin.isTTY ? `Keys: ${keysLine(frame, context)}` : 'Ctrl-C quits.';
     print(...added, ...(keys && (added.length > 0 || keys !== lastKeys) ? ['', WAITING, keys] : []));
-    [printed, lastKeys] = [lines, keys];
+    [printed, lastTitle, lastKeys] = [lines, frame.title, keys];
   };
   return {
     refresh,

@@ -51,7 +51,7 @@ test('the loop says what to write, judges every save, has help on its keys, and 
   type('b');
   await shown('d debug');
   type('d');
-  await shown('Running the call');
+  await shown('first line of backoffMs');
   type('\x03');
   await shown('Press Enter to continue');
   type('\r');
