@@ -1,6 +1,6 @@
 /**
- * Runs Pyright on every session's starter and solution, in its default mode, as an editor would. The
- * nodes' packages have to be in the Python that's on PATH.
+ * Runs Pyright on every session's starter and solution, in its default mode, as an editor would. It uses
+ * the Python that a course folder's `.venv` links to.
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,6 +8,7 @@ import { execa } from 'execa';
 import { deriveTree } from '../src/course/derive/derive-tree.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { createTemporaryFolder, removeFolder, writeTree } from '../src/machine/files/files.ts';
+import { pythonEnvironment } from '../src/machine/python.ts';
 
 const folder = createTemporaryFolder('pyright');
 const executionEnvironments: { root: string }[] = [];
@@ -26,7 +27,8 @@ for (const session of await availableSessions()) {
 }
 const settings = { include: [...versions.values()], executionEnvironments };
 await writeFile(join(folder, 'pyrightconfig.json'), JSON.stringify(settings));
-const { failed } = await execa('pyright', ['--warnings', '--project', folder], {
+const python = await pythonEnvironment(console.log);
+const { failed } = await execa('pyright', ['--warnings', '--project', folder, '--pythonpath', python], {
   stdio: 'inherit',
   reject: false,
 });

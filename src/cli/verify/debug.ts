@@ -38,7 +38,7 @@ const BREAKPOINT = /^(?:(?!#|\/[/*]| \* ).)*\b(debugger\b|breakpoint\(|set_trace
 const COMMANDS = 'n: next line, s: step in, c: continue, p x: print x, l: list, q: quit';
 
 /**
- * Finds the call that shows a function's failure, and runs it once more with the terminal attached. It saves nothing
+ * Finds the call that shows a function's failure, and runs it again with the terminal attached. It saves nothing
  * and takes no lock, so it can run beside other commands. It doesn't use `context.signal`, because Ctrl-C belongs to
  * the debugger.
  * @throws UserError if only checks are named
