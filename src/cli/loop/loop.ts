@@ -166,8 +166,6 @@ class Loop {
         if (signal.aborted || error.name === 'ExitPromptError') return false;
         showError(error, this.#context);
       });
-      // Ctrl-C reaches every process of the terminal, so esbuild's is gone. After this, it starts a new one.
-      if (interrupted.aborted) await (await import('esbuild')).stop();
       if (waits !== false && this.#context.isTTY) await waitForEnter(this.#context);
       // Ctrl-C has also ended esbuild's process. This makes the next run start another.
       if (interrupted.aborted) await (await import('esbuild')).stop();
