@@ -91,6 +91,8 @@ async function sendOverNetwork({
 }: OutgoingRequest): Promise<HttpResponse> {
   // Imported only here, because loading it takes longer than most commands that don't send requests.
   const { Client } = await import('undici');
+  // With a signal that has already aborted, the socket would connect anyway, and keep dsc from exiting.
+  signal.throwIfAborted();
   const connect = { timeout: 0, signal };
   const client = new Client(url.origin, { headersTimeout: 0, bodyTimeout: 0, connect });
   const response = await client.request({
