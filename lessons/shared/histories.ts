@@ -90,7 +90,9 @@ async function expectLinearizable(
     trial.broken({
       expected: `${workload.name} look as if there were one copy of ${judgment.key}`,
       seen: judgment.sentence,
-      damage: judgment.sentence.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, ''),
+      damage: judgment.isSpecific
+        ? judgment.sentence.slice(0, -1)
+        : `clients get responses about ${judgment.key} that can't all be true`,
       about: { values: [judgment.key] },
       conclusive: true,
       evidence: judgment.drawing,

@@ -134,6 +134,7 @@ describe('an explanation', () => {
 
   test('has the operations that contradict each other, as plain data', async () => {
     expect(await explain(model, stale)).toEqual({
+      isSpecific: true,
       sentence:
         'client 2 read 1 from x after its own write of 2 had been acknowledged, and no client wrote 1 again.',
       bars: [

@@ -6,6 +6,8 @@ import type { Contradiction, Model } from './model.ts';
 export interface Explanation {
   /** A single sentence, for someone who has never seen such a contradiction. */
   sentence: string;
+  /** Whether the sentence says what went wrong, rather than only how many responses are involved. */
+  isSpecific: boolean;
   /** What to draw, in the order of the calls. */
   bars: Bar[];
 }
@@ -64,8 +66,10 @@ export async function explain<State, Input, Output>(
   );
   const last = latestFirst.find((operation) => needed.includes(operation))!;
   const contradiction = { operations: needed, last, all: operations };
+  const told = model.tell?.(contradiction);
   return {
-    sentence: model.tell?.(contradiction) ?? countResponses(model, contradiction),
+    sentence: told ?? countResponses(model, contradiction),
+    isSpecific: told !== undefined,
     bars: barsOf(model, contradiction),
   };
 }

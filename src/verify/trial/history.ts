@@ -20,7 +20,7 @@ const WIDTH = 96;
 export type Judgment =
   | { verdict: 'linearizable' }
   /** `drawing` has the lines that show why, or is empty if there was no time to find out. */
-  | { verdict: 'not-linearizable'; key: string; sentence: string; drawing: string[] }
+  | { verdict: 'not-linearizable'; key: string; sentence: string; isSpecific: boolean; drawing: string[] }
   | { verdict: 'unknown' };
 
 /** What the clients of a key-value store did, and the responses they got. */
@@ -49,6 +49,7 @@ export class KeyValueHistory {
       verdict: judged.verdict,
       key: judged.part,
       sentence: why?.sentence ?? 'no order of the operations explains all responses',
+      isSpecific: why?.isSpecific ?? false,
       drawing: why ? drawExplanation(why, WIDTH).split('\n') : [],
     };
   }
