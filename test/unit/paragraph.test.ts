@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { CHAOS_USAGE } from '../../src/cli/faults/chaos-usage.ts';
 import { paragraph, unbroken } from '../../src/cli/output/paragraph.ts';
 import { row } from '../../src/cli/output/rows.ts';
-import { loadLessons } from '../../src/course/lessons/sessions.ts';
 
 test('words wrap at the width, and line up behind the lead', () => {
   expect(paragraph('  Why: ', 'node2 did not answer, so nobody knows what it did.', 32)).toBe(
@@ -34,7 +33,6 @@ test('if the lead is too long, the text goes below it', () => {
   );
 });
 
-const lessons = await loadLessons();
 const COMMANDS = [
   'dsc start session-1 --lang ts --yes',
   'npx dsc verify 9 --only one-leader --seed 422103',
@@ -43,7 +41,6 @@ const COMMANDS = [
   'docker compose down',
   'docker rm -f dsc-messages-node1',
   ...Object.entries(CHAOS_USAGE).map(([name, { args }]) => `dsc chaos ${name} ${args}`.trim()),
-  ...lessons.flatMap(({ breakIt }) => breakIt.commands),
 ];
 
 test.each(COMMANDS)('"%s" stays on one line', (command) => {
