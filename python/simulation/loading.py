@@ -57,8 +57,9 @@ def load_in_advance(modules: Sequence[str], clock: Clock, entropy: Entropy) -> b
     except BaseException:
         return False
     sys.argv = ["main.py"]
+    is_same = not environment.was_used and _what_differs(clock, entropy) == before
     os.environ._data = dict(environment)  # type: ignore[attr-defined]
-    return not environment.was_used and _what_differs(clock, entropy) == before
+    return is_same
 
 
 def forget_modules(folder: str) -> None:

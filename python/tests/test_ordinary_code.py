@@ -284,6 +284,18 @@ class Leaving(unittest.TestCase):
 
 
 class Loading(unittest.TestCase):
+    def test_happens_in_advance_unless_nodes_could_tell(self) -> None:
+        script = (
+            "from simulation import clock, entropy, loading\n"
+            f"import sys; sys.path.insert(0, {str(folder)!r})\n"
+            "print(loading.load_in_advance(['early'], clock.Clock(), entropy.Entropy()))"
+        )
+        for code, expected in (("A = 1", "True"), ("import os; os.getenv('NODE_ID')", "False")):
+            write("", "pass", early=code)
+            command = [sys.executable, "-B", "-c", script]
+            printed = subprocess.check_output(command, cwd=Path(__file__).parent.parent, text=True)
+            self.assertEqual(printed.strip(), expected)
+
     def test_follows_a_nodes_order_through_a_cycle(self) -> None:
         cycle = {
             "first": "A = 1\nfrom second import get",
