@@ -38,6 +38,7 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
     const ours = `Still stuck? See our version: ${unbroken(`dsc hint ${id} --solution`)}`;
     context.say(`Read: ${readCommand(chapter)}`, ...(isFunction(hint.check) ? [ours] : []));
   }
+  if (hint.notRecorded) throw hint.notRecorded;
   return ExitCode.ok;
 }
 
@@ -49,6 +50,8 @@ export interface Hint {
   languages: readonly Language[];
   /** How many of its hints to show. */
   given: 1 | 2;
+  /** The error that kept dsc from recording it, such as a full disk. The hint is shown anyway. */
+  notRecorded: unknown;
 }
 
 /** Finds the next hint for a function or check, and records that it was given. */
@@ -61,11 +64,14 @@ export async function takeHint(workspace: string, wanted: { session: number; id:
     results?.session === session ? (results.hints?.[wanted.id] ?? results.hints?.[check.id]) : undefined;
   const before = sessionProgress(progress, session).hints[check.id];
   const given = before === undefined && !shown ? 1 : 2;
-  await updateProgress(workspace, (progress) => {
+  const notRecorded = await updateProgress(workspace, (progress) => {
     sessionProgress(progress, session).hints[check.id] = given;
-  });
+  }).then(
+    () => undefined,
+    (error: unknown) => error,
+  );
   const hints = shown ?? helpWith(check, undefined, languages);
-  return { check: { ...check, hints }, session, languages, given };
+  return { check: { ...check, hints }, session, languages, given, notRecorded };
 }
 
 /** Sessions have checks with the same name. A report's `dsc hint bad-day` is about the session that was verified. */
