@@ -147,10 +147,8 @@ function afterFailure(check: CheckResult, result: VerifyResult, options: Summary
   lines.push(readRow(check.chapter, options), row('Again', sameRun(check, result, options), options));
   const { account, culprit } = check.failure!;
   if (account && options.own) {
-    const typed = { session: String(result.session), debug: true, lang: options.flags?.lang } as const;
-    lines.push(
-      row('Debug', `${commandLine('verify', typed)} ${paint.dim('(step through this call)')}`, options),
-    );
+    const typed = { session: String(result.session), check: [check.id], lang: options.flags?.lang };
+    lines.push(row('Debug', commandLine('verify', { ...typed, seed: result.seed, debug: true }), options));
   }
   if (account && culprit && options.own) {
     const typed = { session: String(result.session), function: culprit, lang: options.flags?.lang };

@@ -38,7 +38,8 @@ test('after several failures, each command repeats the act, the language, and th
     workspace,
   );
   expect(stdout).toContain(`(dsc verify 1 ${how.join(' ')} --only handled-once --seed 5 says why)`);
-  expect(stdout).toContain('dsc start session-1 --lang ts');
+  expect(stdout).toContain('dsc verify 1 receive --lang ts --seed 5 --debug');
+  expect(stdout).toContain('dsc simulate 1 receive --lang ts --seed 5');
 });
 
 test('a hint is about the session that was verified, even if a later one has a check of that name', async () => {
