@@ -16,6 +16,8 @@ const ONLY_TYPESCRIPT = new Set([
   'refuseUpgrade',
 ]);
 const ONLY_PYTHON = new Set([
+  // In TypeScript, a leftover `debugger` does nothing.
+  'exitAtPrompt',
   // In TypeScript, objects are sent as they are.
   'messageToWire',
   'handledToWire',

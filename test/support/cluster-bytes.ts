@@ -11,7 +11,9 @@ export async function clusterBytes({ folder, pages }: RenderedBook): Promise<Map
   const bytes = new Map<string, number>();
   for (const path of pages) {
     const html = await readFile(join(folder, path), 'utf8');
-    const sessions = new Set([...html.matchAll(/data-session="(\d+)"/g)].map(([, session]) => session));
+    const sessions = new Set(
+      [...html.matchAll(/cluster" data-session="(\d+)"/g)].map(([, session]) => session),
+    );
     if (sessions.size === 0) continue;
     const without = html.replace(/<figure class="figure cluster"[\s\S]*?<\/figure>/g, '');
     const programs = await Promise.all([...sessions].map((session) => file(`session-${session}.js`)));

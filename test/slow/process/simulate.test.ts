@@ -66,7 +66,7 @@ test("dsc simulate explains the learner's own mistake, and how to repeat that ru
   const { seed, results } = json(found);
   const told = await dsc(['simulate', '2', '--seed', String(seed)], workspace);
   expect(told.exitCode).toBe(1);
-  expect(told.stdout).toContain(results[0].failure.seen);
+  expect(told.stdout).toContain(results[0].failure.expected);
   expect(told.stdout).toContain(`dsc simulate 2 --seed ${seed}`);
   const { check } = json(await dsc(['replay', '--json'], workspace));
   expect(check.failure.timeline).toEqual(results[0].failure.timeline);
