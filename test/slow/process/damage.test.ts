@@ -64,7 +64,7 @@ test.each([
   const saved = new AbortController();
   const judge = vi.spyOn(Workers.prototype, 'judge');
   const search = showDamage(VOTE.id, await findTarget(workspace, '8'), { seed: 1, signal: saved.signal });
-  await vi.waitUntil(() => judge.mock.calls.some(([job]) => !job.isFunction), { timeout: 120_000 });
+  await expect.poll(() => judge.mock.calls.some(([job]) => !job.isFunction)).toBe(true);
   judge.mockRestore();
   saved.abort(new Error('saved again'));
   // It rejects only after its threads have ended.
