@@ -63,13 +63,18 @@ export async function handOut(options: Batch, drops: Drops): Promise<Promise<Fin
     return result ? { result, job: { id: check.id, seed } } : judgeSeeds(check, options, drops.all);
   };
   const runs = new Map(fromBothEnds(checks).map((check) => [check, judgeCheck(check)]));
+  // Whether Python's code starts only shows in a check.
+  const whyNotStarted = async () => {
+    const first = (await notStarted) ?? (checks[0] && (await runs.get(checks[0])!).result);
+    return first?.failure?.notStarted && first;
+  };
   const judging = [
     // If a function can't be called because the code doesn't even start, that's the better explanation.
     ...calls.map(async (call) => {
       const { result, job } = await call;
       // Code that Node can't load mustn't pass, even if no check follows.
       const isLastWord = checks.length === 0 && call === calls.at(-1) && result.verdict === 'pass';
-      return { result: ((result.problem || isLastWord) && (await notStarted)) || result, job };
+      return { result: ((result.problem || isLastWord) && (await whyNotStarted())) || result, job };
     }),
     ...checks.map((check) => runs.get(check)!),
   ];

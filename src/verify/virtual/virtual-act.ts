@@ -48,6 +48,7 @@ function virtualJudge(
   const { checks, all, signal, onRecording } = options;
   const review = new AbortController();
   let jobs: Promise<FinishedJob>[] | undefined;
+  let doesNotStart = false;
   const isUnfinished = (earlier: readonly CheckResult[]) =>
     !all && checks.length > 0 && earlier.some(({ toWrite }) => toWrite);
   return {
@@ -66,7 +67,8 @@ function virtualJudge(
       if (result.unsimulated?.isPlatformLimit) return { reason: 'platform', why: result.problem!.why };
       // If the code doesn't even start, a check explains that better than a direct call.
       const isLeftToChecks = job.isFunction && checks.length > 0;
-      if (isLeftToChecks && result.failure?.notStarted)
+      doesNotStart ||= result.failure?.notStarted !== undefined;
+      if (isLeftToChecks && doesNotStart)
         return { ...NOT_REACHED, why: "Your code doesn't start." };
       // One result with a reason to use live nodes is enough. The remaining checks can still show a bug.
       const isRepeated = isLiveOnly(result) && !all && earlier.some(isLiveOnly);

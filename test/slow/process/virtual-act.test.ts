@@ -70,6 +70,22 @@ test('a failure counts only if our own solution passes in the same world', async
   ]);
 });
 
+test("a syntax error in the Python file that was just saved comes before another function's mistake", async () => {
+  const folder = await temporaryFolder();
+  await writeSolution(folder, 1);
+  const code = { typescript: join(folder, 'typescript'), python: join(folder, 'python') };
+  const edit = async (file: string, from: string, by: string) => {
+    const path = join(code.python, 'messaging', file);
+    await writeFile(path, (await readFile(path, 'utf8')).replace(from, by));
+  };
+  await edit('inbox.py', 'def receive(', 'def receive((');
+  await edit('retry.py', 'random.uniform(ceiling / 2, ceiling)', 'ceiling');
+  const functions = (await loadFunctions(1, 'python')).toReversed();
+  const { results } = await judge(['echo-comes-back'], undefined, { languages: ['python'], code, functions });
+  expect(results).toHaveLength(1);
+  expect(results[0]!.failure!.seen).toMatch(/inbox\.py:\d+.*SyntaxError/);
+});
+
 test('a check that can only be judged live keeps no other check from failing', async () => {
   const problem = { code: LIVE_ONLY, why: 'too many messages', next: 'dsc verify --live' };
   const undecided: JobResult = {
