@@ -15,6 +15,7 @@ const require = createRequire(import.meta.url);
 /** Modules whose functions act in the simulated world. dsc's own files stay real. */
 const MODULES = ['http', 'net', 'timers', 'timers/promises', 'crypto'];
 
+const RealSocket = require('node:net').Socket;
 const realImmediate = setImmediate;
 const realClock = performance.now.bind(performance);
 
@@ -55,7 +56,9 @@ export function enter(world: World): SimulatedProcess {
   awaited = undefined;
   host = new SimulatedProcess(world.scheduler, 'dsc', world.randomFor('dsc'));
   const { globals, modules } = nodeBuiltInsOf(world, host, { lookMs: 0 });
-  replaceBuiltIns(globals, (name) => modules[name]!);
+  // For the pipes of a child process, such as esbuild's, Node calls Socket without `new`.
+  const Socket = new Proxy(modules.net!.Socket as object, { apply: (_, __, [pipe]) => new RealSocket(pipe) });
+  replaceBuiltIns(globals, (name) => ({ ...modules[name], ...(name === 'net' && { Socket }) }));
   return host;
 }
 

@@ -27,10 +27,11 @@ export async function prepareFunctions({ lesson, languages, code }: Code): Promi
 }
 
 /** The learner's functions in TypeScript, with other texts in place of some files. */
-export function rebuild({ code, functions }: Setup, changed: Sources): Promise<Program> {
+export async function rebuild({ code, functions }: Setup, changed: Sources): Promise<Program> {
   const folder = realpathSync(code.typescript);
   const read = (path: string) => changed.get(nameIn(folder, path)) ?? readFileSync(path, 'utf8');
-  return buildLibrary(folder, functions!.modules!, read);
+  // Under the same name, its source map would replace that of the learner's own functions.
+  return { ...(await buildLibrary(folder, functions!.modules!, read)), file: 'changed-library.js' };
 }
 
 const nameIn = (folder: string, path: string) => relative(folder, path).replaceAll(sep, '/');

@@ -55,6 +55,13 @@ test.each([
   [6, 'begins-with-the-first-ping', 'join', /chat.connection\.ts:\d+$/],
 ])("a function isn't blamed for a change to the provided code (%i, %s)", async (session, id, only, place) => {
   const alteration = (await mutantsOf(session)).find((each) => each.id === id);
+  // As in the loop, the thread has judged a check before.
+  await verifySolution({
+    session: 1,
+    languages: ['typescript'],
+    runtime: 'simulated',
+    only: 'echo-comes-back',
+  });
   const { results } = await verifySolution({
     session,
     languages: ['typescript'],
