@@ -225,10 +225,12 @@ test.each([
 test.each([
   `${FS} fs.writeFileSync('debug.log', 'a');`,
   'process.env.NODE_ID!.length;',
-  "import { createServer } from 'node:http'; createServer().listen(0); reached;",
+  "if (!process.env.NODE_ID) { console.error('no id'); process.exit(1); }",
+  'export const isDebug = SET_IN_MAIN;',
+  "import { createServer } from 'node:http'; createServer().listen(0); require('reached');",
   'await new Promise(() => setInterval(() => {}, 1));',
 ])('loading has no effects, and finds nothing wrong with %s', async (code) => {
-  const folder = await folderWith(code, { 'main.ts': 'reached;' });
+  const folder = await folderWith(code, { 'main.ts': "require('reached');" });
   expect(await whyNodeCannotLoad(folder, 'app')).toBeUndefined();
   expect(existsSync(join(folder, 'debug.log'))).toBe(false);
 });

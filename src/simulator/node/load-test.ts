@@ -6,15 +6,19 @@ import { compileCache } from '../../machine/files/cache-folder.ts';
 /** Only code that hangs while it loads takes this long, ms. The simulation finds out where. */
 const WITHIN_MS = 30_000;
 
+/** The ReferenceErrors that no setting, and nothing in `main.ts`, could prevent. */
+const ALWAYS = /^(require|module|exports|__dirname|__filename) |before initialization/;
+
 /**
  * Runs before the learner's modules. They run without their settings, and can't write files or start processes, so most
- * of their errors mean nothing. A ReferenceError does: `require`, `__dirname`, or modules that import each other.
+ * of their errors mean nothing. Some ReferenceErrors do: `require`, `__dirname`, or modules that import each other.
  */
 const BEFORE = `
   import { Server, Socket } from 'node:net';
-  const enough = () => process.exit(0);
-  Server.prototype.listen = Socket.prototype.connect = enough;
-  process.on('uncaughtExceptionMonitor', (error) => error instanceof ReferenceError || enough());`;
+  const { exit } = process;
+  const enough = () => exit(0);
+  process.exit = Server.prototype.listen = Socket.prototype.connect = enough;
+  process.on('uncaughtExceptionMonitor', (error) => (error instanceof ReferenceError && ${ALWAYS}.test(error.message)) || enough());`;
 
 const moduleOf = (code: string) => `data:text/javascript,${encodeURIComponent(code)}`;
 
