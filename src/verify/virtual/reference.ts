@@ -18,35 +18,44 @@ export class Reference {
   #session: number | undefined;
   #folder: string | undefined;
   #copies = 0;
+  #isClosed = false;
 
   async passes(job: Job, { lesson, composeFile }: Pick<Code, 'lesson' | 'composeFile'>): Promise<boolean> {
-    this.#workers ??= new Workers(1);
     if (this.#session !== lesson.number) {
       const code = await this.#newCode((folder) => writeSolution(folder, lesson.number));
-      this.#workers.setUp(await prepare({ lesson, languages: ['typescript'], code, composeFile }));
+      const setup = await prepare({ lesson, languages: ['typescript'], code, composeFile });
+      this.#open().setUp(setup);
       this.#session = lesson.number;
     }
-    return (await this.#workers.judge(job)).verdict === 'pass';
+    return (await this.#open().judge(job)).verdict === 'pass';
   }
 
   /** Whether a copy of the learner's code passes, with one file swapped. A copy that doesn't start doesn't pass. */
   async passesWith(swap: Swap, job: Job, theirs: Code): Promise<boolean> {
-    this.#workers ??= new Workers(1);
     this.#session = undefined;
     const code = await this.#newCode((folder) => copyCode(theirs, [swap], folder));
     const setup = await prepare({ ...theirs, code }).catch(() => undefined);
     if (!setup) return false;
-    this.#workers.setUp(setup);
-    return (await this.#workers.judge(job)).verdict === 'pass';
+    this.#open().setUp(setup);
+    return (await this.#open().judge(job)).verdict === 'pass';
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     await this.#workers?.close();
     if (this.#folder) await removeFolder(this.#folder);
   }
 
+  /** @throws Error after `close`, which ends a search whose run was canceled */
+  #open(): Workers {
+    if (this.#isClosed) throw new Error('the reference is closed');
+    this.#workers ??= new Workers(1);
+    return this.#workers;
+  }
+
   /** Nodes read their own files while they run, so each folder stays until the end. */
   async #newCode(write: (folder: string) => Promise<void>): Promise<Code['code']> {
+    this.#open();
     this.#folder ??= createCodeFolder('reference');
     const folder = join(this.#folder, String(++this.#copies));
     await write(folder);

@@ -68,8 +68,7 @@ function virtualJudge(
       // If the code doesn't even start, a check explains that better than a direct call.
       const isLeftToChecks = job.isFunction && checks.length > 0;
       doesNotStart ||= result.failure?.notStarted !== undefined;
-      if (isLeftToChecks && doesNotStart)
-        return { ...NOT_REACHED, why: "Your code doesn't start." };
+      if (isLeftToChecks && doesNotStart) return { ...NOT_REACHED, why: "Your code doesn't start." };
       // One result with a reason to use live nodes is enough. The remaining checks can still show a bug.
       const isRepeated = isLiveOnly(result) && !all && earlier.some(isLiveOnly);
       if (isRepeated || (isLeftToChecks && result.problem?.code === NOT_CALLABLE)) {
