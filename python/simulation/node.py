@@ -164,6 +164,8 @@ class Node:
         """
         self._clock.begin(epoch)
         os.environ.update(NODE_ID="node1", DATA_DIR=os.path.join(tempfile.gettempdir(), "dsc-data"))
+        os.makedirs(os.environ["DATA_DIR"], exist_ok=True)
+        self._guard.own_paths.append(os.environ["DATA_DIR"])
         functions = Functions(self._clock, self._entropy)
         self._output.print = functions.print
         self._skip_prompts(functions)
