@@ -9,7 +9,7 @@ import { loadChapters } from '../../course/lessons/read-chapters.ts';
 import { readProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import type { Context } from '../context.ts';
+import { type Context, hasKeyboard } from '../context.ts';
 import { chapterLines } from '../output/chapter-lines.ts';
 import { besideMarks, choose } from '../output/choose.ts';
 import { inline } from '../output/inline.ts';
@@ -56,9 +56,9 @@ export async function run(options: OptionsOf<'quiz'>, context: Context): Promise
     const chapters = own.map(({ name }) => ({ name, best: quizzes[name] ?? null }));
     context.print(JSON.stringify({ chapter: chapter.name, questions, chapters }, null, 2));
   } else {
-    for (const each of context.isTTY ? due : due.slice(0, 1)) {
+    for (const each of hasKeyboard(context) ? due : due.slice(0, 1)) {
       announce(each);
-      if (context.isTTY) await finish(each, await ask(each, context), workspace, options, context);
+      if (hasKeyboard(context)) await finish(each, await ask(each, context), workspace, options, context);
       else show(each, context);
     }
   }

@@ -1,5 +1,5 @@
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
-import type { Context } from '../context.ts';
+import { type Context, hasKeyboard } from '../context.ts';
 import { besideMarks, choose } from '../output/choose.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
@@ -24,7 +24,7 @@ export async function askAndMeasure(
       progress.stop();
       const guesses: number[] = [];
       const page = besideMarks(context);
-      for (const { ask, options } of json || !context.isTTY ? [] : questions) {
+      for (const { ask, options } of json || !hasKeyboard(context) ? [] : questions) {
         guesses.push(await choose(paragraph('', ask, page.width), options, page));
       }
       progress.step(what);

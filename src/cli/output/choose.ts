@@ -14,6 +14,7 @@ export function besideMarks({ paint, width }: Page): Page {
  * @returns the index of the chosen option
  */
 export async function choose(message: string, options: readonly string[], { paint }: Page): Promise<number> {
+  if (process.env.TERM === 'dumb') return chooseByNumber(message, options);
   const { default: inquirer } = await import('inquirer');
   const choices = options.map((option, value) => {
     const name = indented(option);
@@ -32,6 +33,22 @@ export async function choose(message: string, options: readonly string[], { pain
     },
   ]);
   return answer;
+}
+
+/** For screen readers, and terminals that can't move their cursor. */
+async function chooseByNumber(message: string, options: readonly string[]): Promise<number> {
+  const { createInterface } = await import('node:readline');
+  const numbered = options.map((option, index) => `${index + 1}. ${indented(option)}`);
+  const prompt = `Type a number from 1 to ${options.length}: `;
+  process.stdout.write(`${[message, ...numbered].join('\n')}\n${prompt}`);
+  for await (const line of createInterface({ input: process.stdin })) {
+    if (options[Number(line) - 1] !== undefined) {
+      process.stdin.pause();
+      return Number(line) - 1;
+    }
+    process.stdout.write(prompt);
+  }
+  throw new DOMException('the input has ended', 'AbortError');
 }
 
 /** Indents the other lines to match the first, which follows the mark. */
