@@ -18,7 +18,14 @@ export async function runDsc(words: readonly string[], { cwd, env }: Context): P
     env: { ...env, DSC_IN_LOOP: '1' },
     stdio: 'inherit',
   });
-  return (await once(child, 'exit'))[0];
+  // Ctrl-C reaches the child anyway, but these signals are only for this process.
+  const end = () => child.kill();
+  process.on('SIGTERM', end).on('SIGHUP', end);
+  try {
+    return (await once(child, 'exit'))[0];
+  } finally {
+    process.off('SIGTERM', end).off('SIGHUP', end);
+  }
 }
 
 /** Leaves what's on the screen there until the learner has read it. */

@@ -1,5 +1,5 @@
 import { readProgress } from '../../course/workspace/progress.ts';
-import { stateFolder } from '../../course/workspace/workspace.ts';
+import { requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { readJson } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
@@ -36,6 +36,7 @@ export class Judge {
   #own: Stack | undefined;
   /** A failure's seed is used until the code passes, or else a rare bug would come and go. */
   #seed: number | undefined;
+  #firstSession: number | undefined;
 
   /** @param workers undefined to use only live nodes */
   constructor(options: OptionsOf<'verify'>, workers: Workers | undefined) {
@@ -43,9 +44,12 @@ export class Judge {
     this.#workers = workers;
   }
 
-  /** What the next run would be about. */
-  plan(cwd: string): Promise<Plan> {
-    return planVerify({ ...this.#options, seed: this.#options.seed ?? this.#seed }, cwd);
+  /** What the next run would be about. Once another session is started, the session and checks that were named don't count. */
+  async plan(cwd: string): Promise<Plan> {
+    const { session } = await readProgress(await requireWorkspace(cwd));
+    this.#firstSession ??= session;
+    const named = session === this.#firstSession ? {} : { session: undefined, check: [], only: [] };
+    return planVerify({ ...this.#options, ...named, seed: this.#options.seed ?? this.#seed }, cwd);
   }
 
   /**
@@ -62,7 +66,9 @@ export class Judge {
     const file = stateFolder(target.workspace, 'last-pass.json');
     // A save doesn't wait for the version.
     const version = versionOf(target).catch(() => undefined);
-    if (occasion === 'arrived' && plan.whole) {
+    const { seed, seeds, live, simulated, runtime } = this.#options;
+    const isUsual = plan.whole && [seed, seeds, live, simulated, runtime].every((flag) => flag === undefined);
+    if (occasion === 'arrived' && isUsual) {
       const last = await readJson<{ version: string; result: VerifyResult }>(file, (it) => it.result.passed);
       if (last && last.version === (await version))
         return plan.display.verdict({ result: last.result, run: undefined, healed: [] });

@@ -289,7 +289,8 @@ class Loop {
     const place = [judged && placeOf(judged), step?.place].flatMap((part) => (part ? `, ${part}` : []));
     const failure = judged && firstToExplain(judged.result.results)?.failure;
     const body = (room: number) => {
-      if (page) return page.lines;
+      if (page && page.lines.length > 0) return page.lines;
+      if (page && !error) return [];
       const story = damage && `${paint.bold("Here's what that does:")} ${inline(damage.sentence, paint)}.`;
       const below = [
         ...(story ? ['', paragraph('', story, width)] : []),

@@ -94,8 +94,7 @@ export async function debug(
   const { scenario, language } = call;
   const folder = await realpath(code[language]);
   const isInEditor = Boolean(language === 'python' ? context.env.DSC_CALL_FILE : inspector.url());
-  const canStop = !isInEditor && context.stdin.isTTY;
-  const stop = canStop ? await firstLine(failure.culprit ?? first.id, plan, language, folder) : undefined;
+  const stop = isInEditor ? undefined : await firstLine(failure.culprit ?? first.id, plan, language, folder);
   const ending = ['', ...wrongFunction(failure, failure.account!, Infinity, context)];
   if (isRight) ending.push('  Apart from that, dsc found nothing wrong with it.');
   context.say(
@@ -104,8 +103,7 @@ export async function debug(
       : `Repeating this failure: ${failure.expected}, ${failure.seen}.`,
   );
   if (isInEditor) context.say('To stop at a line, click to the left of its number, and start again.');
-  else if (canStop)
-    context.say(`It stops at ${stop ? `the first line of ${stop.name}` : 'your breakpoints'}.`, COMMANDS);
+  else context.say(`It stops at ${stop ? `the first line of ${stop.name}` : 'your breakpoints'}.`, COMMANDS);
   context.print('');
   await context.written();
   const modules =
