@@ -109,7 +109,7 @@ async function explain(
     account,
     place: place
       ? `${join(code[language], place.file)}:${place.line}`
-      : `${path}:${definitionLine(lines, spellName(name, language))}`,
+      : `${path}:${definitionLine(lines, spellName(name, language)) || 1}`,
     timeline: { began: Date.now(), participants: [], rows: [], earlier: 0 },
     output: [],
     ...(unwritten && { unwritten: [unwritten] }),
