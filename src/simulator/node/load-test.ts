@@ -43,12 +43,14 @@ export function whyNodeCannotLoad(
     '--allow-fs-read=*',
     ...(cache ? [`--allow-fs-write=${join(cache, '*')}`] : []),
   ];
-  const args = [...limits, '--no-warnings', '--input-type=module', '--eval', script];
-  const env = { PATH: process.env.PATH, NODE_COMPILE_CACHE: cache };
+  const args = [...limits, '--input-type=module', '--eval', script];
+  const env = { PATH: process.env.PATH, NODE_COMPILE_CACHE: cache, NODE_OPTIONS: '--no-warnings' };
   const options = { cwd: realpathSync(folder), env, timeout: WITHIN_MS, signal, windowsHide: true };
   return new Promise((resolve) => {
     const child = execFile(process.execPath, args, options, (error, _stdout, stderr) => {
-      resolve(error?.code === 1 && stderr !== '' ? stderr : undefined);
+      // What these limits forbid says nothing about the code.
+      const isRefused = stderr.includes('ERR_ACCESS_DENIED');
+      resolve(error?.code === 1 && stderr !== '' && !isRefused ? stderr : undefined);
     });
     child.stdin?.end();
   });
