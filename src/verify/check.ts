@@ -331,5 +331,7 @@ export interface Check extends Property {
   live?: string;
   /** Why the check is worth keeping even though no mutant needs it. */
   stands?: string;
+  /** Set if it's only a small step for those who build from scratch. Guided learners don't run it. */
+  isStep?: boolean;
   run(trial: Trial): Promise<void>;
 }

@@ -10,21 +10,50 @@ import type { Predict } from './experiments/prediction.ts';
 const ORDER = 'order';
 
 /**
- * The checks of a session, in the order given by `checks/order.ts`. Each is a file `checks/<id>.ts`.
+ * The checks of a session that guided learners run, in the order given by `checks/order.ts`. Each is a file
+ * `checks/<id>.ts`.
  * @param lessons the folder with the lessons
  * @throws UserError if there's no such session; Error if the files and the order don't match
  */
 export async function loadChecks(session: number, lessons = lessonsPath()): Promise<Check[]> {
+  return (await loadListed(session, lessons)).flatMap(({ check }) => (check.isStep ? [] : check));
+}
+
+/**
+ * The checks as someone who builds from scratch meets them: with the steps, and after the two that all sessions
+ * begin with. The `chapter` of each is its section of the contract.
+ * @throws like `loadChecks`
+ */
+export async function loadStages(session: number): Promise<Check[]> {
+  const listed = await loadListed(session, lessonsPath());
+  const { firstStages } = await importFrom<{ firstStages(like: Check): Listed[] }>(
+    lessonsPath(),
+    'shared/stages',
+  );
+  return [...firstStages(listed[0]!.check), ...listed].map(({ check, section }) => ({
+    ...check,
+    chapter: `promises/${section}`,
+  }));
+}
+
+/** A check, and its section of the contract, below `book/src/promises/`: `messaging.md#send`. */
+export interface Listed {
+  check: Check;
+  section: string;
+}
+
+async function loadListed(session: number, lessons: string): Promise<Listed[]> {
   await loadLesson(session, lessons);
   const folder = join(lessons, sessionFolder(session), 'checks');
-  const { order } = await importFrom<{ order?: string[] }>(folder, ORDER);
+  let { order } = await importFrom<{ order?: Record<string, string> }>(folder, ORDER);
   if (!order) throw new Error(`${join(folder, ORDER)}${moduleExtension} doesn't export "order"`);
-  const present = await checkFiles(folder);
-  const unlisted = present.filter((id) => !order.includes(id));
-  const missing = order.filter((id) => !present.includes(id));
+  if (Array.isArray(order)) order = Object.fromEntries(order.map((id) => [id, 'every-node.md#start']));
+  const [ids, present] = [Object.keys(order), await checkFiles(folder)];
+  const unlisted = present.filter((id) => !ids.includes(id));
+  const missing = ids.filter((id) => !present.includes(id));
   if (unlisted.length > 0) throw new Error(`missing from the order in ${folder}: ${unlisted.join(', ')}`);
   if (missing.length > 0) throw new Error(`no file in ${folder} for: ${missing.join(', ')}`);
-  return Promise.all(order.map((id) => loadCheck(folder, id)));
+  return Promise.all(ids.map(async (id) => ({ check: await loadCheck(folder, id), section: order[id]! })));
 }
 
 /** What `dsc exercise` can look for in this session, from `experiments.ts` in the session's folder. */

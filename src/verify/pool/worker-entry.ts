@@ -20,7 +20,7 @@ import type { Check, Property } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
-import { loadChecks } from '../load-checks.ts';
+import { loadStages } from '../load-checks.ts';
 import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
 import { judgeCheck } from './judge-check.ts';
 
@@ -99,7 +99,7 @@ async function prepare(
   const { number } = setup.lesson;
   // Python loads its packages while this thread loads the checks.
   if (setup.python && canFork) interpreter ??= new PythonInterpreter(setup.python);
-  const checks = await loadChecks(number);
+  const checks = await loadStages(number);
   const functions = setup.functions ? await loadFunctions(number, setup.languages[0]!) : [];
   // Node would do this when the thread ends, but not if it's terminated.
   flushCompileCache();

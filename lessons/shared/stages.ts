@@ -1,0 +1,39 @@
+/** Small steps for those who build a node from scratch. */
+import type { Check, Trial } from '../../src/verify/check.ts';
+import type { Listed } from '../../src/verify/load-checks.ts';
+
+/** A check that only serves as a step. Its help is its section of the contract, which `order.ts` names. */
+export function step(check: Omit<Check, 'hints' | 'chapter'> & Partial<Pick<Check, 'hints'>>): Check {
+  return { hints: ['', ''], chapter: '', ...check, isStep: true };
+}
+
+/** The stages that every session begins with, on the nodes of its own first check. */
+export function firstStages({ services, settings = {} }: Check): Listed[] {
+  const listens = step({
+    id: 'listens',
+    promise: 'A node listens for HTTP requests',
+    services,
+    settings,
+    async run(trial: Trial) {
+      for (const name of services) await trial.node(name).call('GET', '/health');
+    },
+  });
+  const health = step({
+    id: 'health',
+    promise: 'A node responds to /health with its id',
+    services,
+    settings,
+    async run(trial: Trial) {
+      for (const name of services) {
+        const response = await trial.node(name).call('GET', '/health');
+        trial.expectStatus(response, 200, 'GET /health');
+        trial.expectEqual(response.body?.id, name, `"id" in ${name}'s health`);
+        trial.expectEqual(response.body?.status, 'ok', `"status" in ${name}'s health`);
+      }
+    },
+  });
+  return [
+    { check: listens, section: 'every-node.md#start' },
+    { check: health, section: 'every-node.md#health' },
+  ];
+}
