@@ -1,5 +1,5 @@
 /** A run of checks, on simulated or live nodes: what it's given, what it reports, and its loop. */
-import type { Language } from '../course/lessons/languages.ts';
+import { type Language, type Languages, nodeLanguages } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import type { Stack } from '../stack/stack.ts';
 import type { NoteEvent } from '../systems/events.ts';
@@ -26,11 +26,11 @@ export type VerifyEvent =
   | { type: 'finished'; result: VerifyResult };
 
 /** The options for a run of checks, on simulated or live nodes. */
-export interface RunOptions {
+export interface RunOptions extends Languages {
   lesson: Lesson;
   checks: readonly Check[];
-  /** The nodes' languages, in order. The last one applies to all remaining nodes. */
-  languages: readonly Language[];
+  /** Whether the learner writes the whole program, so that it has none of our functions or files. */
+  fromScratch?: boolean;
   /** Absolute path of each language's code, so that errors can say where they are. */
   code: Readonly<Record<Language, string>>;
   seed: number;
@@ -75,8 +75,9 @@ export interface Judge<Judged extends Property> {
 export async function judgeInOrder<Judged extends Property>(
   promises: readonly Judged[],
   { runtime, patience, waits, judge, endsRun }: Judge<Judged>,
-  { lesson, languages, code, seed, onEvent, signal }: RunOptions,
+  options: RunOptions,
 ): Promise<VerifyResult> {
+  const { lesson, languages, code, seed, onEvent, signal } = options;
   const began = performance.now();
   const names = promises.map(({ id, promise }) => ({ id, promise }));
   onEvent({ type: 'started', session: lesson.number, runtime, seed, checks: names });
@@ -115,7 +116,7 @@ export async function judgeInOrder<Judged extends Property>(
     session: lesson.number,
     title: lesson.title,
     runtime,
-    languages: [...languages],
+    languages: [...nodeLanguages(options)],
     seed,
     verdict: verdictOf({ results, notJudged }),
     passed: false,

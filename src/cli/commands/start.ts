@@ -1,13 +1,30 @@
 import { readdir } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
-import { type Language, parseLanguages } from '../../course/lessons/languages.ts';
+import {
+  type AnyLanguage,
+  LANGUAGE_NAMES,
+  type Language,
+  nodeLanguages,
+  parseLanguages,
+  parseProgramLanguage,
+  splitLanguages,
+} from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { writeComposeEnvironment } from '../../course/workspace/compose-folder.ts';
-import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
+import { isEmptyProgram, programLanguage } from '../../course/workspace/empty-programs.ts';
+import {
+  type Progress,
+  readProgress,
+  sessionProgress,
+  updateProgress,
+} from '../../course/workspace/progress.ts';
 import { scaffold } from '../../course/workspace/scaffold.ts';
 import {
   createWorkspace,
   DEFAULT_FOLDER,
+  FROM_SCRATCH_FOLDER,
+  findFromScratch,
   findWorkspace,
   stateFolder,
 } from '../../course/workspace/workspace.ts';
@@ -19,11 +36,17 @@ import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
-import type { OptionsOf } from '../program/program.ts';
+import { commandLine, type OptionsOf } from '../program/program.ts';
 import { chosenRuntime, rememberRuntime } from '../session/chosen-runtime.ts';
 import { linkPython } from '../session/link-python.ts';
 import { removeEarlier } from '../session/replace-nodes.ts';
-import { codeFolders, openStack, type SessionTarget, sessionTarget } from '../session/session-target.ts';
+import {
+  codeFolders,
+  openStack,
+  otherLanguage,
+  type SessionTarget,
+  sessionTarget,
+} from '../session/session-target.ts';
 import { parseSettings } from '../session/settings.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
 import { type BookBeside, nextSteps, welcome } from '../session/welcome.ts';
@@ -31,18 +54,26 @@ import { ignoredByStart } from '../verify/learners-compose.ts';
 
 /** Sets up a session's files and starts its nodes; by default, the current session's. Ctrl-C leaves nothing running. */
 export async function run(options: OptionsOf<'start'>, context: Context): Promise<ExitCode> {
-  const found = await findWorkspace(options.dir ? resolve(context.cwd, options.dir) : context.cwd);
-  const latest = async () => (found && (await readProgress(found)).session) || 1;
+  const from = resolve(context.cwd, options.dir ?? '.');
+  const around = await findWorkspace(from);
+  const found = options.fromScratch ? await findFromScratch(from) : around;
+  const nearest = found ?? around;
+  const earlier = nearest === undefined ? undefined : await readProgress(nearest);
+  const fromScratch = Boolean(options.fromScratch || earlier?.fromScratch);
   const lesson = await loadLesson(
-    options.session === undefined ? await latest() : parseSession(options.session),
+    options.session === undefined ? earlier?.session || 1 : parseSession(options.session),
   );
   if (found && !(await mayWriteFiles(found, options.yes, context))) return ExitCode.ok;
-  const directory = found ?? (await chooseDirectory(options, context));
-  const languages = await chooseLanguages(options, found, context);
+  const directory =
+    found ?? (around ? join(around, FROM_SCRATCH_FOLDER) : await chooseDirectory(options, context));
+  const chosen = fromScratch
+    ? [await chooseProgramLanguage(options, directory, lesson, earlier, context)]
+    : await chooseLanguages(options, earlier, context);
+  const { languages } = splitLanguages(chosen);
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
-  const before = found ? (await readProgress(found)).languages : languages;
-  const workspace = await createWorkspace(directory, languages);
-  const target = sessionTarget(workspace, lesson, languages);
+  const before = earlier?.languages ?? languages;
+  const workspace = await createWorkspace(directory, languages, { fromScratch });
+  const target = sessionTarget(workspace, lesson, chosen, { fromScratch });
   const progress = await ProgressLine.create(context, options.json);
   const work = () => startInWorkspace(target, before, options, context, progress);
   try {
@@ -60,9 +91,12 @@ async function startInWorkspace(
   context: Context,
   progress: ProgressLine,
 ): Promise<ExitCode> {
-  const { workspace, lesson, languages, home } = target;
+  const { workspace, lesson, languages, liveLanguage, home } = target;
   progress.step("setting up the session's files");
-  const written = await scaffold(workspace, lesson, languages, { fresh: options.fresh === true });
+  const written = await scaffold(workspace, lesson, languages, {
+    fresh: options.fresh === true,
+    liveLanguage,
+  });
   const settings = await parseSettings(options.set ?? [], target.composeFile);
   if (languages.includes('python')) await linkPython(workspace, progress.step);
   const earlier = await openStack(home);
@@ -71,7 +105,8 @@ async function startInWorkspace(
   const code = options.solution ? await solutionCode(target) : target.code;
   const chosen = options.runtime === undefined ? await chosenRuntime(workspace) : undefined;
   let stack: Stack | undefined;
-  try {
+  const hasNodes = options.solution || !target.fromScratch || !isEmptyProgram(workspace, lesson.system);
+  const startNodes = async () => {
     stack = await createSessionStack({
       ...target,
       code,
@@ -87,6 +122,9 @@ async function startInWorkspace(
     context.signal.throwIfAborted();
     progress.step(`starting ${stack.services.join(', ')}`);
     await stack.run(stack.services, {}, { fresh: true, signal: context.signal });
+  };
+  try {
+    if (hasNodes) await startNodes();
     context.signal.throwIfAborted();
   } catch (error) {
     if (error instanceof NodeDidNotStart) {
@@ -99,14 +137,14 @@ async function startInWorkspace(
   }
   await recordStart(target);
   if (options.runtime) await rememberRuntime(workspace, options.runtime);
-  written.ignored.push(...(await ignoredByStart(workspace, lesson, stack.runtimeName)));
+  if (stack) written.ignored.push(...(await ignoredByStart(workspace, lesson, stack.runtimeName)));
   progress.stop();
   const here = shownPath(context.cwd, workspace);
   // The nodes are ready, so don't make the learner wait for the book.
   if (!options.json)
     context.print(
       ...(await welcome(
-        { lesson, languages, before, here, stack, written, notes, solution: code !== target.code },
+        { ...target, before, here, stack, written, notes, solution: code !== target.code },
         context,
       )),
     );
@@ -136,13 +174,16 @@ async function solutionCode({ workspace, lesson }: SessionTarget): Promise<Sessi
 async function chooseDirectory(options: OptionsOf<'start'>, context: Context): Promise<string> {
   if (options.dir) return resolve(context.cwd, options.dir);
   const empty = (await readdir(context.cwd)).length === 0;
-  const proposal = empty ? context.cwd : join(context.cwd, DEFAULT_FOLDER);
+  const proposal = empty
+    ? context.cwd
+    : join(context.cwd, DEFAULT_FOLDER, options.fromScratch ? FROM_SCRATCH_FOLDER : '');
   if (options.yes) return proposal;
   if (!context.isTTY) {
+    const { session = 'session-1', fromScratch, lang } = options;
     throw new UserError('Where should the course folder be?', {
       code: 'directory-needed',
       why: "There's no course folder here yet, and dsc can't ask without a terminal.",
-      fix: `dsc start ${options.session ?? 'session-1'} --yes   (creates ${relative(context.cwd, proposal) || 'it here'}), or --dir <folder>`,
+      fix: `${commandLine('start', { session, fromScratch, lang, yes: true })}   (creates ${relative(context.cwd, proposal) || 'it here'}), or --dir <folder>`,
       exitCode: ExitCode.usage,
     });
   }
@@ -155,22 +196,53 @@ async function chooseDirectory(options: OptionsOf<'start'>, context: Context): P
 
 async function chooseLanguages(
   options: OptionsOf<'start'>,
-  workspace: string | undefined,
+  earlier: Progress | undefined,
   context: Context,
 ): Promise<Language[]> {
   if (options.lang !== undefined) return parseLanguages(options.lang);
-  if (workspace) return (await readProgress(workspace)).languages;
+  if (earlier) return earlier.languages;
   if (options.yes || !context.isTTY) return parseLanguages('ts');
+  return parseLanguages(await askLanguage({ ts: 'TypeScript', py: 'Python', mixed: 'both, in one cluster' }));
+}
+
+/** A program keeps its language. Without a question, a new one gets that of the latest session. */
+async function chooseProgramLanguage(
+  { lang, fresh, yes }: OptionsOf<'start'>,
+  workspace: string,
+  lesson: Lesson,
+  earlier: Progress | undefined,
+  context: Context,
+): Promise<AnyLanguage> {
+  const present = programLanguage(workspace, lesson.system);
+  if (lang !== undefined) {
+    const wanted = parseProgramLanguage(lang);
+    if (!present || present === wanted || fresh) return wanted;
+    throw otherLanguage(sessionTarget(workspace, lesson, [present]), lang);
+  }
+  if (present) return present;
+  const latest = earlier?.session
+    ? programLanguage(workspace, (await loadLesson(earlier.session)).system)
+    : undefined;
+  const usual = latest ?? earlier?.languages[0] ?? 'typescript';
+  return yes || !context.isTTY ? usual : askLanguage(LANGUAGE_NAMES, usual);
+}
+
+async function askLanguage<Value extends string>(
+  names: Record<Value, string>,
+  usual?: Value,
+): Promise<Value> {
   const { default: inquirer } = await import('inquirer');
-  const choices = [
-    { name: 'TypeScript', value: 'ts' },
-    { name: 'Python', value: 'py' },
-    { name: 'both, in one cluster', value: 'mixed' },
-  ];
+  const choices = Object.entries<string>(names).map(([value, name]) => ({ name, value }));
   const { language } = await inquirer.prompt<{ language: string }>([
-    { type: 'select', name: 'language', message: 'Which language do you want to write in?', choices },
+    {
+      type: 'select',
+      name: 'language',
+      message: 'Which language do you want to write in?',
+      choices,
+      default: usual,
+    },
   ]);
-  return parseLanguages(language);
+  return language as Value;
 }
 
 /** Serves the book with the nodes next to the text. If that fails, the nodes keep running. */
@@ -189,14 +261,15 @@ async function serveBeside(
   }
 }
 
-function describe(target: SessionTarget, stack: Stack) {
+function describe(target: SessionTarget, stack: Stack | undefined) {
   return {
     session: target.lesson.number,
     workspace: target.workspace,
-    languages: target.languages,
-    runtime: stack.runtimeName,
-    project: stack.project,
-    nodes: stack.placement.nodes,
-    moved: stack.placement.moved,
+    fromScratch: target.fromScratch,
+    languages: nodeLanguages(target),
+    runtime: stack?.runtimeName ?? null,
+    project: target.project,
+    nodes: stack?.placement.nodes ?? {},
+    moved: stack?.placement.moved ?? [],
   };
 }

@@ -1,9 +1,18 @@
 import { join } from 'node:path';
-import { LANGUAGES, type Language } from '../../course/lessons/languages.ts';
+import {
+  type AnyLanguage,
+  LANGUAGE_NAMES,
+  LANGUAGES,
+  type Language,
+  type Languages,
+  nodeLanguages,
+  splitLanguages,
+} from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { chooseSession, loadLesson } from '../../course/lessons/sessions.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
-import { readProgress } from '../../course/workspace/progress.ts';
+import { programLanguage } from '../../course/workspace/empty-programs.ts';
+import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import {
   codeFolder,
   findWorkspace,
@@ -13,17 +22,19 @@ import {
 } from '../../course/workspace/workspace.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { UserError } from '../../machine/user-error.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Observed } from '../../observe/live/stack-observer.ts';
 import { reopenRuntime } from '../../stack/choose-runtime.ts';
 import type { Runtime } from '../../stack/runtime.ts';
 import { Stack } from '../../stack/stack.ts';
 
 /** A session in a learner's workspace, with the paths and names that commands need. */
-export interface SessionTarget {
+export interface SessionTarget extends Languages {
   workspace: string;
   lesson: Lesson;
   languages: Language[];
+  /** Whether the learner writes the whole program. If so, `code` has its folder for every language. */
+  fromScratch: boolean;
   code: Record<Language, string>;
   /** The learner's Compose file, or the course's own for its solution. */
   composeFile: string;
@@ -40,19 +51,46 @@ export async function findTarget(cwd: string, session?: string): Promise<Session
   const workspace = await requireWorkspace(cwd);
   const progress = await readProgress(workspace);
   const lesson = await loadLesson(chooseSession(session, progress.session));
-  return sessionTarget(workspace, lesson, progress.languages);
+  return learnersTarget(workspace, lesson, progress);
 }
 
-export function sessionTarget(workspace: string, lesson: Lesson, languages: Language[]): SessionTarget {
+function learnersTarget(
+  workspace: string,
+  lesson: Lesson,
+  { fromScratch, languages }: Progress,
+): SessionTarget {
+  const own = fromScratch && programLanguage(workspace, lesson.system);
+  return sessionTarget(workspace, lesson, own ? [own] : languages, { fromScratch });
+}
+
+export function sessionTarget(
+  workspace: string,
+  lesson: Lesson,
+  languages: readonly AnyLanguage[],
+  { fromScratch = false } = {},
+): SessionTarget {
+  const program = join(workspace, lesson.system);
   return {
     workspace,
     lesson,
-    languages,
-    code: codeFolders(workspace),
+    ...splitLanguages(languages),
+    fromScratch,
+    code: fromScratch ? { typescript: program, python: program } : codeFolders(workspace),
     composeFile: composeFile(workspace, lesson),
     home: stateFolder(workspace),
     project: projectName(workspace, lesson.system),
   };
+}
+
+/** The error for a `--lang` that doesn't match the program from scratch. */
+export function otherLanguage(target: SessionTarget, typed: string): UserError {
+  const { number, system } = target.lesson;
+  return new UserError(`Your ${system} program is in ${LANGUAGE_NAMES[nodeLanguages(target)[0]!]}.`, {
+    code: 'other-language',
+    why: 'From scratch, each system has one program.',
+    fix: `Leave out --lang, or move it to a backup and start over: dsc start session-${number} --from-scratch --lang ${typed} --fresh`,
+    exitCode: ExitCode.usage,
+  });
 }
 
 export function codeFolders(root: string): Record<Language, string> {
@@ -74,11 +112,11 @@ export async function findStack(target: SessionTarget): Promise<Stack | undefine
 
 /** What's running in a workspace, for an observer. Undefined if nothing is. */
 export async function findObserved(workspace: string): Promise<Observed | undefined> {
-  const { session, languages } = await readProgress(workspace);
-  if (session === 0) return undefined;
-  const target = sessionTarget(workspace, await loadLesson(session), languages);
+  const progress = await readProgress(workspace);
+  if (progress.session === 0) return undefined;
+  const target = learnersTarget(workspace, await loadLesson(progress.session), progress);
   const stack = await findStack(target);
-  return stack && { stack, lesson: target.lesson, languages };
+  return stack && { stack, lesson: target.lesson, languages: nodeLanguages(target) };
 }
 
 /** @throws UserError if no stack is running */

@@ -4,26 +4,29 @@ import {
   LANGUAGE_NAMES,
   type Language,
   languageOf,
-  spellLanguages,
+  nodeLanguages,
+  spellTrack,
 } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
+import { FIRST_FILES } from '../../course/workspace/empty-programs.ts';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
+import type { SessionTarget } from './session-target.ts';
 
-export interface Started {
-  lesson: Lesson;
-  languages: readonly Language[];
+export interface Started
+  extends Pick<SessionTarget, 'lesson' | 'languages' | 'liveLanguage' | 'fromScratch'> {
   /** The languages of the session that was started last. */
   before: readonly Language[];
   /** The course folder's path, as a person would type it. */
   here: string;
-  stack: Stack;
+  /** Undefined if the program is still empty. */
+  stack: Stack | undefined;
   written: Scaffolded;
   /** Why the nodes run in Docker or as processes. */
   notes: readonly string[];
@@ -41,15 +44,16 @@ export interface BookBeside {
 
 /** What `dsc start` prints about a session: its nodes, and the files to write. */
 export async function welcome(started: Started, page: Page): Promise<string[]> {
-  const { lesson, languages, here, stack, written, notes, solution } = started;
+  const { lesson, languages, here, stack, written, notes, fromScratch } = started;
   const { paint, width } = page;
   const lines = [
     paint.bold(paragraph('', `Session ${lesson.number}: ${lesson.title}`, width)),
-    paint.dim(paragraph('', `${spellLanguages(languages)} · ${notes.join(' ')}`, width)),
+    paint.dim(paragraph('', [spellTrack(started), notes.join(' ')].filter(Boolean).join(' · '), width)),
     '',
   ];
   const path = (...parts: string[]) => unbroken(join(here, ...parts));
-  for (const note of await languageNotes(started)) lines.push(paragraph('', note, width), '');
+  for (const note of fromScratch ? [] : await languageNotes(started))
+    lines.push(paragraph('', note, width), '');
   if (written.backup)
     lines.push(paragraph('', `Your earlier files are in ${path(written.backup)}`, width), '');
   for (const { newFile } of written.beside) {
@@ -59,7 +63,21 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
   }
   for (const line of written.ignored) lines.push(paint.yellow(paragraph('', describeIgnored(line), width)));
   if (written.ignored.length > 0) lines.push('');
-  lines.push(paint.bold('Your nodes'));
+  if (stack) lines.push(...nodeLines(stack, started, page), '');
+  lines.push(paint.bold('You write'));
+  if (fromScratch) return [...lines, ...(await programLines(started, page)), ''];
+  const language = languages[0]!;
+  for (const [file, exercises] of Map.groupBy(lesson.exercises, (exercise) => exercise.file)) {
+    lines.push(`  ${join(here, language, exerciseFile(file, language))}`);
+    for (const { title } of exercises) lines.push(paragraph('    ', title, width));
+  }
+  return [...lines, ''];
+}
+
+function nodeLines(stack: Stack, started: Started, { paint, width }: Page): string[] {
+  const { lesson, solution } = started;
+  const languages = solution ? started.languages : nodeLanguages(started);
+  const lines = [paint.bold('Your nodes')];
   for (const [index, name] of stack.services.entries()) {
     lines.push(`  ${name.padEnd(10)} ${stack.url(name)}   ${paint.dim(languageOf(languages, index))}`);
   }
@@ -72,13 +90,19 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
     const own = `They're running our solution. dsc start session-${lesson.number} runs your code.`;
     lines.push(paragraph('  ', asTyped(own), width));
   }
-  lines.push('', paint.bold('You write'));
-  const language = languages[0]!;
-  for (const [file, exercises] of Map.groupBy(lesson.exercises, (exercise) => exercise.file)) {
-    lines.push(`  ${join(here, language, exerciseFile(file, language))}`);
-    for (const { title } of exercises) lines.push(paragraph('    ', title, width));
-  }
-  return [...lines, ''];
+  return lines;
+}
+
+async function programLines(started: Started, { width }: Page): Promise<string[]> {
+  const { lesson, here, written } = started;
+  const sessions = (await loadLessons()).filter(({ system }) => system === lesson.system);
+  const numbers = new Intl.ListFormat('en').format(sessions.map(({ number }) => String(number)));
+  const first = FIRST_FILES[nodeLanguages(started)[0]!];
+  const about = written.created.includes(`${lesson.system}/${first}`)
+    ? "The whole program. It's empty, so no nodes are running yet."
+    : 'Your program, as you left it.';
+  const carried = sessions.length > 1 ? ` It goes with you through sessions ${numbers}.` : '';
+  return [`  ${join(here, lesson.system, first)}`, paragraph('    ', about + carried, width)];
 }
 
 /** If the learner changed the language, says which files are new, and what's in them. */

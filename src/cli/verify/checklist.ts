@@ -1,4 +1,4 @@
-import { spellLanguages } from '../../course/lessons/languages.ts';
+import { spellTrack } from '../../course/lessons/languages.ts';
 import { LIVE_ONLY } from '../../verify/pool/jobs.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
@@ -49,8 +49,8 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
   };
   const show = (event: VerifyEvent) => {
     if (event.type === 'started') {
-      const { lesson, languages } = target;
-      const about = `${spellLanguages(languages)} · seed ${event.seed}`;
+      const { lesson } = target;
+      const about = `${spellTrack(target)} · seed ${event.seed}`;
       if (isFirst) print(paint.bold(`Session ${lesson.number}: ${lesson.title}`), paint.dim(about));
       if (isFirst || !isBrief) print('');
       isFirst = false;

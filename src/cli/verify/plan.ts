@@ -1,7 +1,13 @@
 import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { parseLanguages } from '../../course/lessons/languages.ts';
+import {
+  type Language,
+  nodeLanguages,
+  parseLanguages,
+  parseProgramLanguage,
+  spellLanguages,
+} from '../../course/lessons/languages.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
@@ -14,7 +20,7 @@ import { loadChecks } from '../../verify/load-checks.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
-import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
+import { findTarget, otherLanguage, type SessionTarget, solutionTarget } from '../session/session-target.ts';
 import { findCheck, unknownCheck } from './find-check.ts';
 
 /** Follows a run, and gets its verdict. */
@@ -65,11 +71,11 @@ export async function planVerify(options: OptionsOf<'verify'>, cwd: string): Pro
     .filter((id) => id !== '');
   const session = named || ids.length === 0 ? first : await sessionOf(ids[0]!, cwd);
   const target = options.solution ? await solutionTarget(cwd, session) : await findTarget(cwd, session);
-  if (options.lang) target.languages = parseLanguages(options.lang);
+  useLanguages(target, options.lang);
   if (!options.solution) requireCode(target);
   const { number } = target.lesson;
   const allChecks = await loadChecks(number);
-  const allFunctions = await loadFunctions(number, target.languages[0]!);
+  const allFunctions = target.fromScratch ? [] : await loadFunctions(number, target.languages[0]!);
   const isKnown = (name: string) =>
     allChecks.some(({ id }) => id === name) || allFunctions.some((each) => isCalled(each, name));
   const unknown = ids.find((id) => !isKnown(id));
@@ -121,14 +127,25 @@ async function sessionOf(check: string, cwd: string): Promise<string> {
   return String((await findCheck(check, current)).session);
 }
 
+/**
+ * Applies `--lang`, if it was typed.
+ * @throws UserError `other-language` if the program from scratch isn't in that language
+ */
+export function useLanguages(target: SessionTarget, typed: string | undefined): void {
+  if (!typed) return;
+  if (!target.fromScratch) target.languages = parseLanguages(typed);
+  else if (parseProgramLanguage(typed) !== nodeLanguages(target)[0]) throw otherLanguage(target, typed);
+}
+
 /** @throws UserError `no-code` if the learner hasn't started the session in these languages */
-export function requireCode({ code, languages, lesson }: SessionTarget): void {
-  const missing = languages.find((language) => !existsSync(join(code[language], lesson.system)));
+export function requireCode({ code, languages, lesson, fromScratch }: SessionTarget): void {
+  const folderOf = (language: Language) => join(code[language], fromScratch ? '' : lesson.system);
+  const missing = languages.find((language) => !existsSync(folderOf(language)));
   if (missing === undefined) return;
   throw new UserError(`There's no code for session ${lesson.number} here yet.`, {
     code: 'no-code',
-    why: `${join(code[missing], lesson.system)} is missing.`,
-    fix: `dsc start session-${lesson.number} --lang ${missing === 'python' ? 'py' : 'ts'}`,
+    why: `${folderOf(missing)} is missing.`,
+    fix: `dsc start session-${lesson.number} ${fromScratch ? '--from-scratch' : `--lang ${spellLanguages([missing])}`}`,
     exitCode: ExitCode.usage,
   });
 }

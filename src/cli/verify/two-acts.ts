@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { writeSolution } from '../../course/derive/write-solution.ts';
+import { nodeLanguages } from '../../course/lessons/languages.ts';
 import { composeFile, describeIgnored, serviceNames } from '../../course/workspace/compose-folder.ts';
 import { completeWorkspace } from '../../course/workspace/scaffold.ts';
 import { removeFolder } from '../../machine/files/files.ts';
@@ -209,7 +210,8 @@ async function judgeAndRecord(
   verifying: Verifying,
 ): Promise<Pick<Verified, 'result' | 'run'>> {
   const { target, solution, seed } = verifying.plan;
-  const { lesson, languages, workspace } = target;
+  const { lesson, workspace } = target;
+  const languages = nodeLanguages(target);
   // A full disk prevents the recording, but not the verdict.
   const recorder = solution
     ? undefined
@@ -228,6 +230,6 @@ async function judgeAndRecord(
 }
 
 function forBothActs({ plan, context }: Verifying): Omit<RunOptions, 'checks' | 'seed' | 'onEvent'> {
-  const { lesson, languages, code } = plan.target;
-  return { lesson, languages, code, all: plan.all, signal: context.signal };
+  const { lesson, languages, liveLanguage, fromScratch, code } = plan.target;
+  return { lesson, languages, liveLanguage, fromScratch, code, all: plan.all, signal: context.signal };
 }

@@ -25,7 +25,12 @@ export async function backUp(
     if (system === lesson.system) paths.add(`${top}/${system}`);
     else if (!systems.has(system) && (await differs(workspace, file))) paths.add(file.path);
   }
-  const present = [...paths].filter((path) => existsSync(join(workspace, path)));
+  return moveToBackup(workspace, [...paths]);
+}
+
+/** Like `backUp`, for any paths in the workspace. */
+export async function moveToBackup(workspace: string, paths: string[]): Promise<string | undefined> {
+  const present = paths.filter((path) => existsSync(join(workspace, path)));
   if (present.length === 0) return undefined;
   const backup = freeName(workspace);
   for (const path of present) {

@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { type Language, languageOf } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
+import { readProgress } from './progress.ts';
 import { projectName } from './workspace.ts';
 import type { GivenFile } from './write-files.ts';
 
@@ -48,10 +49,12 @@ export async function writeComposeEnvironment(
   images: Readonly<Record<string, string>> = {},
 ): Promise<IgnoredLine[]> {
   const services = await serviceNames(composeFile(workspace, lesson));
+  const { fromScratch } = await readProgress(workspace);
+  const codeOf = (index: number) => (fromScratch ? lesson.system : languageOf(languages, index));
   const variables: Record<string, string> = {
     COMPOSE_PROJECT_NAME: projectName(workspace, lesson.system),
     ...Object.fromEntries(
-      services.map((service, index) => [codeVariable(service), `../../${languageOf(languages, index)}`]),
+      services.map((service, index) => [codeVariable(service), `../../${codeOf(index)}`]),
     ),
   };
   const folder = join(workspace, 'compose', lesson.stack);

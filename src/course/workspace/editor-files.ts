@@ -4,7 +4,7 @@ import { installNodePackages, installTypes, nodePackagePath } from './node-packa
 import type { GivenFile } from './write-files.ts';
 
 /** Settings for editors and git, and a README. */
-export async function editorFiles(): Promise<GivenFile[]> {
+export async function editorFiles(fromScratch = false): Promise<GivenFile[]> {
   const versionOf = async (name: string) =>
     JSON.parse(await readFile(join(nodePackagePath(name), 'package.json'), 'utf8')).version as string;
   const files = {
@@ -18,14 +18,17 @@ export async function editorFiles(): Promise<GivenFile[]> {
         '@types/ws': await versionOf('@types/ws'),
       },
     }),
-    'tsconfig.json': json(TSCONFIG),
-    'pyproject.toml': PYPROJECT,
+    'tsconfig.json': json({
+      ...TSCONFIG,
+      ...(fromScratch ? { exclude: ['backups'] } : { include: ['typescript'] }),
+    }),
+    'pyproject.toml': fromScratch ? PYPROJECT.replace(/^.*"python"\]\n/gm, '') : PYPROJECT,
     '.gitignore': GITIGNORE,
     // With other line endings, every file in a clone would look as if the learner had changed it.
     '.gitattributes': '* text=auto eol=lf\n',
-    'README.md': README,
+    'README.md': fromScratch ? README_FROM_SCRATCH : README,
   };
-  return [...asFiles(files), ...debuggerFiles()];
+  return [...asFiles(files), ...(fromScratch ? [] : debuggerFiles())];
 }
 
 /** Lets VS Code debug `dsc verify --debug`, in either language. */
@@ -64,7 +67,6 @@ const TSCONFIG = {
     skipLibCheck: true,
     noEmit: true,
   },
-  include: ['typescript'],
 };
 
 const ROOT = `\${workspaceFolder}`;
@@ -163,4 +165,11 @@ const README = `# My distributed systems course
 | \`npx dsc solution --diff\` | compares your code with a solution |
 | \`npx dsc list\`, \`npx dsc next\` | shows the sessions; starts the next one |
 | \`npx dsc stop\` | stops the nodes |
+`;
+
+const README_FROM_SCRATCH = `# My distributed systems, from scratch
+
+Each system's program has a folder here, such as \`consensus/\`, and dsc never changes it. \`dsc.json\` has your progress.
+
+Run \`npx dsc\` in this folder to see what to build next. \`npx dsc book from-scratch\` explains the rest.
 `;

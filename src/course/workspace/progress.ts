@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
@@ -42,7 +42,9 @@ export interface Progress {
   format: 1;
   /** Missing until a session's files have been written. */
   dsc?: DscOrigin;
-  /** The language of each service, in order. */
+  /** In such a folder, the learner writes whole programs (`empty-programs.ts`). */
+  fromScratch?: true;
+  /** The language of each service, in order. From scratch, the language in which dsc shows its own code. */
   languages: Language[];
   /** The most recently started session, or 0 if there's none yet. */
   session: number;
@@ -145,11 +147,15 @@ function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Infers the languages from the folders that exist. */
+/** Infers the track and the languages from the folders that exist. */
 function emptyProgress(workspace: string): Progress {
   const found = LANGUAGES.filter((language) => existsSync(join(workspace, language)));
   const languages: Language[] = found.length > 0 ? found : ['typescript'];
-  return { format: 1, languages, session: 0, sessions: {}, shipped: {} };
+  const fromScratch =
+    found.length === 0 &&
+    existsSync(join(workspace, '.dsc')) &&
+    globSync('*/Dockerfile', { cwd: workspace }).length > 0;
+  return { format: 1, ...(fromScratch && { fromScratch }), languages, session: 0, sessions: {}, shipped: {} };
 }
 
 /** Moves the damaged file aside, writes a new one, and throws. The caller holds the lock. */

@@ -3,11 +3,11 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { packagePath } from '../../machine/package-root.ts';
 import { deriveTree } from '../derive/derive-tree.ts';
-import type { Language } from '../lessons/languages.ts';
-import { exerciseFile } from '../lessons/languages.ts';
+import type { Language, LiveLanguage } from '../lessons/languages.ts';
+import { exerciseFile, splitLanguages } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
-import { backUp } from './backup.ts';
+import { backUp, moveToBackup } from './backup.ts';
 import {
   composeFile,
   composeFiles,
@@ -18,6 +18,7 @@ import {
 import { rememberInstallation, withDscCommand } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { debuggerFiles, editorFiles, fillNodeModules } from './editor-files.ts';
+import { programLanguage, writeEmptyProgram } from './empty-programs.ts';
 import { readProgress, updateProgress } from './progress.ts';
 import { stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
@@ -25,6 +26,8 @@ import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts'
 export interface ScaffoldOptions {
   /** Moves the learner's files for the session's system to a backup first. */
   fresh?: boolean;
+  /** From scratch: the language of a new program, if it isn't one of `languages`. */
+  liveLanguage?: LiveLanguage | undefined;
   /** The package's root folder. */
   source?: string;
 }
@@ -48,13 +51,23 @@ export async function scaffold(
   options: ScaffoldOptions = {},
 ): Promise<Scaffolded> {
   const source = options.source ?? packagePath();
-  await updateProgress(workspace, (progress) => {
+  const { fromScratch } = await updateProgress(workspace, (progress) => {
     progress.languages = [...languages];
     progress.session = lesson.number;
   });
-  const course = [...(await codeFiles(source, lesson, languages)), ...(await composeFiles(source, lesson))];
-  const backup = options.fresh ? await backUp(workspace, lesson, course) : undefined;
-  const written = await writeAll(workspace, await withDscCommand([...course, ...(await editorFiles())]));
+  const code = fromScratch ? [] : await codeFiles(source, lesson, languages);
+  const course = [...code, ...(await composeFiles(source, lesson))];
+  const backup =
+    options.fresh &&
+    (await (fromScratch ? moveToBackup(workspace, [lesson.system]) : backUp(workspace, lesson, course)));
+  const written = await writeAll(
+    workspace,
+    await withDscCommand([...course, ...(await editorFiles(fromScratch))]),
+  );
+  if (fromScratch) {
+    const language = options.liveLanguage ?? languages[0]!;
+    written.created.push(...(await writeEmptyProgram(workspace, lesson.system, language)));
+  }
   await recordOrigin(workspace);
   const ignored = await writeComposeEnvironment(workspace, lesson, languages);
   await fillNodeModules(workspace);
@@ -75,7 +88,7 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
     await writeAll(workspace, await composeFiles(packagePath(), lesson));
   }
   const missing = debuggerFiles().filter(({ path }) => !existsSync(join(workspace, path)));
-  if (missing.length > 0) await writeAll(workspace, missing);
+  if (missing.length > 0 && !(await readProgress(workspace)).fromScratch) await writeAll(workspace, missing);
   await fillNodeModules(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
   if (!(await otherVersion(workspace))) await rememberInstallation(workspace);
@@ -92,8 +105,10 @@ export async function reset(
   lesson: Lesson,
   options: { source?: string } = {},
 ): Promise<Scaffolded> {
-  const { languages } = await readProgress(workspace);
-  return scaffold(workspace, lesson, languages, { ...options, fresh: true });
+  const progress = await readProgress(workspace);
+  const own = progress.fromScratch && programLanguage(workspace, lesson.system);
+  const { languages, liveLanguage } = splitLanguages(own ? [own] : progress.languages);
+  return scaffold(workspace, lesson, languages, { ...options, liveLanguage, fresh: true });
 }
 
 async function codeFiles(

@@ -2,15 +2,18 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, realpath } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { folderIdentity } from '../../machine/files/files.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Language } from '../lessons/languages.ts';
-import { PROGRESS_FILE, updateProgress } from './progress.ts';
+import { PROGRESS_FILE, readProgress, updateProgress } from './progress.ts';
 
 /** The folder that `dsc start` creates in the current folder. */
 export const DEFAULT_FOLDER = 'dsc-course';
+
+/** The course folder for building from scratch. Its usual place is inside the guided one. */
+export const FROM_SCRATCH_FOLDER = 'from-scratch';
 
 /** Files that dsc would write but that might belong to another project. */
 const OWN_NAMES = ['package.json', 'tsconfig.json', 'pyproject.toml', 'typescript', 'python', 'compose'];
@@ -28,6 +31,16 @@ export async function findWorkspace(from: string): Promise<string | undefined> {
   return isWorkspace(below) ? realpath(below) : undefined;
 }
 
+/** The from-scratch workspace that contains `from`, or else the one in its usual place. Undefined if there's none. */
+export async function findFromScratch(from: string): Promise<string | undefined> {
+  const found = await findWorkspace(from);
+  const parents = found ? [found] : [from, join(from, DEFAULT_FOLDER)];
+  for (const folder of [found, ...parents.map((parent) => join(parent, FROM_SCRATCH_FOLDER))]) {
+    if (folder && isWorkspace(folder) && (await readProgress(folder)).fromScratch) return realpath(folder);
+  }
+  return undefined;
+}
+
 /** A folder that has lost its `dsc.json` can still be a workspace, and its nodes might be running. */
 function isWorkspace(directory: string): boolean {
   const has = (name: string) => existsSync(join(directory, name));
@@ -38,10 +51,11 @@ function isWorkspace(directory: string): boolean {
 export async function requireWorkspace(from: string): Promise<string> {
   const found = await findWorkspace(from);
   if (found) return found;
+  const own = await findFromScratch(from);
   throw new UserError("There's no course folder here.", {
     code: 'no-workspace',
     why: `Neither ${resolve(from)} nor any folder above it has a ${PROGRESS_FILE}.`,
-    fix: `dsc start session-1 makes one: ./${DEFAULT_FOLDER}`,
+    fix: own ? `cd ${shellWord(relative(from, own))}` : `dsc start session-1 makes one: ./${DEFAULT_FOLDER}`,
     exitCode: ExitCode.usage,
   });
 }
@@ -51,8 +65,13 @@ export async function requireWorkspace(from: string): Promise<string> {
  * @returns its absolute path without symbolic links
  * @throws UserError `folder-in-use` if the folder contains another project
  */
-export async function createWorkspace(directory: string, languages: readonly Language[]): Promise<string> {
-  if (!isWorkspace(directory)) {
+export async function createWorkspace(
+  directory: string,
+  languages: readonly Language[],
+  { fromScratch = false } = {},
+): Promise<string> {
+  const isNew = !isWorkspace(directory);
+  if (isNew) {
     const taken = OWN_NAMES.filter((name) => existsSync(join(directory, name)));
     if (taken.length > 0) throw folderInUse(directory, taken);
   }
@@ -60,6 +79,7 @@ export async function createWorkspace(directory: string, languages: readonly Lan
   const workspace = await realpath(directory);
   await updateProgress(workspace, (progress) => {
     progress.languages = [...languages];
+    if (isNew && fromScratch) progress.fromScratch = true;
   });
   return workspace;
 }

@@ -1,4 +1,4 @@
-import { type Language, languageOf } from '../../course/lessons/languages.ts';
+import { type AnyLanguage, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/wait.ts';
@@ -20,7 +20,7 @@ export interface Observed {
   stack: Stack;
   lesson: Lesson;
   /** The language of each service, in order. If there are more services, the rest use the last one. */
-  languages: readonly Language[];
+  languages: readonly AnyLanguage[];
 }
 
 export interface ObserveOptions {

@@ -104,7 +104,10 @@ async function confirmed(
   const { failure, steps = [] } = result;
   if (!reference || !failure || failure.unwritten || failure.notStarted || job.isFunction) return result;
   const withCulprit = async ({ job, result }: FinishedJob): Promise<JobResult> => {
-    const culprit = isFirst && (await blameFile(options, (swap) => reference.passesWith(swap, job, options)));
+    const culprit =
+      isFirst &&
+      !options.fromScratch &&
+      (await blameFile(options, (swap) => reference.passesWith(swap, job, options)));
     // A check's hints guess at the mistake, so they can only lead away from its place.
     const { hints: _, ...failure } = result.failure!;
     return culprit ? { ...result, failure: { ...failure, ...culprit } } : result;
