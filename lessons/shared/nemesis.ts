@@ -1,5 +1,6 @@
 import type { Trial } from '../../src/verify/check.ts';
 import { below, type Dice, oneOf, shuffled } from './dice.ts';
+import { silence, slowDown } from './swarm.ts';
 
 /** What can happen to individual requests between two nodes. */
 const MISHAPS = ['lose-request', 'lose-response', 'hold-request', 'hold-response'] as const;
@@ -8,6 +9,9 @@ const LOSS = 0.3;
 const MAX_DELAY_MS = 150;
 /** How long to wait when asking a node whether it leads, ms. It may be paused. */
 const IMPATIENCE_MS = 20;
+/** How soon a healthy node has to serve a request, ms, and how often that time starts over during an election. */
+const PROGRESS_WITHIN_MS = 15_000;
+const ELECTION_EXTENSIONS = 3;
 
 export interface NemesisOptions {
   /** Called as soon as a node is back. */
@@ -17,90 +21,196 @@ export interface NemesisOptions {
    * requests, because HTTP never sends those twice.
    */
   ownPath?: string;
+  /** Whether long silences are among the faults. Default: true. */
+  silences?: boolean;
 }
+
+/** A fault, and the feature that a deep seed has to turn on for it. Without one, every seed has it. */
+type Kind = [inject: () => Promise<unknown>, feature?: string];
 
 /**
  * Injects one random fault after another, on nodes and on the links between them. The trial's seed decides
- * which.
+ * which. A deep seed leaves out some kinds, so that the others happen more often, and has a few more.
  */
 export class Nemesis {
   readonly #trial: Trial;
   readonly #nodes: readonly string[];
   readonly #dead = new Set<string>();
-  readonly #faults: readonly (() => Promise<unknown>)[];
-  readonly #onRestart: (node: string) => Promise<unknown>;
+  readonly #slowDisks = new Set<string>();
+  readonly #options: NemesisOptions;
   /** The random numbers of the next fault. */
   #dice: Dice;
   /** The node that the next fault hits, or undefined if any node will do. */
   #victim: string | undefined;
 
-  constructor(
-    trial: Trial,
-    nodes: readonly string[],
-    { onRestart = async () => {}, ownPath = '/' }: NemesisOptions = {},
-  ) {
-    const { faults, wire } = trial;
+  constructor(trial: Trial, nodes: readonly string[], options: NemesisOptions = {}) {
     this.#trial = trial;
     this.#dice = trial;
     this.#nodes = nodes;
-    this.#onRestart = onRestart;
-    this.#faults = [
-      () => this.#kill(this.#node()),
-      () => this.#restartDead(),
-      () => this.#cutPower(),
-      () => faults.pause(this.#node()),
-      () => faults.isolate(this.#node()),
-      () => faults.partition(this.#halves()),
-      () => faults.cut(...this.#link()),
-      () => faults.loss(LOSS, this.#node()),
-      () => faults.delay(this.#dice.random() * MAX_DELAY_MS, this.#node()),
-      () => faults.heal(),
-      () => faults.heal(),
-      () => {
-        const [from, to] = this.#link();
-        return wire.trap({
-          from,
-          to,
-          action: oneOf(this.#dice, MISHAPS),
-          times: 1 + below(this.#dice, MAX_MISHAPS),
-        });
-      },
-      () => {
-        const [from, to] = this.#link();
-        const times = 1 + below(this.#dice, MAX_MISHAPS);
-        return wire.trap({ from, to, path: ownPath, action: 'duplicate', times });
-      },
-    ];
+    this.#options = options;
   }
 
   /** @param pauseMs the longest time between two faults */
   async rage(faults: number, pauseMs: number): Promise<void> {
+    const trial = this.#trial;
+    const kinds = this.#kinds(pauseMs);
+    const isOn = ([, feature]: Kind) => !trial.isDeep || !feature || trial.turnsOn(feature);
     for (let n = 1; n <= faults; n++) {
-      const step = `fault ${n}`;
-      if (this.#trial.leavesOut(step)) continue;
-      this.#dice = { random: () => this.#trial.random(step) };
+      if (!this.#begins(`fault ${n}`)) continue;
       // Half of the faults hit the leader, because those matter most.
-      this.#victim = below(this.#dice, 2) === 0 ? await this.#leader() : undefined;
-      await oneOf(this.#dice, this.#faults)();
-      await this.#trial.elapse(this.#dice.random() * pauseMs);
+      this.#victim = below(this.#dice, 2) === 0 ? leaderOf(await this.#healths()) : undefined;
+      // Picking from all kinds keeps this fault the same when another kind is left out.
+      let kind = oneOf(this.#dice, kinds);
+      while (!isOn(kind)) kind = oneOf(this.#dice, kinds);
+      await kind[0]();
+      await trial.elapse(this.#dice.random() * pauseMs);
     }
   }
 
-  /** Heals all links, and brings all nodes back. */
-  async end(): Promise<void> {
-    await this.#trial.faults.heal();
-    await this.#restartDead();
+  /**
+   * Makes just enough nodes healthy, while the others stay out of reach for good, and expects each healthy one to
+   * serve a request. That's TigerBeetle's liveness mode: faults that end would hide a node that waits for a dead one.
+   * Only deep seeds do this.
+   *
+   * @param what the success: "a write succeeds"
+   * @param request tries once, and returns whether it succeeded
+   * @param options healthy: which nodes, or how many; by default, a majority
+   */
+  async expectProgress(
+    what: string,
+    request: (node: string, healthy: readonly string[]) => Promise<boolean>,
+    { healthy: wanted = this.#majority }: { healthy?: number | readonly string[] } = {},
+  ): Promise<void> {
+    if (!this.#trial.isDeep) return;
+    // First, dead nodes stay dead. Then the leader that has just served goes missing.
+    for (const round of typeof wanted === 'number' && wanted < this.#nodes.length ? [1, 2] : [1]) {
+      if (!this.#begins(`progress ${round}`)) continue;
+      const first = round === 1 ? [...this.#dead] : [];
+      const leader = leaderOf(await this.#healths()) ?? [];
+      const order = [...new Set(first.concat(leader, shuffled(this.#dice, this.#nodes)))];
+      const chosen = typeof wanted === 'number' ? order.slice(-wanted) : wanted;
+      const healthy = this.#nodes.filter((node) => chosen.includes(node));
+      await this.#heal();
+      await this.#takeAway(order.filter((node) => !healthy.includes(node)));
+      await this.#restart(healthy);
+      for (const node of healthy) await this.#expectServed(what, node, healthy, request);
+    }
   }
 
-  /** The node that leads in the latest term, if there is one. */
-  async #leader(): Promise<string | undefined> {
-    const options = { timeoutMs: IMPATIENCE_MS };
-    const requests = this.#nodes.map((node) =>
-      this.#trial.node(node).try('GET', '/health', undefined, options),
-    );
-    const responses = (await Promise.all(requests)).map(({ response }) => response?.body);
-    const leaders = responses.filter((health) => health?.role === 'leader');
-    return leaders.sort((a, b) => b.term - a.term)[0]?.id;
+  /** Heals all links and disks, and brings all nodes back. */
+  async end(): Promise<void> {
+    await this.#heal();
+    await this.#restart();
+  }
+
+  #kinds(pauseMs: number): Kind[] {
+    const trial = this.#trial;
+    const { faults, wire } = trial;
+    const { ownPath = '/', silences = true } = this.#options;
+    const times = () => 1 + below(this.#dice, MAX_MISHAPS);
+    const ofNodes: Kind[] = [
+      [() => this.#kill(this.#node()), 'crashes'],
+      [() => this.#restart()],
+      [() => this.#cutPower(), 'power failures'],
+      [() => faults.pause(this.#node()), 'pauses'],
+    ];
+    const ofLinks: Kind[] = [
+      [() => faults.isolate(this.#node()), 'partitions'],
+      [() => faults.partition(this.#halves()), 'partitions'],
+      [() => faults.cut(...this.#link()), 'partitions'],
+      [() => faults.loss(LOSS, this.#node()), 'bad links'],
+      [() => faults.delay(this.#dice.random() * MAX_DELAY_MS, this.#node()), 'bad links'],
+      [() => this.#heal()],
+      [() => this.#heal()],
+      [() => wire.trap({ ...this.#ends(), action: oneOf(this.#dice, MISHAPS), times: times() }), 'bad links'],
+      [() => wire.trap({ ...this.#ends(), path: ownPath, action: 'duplicate', times: times() }), 'bad links'],
+    ];
+    const kinds = [...ofNodes, ...(this.#nodes.length > 1 ? ofLinks : [[() => this.#heal()] satisfies Kind])];
+    if (!trial.isDeep) return kinds;
+    if (this.#nodes.length > 2) kinds.push([() => this.#switchMajority(pauseMs), 'combined faults']);
+    if (trial.virtual) kinds.push([() => this.#slowDown(this.#node())]);
+    if (trial.virtual && silences) kinds.push([() => silence(trial), 'long silences']);
+    return kinds;
+  }
+
+  /** Whether this step takes place. If so, it gets its own random numbers. */
+  #begins(step: string): boolean {
+    this.#dice = { random: () => this.#trial.random(step) };
+    return !this.#trial.leavesOut(step);
+  }
+
+  get #majority(): number {
+    return Math.floor(this.#nodes.length / 2) + 1;
+  }
+
+  async #expectServed(
+    what: string,
+    node: string,
+    healthy: readonly string[],
+    request: (node: string, healthy: readonly string[]) => Promise<boolean>,
+  ): Promise<void> {
+    const names = new Intl.ListFormat('en').format(healthy);
+    const when = healthy.length > 1 ? `${names} are up and can reach each other` : `${node} is up`;
+    let healths: any[] = [];
+    let extensions = ELECTION_EXTENSIONS;
+    const probe = async () => {
+      if (await request(node, healthy)) return true;
+      healths = await this.#healths(healthy);
+      return false;
+    };
+    await this.#trial.eventually(`${what} at ${node}, because ${when}`, probe, {
+      withinMs: PROGRESS_WITHIN_MS,
+      damage: `${when}, but ${node} doesn't serve its clients`,
+      about: { nodes: [node, ...this.#nodes.filter((other) => !healthy.includes(other))] },
+      // Votes can split many times in a row.
+      isTrying: () => healths.some((health) => health?.role === 'candidate') && extensions-- > 0,
+    });
+  }
+
+  /** What these nodes say about themselves, unless they're silent. */
+  async #healths(nodes = this.#nodes): Promise<any[]> {
+    const trial = this.#trial;
+    const options = { timeoutMs: trial.virtual ? IMPATIENCE_MS : trial.slackMs };
+    const requests = nodes.map((node) => trial.node(node).try('GET', '/health', undefined, options));
+    return (await Promise.all(requests)).map(({ response }) => response?.body);
+  }
+
+  /**
+   * A bare majority goes on alone, until it loses power. Then the nodes that were away return, with as few of the
+   * others as make a majority. Whatever those few have forgotten is gone.
+   */
+  async #switchMajority(pauseMs: number): Promise<void> {
+    await this.end();
+    await this.#trial.elapse(pauseMs);
+    const leader = (this.#dice.random() < 0.75 && leaderOf(await this.#healths())) || [];
+    const order = [...new Set([leader, shuffled(this.#dice, this.#nodes)].flat())];
+    const away = order.slice(this.#majority);
+    await this.#takeAway(away);
+    await this.#slowDown(order[0]!);
+    await this.#trial.elapse((0.5 + this.#dice.random()) * pauseMs);
+    await Promise.all(this.#nodes.map((node) => this.#kill(node)));
+    await this.#heal();
+    await this.#restart([...away, ...order.slice(0, this.#majority - away.length)]);
+    await this.#trial.elapse(pauseMs);
+  }
+
+  /** Puts nodes out of reach. At most one of them is silent, because a correct node may ask its peers in turn. */
+  async #takeAway(nodes: readonly string[]): Promise<void> {
+    const { pause, isolate } = this.#trial.faults;
+    const kill = (node: string) => this.#kill(node);
+    for (const [n, node] of nodes.filter((each) => !this.#dead.has(each)).entries()) {
+      await (n === 0 ? oneOf(this.#dice, [kill, pause, isolate]) : kill)(node);
+    }
+  }
+
+  async #slowDown(node: string): Promise<void> {
+    if (await slowDown(this.#trial, [node])) this.#slowDisks.add(node);
+  }
+
+  async #heal(): Promise<void> {
+    for (const node of this.#slowDisks) this.#trial.virtual?.slowDisk(node, 0);
+    this.#slowDisks.clear();
+    await this.#trial.faults.heal();
   }
 
   async #kill(node: string): Promise<void> {
@@ -109,12 +219,12 @@ export class Nemesis {
     await this.#trial.faults.kill(node);
   }
 
-  async #restartDead(): Promise<void> {
-    const dead = [...this.#dead];
-    this.#dead.clear();
+  /** Starts those of these nodes that are dead. */
+  async #restart(nodes: readonly string[] = [...this.#dead]): Promise<void> {
+    const dead = nodes.filter((node) => this.#dead.delete(node));
     const restart = async (node: string) => {
       await this.#trial.faults.restart(node);
-      await this.#onRestart(node);
+      await this.#options.onRestart?.(node);
     };
     await Promise.all(dead.map(restart));
   }
@@ -122,7 +232,7 @@ export class Nemesis {
   /** Kills all nodes at once, and starts them again. Only what's on disk survives. */
   async #cutPower(): Promise<void> {
     await Promise.all(this.#nodes.map((node) => this.#kill(node)));
-    await this.#restartDead();
+    await this.#restart();
   }
 
   #halves(): string[][] {
@@ -143,7 +253,17 @@ export class Nemesis {
     ];
   }
 
+  #ends(): { from: string; to: string } {
+    const [from, to] = this.#link();
+    return { from, to };
+  }
+
   #node(): string {
     return this.#victim ?? oneOf(this.#dice, this.#nodes);
   }
+}
+
+/** The node that leads in the latest term, if there is one. */
+function leaderOf(healths: readonly any[]): string | undefined {
+  return healths.filter((health) => health?.role === 'leader').sort((a, b) => b.term - a.term)[0]?.id;
 }

@@ -15,6 +15,9 @@ const START_MS = [100, 400] as const;
 /** How often to check whether a node has ended, ms. */
 const LOOK_EVERY_MS = 5;
 
+/** How much CPU time an event takes, ms. It only counts for a node that's been slowed down. */
+const EVENT_MS = 0.1;
+
 const FIRST_PORT = 20_000;
 
 /** What a simulated node needs of its service. */
@@ -163,7 +166,10 @@ export class SimulatedRuntime implements Runtime {
     this.#note(service, 'running');
   }
 
-  async slow(): Promise<void> {}
+  async slow(service: string, share: number): Promise<void> {
+    const node = this.#nodes.get(service);
+    if (node) node.eventMs = share < 1 ? EVENT_MS / share : 0;
+  }
 
   async state(service: string): Promise<NodeState> {
     const node = this.#nodes.get(service);

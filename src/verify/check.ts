@@ -270,6 +270,16 @@ export interface Trial {
    * that still breaks the promise.
    */
   leavesOut(step: string): boolean;
+  /** Whether this run is part of the deeper search, which only its seed decides. */
+  readonly isDeep: boolean;
+  /**
+   * Whether this run has a feature, such as `large values`. Only deep seeds turn features on, and they take turns:
+   * out of every `oneIn` seeds (default: 2), one has it. The report names those that it took to break the promise.
+   * See Groce et al., "Swarm Testing" (2012).
+   */
+  turnsOn(feature: string, oneIn?: number): boolean;
+  /** Undefined on live nodes. */
+  readonly virtual: VirtualFaults | undefined;
   /**
    * Resolves as soon as the nodes have sent this many more requests, responses, and frames, and before the last one
    * arrives. Nothing else happens until the check waits again. Only virtual time can do that, so the check needs `seeds`.
@@ -285,8 +295,19 @@ export interface Trial {
   output(node: string): Promise<string[]>;
 }
 
+/** Faults that only virtual time has. */
+export interface VirtualFaults {
+  /**
+   * Lets this many ms pass at once, as if all machines were asleep. Every clock jumps, and the nodes' timers that
+   * came due fire once. The check's own timeouts and waits don't count that time.
+   */
+  skip(ms: number): void;
+  /** Each of the node's syncs takes up to this many ms longer, even after a restart or `heal`. 0 undoes it. */
+  slowDisk(node: string, ms: number): void;
+}
+
 /** What a trial can do only in virtual time. */
-export type Simulation = Pick<Trial, 'leavesOut' | 'afterMessages'>;
+export type Simulation = Pick<Trial, 'leavesOut' | 'afterMessages'> & VirtualFaults;
 
 /** A promise that a learner's code makes, and help for when it's broken. */
 export interface Property {
@@ -303,13 +324,17 @@ export interface Property {
 export interface Check extends Property {
   /**
    * How many seeds `dsc verify` tries, if the seed decides what happens to the nodes. In virtual time, that
-   * takes just a moment. On live nodes, it would take minutes, so the check doesn't run there.
+   * takes just a moment. On live nodes, it would take minutes, so only a check with `deepSeeds` runs there.
    */
   seeds?: number;
+  /** How many deep seeds a program that's built from scratch gets, in TypeScript: about ten seconds' worth. */
+  deepSeeds?: number;
   /** The services of the stack that run during the check. All others are stopped. */
   services: readonly string[];
   /** Cluster sizes for virtual time. The seed chooses one, and that many nodes run instead of `services`. */
   sizes?: readonly number[];
+  /** The sizes for deep seeds. Default: `sizes`. */
+  deepSizes?: readonly number[];
   /**
    * Environment variables for all these services that override the Compose file: usually shorter timeouts.
    */

@@ -21,9 +21,9 @@ export interface LiveAct {
   canWait: boolean;
 }
 
-/** Whether live nodes can judge a check. One that needs many seeds would take them minutes. */
-export function canBeLive({ seeds }: Check): boolean {
-  return seeds === undefined;
+/** Whether live nodes can judge a check. Of those that need many seeds, they only try a few bad days. */
+export function canBeLive({ seeds, deepSeeds }: Check): boolean {
+  return seeds === undefined || deepSeeds !== undefined;
 }
 
 /**

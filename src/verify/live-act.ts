@@ -4,12 +4,16 @@ import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import type { Check } from './check.ts';
 import { canBeLive } from './decide.ts';
 import { type Judge, type Judgment, judgeInOrder, type Run, type RunOptions } from './run.ts';
+import { deepSeed, trySeeds } from './seeds.ts';
 import { attemptCheck } from './trial/attempt.ts';
 import { PORT_TAKEN } from './trial/other-causes.ts';
 import { MeasuredPatience } from './trial/patience.ts';
 import { CheckEnded, Inconclusive, PromiseBroken, type VerifyResult } from './verdict.ts';
 
 const MAX_ATTEMPTS = 2;
+
+/** How many bad days a program that's built from scratch gets on live nodes. Each takes ten or twenty seconds. */
+const BAD_DAYS = 3;
 
 /**
  * Runs the checks, in order, against the live nodes. Whatever a check did to the stack is undone before the
@@ -23,7 +27,10 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
     runtime: options.stack.runtimeName,
     patience,
     async judge(check, earlier) {
-      const judgment = await runCheck(check, { ...options, patience }, earlier.length === 0);
+      const run = { ...options, patience };
+      const judgment = await (check.deepSeeds
+        ? runBadDays(check, run)
+        : runCheck(check, run, earlier.length === 0));
       const { problem } = judgment;
       return problem?.code === NOT_ON_THIS_SYSTEM ? { reason: 'platform', why: problem.why } : judgment;
     },
@@ -39,6 +46,16 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
     process.off('unhandledRejection', forgetLateVerdict);
     patience.stop();
   }
+}
+
+/** Runs a check with one deep seed after another, until one doesn't pass. */
+async function runBadDays(check: Check, run: Run): Promise<Judgment> {
+  const began = performance.now();
+  const seeds = { first: deepSeed(run.seed), count: run.fromScratch ? BAD_DAYS : 1 };
+  const { worst } = await trySeeds(seeds, (seed) => runCheck(check, { ...run, seed }, true));
+  const limits =
+    'only virtual time has other cluster sizes, slow disks, long silences, and lost unsynced writes';
+  return { ...worst, facts: [...worst.facts, limits], ms: performance.now() - began };
 }
 
 /**

@@ -1,5 +1,13 @@
 import type { Verdict } from './verdict.ts';
 
+/** Seeds from this one on are deep: they can turn on more than a guided run has time for. See `Trial.turnsOn`. */
+export const DEEP = 1_000_000;
+
+/** The deep seed with which a run with this seed begins its deeper search. */
+export function deepSeed(seed: number): number {
+  return seed < DEEP ? seed + DEEP : seed;
+}
+
 export interface Seeds {
   first: number;
   /** How many seeds to try. The first one is always tried. */

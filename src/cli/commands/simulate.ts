@@ -10,6 +10,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sameName } from '../../verify/functions/spell.ts';
 import { Workers } from '../../verify/pool/workers.ts';
+import { DEEP } from '../../verify/seeds.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
 import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
 import type { NoDamage } from '../../verify/virtual/damage.ts';
@@ -74,7 +75,7 @@ async function watched(
   // With --seed alone, the learner wants a closer look at that run.
   const seeds = Math.max(1, options.seeds ?? (options.seed === undefined ? SEEDS : 1));
   const progress = await ProgressLine.create(context, options.json);
-  progress.step(seeds === 1 ? `simulating seed ${options.seed ?? 1}` : `simulating ${seeds} bad days`);
+  progress.step(seeds === 1 ? `simulating seed ${options.seed ?? DEEP}` : `simulating ${seeds} bad days`);
   const [workers, reference] = [new Workers(), new Reference()];
   try {
     return await simulate({
@@ -84,7 +85,7 @@ async function watched(
       composeFile: composeFile(packagePath(), lesson),
       workers,
       ...(!options.solution && { reference }),
-      firstSeed: options.seed ?? 1,
+      firstSeed: options.seed ?? DEEP,
       seeds,
       signal: context.signal,
       onProgress: (runs) => {

@@ -67,7 +67,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     });
     this.#actions.sync = (number: number, files: [inode: number, bytes: number][]) => {
       const written = files.map(([inode, bytes]) => data.sync(inode, bytes));
-      const ms = files.reduce((sum) => sum + this.#world.disk.syncMs(), 0);
+      const ms = files.reduce((sum) => sum + this.#world.disk.syncMs(this.name), 0);
       this.after(ms, () => {
         for (const confirm of written) confirm();
         this.#tell('synced', number);

@@ -28,6 +28,8 @@ export function writeAt(file: StoredFile, bytes: Uint8Array, position: number): 
 export class Disk {
   /** By absolute path. */
   readonly files = new Map<string, StoredFile>();
+  /** By node: up to how much longer each of its syncs takes, ms. */
+  readonly slowMs = new Map<string, number>();
   readonly #random: () => number;
   readonly #slowness: number;
   readonly #tears: boolean;
@@ -43,10 +45,11 @@ export class Disk {
     this.#tears = tears;
   }
 
-  /** How long the next sync takes, ms. */
-  syncMs(): number {
+  /** How long a node's next sync takes, ms. */
+  syncMs(node: string): number {
     const [least, most] = SYNC_MS;
-    return this.#slowness * (least + this.#random() * (most - least));
+    const share = this.#random();
+    return this.#slowness * (least + share * (most - least)) + share * (this.slowMs.get(node) ?? 0);
   }
 
   /** The files below a folder, by relative path. */

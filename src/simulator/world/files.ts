@@ -33,7 +33,7 @@ export function filesOf(
   const later = (name: string, run: Operation) => {
     return (...args: unknown[]) =>
       new Promise<unknown>((resolve, reject) => {
-        process.after(waitsForDisk(name) ? disk.syncMs() : QUICK_MS, () => {
+        process.after(waitsForDisk(name) ? disk.syncMs(process.name) : QUICK_MS, () => {
           try {
             resolve(run(...args));
           } catch (error) {
@@ -58,7 +58,7 @@ export function filesOf(
     };
     fs[`${name}Sync`] = (...args: unknown[]) => {
       // A line for a debug file mustn't change what a function does.
-      if (waitsForDisk(name)) process.scheduler.now += disk.syncMs();
+      if (waitsForDisk(name)) process.scheduler.now += disk.syncMs(process.name);
       return run(...args);
     };
   }

@@ -15,6 +15,7 @@ export class SimulatedProcess implements Owner {
   readonly scheduler: Scheduler;
   readonly held: Scheduled[] = [];
   busyUntil = 0;
+  eventMs = 0;
   /** Virtual ms. */
   readonly startedAt: number;
   /** This process's own random numbers, 0 <= x < 1. */

@@ -16,6 +16,8 @@ export interface Owner {
   readonly isPaused: boolean;
   /** When it's done computing, virtual ms. Its next events have to wait until then, even if that's never. */
   busyUntil: number;
+  /** How long each of its events keeps it busy, ms. */
+  readonly eventMs: number;
   /** The events that came due while it was paused, in order. */
   readonly held: Scheduled[];
   /** Handles an error that its program didn't catch. */
@@ -79,6 +81,17 @@ export class Scheduler {
     this.now = Math.max(this.now, ms);
   }
 
+  /**
+   * Moves the clock ahead. All events that come due in the meantime happen at the end, in order, except for those
+   * of the running owner, which stay as far away as they were.
+   */
+  skip(ms: number): void {
+    this.now += ms;
+    for (const event of this.#heap.splice(0).sort((one, other) => (isBefore(one, other) ? -1 : 1))) {
+      this.#postpone(event, event.owner === this.running ? event.at + ms : Math.max(event.at, this.now));
+    }
+  }
+
   /** Releases the events that were held while their owner was paused. */
   release(owner: Owner): void {
     for (const event of owner.held.splice(0)) this.#postpone(event, this.now);
@@ -89,7 +102,7 @@ export class Scheduler {
    * aside.
    */
   #due(until: number): Scheduled | undefined {
-    if (this.running) this.running.busyUntil = this.now;
+    if (this.running) this.running.busyUntil = this.now + this.running.eventMs;
     this.running = undefined;
     for (;;) {
       const event = this.#heap[0];

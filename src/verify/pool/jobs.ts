@@ -89,7 +89,7 @@ export function leftSimulation(
 export interface JobResult extends AttemptResult {
   /** How long it took, in real ms. */
   ms: number;
-  /** How much virtual time passed, ms. */
+  /** How much virtual time passed, without what was skipped, ms. */
   virtualMs: number;
   /** Faults and notes, in order. */
   events: VerifyEvent[];

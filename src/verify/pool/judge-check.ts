@@ -9,8 +9,9 @@ import {
 } from '../../simulator/index.ts';
 import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
 import type { Stack } from '../../stack/stack.ts';
-import type { Check } from '../check.ts';
+import type { Check, Simulation } from '../check.ts';
 import type { VerifyEvent } from '../run.ts';
+import { DEEP } from '../seeds.ts';
 import { type AttemptResult, attemptCheck } from '../trial/attempt.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import type { Endless } from './endless.ts';
@@ -34,6 +35,16 @@ export async function judgeCheck(
     steps.push(step);
     return only !== undefined && !only.includes(step);
   };
+  let skippedMs = 0;
+  const simulation: Simulation = {
+    leavesOut,
+    afterMessages,
+    skip(ms) {
+      skippedMs += ms;
+      world.scheduler.skip(ms);
+    },
+    slowDisk: (node, ms) => world.disk.slowMs.set(node, ms),
+  };
   const attempt = (stack: Stack) => {
     const run = {
       ...setup,
@@ -43,7 +54,7 @@ export async function judgeCheck(
       seed,
       all: true,
       onEvent: (event: VerifyEvent) => void events.push(event),
-      simulation: { leavesOut, afterMessages },
+      simulation,
       signal: new AbortController().signal,
     };
     return attemptCheck(check, run, true);
@@ -56,13 +67,14 @@ export async function judgeCheck(
     outcome.failure.damage = `${stuck} hangs in an endless loop, and serves no one`;
   const recording = (record || outcome.verdict === 'fail') && { recording: cluster.recording() };
   const ms = realNow() - began;
-  return { ...outcome, ms, virtualMs: world.scheduler.now, events, steps, ...recording };
+  return { ...outcome, ms, virtualMs: world.scheduler.now - skippedMs, events, steps, ...recording };
 }
 
 /** The check and its cluster, with as many nodes as this seed chooses. */
 function sized(check: Check, seed: number, model: ComposeModel): { check: Check; model: ComposeModel } {
-  if (!check.sizes) return { check, model };
-  const cluster = withNodes(model, check.sizes[seed % check.sizes.length]!);
+  const sizes = (seed >= DEEP && check.deepSizes) || check.sizes;
+  if (!sizes) return { check, model };
+  const cluster = withNodes(model, sizes[seed % sizes.length]!);
   return { check: { ...check, services: cluster.services.map(({ name }) => name) }, model: cluster };
 }
 

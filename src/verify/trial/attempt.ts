@@ -10,7 +10,7 @@ import { expectOwnNodes, expectTimeEnough, findReadOnlyFile } from './other-caus
 import { explainPause, PauseMonitor } from './pause-monitor.ts';
 import { StackTrial } from './trial.ts';
 
-/** If a check takes longer than this many ms on an idle machine, it has hung. */
+/** If a check takes longer than this many ms on an idle machine, it has hung. A bad day gets three times that. */
 const DEADLINE_MS = 60_000;
 
 export type AttemptResult = Pick<CheckResult, 'verdict' | 'facts' | 'failure' | 'problem'>;
@@ -21,7 +21,8 @@ export type AttemptResult = Pick<CheckResult, 'verdict' | 'facts' | 'failure' | 
  */
 export async function attemptCheck(check: Check, run: Run, fresh: boolean): Promise<AttemptResult> {
   const { stack, patience, seed, simulation, signal } = run;
-  const deadline = AbortSignal.timeout(Math.round(patience.factor * DEADLINE_MS));
+  const deadlineMs = (check.deepSeeds ? 3 : 1) * DEADLINE_MS;
+  const deadline = AbortSignal.timeout(Math.round(patience.factor * deadlineMs));
   const trial = new StackTrial({
     check,
     stack,
@@ -35,7 +36,7 @@ export async function attemptCheck(check: Check, run: Run, fresh: boolean): Prom
   try {
     const outcome = await play(trial, fresh, run).catch((error: unknown) => {
       signal.throwIfAborted();
-      const pause = pauses.longest;
+      const pause = simulation ? undefined : pauses.longest;
       if (pause && mayComeFromPause(error)) return inconclusive(explainPause(pause), 'Run dsc verify again.');
       return deadline.aborted ? tookTooLong(trial) : judge(error, trial, run);
     });
@@ -64,7 +65,7 @@ async function play(
   if (!simulation) onEvent({ type: 'nodes-ready', services: trial.services });
   await trial.check.run(trial);
   await expectNoNodeDied(trial);
-  return { verdict: 'pass', facts: trial.record.facts };
+  return { verdict: 'pass', facts: [...trial.record.facts, ...trial.describeFeatures()] };
 }
 
 /** Decides what an error from a check means. @throws the error if it says nothing about the nodes */

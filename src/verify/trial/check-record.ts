@@ -21,6 +21,8 @@ export class CheckRecord {
   readonly stopped = new Set<string>();
   /** Whether the check is made of random steps. */
   isRandom = false;
+  /** How much virtual time was skipped, ms. */
+  skippedMs = 0;
   readonly #onEvent: (event: NoteEvent) => void;
 
   /** @param onEvent called with each fault and note as it happens */

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { definitionOf, faultFunctions } from '../../stack/faults/fault.ts';
 import type { Stack } from '../../stack/stack.ts';
-import type { Faults } from '../check.ts';
+import type { Faults, VirtualFaults } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 
 /** `ELECTION_MIN_MS=150 ELECTION_MAX_MS=300` */
@@ -37,6 +37,23 @@ export function recordedFaults(stack: Stack, record: CheckRecord): Faults {
     heal: async () => {
       record.fault('all links healed');
       await faults.heal();
+    },
+  };
+}
+
+/** Like `recordedFaults`, for those that only virtual time has. */
+export function recordedVirtualFaults(faults: VirtualFaults, record: CheckRecord): VirtualFaults {
+  return {
+    skip(ms) {
+      const minutes = Math.round(ms / 60_000);
+      const time = minutes < 120 ? `${minutes} min` : `${Math.round(minutes / 60)} hours`;
+      record.fault(`all machines sleep for ${time}`);
+      record.skippedMs += ms;
+      faults.skip(ms);
+    },
+    slowDisk(node, ms) {
+      record.fault(`${node}'s disk ${ms > 0 ? `takes up to ${Math.round(ms)} ms` : 'is fast again'}`, node);
+      faults.slowDisk(node, ms);
     },
   };
 }

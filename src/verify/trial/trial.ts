@@ -14,9 +14,11 @@ import type {
   Simulation,
   Subject,
   Trial,
+  VirtualFaults,
   Waiting,
 } from '../check.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
+import { DEEP } from '../seeds.ts';
 import { CheckEnded, Inconclusive, PromiseBroken, TooLate } from '../verdict.ts';
 import { CheckRecord } from './check-record.ts';
 import { CheckWire } from './check-wire.ts';
@@ -24,7 +26,7 @@ import { openClientSocket } from './client-socket.ts';
 import { describeDifference } from './difference.ts';
 import { RecordingClient } from './node-client.ts';
 import { type Patience, patientSettings } from './patience.ts';
-import { recordedFaults } from './recorded-faults.ts';
+import { recordedFaults, recordedVirtualFaults } from './recorded-faults.ts';
 
 const CALL_TIMEOUT_MS = 5_000;
 const EVENTUALLY_WITHIN_MS = 10_000;
@@ -55,6 +57,8 @@ export class StackTrial implements Trial {
   readonly services: readonly string[];
   readonly settings: Readonly<Record<string, string>>;
   readonly faults: Faults;
+  readonly virtual: VirtualFaults | undefined;
+  readonly isDeep: boolean;
   readonly wire: CheckWire;
   readonly record: CheckRecord;
   /** When the nodes had started and the check itself began, in epoch ms; undefined before that. */
@@ -62,6 +66,7 @@ export class StackTrial implements Trial {
   readonly #patience: Patience;
   readonly #seed: number;
   readonly #streams = new Map<string, () => number>();
+  readonly #features = new Map<string, boolean>();
   readonly #simulation: Simulation | undefined;
   readonly #ended = new AbortController();
   readonly #signal: AbortSignal;
@@ -76,6 +81,8 @@ export class StackTrial implements Trial {
     this.settings = patientSettings(check, patience);
     this.record = new CheckRecord(onEvent);
     this.faults = recordedFaults(stack, this.record);
+    this.virtual = simulation && recordedVirtualFaults(simulation, this.record);
+    this.isDeep = seed >= DEEP;
     this.wire = new CheckWire(stack);
     this.#patience = patience;
     this.#seed = seed;
@@ -173,19 +180,19 @@ export class StackTrial implements Trial {
     options: Waiting = {},
   ): Promise<T> {
     const withinMs = this.patience(options.withinMs ?? EVENTUALLY_WITHIN_MS);
-    const began = performance.now();
+    const began = this.#awakeMs();
     let deadline = began + withinMs;
     let extensions = MAX_EXTENSIONS;
     let isSoon = true;
     let pauseMs = 10;
     for (;;) {
       this.#signal.throwIfAborted();
-      if (isSoon && performance.now() > began + withinMs / 4) {
+      if (isSoon && this.#awakeMs() > began + withinMs / 4) {
         isSoon = false;
         // Don't keep waiting for code that isn't written yet.
         if (await this.#meetsStub()) deadline = extensions = 0;
       }
-      const late = performance.now() > deadline;
+      const late = this.#awakeMs() > deadline;
       const value = await probe();
       if (value !== undefined && value !== null && value !== false) return value;
       if (late && extensions > 0 && options.isTrying?.()) {
@@ -194,7 +201,7 @@ export class StackTrial implements Trial {
       } else if (late) {
         const seen =
           options.seen?.() ??
-          `it still hadn't happened after ${((performance.now() - began) / 1000).toFixed(1)} s`;
+          `it still hadn't happened after ${((this.#awakeMs() - began) / 1000).toFixed(1)} s`;
         const about = typeof options.about === 'function' ? options.about() : options.about;
         throw new TooLate(this.#withEvidence({ expected: what, seen, about, damage: options.damage }));
       }
@@ -208,9 +215,9 @@ export class StackTrial implements Trial {
     probe: () => Promise<Broken | undefined>,
     options: { forMs: number },
   ): Promise<void> {
-    const deadline = performance.now() + options.forMs;
+    const deadline = this.#awakeMs() + options.forMs;
     for (;;) {
-      const isLast = performance.now() >= deadline;
+      const isLast = this.#awakeMs() >= deadline;
       const breach = await probe();
       if (breach) this.broken({ ...breach, expected: breach.expected || what });
       if (isLast) return;
@@ -262,6 +269,20 @@ export class StackTrial implements Trial {
     return this.#simulation?.leavesOut(step) ?? false;
   }
 
+  turnsOn(feature: string, oneIn = 2): boolean {
+    if (this.isDeep && !this.#features.has(feature)) {
+      const turn = Math.floor(seededRandom(Math.floor(this.#seed / oneIn), feature)() * oneIn);
+      this.#features.set(feature, this.#seed % oneIn === turn && !this.leavesOut(feature));
+    }
+    return this.#features.get(feature) ?? false;
+  }
+
+  /** A line that names the features that are turned on, if there are any. */
+  describeFeatures(): string[] {
+    const on = [...this.#features].flatMap(([feature, isOn]) => (isOn ? feature : []));
+    return on.length > 0 ? [`this bad day had ${new Intl.ListFormat('en').format(on)}`] : [];
+  }
+
   afterMessages(count: number): Promise<void> {
     if (!this.#simulation) throw new Error(`${this.check.id} can only run in virtual time`);
     return this.#simulation.afterMessages(count);
@@ -293,7 +314,13 @@ export class StackTrial implements Trial {
   }
 
   #withEvidence(how: Broken): Broken {
-    return { ...how, evidence: [...this.record.notes, ...(how.evidence ?? [])].slice(-MAX_EVIDENCE) };
+    const evidence = [...this.record.notes, ...(how.evidence ?? [])].slice(-MAX_EVIDENCE);
+    return { ...how, evidence: [...evidence, ...this.describeFeatures()] };
+  }
+
+  /** A steady clock that leaves out the time that was skipped, ms. */
+  #awakeMs(): number {
+    return performance.now() - this.record.skippedMs;
   }
 
   async #wait(ms: number): Promise<void> {

@@ -38,6 +38,7 @@ export async function simulate(options: SimulateOptions): Promise<Simulation> {
       checks: [{ ...check, seeds: 1 }],
       seed,
       all: false,
+      fromScratch: false,
       onEvent: (event) => events.push(event),
       onRecording(recorded) {
         failed = recorded;

@@ -11,6 +11,7 @@ import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 import { type Code, prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 import { judgeInOrder, type VerifyEvent } from '../run.ts';
+import { DEEP, deepSeed } from '../seeds.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import type { Simulation } from './bad-days.ts';
 import { copyWithOurVersions } from './patched-copy.ts';
@@ -19,6 +20,8 @@ import { unlessAborted, verifySimulated } from './virtual-act.ts';
 
 /** How many bad days are tried. Every other check is tried once. */
 const BAD_DAYS = 12;
+/** How many more are tried after those, with deep seeds. Their stories are longer, so they come last. */
+const DEEP_DAYS = 24;
 
 /** The search runs while the learner works, so it leaves most of a large machine alone. */
 const THREADS = 2;
@@ -123,7 +126,9 @@ function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], seed: num
   const others = checks.slice(0, -1);
   const once = (isNear: boolean) =>
     others.flatMap((each) => ((each.chapter === chapter) === isNear ? { id: each.id, seed } : []));
-  const days = Array.from({ length: BAD_DAYS }, (_, day) => ({ id: checks.at(-1)!.id, seed: seed + day }));
+  const daysFrom = (first: number, length: number) =>
+    Array.from({ length }, (_, day) => ({ id: checks.at(-1)!.id, seed: first + day }));
+  const days = [...daysFrom(seed, BAD_DAYS), ...daysFrom(deepSeed(seed + BAD_DAYS), DEEP_DAYS)];
   return [...once(true), ...days.slice(0, 2), ...once(false), ...days.slice(2)];
 }
 
@@ -136,6 +141,7 @@ async function bestRun(jobs: readonly Job[], { workers, control }: Search): Prom
     for (const next of jobs.slice(running.length, index + THREADS)) running.push(workers.judge(next));
     // A run that's no longer needed doesn't matter, even if it's an error.
     running.at(-1)!.catch(() => {});
+    if (best && job.seed >= DEEP && best.job.seed < DEEP) break;
     const result = await running[index]!;
     if (result.unsimulated) break;
     const { failure } = result;

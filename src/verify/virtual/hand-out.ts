@@ -1,4 +1,5 @@
 /** Decides which jobs the workers get, and in which order. */
+import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
@@ -9,13 +10,16 @@ import { prepareCluster, prepareCode } from '../pool/prepare.ts';
 import type { Workers } from '../pool/workers.ts';
 import { explainStart } from '../report/explain.ts';
 import type { RunOptions } from '../run.ts';
-import { trySeeds } from '../seeds.ts';
+import { deepSeed, trySeeds } from '../seeds.ts';
 
 /** How many inputs a function is tried with in one run. */
 const INPUTS = 200;
 
 /** How many inputs a function from an earlier session gets. It was judged back then, and each run brings new ones. */
 const REVIEW_INPUTS = 100;
+
+/** How many times longer a bad day takes in Python. */
+const PYTHON_COST = 4;
 
 export interface Batch extends RunOptions {
   composeFile: string;
@@ -124,6 +128,27 @@ async function judgeSeeds(
     return { job, result, verdict: result.verdict };
   });
   return worst;
+}
+
+/**
+ * The deeper search of a program that's built from scratch. It takes many seconds, so call it when it's the check's turn.
+ * @returns like `judgeSeeds`
+ */
+export async function judgeDeepSeeds({ id, deepSeeds = 0 }: Check, options: Batch): Promise<FinishedJob> {
+  const { workers, languages, signal, onEvent } = options;
+  const count = Math.ceil(deepSeeds / (languages.includes('python') ? PYTHON_COST : 1));
+  const began = performance.now();
+  let runs = 0;
+  const seeds = { first: deepSeed(options.seed), count, atOnce: availableParallelism() };
+  const { worst } = await trySeeds(seeds, async (seed) => {
+    signal.throwIfAborted();
+    onEvent({ type: 'check-started', id, promise: `Bad day ${++runs} of ${count}` });
+    const job = { id, seed };
+    const result = await workers.judge(job, signal);
+    return { job, result, verdict: result.verdict };
+  });
+  const facts = [`${count} bad days, each with its own mix of faults`, ...worst.result.facts.slice(0, 1)];
+  return { job: worst.job, result: { ...worst.result, facts, ms: performance.now() - began } };
 }
 
 /** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */

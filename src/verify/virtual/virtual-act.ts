@@ -6,7 +6,7 @@ import { blameFile } from '../report/blame.ts';
 import { type Judge, judgeInOrder, NOT_REACHED } from '../run.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import { type CheckResult, standingOf, type VerifyResult } from '../verdict.ts';
-import { type Batch, handOut, isReview } from './hand-out.ts';
+import { type Batch, handOut, isReview, judgeDeepSeeds } from './hand-out.ts';
 import type { Reference } from './reference.ts';
 import { shrink } from './shrink.ts';
 
@@ -60,7 +60,10 @@ function virtualJudge(
       isUnfinished(earlier) && ('scenarios' in promise ? isReview(promise, options) : promise !== checks[0]),
     async judge(promise, earlier) {
       jobs ??= await handOut(options, { all: over, review: AbortSignal.any([over, review.signal]) });
-      const finished = await unlessAborted(jobs[promises.indexOf(promise)]!, signal);
+      let finished = await unlessAborted(jobs[promises.indexOf(promise)]!, signal);
+      if (options.fromScratch && 'deepSeeds' in promise && finished.result.verdict === 'pass') {
+        finished = await unlessAborted(judgeDeepSeeds(promise, options), signal);
+      }
       const { job, result } = finished;
       if (result.failure?.unwritten && !all && checks.length > 0) review.abort();
       if (!job.isFunction && isUnfinished(earlier) && !result.failure?.notStarted) return NOT_REACHED;
