@@ -11,6 +11,8 @@ export interface Alteration {
   file: string;
   /** Replacements: a text that occurs exactly once in the file, and the text to put in its place. */
   replace: readonly (readonly [text: string, by: string])[];
+  /** Replacements in other files, by file. */
+  elsewhere?: Readonly<Record<string, Alteration['replace']>>;
 }
 
 /** A plausible wrong solution. At least one check must catch it. */
@@ -55,6 +57,11 @@ async function alterationsOf<Kind extends Alteration>(folder: string, session: n
   if (!existsSync(path)) return [];
   const lists = (await import(path)) as Record<Language, Kind[]>;
   return LANGUAGES.flatMap((language) => lists[language].map((each) => ({ ...each, session, language })));
+}
+
+/** An alteration for each file that this one changes. */
+export function byFile({ id, file, replace, elsewhere }: Alteration): Alteration[] {
+  return Object.entries({ [file]: replace, ...elsewhere }).map(([file, replace]) => ({ id, file, replace }));
 }
 
 /** @returns the altered source. @throws Error if the alteration doesn't fit the source */

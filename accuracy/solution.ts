@@ -7,7 +7,7 @@ import { loadLesson } from '../src/course/lessons/sessions.ts';
 import { composeFile } from '../src/course/workspace/compose-folder.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import type { Code } from '../src/verify/pool/prepare.ts';
-import { type Alteration, alter, type Of } from './alteration.ts';
+import { type Alteration, alter, byFile, type Of } from './alteration.ts';
 
 /** A session's complete solution, or something in its place. */
 export interface Solution {
@@ -31,9 +31,9 @@ export async function withCode<T>(
   const home = await mkdtemp(join(tmpdir(), 'dsc-accuracy-'));
   try {
     if (!code) await writeSolution(home, session);
-    if (alteration) {
-      const path = join(home, alteration.language, alteration.file);
-      await writeFile(path, alter(alteration, await readFile(path, 'utf8')));
+    for (const part of alteration ? byFile(alteration) : []) {
+      const path = join(home, alteration!.language, part.file);
+      await writeFile(path, alter(part, await readFile(path, 'utf8')));
     }
     const lesson = await loadLesson(session);
     const folders = { typescript: code ?? join(home, 'typescript'), python: code ?? join(home, 'python') };

@@ -1,6 +1,8 @@
 import type { Variant } from '../alteration.ts';
+import { preVoteInTheStore } from './other-elections.ts';
 
 export const typescript: Variant[] = [
+  preVoteInTheStore,
   {
     id: 'own-disk-and-followers-at-once',
     style: 'writes to its own disk and waits for the majority at the same time',

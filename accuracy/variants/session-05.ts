@@ -1,8 +1,10 @@
 import type { Variant } from '../alteration.ts';
+import { preVoteInTheStore } from './other-elections.ts';
 
 const READS = 'store/replicated/reads.ts';
 
 export const typescript: Variant[] = [
+  preVoteInTheStore,
   {
     id: 'all-is-more-than-a-majority',
     style: 'waits for a majority first, and then for all',

@@ -1,9 +1,13 @@
 import type { Variant } from '../alteration.ts';
 import { oneAfterTheOther } from './one-after-the-other.ts';
+import { preVote, preVoteAsAFlag, preVoteInPython, staysWithItsLeader } from './other-elections.ts';
 
 const ELECTION = 'consensus/election.ts';
 
 export const typescript: Variant[] = [
+  preVote,
+  preVoteAsAFlag,
+  staysWithItsLeader,
   {
     id: 'compares-by-difference',
     style: 'compares terms and indexes by their differences, and has a separate refusal for each reason',
@@ -208,6 +212,7 @@ interface Candidate extends RaftState {
 ];
 
 export const python: Variant[] = [
+  preVoteInPython,
   {
     id: 'refuses-by-reason',
     style: 'checks one condition after another',

@@ -1,5 +1,6 @@
 import type { Variant } from '../alteration.ts';
 import { oneAfterTheOther } from './one-after-the-other.ts';
+import { preVote, preVoteAsAFlag, preVoteInPython } from './other-elections.ts';
 
 const REPLICATION = 'consensus/replication.ts';
 const LEADER = 'consensus/leader.ts';
@@ -9,6 +10,8 @@ const REFUSE = `  if (termAt(node.log, prevLogIndex) !== prevLogTerm) {
 `;
 
 export const typescript: Variant[] = [
+  preVote,
+  preVoteAsAFlag,
   {
     id: 'no-hints',
     style: 'refuses without a hint, and goes back one entry at a time',
@@ -419,6 +422,7 @@ export const typescript: Variant[] = [
 ];
 
 export const python: Variant[] = [
+  preVoteInPython,
   {
     id: 'compares-the-request',
     style: 'recognizes a late response by the term of the request',

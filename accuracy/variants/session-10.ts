@@ -1,9 +1,12 @@
 import type { Variant } from '../alteration.ts';
+import { preVoteAsAFlag, preVoteInPython, staysWithItsLeader } from './other-elections.ts';
 
 const API = 'consensus/kv-api.ts';
 const READS = 'consensus/reads.ts';
 
 export const typescript: Variant[] = [
+  preVoteAsAFlag,
+  staysWithItsLeader,
   {
     id: 'reads-through-the-log',
     style: "writes an entry for every read, and responds when it's applied",
@@ -229,6 +232,7 @@ export const typescript: Variant[] = [
 ];
 
 export const python: Variant[] = [
+  preVoteInPython,
   {
     id: 'reads-wait-for-the-heartbeat',
     style: 'lets a read wait for the responses to the next heartbeat instead of sending one immediately',

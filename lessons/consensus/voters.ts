@@ -1,3 +1,4 @@
+import { isPreVote } from '../../src/systems/replicated-log.ts';
 import type { Trial } from '../../src/verify/check.ts';
 import type { Message } from '../shared/cluster.ts';
 import { parseJson } from '../shared/parse-json.ts';
@@ -9,6 +10,8 @@ import { without } from './nodes.ts';
 
 const CANDIDATE_WITHIN_MS = 4_000;
 const LEADS_WITHIN_MS = 5_000;
+/** How much later the second half of the peers responds to a pre-vote, ms. */
+const SECOND_HALF_MS = 20;
 
 /** A message from node1 to a node that the checker plays. */
 export interface Received<Data> {
@@ -72,7 +75,7 @@ export class Voters {
     return this.logs.get(to)!.take(data);
   }
 
-  /** Stops responding. */
+  /** Stops responding, except to pre-votes, or there would be no election to look at. */
   fallSilent(): void {
     this.onVote = () => undefined;
     this.onAppend = () => undefined;
@@ -126,6 +129,7 @@ export class Voters {
   }
 
   async #reply(received: Received<any>): Promise<Reply<unknown>> {
+    if (isPreVote(received.message)) return this.#grantPreVote(received.message);
     if (received.message.type === 'RequestVote') {
       this.votes.push(received);
       return this.onVote(received);
@@ -134,15 +138,25 @@ export class Voters {
       this.appends.push(received);
       return this.onAppend(received);
     }
-    // A message that isn't part of this course, such as Raft's Pre-Vote. All peers say yes.
+    // A message that isn't part of this course. All peers say yes.
     return { data: { voteGranted: true, success: true } };
+  }
+
+  /**
+   * Some nodes count only a yes in the term that they asked about. Others would enter that term and give up, so they
+   * get their majority first, from peers that aren't in it yet.
+   */
+  async #grantPreVote({ to, term, data }: Message): Promise<Reply<unknown>> {
+    const isBehind = this.names.indexOf(to) < this.names.length / 2;
+    if (!isBehind) await this.#trial.elapse(SECOND_HALF_MS);
+    return { term: isBehind ? Math.max(0, term - 1) : term, data: { ...data, voteGranted: true } };
   }
 
   async #respond(received: Received<any>) {
     const reply = await this.#reply(received);
     if (reply === undefined) return undefined;
     const { type, term, from, to } = received.message;
-    const body = { type: `${type}Response`, term: reply.term ?? term, from: to, to: from, data: reply.data };
-    return { status: 200, body };
+    const envelope = { type: `${type}Response`, term: reply.term ?? term, from: to, to: from };
+    return { status: 200, body: { ...received.message, ...envelope, data: reply.data } };
   }
 }

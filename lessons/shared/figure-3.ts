@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { isPreVote } from '../../src/systems/replicated-log.ts';
 import type { Subject, Trial } from '../../src/verify/check.ts';
 import { brief } from './brief.ts';
 import { parseJson } from './parse-json.ts';
@@ -62,12 +63,14 @@ export async function expectFigure3(
         termOf(response.term).confirm(response.from, response.data.matchIndex);
       continue;
     }
+    // A pre-vote binds no node, and it can name a term that no node has entered.
+    if (isPreVote(message)) continue;
     const { type, term: number, from, to, data } = message;
     const at = respondedAt ?? sentAt;
     const term = termOf(number);
     const isGranted = (response?.data?.voteGranted ?? response?.data?.granted) === true;
     const vote = isGranted && response.term === number ? from : undefined;
-    if (response) {
+    if (Number.isInteger(response?.term)) {
       expectRemembered(trial, { at: respondedAt!, id: to, term: response.term, vote }, statements);
     }
     const votes = type === 'RequestVote' ? [from, ...(vote ? [to] : [])] : [];

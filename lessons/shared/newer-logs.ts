@@ -26,7 +26,7 @@ export async function expectVotesForNewerLogs<Entry extends Position>(
   let candidateTerm = last.term;
   for (const [log, granted, why] of candidates) {
     candidateTerm += 2;
-    const vote = await peer.askForVote(candidateTerm, log);
+    const vote = await peer.insistOnVote(candidateTerm, log);
     trial.expect(vote.granted === granted, {
       expected: `${SUBJECT}, whose log ends with entry ${last.index} from term ${last.term}, ${granted ? 'votes' : "doesn't vote"} for a candidate whose log ${why}`,
       seen: `it ${vote.granted ? 'did' : "didn't"}, and that log ends with entry ${log.index} from term ${log.term}`,

@@ -111,6 +111,21 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     return { granted: (granted ?? voteGranted) === true, term: response.term };
   }
 
+  /**
+   * Like askForVote, but the request has to be considered. A node that stays with its leader forgets that leader in a
+   * restart, and is then asked again. (Raft paper, section 6)
+   */
+  async insistOnVote(
+    term: number,
+    last: Position,
+    from?: string,
+  ): Promise<{ granted: boolean; term: number }> {
+    const vote = await this.askForVote(term, last, from);
+    if (vote.granted || vote.term >= term || !(await this.cluster.health(SUBJECT))?.leader) return vote;
+    await this.trial.faults.restart(SUBJECT);
+    return this.askForVote(term, last, from);
+  }
+
   /** Asks for a vote, which node1 must grant or refuse. Returns the term of the response. */
   async expectVote(
     granted: boolean,
@@ -119,7 +134,7 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     why: string,
     last: Position = this.end,
   ): Promise<number> {
-    const vote = await this.askForVote(term, last, from);
+    const vote = await this.insistOnVote(term, last, from);
     this.trial.expect(vote.granted === granted, {
       expected: `in term ${term}, ${SUBJECT} ${granted ? 'votes' : "doesn't vote"} for ${from}, ${why}`,
       seen: vote.granted ? 'it did' : "it didn't",

@@ -19,13 +19,21 @@ export function isRefused({ response: { data } }: ParsedMessage): boolean {
   return (data?.success ?? data?.ok) === false;
 }
 
+/** Whether a node only asks if it would get a vote. Implementations say that with a type or with a flag. */
+export function isPreVote(request: Fields): boolean {
+  const flags = Object.entries({ ...request, ...request.data }).filter(([, value]) => value === true);
+  return [request.type, ...flags.map(([name]) => name)].some((name) => /pre[-_]?vote/i.test(name));
+}
+
 /** A message between two nodes. Undefined if it's a client's. */
 export function peerSummary(message: ParsedMessage): Summary | undefined {
   if (typeof message.request.type !== 'string') return undefined;
   return { request: requestWords(message.request), response: responseWords(message) };
 }
 
-function requestWords({ type, term, data }: Fields): string {
+function requestWords(request: Fields): string {
+  const { type, term, data } = request;
+  if (isPreVote(request)) return words`pre-vote? term ${term}`;
   if (type === 'RequestVote') return words`vote? term ${term}`;
   if (type === 'LastLogIndex') return 'how long?';
   const entries: Fields[] = data?.entries ?? [];
@@ -40,7 +48,8 @@ function requestWords({ type, term, data }: Fields): string {
 function responseWords(message: ParsedMessage): string {
   const { request, response } = message;
   const { term, data } = response;
-  if (request.type === 'RequestVote') return (data?.voteGranted ?? data?.granted) ? 'yes' : 'no';
+  if (request.type === 'RequestVote' || isPreVote(request))
+    return (data?.voteGranted ?? data?.granted) ? 'yes' : 'no';
   if (request.type === 'LastLogIndex') return words`${data?.lastLogIndex} entries`;
   if (isRefused(message)) return words`no, term ${term}`;
   return request.data?.entries?.length > 0 ? 'stored' : '';

@@ -45,11 +45,10 @@ export const check: Check = {
     // This time, it hears of a later term from a candidate.
     const { currentTerm: two } = await voters.leads(one);
     const vote = await peer.askForVote(two + AHEAD, BEGINNING, 'node3');
-    trial.expect(vote.term >= two + AHEAD, {
-      expected: `${SUBJECT}, which was asked for its vote in term ${two + AHEAD}, responds in that term`,
-      seen: `it responds in term ${vote.term}`,
-    });
-    await stepsDown(trial, voters, two, 'from a candidate');
+    // A leader may ignore a candidate, but not another leader.
+    const isIgnored = !vote.granted && vote.term < two + AHEAD;
+    if (isIgnored) await peer.append(BEGINNING, [], { term: two + AHEAD, from: 'node3' });
+    await stepsDown(trial, voters, two, isIgnored ? 'from its leader' : 'from a candidate');
     trial.fact(`it led in terms ${one} and ${two}, each time until it heard of a later one`);
   },
 };

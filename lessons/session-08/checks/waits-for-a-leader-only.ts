@@ -85,7 +85,8 @@ async function electionDuringHeartbeats(
 
 async function electionAfterVote(trial: Trial, voters: Voters, peer: RaftPeer): Promise<number | undefined> {
   const { end } = peer;
-  await peer.inLaterTerm((term) => peer.append(end, [], { term }));
+  // Once it runs for leader, its timer has just started, and it knows no leader that it could stay with.
+  await voters.candidacy((await peer.status()).currentTerm);
   // node1 has waited for half of its timeout. If it grants a vote now, it must start over.
   await trial.elapse(MIN_MS / 2);
   let at = 0;

@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import { isPreVote } from '../../../src/systems/replicated-log.ts';
 import type { FunctionDescription, Hint, Rules } from '../../../src/verify/functions/function-check.ts';
 import { raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 import { count } from '../../shared/count.ts';
@@ -24,6 +25,19 @@ const rules: Rules = {
       hint: '#no-envelope',
       about: 0,
     },
+  "doesn't ask for pre-votes": ({ calls: [ended] }, scenario) => {
+    const { send, persist } = ended!.args.at(-1);
+    const { currentTerm } = scenario.calls[0]!.args[0] as { currentTerm?: number };
+    const isInOldTerm = !persist && !scenario.given && ended!.args[0].currentTerm === currentTerm;
+    return (
+      (send.some(isPreVote) || (send.length > 0 && isInOldTerm)) && {
+        expected: 'onElectionTimeout should enter the next term before it asks the others',
+        seen: 'yours asks first, as in Pre-Vote, which belongs in a function of its own',
+        hint: '#pre-vote',
+        about: 0,
+      }
+    );
+  },
   'starts an election each time': ({ calls }) => {
     const [first, ...later] = calls.map(({ args }) => args.at(-1));
     const isSame = ({ send, resetElectionTimer }: any, n: number) =>

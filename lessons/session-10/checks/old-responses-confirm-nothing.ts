@@ -52,7 +52,7 @@ export const check: Check = {
       () => held.size === voters.names.length,
       { about: { nodes: [SUBJECT] } },
     );
-    await peer.inLaterTerm((term) => peer.askForVote(term, BEGINNING, 'node3'));
+    await peer.inLaterTerm((term) => peer.append(BEGINNING, [], { term, from: 'node3' }));
     await first;
     const { currentTerm: now } = await voters.leadsAndCommits(before);
     silent = true;
