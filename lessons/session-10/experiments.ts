@@ -15,7 +15,7 @@ interface Held {
 export const experiments: Experiment[] = [
   {
     exercise: '15.7',
-    task: 'Make execute add the time of day to each value, and compare the three nodes.',
+    task: 'Make your state machine add the time of day to each value, and compare the three nodes.',
     outcome: 'The logs are the same, but the values differ. A state machine must depend on the log alone.',
     async observe(evidence) {
       const keys = await keysIn(evidence);
@@ -42,7 +42,7 @@ export const experiments: Experiment[] = [
       }
       return {
         missing: `all nodes have the same values for ${count(keys.length, 'key')}.`,
-        next: 'Change execute, run dsc start session-10, and write something.',
+        next: 'Change your state machine, run dsc start session-10, and write something.',
       };
     },
   },

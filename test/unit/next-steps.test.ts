@@ -195,6 +195,7 @@ test.each<[string, number, Language[], string[], string]>([
     written,
     notes: [],
     solution: false,
+    fromScratch: false,
   };
   const text = (await welcome({ ...started, languages: ['python'] }, { paint, width: Infinity })).join('\n');
   if (note) expect(text).toContain(note);

@@ -7,7 +7,7 @@ import { findPage } from '../../book/pages/list-pages.ts';
 import type { PlainBook } from '../../book/server/plain-book.ts';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { chapterNumbers, loadLesson } from '../../course/lessons/sessions.ts';
+import { chapterNumbers, FROM_SCRATCH_PAGE, loadLesson } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
@@ -73,8 +73,17 @@ export async function run(options: OptionsOf<'book'>, context: Context): Promise
  * Once the learner has written some of the session's code, the section about what failed or comes next. Until then,
  * and after a pass, the first chapter whose quiz they haven't answered.
  */
-async function placeToRead(workspace: string, lesson: Lesson, { quizzes }: Progress): Promise<string> {
+async function placeToRead(
+  workspace: string,
+  lesson: Lesson,
+  { quizzes, fromScratch }: Progress,
+): Promise<string> {
   const results = await readResults(workspace);
+  if (fromScratch) {
+    const { loadStages } = await import('../../verify/load-checks.ts');
+    const stages = results?.session === lesson.number ? await loadStages(lesson.number) : [];
+    return stages.find(({ id }) => id === results?.latest)?.chapter ?? FROM_SCRATCH_PAGE;
+  }
   const hasBegun = Object.entries(results?.sessions[lesson.number] ?? {}).some(
     ([id, verdict]) =>
       (verdict === 'pass' || verdict === 'fail') &&

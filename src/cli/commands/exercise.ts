@@ -42,7 +42,7 @@ export async function run(options: OptionsOf<'exercise'>, context: Context): Pro
 }
 
 async function list(
-  { workspace, lesson }: SessionTarget,
+  { workspace, lesson, fromScratch }: SessionTarget,
   { json }: OptionsOf<'exercise'>,
   context: Context,
 ): Promise<void> {
@@ -63,6 +63,8 @@ async function list(
     const mark = exercises[exercise] ? paint.green('✔') : paint.dim('·');
     context.print(paragraph(`  ${mark} ${exercise.padEnd(5)} `, task, width));
   }
+  if (fromScratch)
+    context.say('', 'Some of these need your nodes to print a trace: dsc book every-node#trace');
   const next = experiments.find(({ exercise }) => !exercises[exercise]);
   if (!next) return context.say('', "You've done them all.");
   const [chapter] = next.exercise.split('.');

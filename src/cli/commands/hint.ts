@@ -25,7 +25,11 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
     ? { session: await sessionMeant(workspace, options.check), id: options.check }
     : await firstFailing(workspace);
   if (!wanted) {
-    context.say('No check failed in your last run.', 'Next: dsc solution --diff');
+    const { fromScratch } = await readProgress(workspace);
+    context.say(
+      'No check failed in your last run.',
+      `Next: ${fromScratch ? 'npx dsc' : 'dsc solution --diff'}`,
+    );
     return ExitCode.ok;
   }
   const hint = await takeHint(workspace, wanted);

@@ -23,9 +23,13 @@ export async function run(options: OptionsOf<'progress'>, context: Context): Pro
       title,
       ...progress.sessions[number],
     }));
-    const { languages, session, quizzes = {}, exercises = {} } = progress;
+    const { languages, fromScratch = false, session, quizzes = {}, exercises = {} } = progress;
     context.print(
-      JSON.stringify({ workspace, languages, session, sessions: rows, quizzes, exercises }, null, 2),
+      JSON.stringify(
+        { workspace, fromScratch, languages, session, sessions: rows, quizzes, exercises },
+        null,
+        2,
+      ),
     );
     return ExitCode.ok;
   }
@@ -43,7 +47,9 @@ export async function run(options: OptionsOf<'progress'>, context: Context): Pro
       '',
     );
   }
-  context.print(`You've passed ${passed} of ${lessons.length} sessions.`);
+  context.print(
+    `You've passed ${passed} of ${lessons.length} sessions${progress.fromScratch ? ' from scratch' : ''}.`,
+  );
   return ExitCode.ok;
 }
 

@@ -11,11 +11,13 @@ import { mayWriteFiles } from '../session/upgrade.ts';
 /** `dsc reset`: moves the learner's code for a session to a dated backup, and restores its starter. */
 export async function run(options: OptionsOf<'reset'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
-  const { session, languages } = await readProgress(workspace);
+  const { session, languages, fromScratch } = await readProgress(workspace);
   const number = chooseSession(options.session, session);
   const lesson = await loadLesson(number);
   if (!(await mayWriteFiles(workspace, options.yes, context))) return ExitCode.ok;
-  const folders = [...new Set(languages)].map((language) => `${language}/${lesson.system}`).join(' and ');
+  const folders = fromScratch
+    ? `your whole ${lesson.system} program`
+    : [...new Set(languages)].map((language) => `${language}/${lesson.system}`).join(' and ');
   if (
     !options.yes &&
     !(await agreed(`Move ${folders} to a backup and start session ${number} over?`, context))
@@ -27,7 +29,9 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
   const { backup } = await withLock(workspace, 'reset', () => reset(workspace, lesson));
   context.say(
     backup ? `Your files are in ${unbroken(`${workspace}/${backup}`)}` : 'You had no files to move.',
-    `Session ${number} is back to its starter code.`,
+    fromScratch
+      ? `Your ${lesson.system} program is empty again.`
+      : `Session ${number} is back to its starter code.`,
   );
   return ExitCode.ok;
 }

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
 import { writeSolution } from '../../course/derive/write-solution.ts';
-import { parseLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
@@ -23,7 +22,7 @@ import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
 import { recordDamage } from '../verify/damage.ts';
-import { planVerify, requireCode } from '../verify/plan.ts';
+import { planVerify, requireCode, useLanguages } from '../verify/plan.ts';
 import { EXIT_CODES } from '../verify/present.ts';
 import { recordVirtual } from '../verify/two-acts.ts';
 import { type SummaryOptions, verifySummary } from '../verify/verdict-text.ts';
@@ -50,8 +49,15 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
   if (options.function !== undefined || !isNamed) return simulateFunction(options, context);
   const find = options.solution ? solutionTarget : findTarget;
   const target = await find(context.cwd, options.session);
-  if (options.lang) target.languages = parseLanguages(options.lang);
+  useLanguages(target, options.lang);
   if (!options.solution) requireCode(target);
+  if (target.liveLanguage) {
+    throw new UserError('Only TypeScript and Python can be simulated.', {
+      code: 'not-simulated',
+      fix: `For bad days on live nodes: dsc verify ${target.lesson.number} bad-day --repeat 10`,
+      exitCode: ExitCode.usage,
+    });
+  }
   try {
     if (options.solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
     const simulation = await watched(target, options, context);
@@ -107,7 +113,9 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
   if (!name || options.solution || options.seeds !== undefined) {
     throw new UserError('That only works for one of your functions, without --seeds and --solution.', {
       code: 'usage',
-      fix: `dsc list ${target.lesson.number} shows the functions.`,
+      fix: target.fromScratch
+        ? `From scratch, dsc judges only whole nodes: dsc simulate ${target.lesson.number}`
+        : `dsc list ${target.lesson.number} shows the functions.`,
       exitCode: ExitCode.usage,
     });
   }

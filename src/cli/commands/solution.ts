@@ -22,6 +22,13 @@ export async function run(options: OptionsOf<'solution'>, context: Context): Pro
   const workspace = await requireWorkspace(context.cwd);
   const progress = await readProgress(workspace);
   const lesson = await loadLesson(chooseSession(options.session, progress.session));
+  if (options.diff && progress.fromScratch) {
+    throw new UserError("Your program is your own design, so there's nothing to compare line by line.", {
+      code: 'from-scratch',
+      fix: `To read ours: dsc solution ${lesson.number}`,
+      exitCode: ExitCode.usage,
+    });
+  }
   const languages = new Set(options.lang ? parseLanguages(options.lang) : progress.languages);
   const folder = options.out
     ? await emptyFolder(resolve(context.cwd, options.out))

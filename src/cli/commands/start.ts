@@ -10,7 +10,7 @@ import {
   splitLanguages,
 } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
+import { FROM_SCRATCH_PAGE, loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { writeComposeEnvironment } from '../../course/workspace/compose-folder.ts';
 import { isEmptyProgram, programLanguage } from '../../course/workspace/empty-programs.ts';
 import {
@@ -153,7 +153,7 @@ async function startInWorkspace(
   if (options.json) context.print(JSON.stringify({ ...describe(target, stack), book: book?.url }));
   else {
     const goesOn = Boolean(context.env.DSC_IN_LOOP) && (await findWorkspace(context.cwd)) === workspace;
-    context.print(...nextSteps(lesson, goesOn ? undefined : here, book, context));
+    context.print(...nextSteps(firstPage(target), goesOn ? undefined : here, book, context));
   }
   return ExitCode.ok;
 }
@@ -245,17 +245,17 @@ async function askLanguage<Value extends string>(
   return language as Value;
 }
 
+const firstPage = ({ lesson, fromScratch }: SessionTarget) =>
+  fromScratch ? FROM_SCRATCH_PAGE : lesson.chapters[0]!;
+
 /** Serves the book with the nodes next to the text. If that fails, the nodes keep running. */
-async function serveBeside(
-  { workspace, lesson }: SessionTarget,
-  progress: ProgressLine,
-): Promise<BookBeside> {
+async function serveBeside(target: SessionTarget, progress: ProgressLine): Promise<BookBeside> {
   progress.step('serving the book');
   const { serveInBackground } = await import('../session/background-book.ts');
   const { pageAddress } = await import('../../book/server/served-book.ts');
   try {
-    const { url } = await serveInBackground(workspace);
-    return { url: pageAddress(url, lesson.chapters[0]!) };
+    const { url } = await serveInBackground(target.workspace);
+    return { url: pageAddress(url, firstPage(target)) };
   } catch (error) {
     return { why: (error as Error).message };
   }

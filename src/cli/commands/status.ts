@@ -1,3 +1,4 @@
+import { titleOf } from '../../course/lessons/sessions.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { NodeState } from '../../stack/runtime.ts';
@@ -39,7 +40,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
   const unwired = stack.isByHand ? 'started by hand' : "but the wire isn't responding";
   const by = wired ? '' : `, ${unwired}, so dsc can't break links`;
   context.print(
-    paint.bold(`Session ${target.lesson.number}: ${target.lesson.title}`),
+    paint.bold(`Session ${target.lesson.number}: ${titleOf(target)}`),
     paint.dim(`runtime ${stack.runtimeName}${by}`),
     '',
   );

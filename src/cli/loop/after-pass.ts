@@ -9,7 +9,7 @@ import { findLeader } from '../faults/choose-victim.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { commandLine } from '../program/program.ts';
-import { courseEntries, courseFinished, entryAfter } from '../session/course-entries.ts';
+import { courseEntries, courseFinished, entryAfter, offerFromScratch } from '../session/course-entries.ts';
 import { findStack, requireStack, type SessionTarget } from '../session/session-target.ts';
 import { fits } from '../verify/checked-nodes.ts';
 import { runDsc } from './foreground.ts';
@@ -76,17 +76,20 @@ function quiz({ lesson }: SessionTarget, done: Done): Content {
   return { title: 'The quiz', lines, enter: running('take the quiz', [commandLine('quiz')], done) };
 }
 
-async function nextSession({ workspace, lesson }: SessionTarget, context: Context): Promise<Content> {
-  const next = entryAfter(await courseEntries(workspace), lesson.number);
+async function nextSession(target: SessionTarget, context: Context): Promise<Content> {
+  const entries = await courseEntries(target.workspace);
+  const next = entryAfter(entries, target.lesson.number);
   if (!next) {
     const ending = await courseFinished(context);
     return { title: 'The end', lines: () => ending };
   }
   const start = commandLine('start', { session: `session-${next.number}` });
+  const offer = offerFromScratch(entries, target);
+  const or = offer ? `\n\nOr build this whole system yourself, in any language:\n  ${asTyped(offer)}` : '';
   return {
     title: `Session ${next.number}: ${next.title}`,
     lines: linesOf(
-      "Its nodes replace the ones that are running now, and you keep all the code you've written.",
+      `Its nodes replace the ones that are running now, and you keep all the code you've written.${or}`,
     ),
     enter: running(`start session ${next.number}`, [start], async () => {}),
   };

@@ -37,6 +37,8 @@ export class Judge {
   /** A failure's seed is used until the code passes, or else a rare bug would come and go. */
   #seed: number | undefined;
   #firstSession: number | undefined;
+  /** The stage that failed last, if that was on live nodes, where the stages before it take a while. */
+  #stuckAt: string | undefined;
 
   /** @param workers undefined to use only live nodes */
   constructor(options: OptionsOf<'verify'>, workers: Workers | undefined) {
@@ -61,6 +63,7 @@ export class Judge {
     const { signal } = context;
     const plan = await this.plan(context.cwd);
     const { target } = plan;
+    if (occasion === 'arrived') this.#stuckAt = undefined;
     plan.functions = this.#edits.latestFirst(plan.functions, target);
     plan.display = displayFor(plan);
     const file = stateFolder(target.workspace, 'last-pass.json');
@@ -84,13 +87,22 @@ export class Judge {
       nodes.afterward = 'restart';
     };
     const threads = this.#workers && { workers: this.#workers, reference: this.#reference };
-    const verify = () => verifyOnce(plan, context, { threads, beforeLive, onNodes });
+    const verify = async () => {
+      const once = (plan: Plan) => verifyOnce(plan, context, { threads, beforeLive, onNodes });
+      const rest = occasion === 'saved' ? resumed(plan, this.#stuckAt, displayFor) : undefined;
+      const early = rest && (await once(rest));
+      return early && firstFailure(early) ? early : once(plan);
+    };
     try {
       const result = await withLock(target.workspace, 'verify', verify, {
         waitMs: WAIT_FOR_OTHERS_MS,
         signal,
       });
       this.#seed = result.verdict === 'fail' ? result.seed : undefined;
+      const failed = firstFailure(result);
+      const isSlow = target.fromScratch && result.runtime !== 'simulated';
+      // A compiler's error says nothing about how far the program has come.
+      if (!failed?.failure?.notStarted) this.#stuckAt = isSlow ? failed?.id : undefined;
       await atomicWrite(file, JSON.stringify({ version: await version, result })).catch(() => {});
     } catch (error) {
       // It might still be looking into a failure of this run.
@@ -107,6 +119,28 @@ export class Judge {
     if (present?.placement.control?.token === this.#own?.placement.control?.token) await present?.remove();
   }
 }
+
+/**
+ * The plan from this stage on. Only a failure is shown, because a pass takes all stages.
+ * @returns undefined if that saves nothing
+ */
+function resumed(
+  plan: Plan,
+  stage: string | undefined,
+  displayFor: (plan: Plan) => Display,
+): Plan | undefined {
+  const from = plan.checks.findIndex(({ id }) => id === stage);
+  if (from <= 0 || !plan.whole) return undefined;
+  const rest: Plan = { ...plan, checks: plan.checks.slice(from), whole: false, isResumed: true };
+  const { show, verdict } = displayFor(rest);
+  rest.display = {
+    show: (event) => event.type !== 'finished' && show(event),
+    verdict: (verified) => firstFailure(verified.result) && verdict(verified),
+  };
+  return rest;
+}
+
+const firstFailure = ({ results }: VerifyResult) => results.find(({ verdict }) => verdict === 'fail');
 
 /** Changes with the code, the session, and dsc itself. */
 async function versionOf({ workspace, lesson, languages, code }: SessionTarget): Promise<string> {

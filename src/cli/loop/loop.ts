@@ -1,5 +1,7 @@
 import { basename, join } from 'node:path';
 import { findServer, pageAddress, replayAddress } from '../../book/server/served-book.ts';
+import { spellTrack } from '../../course/lessons/languages.ts';
+import { loadLessons, titleOf } from '../../course/lessons/sessions.ts';
 import { PROGRESS_FILE } from '../../course/workspace/progress.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { asUserError } from '../../machine/system-error.ts';
@@ -32,7 +34,7 @@ import {
   worksLine,
 } from './pages.ts';
 import { appendedLines, type Frame, type Terminal, wholeScreen } from './terminal.ts';
-import { watchFolders } from './watch-folders.ts';
+import { ANY_LANGUAGE, watchFolders } from './watch-folders.ts';
 
 /** Something that needs the terminal to itself. Unless it returns false, its output stays until a key is pressed. */
 type Foreground = (context: Context) => Promise<unknown>;
@@ -48,7 +50,7 @@ interface Page {
   load(): Promise<string[]> | string[];
 }
 
-/** Everything that's known about the latest run. The next one starts from scratch. */
+/** Everything that's known about the latest run. The next one starts over. */
 interface State {
   /** What there is to say until there's a verdict. */
   news: string[];
@@ -110,17 +112,25 @@ class Loop {
 
   async run(): Promise<ExitCode> {
     const context = this.#context;
-    const { workspace, code } = this.#target;
+    const { workspace, code, fromScratch } = this.#target;
+    // The loop can go on to another system.
+    const folders = fromScratch
+      ? (await loadLessons()).map(({ system }) => join(workspace, system))
+      : Object.values(code);
     const progressFile = join(workspace, PROGRESS_FILE);
-    const files = await watchFolders([...Object.values(code), progressFile], {
-      changed: (paths) => {
-        const [saved, ...others] = paths.filter((path) => path !== progressFile);
-        const what = saved && others.length === 0 ? basename(saved) : 'Your files';
-        if (saved || paths.length === 0) this.#again('saved', `${what} changed.`);
-        else this.#try(() => this.#followSession());
+    const files = await watchFolders(
+      [...new Set(folders), progressFile],
+      {
+        changed: (paths) => {
+          const [saved, ...others] = paths.filter((path) => path !== progressFile);
+          const what = saved && others.length === 0 ? basename(saved) : 'Your files';
+          if (saved || paths.length === 0) this.#again('saved', `${what} changed.`);
+          else this.#try(() => this.#followSession());
+        },
+        polls: (why) => this.#polling.push(`Your files are polled instead of watched: ${why}.`),
       },
-      polls: (why) => this.#polling.push(`Your files are polled instead of watched: ${why}.`),
-    });
+      fromScratch ? ANY_LANGUAGE : undefined,
+    );
     const resize = () =>
       this.#try(() => this.#state.page && this.#open(this.#state.page.name, this.#state.page.load));
     context.stdout.on('resize', resize);
@@ -176,9 +186,9 @@ class Loop {
 
   /** Catches up with what other commands have done. */
   async #followSession(): Promise<void> {
-    const { lesson, languages, workspace } = this.#target;
+    const { lesson, workspace } = this.#target;
     const { target } = await this.#judge.plan(workspace);
-    if (target.lesson.number !== lesson.number || `${target.languages}` !== `${languages}`) {
+    if (target.lesson.number !== lesson.number || spellTrack(target) !== spellTrack(this.#target)) {
       [this.#target, this.#functions] = [target, undefined];
       this.#state = { news: [], notes: [], busy: 'Checking your code' };
       this.#again('arrived');
@@ -285,7 +295,7 @@ class Loop {
     const context = this.#context;
     const { paint, width, cwd, verbose } = context;
     const { news, busy, judged, error, damage, step, page, notes, link } = this.#state;
-    const { number, title } = this.#target.lesson;
+    const [{ number }, title] = [this.#target.lesson, titleOf(this.#target)];
     const place = [judged && placeOf(judged), step?.place].flatMap((part) => (part ? `, ${part}` : []));
     const failure = judged && firstToExplain(judged.result.results)?.failure;
     const body = (room: number) => {
@@ -324,8 +334,12 @@ class Loop {
     else if (step) {
       if (step.enter) keys.push(['Enter', step.enter.label, { foreground: step.enter.run }]);
       if (step.skip) keys.push(['s', 'skip', () => step.skip!().then(() => this.#followSession())]);
-    } else if (!busy && (error || !check?.failure))
-      keys.push(['Enter', 'check again', () => this.#again('asked')]);
+    } else if (!busy && (error || !check?.failure || judged?.plan.isResumed))
+      keys.push([
+        'Enter',
+        judged?.plan.isResumed ? 'check from stage 1' : 'check again',
+        () => this.#again('asked'),
+      ]);
     if (judged && check?.failure && !check.failure.notStarted) {
       const id = subjectOf(judged.result)!;
       const isOwn = judged.plan.functions.some((each) => each.id === id);

@@ -26,7 +26,12 @@ export interface Judged extends Omit<Verified, 'nodesRun'> {
 }
 
 /** The functions that learners write in this session, in the order in which dsc asks for them. */
-export async function ownFunctions({ lesson, languages }: SessionTarget): Promise<FunctionCheck[]> {
+export async function ownFunctions({
+  lesson,
+  languages,
+  fromScratch,
+}: SessionTarget): Promise<FunctionCheck[]> {
+  if (fromScratch) return [];
   const all = await loadFunctions(lesson.number, languages[0]!);
   return (await loadTasks([lesson])).flatMap(({ name }) => all.filter(({ id }) => sameName(id, name)));
 }

@@ -11,11 +11,20 @@ const SETTLE_MS = 30;
 /** How often to poll files if the system doesn't report changes, in ms. */
 const POLL_EVERY_MS = 300;
 
-/** The files that make up a node's code. Editors use other names for backups and swap files. */
-const SOURCE = /(\.([cm]?[jt]s|py|json|toml|txt)|Dockerfile)$/;
+/**
+ * The files that make up a node's code, and the folders that programs write to: packages, compiled code, a node's data.
+ * Editors use other names for backups and swap files.
+ */
+const GUIDED = {
+  source: /(\.([cm]?[jt]s|py|json|toml|txt)|Dockerfile)$/,
+  ignored: ['node_modules', '__pycache__', 'data'],
+};
 
-/** Folders that programs write to: packages, compiled code, a node's data. */
-const IGNORED = new Set(['node_modules', '__pycache__', 'data']);
+/** The same for any language: all files with an extension, except what editors, compilers, and nodes write. */
+export const ANY_LANGUAGE: typeof GUIDED = {
+  source: /(\.(?!(tmp|sw.|bak|log|out|jsonl|md|o|a|so|class|jar|exe|dll|pdb)$)[a-z\d]+|[a-z]file)$/i,
+  ignored: ['node_modules', '__pycache__', 'venv', 'target', 'build', 'dist', 'obj'],
+};
 
 export interface FolderListener {
   /** Called with the absolute paths of the changed files whenever some were saved, added, or removed. */
@@ -32,6 +41,7 @@ export interface FolderListener {
 export async function watchFolders(
   folders: readonly string[],
   listener: FolderListener,
+  { source, ignored } = GUIDED,
 ): Promise<{ close(): Promise<void> }> {
   const changes = new Set<string>();
   let settling: NodeJS.Timeout | undefined;
@@ -52,11 +62,11 @@ export async function watchFolders(
         pollingInterval: POLL_EVERY_MS,
         ignoreInitial: true,
         ignorePermissionErrors: true,
-        ignored: (path) => isIgnored(folders, path),
+        ignored: (path) => isIgnored(folders, path, ignored),
       });
       watcher.on('ready', resolve);
       watcher.on('all', (event, file) => {
-        if (event.endsWith('Dir') || !SOURCE.test(file)) return;
+        if (event.endsWith('Dir') || !source.test(file)) return;
         changes.add(file);
         settle();
       });
@@ -82,12 +92,12 @@ export async function watchFolders(
 }
 
 /** Whether this path in a watched folder is hidden, or written by programs (like `node_modules`). */
-function isIgnored(folders: readonly string[], path: string): boolean {
+function isIgnored(folders: readonly string[], path: string, ignored: readonly string[]): boolean {
   const folder = folders.find((each) => path.startsWith(`${each}${sep}`));
   if (folder === undefined) return false;
   return relative(folder, path)
     .split(sep)
-    .some((name) => name.startsWith('.') || IGNORED.has(name));
+    .some((name) => name.startsWith('.') || ignored.includes(name));
 }
 
 function reason({ code, message }: NodeJS.ErrnoException): string {

@@ -5,6 +5,7 @@ import { findWorkspace, requireWorkspace } from '../../course/workspace/workspac
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { renderTable } from '../output/table.ts';
+import type { SessionTarget } from './session-target.ts';
 
 export interface CourseEntry {
   number: number;
@@ -60,12 +61,27 @@ export async function nextStep(
   return next ? [asTyped(`Next: dsc start session-${next.number}`)] : courseFinished(context);
 }
 
+/** After a guided system's last session, the command that starts that system from scratch. Otherwise, undefined. */
+export function offerFromScratch(
+  entries: readonly CourseEntry[],
+  { lesson, fromScratch }: SessionTarget,
+): string | undefined {
+  const sessions = entries.filter(({ system }) => system === lesson.system);
+  if (fromScratch || sessions.at(-1)?.number !== lesson.number) return undefined;
+  return `dsc start session-${sessions[0]!.number} --from-scratch`;
+}
+
 /** Congratulates a learner who has passed all sessions, and suggests what to do next. */
 export async function courseFinished({ cwd, paint }: Pick<Context, 'cwd' | 'paint'>): Promise<string[]> {
   const workspace = await requireWorkspace(cwd);
-  const { languages } = await readProgress(workspace);
-  const rows = [['dsc simulate 10 --seeds 1000', 'your Raft on a thousand bad days']];
-  const other = LANGUAGES.find((language) => !languages.includes(language));
+  const { languages, fromScratch } = await readProgress(workspace);
+  const rows = fromScratch
+    ? []
+    : [
+        ['dsc simulate 10 --seeds 1000', 'your Raft on a thousand bad days'],
+        ['dsc start session-8 --from-scratch', 'build all of Raft yourself'],
+      ];
+  const other = !fromScratch && LANGUAGES.find((language) => !languages.includes(language));
   if (other) {
     rows.push([
       `dsc start session-1 --lang ${spellLanguages([other])}`,

@@ -94,8 +94,9 @@ export class WorkspaceBackend implements PanelBackend {
   }
 
   async code(): Promise<LearnersCode | undefined> {
-    const { session, languages } = await readProgress(this.#workspace);
-    if (session === 0 || !languages.includes('typescript')) return undefined;
+    const { session, languages, fromScratch } = await readProgress(this.#workspace);
+    // A page has only those modules of Node that the guided code uses.
+    if (session === 0 || fromScratch || !languages.includes('typescript')) return undefined;
     const { system } = await loadLesson(session);
     return { system, session, version: await versionOf(codeFolder(this.#workspace, 'typescript')) };
   }

@@ -11,7 +11,7 @@ import {
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { chooseSession, loadLesson } from '../../course/lessons/sessions.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
-import { programLanguage } from '../../course/workspace/empty-programs.ts';
+import { isEmptyProgram, programLanguage } from '../../course/workspace/empty-programs.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import {
   codeFolder,
@@ -116,7 +116,7 @@ export async function findObserved(workspace: string): Promise<Observed | undefi
   if (progress.session === 0) return undefined;
   const target = learnersTarget(workspace, await loadLesson(progress.session), progress);
   const stack = await findStack(target);
-  return stack && { stack, lesson: target.lesson, languages: nodeLanguages(target) };
+  return stack && { ...target, stack, languages: nodeLanguages(target) };
 }
 
 /** @throws UserError if no stack is running */
@@ -133,7 +133,11 @@ export async function requireStack(cwd: string): Promise<{ target: SessionTarget
       fix: `${start}   (starts them again)`,
     });
   }
-  throw new UserError('No nodes are running here.', { code: 'no-stack', fix: start });
+  const isEmpty = target.fromScratch && isEmptyProgram(target.workspace, target.lesson.system);
+  const fix = isEmpty
+    ? `Your program is empty. Run npx dsc to begin, or try ours: ${start} --solution`
+    : start;
+  throw new UserError('No nodes are running here.', { code: 'no-stack', fix });
 }
 
 /** The workspace's stack if it was started with `docker compose up`. */

@@ -7,7 +7,6 @@ import {
   nodeLanguages,
   spellTrack,
 } from '../../course/lessons/languages.ts';
-import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import { FIRST_FILES } from '../../course/workspace/empty-programs.ts';
@@ -127,13 +126,13 @@ async function languageNotes({ lesson, languages, before, here, written }: Start
  * @param here the course folder; undefined if there's nothing to type
  */
 export function nextSteps(
-  lesson: Lesson,
+  firstPage: string,
   here: string | undefined,
   book: BookBeside | undefined,
   page: Page,
 ): string[] {
   const { paint, width } = page;
-  const chapter = `npx ${readCommand(lesson.chapters[0]!)}`;
+  const chapter = `npx ${readCommand(firstPage)}`;
   const note = (text: string) => paint.dim(paragraph('       ', text, width));
   const read = book?.url
     ? [`Read:  ${book.url}`, note('Your nodes are beside the text: watch them, and break them.')]

@@ -112,13 +112,16 @@ export async function debug(
   return ExitCode.checksFailed;
 }
 
-function notAFunction({ checks, command }: Plan): UserError {
-  return new UserError(`${checks[0]!.id} needs a whole cluster, and --debug runs a single call.`, {
-    code: 'not-a-function',
-    why: 'For a check, add prints to your code. Its report shows them, and so does dsc replay.',
-    fix: `${command} --debug finds a function that fails.`,
-    exitCode: ExitCode.usage,
-  });
+function notAFunction({ checks, command, target }: Plan): UserError {
+  return new UserError(
+    `${target.fromScratch ? 'A stage' : checks[0]!.id} needs a whole cluster, and --debug runs a single call.`,
+    {
+      code: 'not-a-function',
+      why: 'For a check, add prints to your code. Its report shows them, and so does dsc replay.',
+      fix: target.fromScratch ? command : `${command} --debug finds a function that fails.`,
+      exitCode: ExitCode.usage,
+    },
+  );
 }
 
 /** @returns where a function begins; undefined if the learner's code has breakpoints of its own */

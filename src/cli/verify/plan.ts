@@ -36,6 +36,8 @@ export interface Plan extends Wanted {
   solution: boolean;
   /** The learner's functions that are judged on their own. */
   functions: readonly FunctionCheck[];
+  /** Whether the loop has left out the stages before the one that failed last time. */
+  isResumed?: boolean;
   /** Shows the run, which otherwise is printed. */
   display?: Display;
   /** Whether to continue after a check that doesn't pass. */

@@ -13,7 +13,8 @@ import { showError } from '../output/error.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { row } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
-import { courseEntries, entryAfter } from '../session/course-entries.ts';
+import { courseEntries, entryAfter, offerFromScratch } from '../session/course-entries.ts';
+import type { SessionTarget } from '../session/session-target.ts';
 import type { Plan } from './plan.ts';
 import { keepResults } from './saved-results.ts';
 import { verifySummary } from './verdict-text.ts';
@@ -68,10 +69,11 @@ async function summarize(
     again,
     flags,
     own: !solution,
+    fromScratch: target.fromScratch,
     whole,
     verbose: context.verbose,
     nodesRun,
-    next: solution ? [] : await afterPassing(result.session, context),
+    next: solution ? [] : await afterPassing(target, context),
     run,
     book: (await findServer(target.workspace))?.url,
   });
@@ -84,15 +86,18 @@ export function healedNote(healed: readonly string[], { width }: Context): strin
   return healed.length === 0 ? [] : ['', paragraph('', note, width)];
 }
 
-async function afterPassing(session: number, context: Context): Promise<string[]> {
+async function afterPassing(target: SessionTarget, context: Context): Promise<string[]> {
+  const session = target.lesson.number;
   const entries = await courseEntries(context.cwd);
   const next = entryAfter(entries, session);
   const noted = (command: string, note: string) => `${command} ${context.paint.dim(`(${note})`)}`;
   const after = next ? `dsc start session-${next.number}` : noted('dsc next', "you've finished the course");
+  const offer = offerFromScratch(entries, target);
+  const or = offer ? [row('Or', noted(offer, 'build it all yourself'), context)] : [];
   if (!entries.some(({ number, current }) => current && number === session))
-    return [row('Next', after, context)];
+    return [row('Next', after, context), ...or];
   const loop = noted('npx dsc', 'use what you built, break it, and take the quiz');
-  return [row('Next', loop, context), row('Then', after, context)];
+  return [row('Next', loop, context), row('Then', after, context), ...or];
 }
 
 /** Saves the results for `dsc list`, `dsc hint`, and `dsc progress`. */

@@ -38,6 +38,8 @@ export interface SummaryOptions extends StartFailuresPage {
   sameRun?: string;
   /** Whether this is the learner's code, rather than the course's solution. */
   own: boolean;
+  /** A program from scratch has no files to compare with ours. */
+  fromScratch?: boolean;
   /** Whether all checks of the session were requested. */
   whole: boolean;
   /** Whether a pass of the whole session shows the facts of all checks, rather than three. */
@@ -219,7 +221,7 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
     return [...lines, '', paragraph('', missing, options.width), row('Next', both, options)];
   }
   const compare = commandLine('solution', { session: String(lesson.number), diff: true, lang: flags?.lang });
-  return [...lines, '', row('Compare', compare, options), ...next];
+  return [...lines, '', ...(options.fromScratch ? [] : [row('Compare', compare, options)]), ...next];
 }
 
 /** The facts of the session's most impressive checks, or of all that were asked for. */

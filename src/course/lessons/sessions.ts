@@ -6,6 +6,9 @@ import { lessonsPath, moduleExtension } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Lesson } from './lesson.ts';
 
+/** The book's page about building from scratch. */
+export const FROM_SCRATCH_PAGE = 'reference/from-scratch.md';
+
 /** `3` -> `session-03`, the name of its folder. */
 export function sessionFolder(session: number): string {
   return `session-${String(session).padStart(2, '0')}`;
@@ -42,6 +45,17 @@ export async function loadLesson(session: number, lessons = lessonsPath()): Prom
 export async function loadLessons(lessons = lessonsPath()): Promise<Lesson[]> {
   const numbers = await availableSessions(lessons);
   return Promise.all(numbers.map((number) => loadLesson(number, lessons)));
+}
+
+/** A session's title, for screens that have to show which track it's about. */
+export function titleOf({
+  lesson,
+  fromScratch,
+}: {
+  lesson: Lesson;
+  fromScratch?: boolean | undefined;
+}): string {
+  return fromScratch ? `${lesson.title} (from scratch)` : lesson.title;
 }
 
 /** The numbers of a lesson's chapters in the book. */

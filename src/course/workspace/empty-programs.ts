@@ -1,9 +1,8 @@
 /** The programs of a from-scratch folder: one for each system, in a folder with that system's name. */
-import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { removeLeftovers, temporaryName } from '../../machine/files/atomic-write.ts';
-import { move } from '../../machine/files/files.ts';
+import { move, writeTree } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { AnyLanguage } from '../lessons/languages.ts';
 import type { SystemName } from '../lessons/lesson.ts';
@@ -46,9 +45,8 @@ export async function writeEmptyProgram(
   if (existsSync(folder)) return [];
   await removeLeftovers(folder);
   const aside = join(workspace, temporaryName(system));
-  await mkdir(aside);
   const files = emptyProgram(system, language);
-  for (const [name, text] of Object.entries(files)) await writeFile(join(aside, name), text);
+  await writeTree(aside, new Map(Object.entries(files)));
   await move(aside, folder);
   return Object.keys(files).map((name) => `${system}/${name}`);
 }
@@ -64,6 +62,7 @@ function emptyProgram(system: SystemName, language: AnyLanguage): Record<string,
       'Begin here: run `npx dsc` and leave it open. After each save, it shows what to build next.',
       `Every node runs this program, with these arguments: ${args}`,
       'Its settings are environment variables. First, listen for HTTP requests on HOST and PORT.',
+      ...(system === 'chat' ? ["You don't have to write the chat's web page: it's in page/."] : []),
       ...more,
     ]
       .map((line) => `${comment} ${line}\n`)
@@ -130,5 +129,7 @@ ENTRYPOINT ["./server"]
 `,
     }),
   };
-  return { ...programs[language](), '.keep': '' };
+  const page = system === 'chat' ? readdirSync(packagePath('solutions', 'chat', 'page')) : [];
+  const given = page.map((name) => [`page/${name}`, ours('solutions', 'chat', 'page', name)]);
+  return { ...programs[language](), ...Object.fromEntries(given), '.keep': '' };
 }

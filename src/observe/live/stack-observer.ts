@@ -1,5 +1,6 @@
 import { type AnyLanguage, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
+import { titleOf } from '../../course/lessons/sessions.ts';
 import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { LogLine } from '../../stack/runtime.ts';
@@ -19,6 +20,7 @@ import { HttpAsker } from './http-asker.ts';
 export interface Observed {
   stack: Stack;
   lesson: Lesson;
+  fromScratch?: boolean;
   /** The language of each service, in order. If there are more services, the rest use the last one. */
   languages: readonly AnyLanguage[];
 }
@@ -58,10 +60,10 @@ const MAX_LINES = 200;
 const LONGEST_LINE = 400;
 
 /** What's reported about a stack as a whole. */
-export function clusterOf({ stack, lesson, languages }: Observed): Cluster {
+export function clusterOf({ stack, lesson, languages, fromScratch }: Observed): Cluster {
   return {
     session: lesson.number,
-    title: lesson.title,
+    title: titleOf({ lesson, fromScratch }),
     system: lesson.system,
     runtime: stack.runtimeName,
     project: stack.project,
