@@ -6,7 +6,7 @@
 import { readCatches } from '../accuracy/results.ts';
 import { describeProblem, type Problem } from '../src/course/lessons/problem.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
-import { checkChecks, checkFunctions } from './course/checks.ts';
+import { checkChecks, checkFunctions, checkStages } from './course/checks.ts';
 import { checkDemands } from './course/demands.ts';
 import { checkExerciseLabels } from './course/exercise-labels.ts';
 import { checkExercises } from './course/exercises.ts';
@@ -31,6 +31,7 @@ for (const starter of starters) report(await checkExercises(starter));
 const catches = await readCatches();
 for (const session of sessions) {
   report(await checkChecks(session, catches));
+  report(await checkStages(session));
   report(await checkFunctions(session));
   report(await checkTasks(session));
   report(await checkExperiments(session));

@@ -1,6 +1,5 @@
 /** Small steps for those who build a node from scratch. */
 import type { Check, Trial } from '../../src/verify/check.ts';
-import type { Listed } from '../../src/verify/load-checks.ts';
 
 /** A check that only serves as a step. Its help is its section of the contract, which `order.ts` names. */
 export function step(check: Omit<Check, 'hints' | 'chapter'> & Partial<Pick<Check, 'hints'>>): Check {
@@ -8,15 +7,14 @@ export function step(check: Omit<Check, 'hints' | 'chapter'> & Partial<Pick<Chec
 }
 
 /** The stages that every session begins with, on the nodes of its own first check. */
-export function firstStages({ services, settings = {} }: Check): Listed[] {
+export function firstStages({ services, settings = {} }: Check): { check: Check; section: string }[] {
   const listens = step({
     id: 'listens',
     promise: 'A node listens for HTTP requests',
     services,
     settings,
-    async run(trial: Trial) {
-      for (const name of services) await trial.node(name).call('GET', '/health');
-    },
+    // Before any check runs, dsc waits for the nodes to respond.
+    run: async () => {},
   });
   const health = step({
     id: 'health',

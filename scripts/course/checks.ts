@@ -4,11 +4,12 @@ import { mutantsOf, nameOf } from '../../accuracy/alteration.ts';
 import type { Catches } from '../../accuracy/catches.ts';
 import { anchorsOf, checkLink } from '../../src/book/pages/links.ts';
 import { listPages } from '../../src/book/pages/list-pages.ts';
+import { inline } from '../../src/cli/output/inline.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { loadLesson, sessionFolder } from '../../src/course/lessons/sessions.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
-import { loadChecks } from '../../src/verify/load-checks.ts';
+import { loadChecks, loadStages } from '../../src/verify/load-checks.ts';
 import { problemAt } from './problem-at.ts';
 
 /** Every check must link to a heading in the book, and either catch a mutant or say why it's there. */
@@ -34,6 +35,26 @@ export async function checkChecks(session: number, catches: Catches): Promise<Pr
       );
     }
     return problems;
+  });
+}
+
+/** What fits on a screen of 80 by 24, along with the promise and what dsc saw. */
+const STAGE = { task: 300, lines: 8, columns: 74 };
+
+/** Every stage must name a section of the contract that begins with its task, and has an example. */
+export async function checkStages(session: number): Promise<Problem[]> {
+  const file = `lessons/${sessionFolder(session)}/checks/order.ts`;
+  return (await loadStages(session)).flatMap(({ id, chapter, stage }) => {
+    const { task, example } = stage!;
+    const isTooBig = example.length > STAGE.lines || example.some(({ length }) => length > STAGE.columns);
+    const problems = [
+      !task && 'there is no heading with this { #anchor }',
+      /^[`|-]{3}|^[|-] /.test(task) && 'it must begin with a paragraph',
+      inline(task).length > STAGE.task && `its first paragraph has more than ${STAGE.task} characters`,
+      task && example.length === 0 && id !== 'bad-day' && 'it has no `exchange` block',
+      isTooBig && `its exchange must fit in ${STAGE.lines} lines of ${STAGE.columns} columns`,
+    ];
+    return problems.flatMap((problem) => (problem ? problemAt(file, id, `${chapter}: ${problem}`) : []));
   });
 }
 

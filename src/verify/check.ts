@@ -318,6 +318,21 @@ export interface Property {
   hints: Hints;
   /** A page and heading in the book: `fundamentals/02-message-passing.md#retry-with-the-same-id`. */
   chapter: string;
+  /** Set for those who build from scratch. Then `chapter` is a section of the contract. */
+  stage?: Stage;
+}
+
+/** A check's place among the stages of its session, and what its section of the contract says. */
+export interface Stage {
+  /** From 1. */
+  number: number;
+  of: number;
+  /** What to build, in Markdown. */
+  task: string;
+  /** Lines that show what dsc sends and what it expects. */
+  example: string[];
+  /** The session to go back to, if the learner hasn't passed those that this one builds on. */
+  comesFirst?: number | undefined;
 }
 
 /** A promise of the contract, and how to find out whether the nodes keep it. Its id is in kebab case. */

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
 import { lessonsPath, moduleExtension } from '../machine/package-root.ts';
 import type { Check } from './check.ts';
+import { readSection } from './contract.ts';
 import type { Experiment } from './experiments/experiment.ts';
 import type { Predict } from './experiments/prediction.ts';
 
@@ -22,22 +23,23 @@ export async function loadChecks(session: number, lessons = lessonsPath()): Prom
 /**
  * The checks as someone who builds from scratch meets them: with the steps, and after the two that all sessions
  * begin with. The `chapter` of each is its section of the contract.
+ * @param comesFirst see `Stage`
  * @throws like `loadChecks`
  */
-export async function loadStages(session: number): Promise<Check[]> {
+export async function loadStages(session: number, comesFirst?: number): Promise<Check[]> {
   const listed = await loadListed(session, lessonsPath());
-  const { firstStages } = await importFrom<{ firstStages(like: Check): Listed[] }>(
-    lessonsPath(),
-    'shared/stages',
-  );
-  return [...firstStages(listed[0]!.check), ...listed].map(({ check, section }) => ({
+  const shared = await importFrom<{ firstStages(like: Check): Listed[] }>(lessonsPath(), 'shared/stages');
+  const all = [...shared.firstStages(listed[0]!.check), ...listed];
+  const stages = all.map(async ({ check, section }, index) => ({
     ...check,
     chapter: `promises/${section}`,
+    stage: { number: index + 1, of: all.length, ...(await readSection(section)), comesFirst },
   }));
+  return Promise.all(stages);
 }
 
 /** A check, and its section of the contract, below `book/src/promises/`: `messaging.md#send`. */
-export interface Listed {
+interface Listed {
   check: Check;
   section: string;
 }
@@ -45,9 +47,11 @@ export interface Listed {
 async function loadListed(session: number, lessons: string): Promise<Listed[]> {
   await loadLesson(session, lessons);
   const folder = join(lessons, sessionFolder(session), 'checks');
-  let { order } = await importFrom<{ order?: Record<string, string> }>(folder, ORDER);
-  if (!order) throw new Error(`${join(folder, ORDER)}${moduleExtension} doesn't export "order"`);
-  if (Array.isArray(order)) order = Object.fromEntries(order.map((id) => [id, 'every-node.md#start']));
+  const { order: given } = await importFrom<{ order?: Record<string, string> }>(folder, ORDER);
+  if (!given) throw new Error(`${join(folder, ORDER)}${moduleExtension} doesn't export "order"`);
+  const order = Array.isArray(given)
+    ? Object.fromEntries(given.map((id) => [id, 'every-node.md#start']))
+    : given;
   const [ids, present] = [Object.keys(order), await checkFiles(folder)];
   const unlisted = present.filter((id) => !ids.includes(id));
   const missing = ids.filter((id) => !present.includes(id));

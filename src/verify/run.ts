@@ -2,6 +2,7 @@
 import { type Language, type Languages, nodeLanguages } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import type { Stack } from '../stack/stack.ts';
+import type { WireMessage } from '../stack/wire/protocol.ts';
 import type { NoteEvent } from '../systems/events.ts';
 import type { Check, Property, Simulation } from './check.ts';
 import { helpWith } from './report/help.ts';
@@ -46,6 +47,8 @@ export interface Run extends RunOptions {
   patience: Patience;
   /** What only virtual time can do. */
   simulation?: Simulation;
+  /** Called after each attempt, with what the check's own clients sent and got. */
+  onRequests?: (requests: WireMessage[]) => void;
 }
 
 /** The result of judging a promise. */
@@ -85,7 +88,7 @@ export async function judgeInOrder<Judged extends Property>(
   const notJudged: NotJudged[] = [];
   let isOver = false;
   for (const each of promises) {
-    const { id, promise, chapter } = each;
+    const { id, promise, chapter, stage } = each;
     if (isOver || waits?.(each, results)) {
       notJudged.push({ id, promise, ...NOT_REACHED });
       continue;
@@ -103,6 +106,7 @@ export async function judgeInOrder<Judged extends Property>(
       promise,
       chapter: failure?.chapter ?? chapter,
       hints: helpWith(each, failure, languages),
+      ...(stage && { stage }),
       ...judgment,
     };
     const toWrite = failure?.unwritten && (await findToWrite(failure.unwritten, { lesson, languages, code }));

@@ -1,5 +1,5 @@
 import type { StartFailure } from '../stack/startup/start-failure.ts';
-import type { Broken, Hints } from './check.ts';
+import type { Broken, Hints, Stage } from './check.ts';
 import type { Timeline } from './report/timeline.ts';
 
 /**
@@ -59,6 +59,8 @@ export interface Failure
    * help.
    */
   notStarted?: readonly StartFailure[];
+  /** Set if it looks as if this isn't built yet, so that there's no story to tell: a 404, or nothing that listens. */
+  isMissing?: true;
   /** Where the mistake is, if dsc can tell: an absolute path, and usually a line. */
   place?: string;
   /** If a single function failed, what it was called with and what it did. `evidence` has the same as text. */
@@ -116,6 +118,8 @@ export interface CheckResult {
   hints: Hints;
   /** Set if the run ran into a function that isn't written yet. Then `fail` isn't shown as a failure. */
   toWrite?: ToWrite;
+  /** Set for those who build from scratch. */
+  stage?: Stage;
 }
 
 /** A function that the learner still has to write. */
@@ -201,6 +205,11 @@ export type Standing = Verdict | 'unwritten';
 
 export function standingOf({ verdict, toWrite }: Pick<CheckResult, 'verdict' | 'toWrite'>): Standing {
   return toWrite ? 'unwritten' : verdict;
+}
+
+/** Whether it's a stage that isn't built yet. It fails, but it's shown as the next step. */
+export function isNextStep({ stage, failure }: Pick<CheckResult, 'stage' | 'failure'>): boolean {
+  return stage !== undefined && failure?.isMissing === true;
 }
 
 /** The result to explain: a broken promise, or else the next function to write, or else one without a verdict. */

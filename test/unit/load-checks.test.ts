@@ -15,11 +15,12 @@ async function lessonsWith(files: Record<string, string>): Promise<string> {
   return lessons;
 }
 
-test("checks are in the session's order", async () => {
+test("checks are in the session's order, without the steps", async () => {
   const lessons = await lessonsWith({
-    'checks/order.ts': "export const order = ['late', 'early'];",
+    'checks/order.ts': "export const order = { late: '', step: '', early: '' };",
     'checks/early.ts': checks('early'),
     'checks/late.ts': checks('late'),
+    'checks/step.ts': "export const check = { id: 'step', isStep: true };",
   });
   expect((await loadChecks(1, lessons)).map((check) => check.id)).toEqual(['late', 'early']);
 });
@@ -27,16 +28,16 @@ test("checks are in the session's order", async () => {
 test.each([
   [
     "a check that's missing in the order",
-    { 'checks/order.ts': 'export const order = [];' },
+    { 'checks/order.ts': 'export const order = {};' },
     'missing from the order',
   ],
-  ['a check without a file', { 'checks/order.ts': "export const order = ['one', 'two'];" }, 'no file'],
+  ['a check without a file', { 'checks/order.ts': "export const order = { one: '', two: '' };" }, 'no file'],
   ["an id that differs from the file's name", { 'checks/one.ts': checks('other') }, 'has the id "other"'],
   ['a file without a check', { 'checks/one.ts': 'export {};' }, 'doesn\'t export "check"'],
   ["an order that isn't exported", { 'checks/order.ts': 'export {};' }, 'doesn\'t export "order"'],
 ])('%s is an error', async (_name, files, message) => {
   const lessons = await lessonsWith({
-    'checks/order.ts': "export const order = ['one'];",
+    'checks/order.ts': "export const order = { one: '' };",
     'checks/one.ts': checks('one'),
     ...files,
   });

@@ -18,6 +18,7 @@ import { readResults } from '../verify/saved-results.ts';
 /**
  * `dsc hint`: gives a nudge, and the second time, says where to look. If the check has just failed, its report has
  * already given the nudge. For a function, the last hint is our version of it, which takes `--solution`.
+ * For a stage, it gives the nudge and the stage's section of the contract.
  */
 export async function run(options: OptionsOf<'hint'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
@@ -37,6 +38,7 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
   context.print(...(await hintLines(hint, isSolution, context)), '');
   const { id, chapter } = hint.check;
   if (isSolution) context.say("Your file hasn't changed. Compare the two, and then run dsc verify.");
+  else if (hint.check.stage) context.say(`In the browser: ${readCommand(chapter)}`);
   else if (hint.given === 1) context.say(context.paint.dim(`Where to look: dsc hint ${id}`));
   else {
     const ours = `Still stuck? See our version: ${unbroken(`dsc hint ${id} --solution`)}`;
@@ -62,7 +64,7 @@ export interface Hint {
 export async function takeHint(workspace: string, wanted: { session: number; id: string }): Promise<Hint> {
   const progress = await readProgress(workspace);
   const { languages } = progress;
-  const { session, check } = await findCheck(wanted.id, wanted.session, languages[0]);
+  const { session, check } = await findCheck(wanted.id, wanted.session, languages[0], progress.fromScratch);
   const results = await readResults(workspace);
   const shown =
     results?.session === session ? (results.hints?.[wanted.id] ?? results.hints?.[check.id]) : undefined;
@@ -109,8 +111,14 @@ export async function hintLines(hint: Hint, isSolution: boolean, context: Contex
   if (isSolution) return renderSolution(hint, context);
   const { check, given } = hint;
   const { paint, width } = context;
-  const hints = check.hints.slice(0, given).map((text) => paragraph('  ', inline(text, paint), width));
-  return [paint.bold(paragraph('', inline(check.promise, paint), width)), '', ...hints];
+  const texts = check.hints.slice(0, check.stage ? 1 : given).filter((text) => text !== '');
+  const hints = texts.map((text) => paragraph('  ', inline(text, paint), width));
+  const lines = [paint.bold(paragraph('', inline(check.promise, paint), width)), '', ...hints];
+  if (!check.stage) return lines;
+  const { placeAsText } = await import('./book.ts');
+  const [path = '', anchor] = check.chapter.split('#');
+  const reader = { language: hint.languages[0]!, withSolution: false };
+  return [...lines, ...(hints.length > 0 ? [''] : []), await placeAsText({ path, anchor }, reader, context)];
 }
 
 const isFunction = (check: Property): check is FunctionCheck => 'scenarios' in check;
@@ -122,7 +130,9 @@ async function renderSolution(
   if (!isFunction(check))
     throw new UserError(`${check.id} checks whole nodes, so there's no single function to show.`, {
       code: 'not-a-function',
-      fix: `To compare all of your code with ours: dsc solution ${session} --diff`,
+      fix: check.stage
+        ? `Its section of the contract says what to build: ${readCommand(check.chapter)}`
+        : `To compare all of your code with ours: dsc solution ${session} --diff`,
       exitCode: ExitCode.usage,
     });
   const { highlight } = await import('../output/highlight.ts');

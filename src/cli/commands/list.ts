@@ -83,10 +83,11 @@ export async function renderChecks(session: number, context: Context): Promise<s
   const column = Math.max(...checks.map(({ id }) => id.length));
   const open = checks.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
   return [
-    `${paint.bold('Checks')} ${paint.dim(`(${verified ? 'in your last run' : 'not verified yet'})`)}`,
-    ...checks.map(({ id, promise, verdict }) =>
-      paragraph(`  ${markOf(verdict, context)} ${id.padEnd(column)}  `, inline(promise, paint), width),
-    ),
+    `${paint.bold(checks[0]?.stage ? 'Stages' : 'Checks')} ${paint.dim(`(${verified ? 'in your last run' : 'not verified yet'})`)}`,
+    ...checks.map(({ id, promise, verdict, stage }) => {
+      const name = `${stage ? `${stage} `.padStart(3) : ''}${id.padEnd(column)}`;
+      return paragraph(`  ${markOf(verdict, context)} ${name}  `, inline(promise, paint), width);
+    }),
     ...notJudgedSection(open, context),
   ];
 }
@@ -95,17 +96,18 @@ export async function renderChecks(session: number, context: Context): Promise<s
 async function checksOf(
   session: number,
   cwd: string,
-): Promise<{ id: string; promise: string; verdict: Standing | null; why?: string }[]> {
+): Promise<{ id: string; promise: string; stage?: number; verdict: Standing | null; why?: string }[]> {
   const { loadProperties } = await import('../verify/find-check.ts');
   const { readResults } = await import('../verify/saved-results.ts');
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
-  const language = workspace ? (await readProgress(workspace)).languages[0] : undefined;
-  return (await loadProperties(session, language)).map(({ id, promise }) => {
-    const saved = verdicts[id];
-    return typeof saved === 'object'
-      ? { id, promise, verdict: null, why: saved.why }
-      : { id, promise, verdict: saved ?? null };
+  const progress = workspace ? await readProgress(workspace) : undefined;
+  const all = await loadProperties(session, progress?.languages[0], progress?.fromScratch);
+  return all.map(({ id, promise, stage }) => {
+    const [saved, check] = [verdicts[id], { id, promise, ...(stage && { stage: stage.number }) }];
+    if (typeof saved !== 'object') return { ...check, verdict: saved ?? null };
+    // It goes without saying that stages wait for their turn.
+    return { ...check, verdict: null, ...(!(stage && saved.reason === 'not-reached') && { why: saved.why }) };
   });
 }
 

@@ -297,7 +297,7 @@ class Loop {
     const { news, busy, judged, error, damage, step, page, notes, link } = this.#state;
     const [{ number }, title] = [this.#target.lesson, titleOf(this.#target)];
     const place = [judged && placeOf(judged), step?.place].flatMap((part) => (part ? `, ${part}` : []));
-    const failure = judged && firstToExplain(judged.result.results)?.failure;
+    const { failure, stage } = (judged && firstToExplain(judged.result.results)) ?? {};
     const body = (room: number) => {
       if (page && page.lines.length > 0) return page.lines;
       if (page && !error) return [];
@@ -317,7 +317,11 @@ class Loop {
     return {
       title: `Session ${number}${place.join('')} · ${title}`,
       body,
-      fromEnd: !page && Boolean(step || (failure && !failure.account && !failure.notStarted)),
+      fromEnd:
+        !page &&
+        Boolean(
+          step || (failure && !failure.account && (!failure.notStarted || (stage && failure.isMissing))),
+        ),
       busy,
       keys: [...this.#keys().map(([name, does]): [string, string] => [name, does]), ['q', 'quit']],
     };
@@ -344,7 +348,7 @@ class Loop {
       const id = subjectOf(judged.result)!;
       const isOwn = judged.plan.functions.some((each) => each.id === id);
       const { hint } = state;
-      if (page?.name === 'hint' && hint?.given === 2) {
+      if (page?.name === 'hint' && hint && (check.stage || hint.given === 2)) {
         const show = () => this.#open('solution', () => hintLines(hint, true, context));
         if (isOwn) keys.push(['h', 'our version', show]);
       } else if (page?.name !== 'solution')

@@ -42,10 +42,12 @@ export function subjectOf({ results }: VerifyResult): string | undefined {
   return first?.toWrite?.name ?? first?.failure?.culprit ?? first?.id;
 }
 
-/** `function 2 of 4`, `check 5 of 19`, or `passed`. Undefined if it's none of these. */
+/** `function 2 of 4`, `check 5 of 19`, `stage 4 of 21`, or `passed`. Undefined if it's none of these. */
 export function placeOf({ result, plan, functions }: Judged): string | undefined {
   if (result.passed) return 'passed';
-  if (firstToExplain(result.results)?.failure?.notStarted) return undefined;
+  const { failure, stage } = firstToExplain(result.results) ?? {};
+  if (failure?.notStarted && !(stage && failure.isMissing)) return undefined;
+  if (stage) return `stage ${stage.number} of ${stage.of}`;
   const among = (what: string, all: readonly { id: string }[]) => {
     const index = all.findIndex(({ id }) => id === subjectOf(result));
     return index < 0 ? undefined : `${what} ${index + 1} of ${all.length}`;

@@ -20,15 +20,20 @@ interface ReportPage extends Page {
  * @param room how many lines it should take from the timeline on; Infinity if there's no limit
  */
 export function brokenPromise(promise: string, failure: Failure, room: number, page: ReportPage): string[] {
+  const title = page.paint.red.bold(paragraph('✖ ', inline(promise, page.paint), page.width));
+  return withStory([title, ...expectedAndSeen(failure, page)], failure, room, page);
+}
+
+/** The rows that say what was expected and what was seen. */
+export function expectedAndSeen({ expected, seen }: Failure, page: Page): string[] {
+  return [row('Expected', spaced(expected), page), row('Seen', spaced(seen), page)];
+}
+
+/** Puts the settings, the timeline, and the evidence of a failure above these lines. For `room`, see `brokenPromise`. */
+export function withStory(last: string[], failure: Failure, room: number, page: ReportPage): string[] {
   const { paint, width } = page;
-  const { settings, timeline, output, evidence, expected, seen } = failure;
-  const verdict = [
-    ...section('Evidence', evidence.map(spaced), page),
-    '',
-    paint.red.bold(paragraph('✖ ', inline(promise, paint), width)),
-    row('Expected', spaced(expected), page),
-    row('Seen', spaced(seen), page),
-  ];
+  const { settings, timeline, output, evidence } = failure;
+  const verdict = [...section('Evidence', evidence.map(spaced), page), '', ...last];
   const events = Math.min(
     EVENTS.most,
     Math.max(EVENTS.least, room - TIMELINE_LINES - heightOf(verdict, width)),

@@ -1,7 +1,7 @@
 import { spellTrack } from '../../course/lessons/languages.ts';
 import { LIVE_ONLY } from '../../verify/pool/jobs.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
-import type { CheckResult } from '../../verify/verdict.ts';
+import { type CheckResult, isNextStep } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
@@ -71,7 +71,7 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
       if ((event.result.toWrite && !plan.all) || (isRight && event.result.id !== functions.at(-1)?.id))
         return;
       showRight();
-      if (isRight) return;
+      if (isRight || (isNextStep(event.result) && !plan.all)) return;
       print(checkLine(event.result, context));
       // Live nodes will judge all promises again, so the summary won't explain this one.
       const { problem } = event.result;
@@ -83,7 +83,8 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
 
 /** A line of the checklist. */
 function checkLine(result: CheckResult, { paint, width }: Page): string {
-  if (result.toWrite) return paint.dim(paragraph('  · ', inline(result.promise, paint), width));
+  if (result.toWrite || isNextStep(result))
+    return paint.dim(paragraph('  · ', inline(result.promise, paint), width));
   const color = {
     pass: paint.green,
     fail: paint.red,

@@ -3,7 +3,7 @@ import { availableSessions } from '../../course/lessons/sessions.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Property } from '../../verify/check.ts';
 import { isCalled, loadFunctions } from '../../verify/functions/load-functions.ts';
-import { loadChecks } from '../../verify/load-checks.ts';
+import { loadChecks, loadStages } from '../../verify/load-checks.ts';
 import { nearest } from '../program/nearest.ts';
 
 /**
@@ -17,27 +17,30 @@ export async function findCheck(
   id: string,
   session: number,
   language: Language = 'typescript',
+  fromScratch = false,
 ): Promise<{ session: number; check: Property }> {
   const sessions = await availableSessions();
   for (const number of [session, ...sessions.filter((other) => other !== session)]) {
     if (number === 0) continue;
     const check =
-      (await loadChecks(number)).find((candidate) => candidate.id === id) ??
-      (await loadFunctions(number, language)).find((candidate) => isCalled(candidate, id));
+      (await (fromScratch ? loadStages : loadChecks)(number)).find((candidate) => candidate.id === id) ??
+      (fromScratch ? [] : await loadFunctions(number, language)).find((candidate) => isCalled(candidate, id));
     if (check) return { session: number, check };
   }
-  const checks = session === 0 ? [] : await loadProperties(session, language);
+  const checks = session === 0 ? [] : await loadProperties(session, language, fromScratch);
   throw unknownCheck(id, session || 1, [
     ...checks.map((check) => check.id),
     ...sessions.map((number) => `session-${number}`),
   ]);
 }
 
-/** Everything that `dsc verify` judges in a session, in order: the learner's functions, and then the checks. */
+/** Everything that `dsc verify` judges in a session, in order: the learner's functions, and then the checks, or the stages. */
 export async function loadProperties(
   session: number,
   language: Language = 'typescript',
+  fromScratch = false,
 ): Promise<Property[]> {
+  if (fromScratch) return loadStages(session);
   return [...(await loadFunctions(session, language)), ...(await loadChecks(session))];
 }
 

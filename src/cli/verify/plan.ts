@@ -8,15 +8,16 @@ import {
   parseProgramLanguage,
   spellLanguages,
 } from '../../course/lessons/languages.ts';
-import { sessionNumber } from '../../course/lessons/sessions.ts';
+import { loadLessons, sessionNumber } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { RuntimeName } from '../../stack/runtime.ts';
+import type { Check } from '../../verify/check.ts';
 import { canBeLive, type Wanted } from '../../verify/decide.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { isCalled, loadFunctions } from '../../verify/functions/load-functions.ts';
-import { loadChecks } from '../../verify/load-checks.ts';
+import { loadChecks, loadStages } from '../../verify/load-checks.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
@@ -76,7 +77,7 @@ export async function planVerify(options: OptionsOf<'verify'>, cwd: string): Pro
   useLanguages(target, options.lang);
   if (!options.solution) requireCode(target);
   const { number } = target.lesson;
-  const allChecks = await loadChecks(number);
+  const allChecks = await checksFor(target, options.solution === true && ids.length > 0);
   const allFunctions = target.fromScratch ? [] : await loadFunctions(number, target.languages[0]!);
   const isKnown = (name: string) =>
     allChecks.some(({ id }) => id === name) || allFunctions.some((each) => isCalled(each, name));
@@ -114,6 +115,22 @@ export async function planVerify(options: OptionsOf<'verify'>, cwd: string): Pro
   };
 }
 
+/** @param withSteps whether a guided run can name a step, too, to try it on our solution */
+async function checksFor(
+  { lesson, workspace, fromScratch }: SessionTarget,
+  withSteps: boolean,
+): Promise<Check[]> {
+  if (!fromScratch) {
+    const steps = withSteps ? (await loadStages(lesson.number)).filter(({ isStep }) => isStep) : [];
+    return [...steps, ...(await loadChecks(lesson.number))];
+  }
+  const { sessions } = await readProgress(workspace);
+  const open = (await loadLessons()).find(
+    ({ system, number }) => system === lesson.system && number < lesson.number && !sessions[number]?.passedAt,
+  );
+  return loadStages(lesson.number, open?.number);
+}
+
 function needsVirtualTime(check: string, fix: string): UserError {
   return new UserError(`${check} can't be judged on live nodes.`, {
     code: 'needs-virtual-time',
@@ -125,8 +142,8 @@ function needsVirtualTime(check: string, fix: string): UserError {
 
 async function sessionOf(check: string, cwd: string): Promise<string> {
   const workspace = await findWorkspace(cwd);
-  const current = workspace === undefined ? 0 : (await readProgress(workspace)).session;
-  return String((await findCheck(check, current)).session);
+  const progress = workspace === undefined ? undefined : await readProgress(workspace);
+  return String((await findCheck(check, progress?.session ?? 0, undefined, progress?.fromScratch)).session);
 }
 
 /**

@@ -4,6 +4,7 @@ import { isLiveOnly } from '../../verify/decide.ts';
 import {
   type CheckResult,
   firstToExplain,
+  isNextStep,
   keptWords,
   nudgeOf,
   standingOf,
@@ -18,6 +19,7 @@ import { heightOf, row, seconds, section } from '../output/rows.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 import { brokenPromise } from './broken-promise.ts';
+import { stageText } from './stage-text.ts';
 import { wrongFunction } from './wrong-function.ts';
 
 export const MARKS = { pass: '✔', fail: '✖', inconclusive: '?', environment: '!' } as const;
@@ -66,6 +68,7 @@ export function verifySummary(result: VerifyResult, lesson: Lesson, options: Sum
   const sum = `${count(result)} · ${seconds(result.ms)} · seed ${result.seed}`;
   const foot = options.hasKeys ? [] : ['', paint.dim(paragraph('', sum, width))];
   if (!first || isLiveOnly(first)) return ['', ...unjudged(result, options), ...foot];
+  if (first.stage && first.failure) return ['', ...stageLines(first, result, options), ...foot];
   if (first.failure?.notStarted) return ['', ...broken(first, result, options), ...foot];
   const lines: string[] = [];
   const { length: later } = result.notJudged.filter(({ reason }) => reason === 'not-reached');
@@ -92,6 +95,20 @@ export function verifySummary(result: VerifyResult, lesson: Lesson, options: Sum
   }
   // Live nodes say nothing about a function that's wrong.
   return [...lines, ...(first.failure?.culprit ? [] : nodesToStart(lesson, options)), ...foot];
+}
+
+function stageLines(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
+  const { hasKeys, height, run, verbose } = options;
+  const replay = run && !check.failure!.notStarted ? options.paint.dim(' (step by step: dsc replay)') : '';
+  const footer = hasKeys ? [] : [row('Again', sameRun(check, result, options) + replay, options)];
+  const { isMissing: _, ...asBug } = check.failure!;
+  const failure = verbose && !asBug.notStarted ? asBug : check.failure!;
+  return stageText(
+    { ...check, failure, stage: check.stage! },
+    footer,
+    height - (hasKeys ? 0 : LAST_LINES),
+    options,
+  );
 }
 
 /** What to write, where, and where to read about it. */
@@ -259,7 +276,7 @@ function count({ results, notJudged }: VerifyResult): string {
     other: 'not judged',
   };
   const kinds = [
-    ...results.map(standingOf),
+    ...results.map((each) => (isNextStep(each) ? 'unwritten' : standingOf(each))),
     ...notJudged.map(({ reason }) => (reason in words ? reason : 'other')),
   ];
   const parts = Object.entries(words).flatMap(([kind, word]) => {

@@ -34,13 +34,14 @@ export async function explainExit(
   if (error) return { node: name, what: "didn't start", error };
   const how = `exited right after it started${describeExit(state)}`;
   const printed = lines.slice(-MAX_PRINTED);
+  const isClean = state.status === 'exited' && state.exitCode === 0 && { isMissing: true as const };
   if (printed.length === 0) {
     const place = code && (await exitIn(code));
     const call = place && { error: { message: 'This might have made it exit.', place } };
-    return { node: name, what: `${how}, and printed nothing`, ...call };
+    return { node: name, what: `${how}, and printed nothing`, ...call, ...isClean };
   }
   const { fix } = code ? await knownCause(printed.at(-1)!, code, undefined) : {};
-  return { node: name, what: how, printed, ...(fix && { fix }) };
+  return { node: name, what: how, printed, ...(fix && { fix }), ...isClean };
 }
 
 /** Explains why a running node isn't ready. @param trouble undefined if it's just taking too long */
@@ -56,8 +57,12 @@ export async function explainTrouble(
     node: service.name,
     ...(detail && { detail }),
     ...(trouble ?? { what: "is running, but isn't responding", late: true }),
-    healthCheck: { request: `GET ${url}/health`, came: health.came },
-    ...(error && { error }),
+    healthCheck: {
+      request: `GET ${url}/health`,
+      came: health.came,
+      ...(health.responded && { responded: true }),
+    },
+    ...(error ? { error } : { isMissing: true }),
     ...(health.responded && !error && { fix: 'Respond with status 200 and a JSON object.' }),
   };
 }

@@ -10,7 +10,9 @@ export interface StartFailure {
   /** The error in its code, if it printed one. */
   error?: CodeError;
   /** For a running node: dsc's request, and the response. */
-  healthCheck?: { request: string; came: string };
+  healthCheck?: { request: string; came: string; responded?: boolean };
+  /** Set if nothing went wrong in the program: it just ended, or doesn't serve /health yet. */
+  isMissing?: true;
   /** A sentence that applies only to this node: where it was told to listen, or how much it prints. */
   detail?: string;
   /** The last lines it printed, if there's no other clue. */

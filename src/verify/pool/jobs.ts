@@ -96,6 +96,8 @@ export interface JobResult extends AttemptResult {
   /** The steps of a random run, including those that were left out. */
   steps?: string[];
   recording?: Recording;
+  /** The requests and frames of the check's own clients, if the job asked for a recording. */
+  requests?: Recording['messages'];
   /** What shows a function's failure. */
   call?: { scenario: Scenario; language: Language };
   /** Set if a program left the simulation, so that this run says nothing about it. */

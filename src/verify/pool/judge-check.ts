@@ -31,6 +31,7 @@ export async function judgeCheck(
   const cluster = new SimulatedCluster(world, model, makeNode);
   const events: VerifyEvent[] = [];
   const steps: string[] = [];
+  const clients: Pick<JobResult, 'requests'> = {};
   const leavesOut = (step: string) => {
     steps.push(step);
     return only !== undefined && !only.includes(step);
@@ -55,6 +56,7 @@ export async function judgeCheck(
       all: true,
       onEvent: (event: VerifyEvent) => void events.push(event),
       simulation,
+      onRequests: (requests: JobResult['requests']) => record && Object.assign(clients, { requests }),
       signal: new AbortController().signal,
     };
     return attemptCheck(check, run, true);
@@ -67,7 +69,15 @@ export async function judgeCheck(
     outcome.failure.damage = `${stuck} hangs in an endless loop, and serves no one`;
   const recording = (record || outcome.verdict === 'fail') && { recording: cluster.recording() };
   const ms = realNow() - began;
-  return { ...outcome, ms, virtualMs: world.scheduler.now - skippedMs, events, steps, ...recording };
+  return {
+    ...outcome,
+    ms,
+    virtualMs: world.scheduler.now - skippedMs,
+    events,
+    steps,
+    ...recording,
+    ...clients,
+  };
 }
 
 /** The check and its cluster, with as many nodes as this seed chooses. */

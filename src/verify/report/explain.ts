@@ -7,6 +7,7 @@ import { Protocol } from '../../systems/protocol.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
 import type { Broken } from '../check.ts';
 import type { Run } from '../run.ts';
+import type { ClientMessage } from '../trial/check-record.ts';
 import { spellSettings } from '../trial/recorded-faults.ts';
 import type { StackTrial } from '../trial/trial.ts';
 import type { Failure, PromiseBroken } from '../verdict.ts';
@@ -50,12 +51,14 @@ export async function explain(
     if (!record.stopped.has(node) && (await stack.state(node)).status === 'exited')
       damage = `${node} crashes`;
   }
+  const trouble = await troubleIn(outputs, trial);
   return {
     expected: how.expected,
     seen: how.seen,
     ...(damage && { damage }),
     ...(how.hints && { hints: how.hints }),
-    evidence: [...(await troubleIn(outputs, trial)), ...(how.evidence ?? [])],
+    evidence: [...trouble, ...(how.evidence ?? [])],
+    ...(trouble.length === 0 && looksMissing(record.messages) && { isMissing: true }),
     settings: spellSettings(trial.settings),
     timeline: buildTimeline({
       began: record.began,
@@ -73,6 +76,17 @@ export async function explain(
     ),
     ...(unwritten && { unwritten }),
   };
+}
+
+/** Whether a node doesn't know the check's last request, or didn't get past the first one, without crashing on it. */
+function looksMissing(requests: readonly ClientMessage[]): boolean {
+  const { status, response } = requests.at(-1) ?? {};
+  if (requests.length === 1 && (status ?? 0) < 500) return true;
+  // A system's own 404, such as `no_such_key`, comes from code that exists.
+  return (
+    [404, 405, 501].includes(status ?? 0) &&
+    !/"error":\s*"(?!not_found|method_not_allowed)/.test(response ?? '')
+  );
 }
 
 /** The last lines that the learner's code printed, without stack frames inside Node.js or Python. */
@@ -99,7 +113,11 @@ async function printsOf({ stack, services, begunAt = 0 }: StackTrial): Promise<L
  */
 export function explainStart(error: NodeDidNotStart, began: number): Failure {
   const timeline = { began, participants: [], rows: [], earlier: 0 };
-  return { ...startAgain(error), timeline, output: [], notStarted: error.failures };
+  const { node, what, healthCheck, isMissing, detail, printed = [] } = error.failures[0]!;
+  const failure = { ...startAgain(error), timeline, output: [], notStarted: error.failures };
+  if (!isMissing) return failure;
+  const seen = `${node} ${what}${healthCheck ? `: ${healthCheck.came}` : '.'}${detail ? `. ${detail}` : ''}`;
+  return { ...failure, seen, output: printed, isMissing };
 }
 
 function startAgain(error: NodeDidNotStart): Pick<Failure, 'expected' | 'seen' | 'evidence'> {

@@ -3,15 +3,17 @@ import type { Language } from '../../course/lessons/languages.ts';
 import type { Hints, Property } from '../check.ts';
 
 /**
- * The hints for a broken promise, with code as it's spelled in the learner's language.
+ * The hints for a broken promise, with code as it's spelled in the learner's language. The second one is
+ * about our code, so a stage has its task from the contract instead.
  * @param failure what went wrong; its own hints fit better than those of the promise
  * @param languages those of the nodes; the first one counts
  */
 export function helpWith(
-  { hints }: Pick<Property, 'hints'>,
+  { hints, stage }: Pick<Property, 'hints' | 'stage'>,
   failure: { hints?: Hints } | undefined,
   [language = 'typescript']: readonly Language[],
 ): Hints {
   const [nudge, place] = failure?.hints ?? hints;
+  if (stage) return [nudge, stage.task];
   return [inLanguage(nudge, language), inLanguage(place, language)];
 }

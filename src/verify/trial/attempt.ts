@@ -51,6 +51,7 @@ export async function attemptCheck(check: Check, run: Run, fresh: boolean): Prom
     throw error;
   } finally {
     pauses.stop();
+    run.onRequests?.(trial.record.messages);
   }
 }
 
@@ -73,6 +74,9 @@ async function judge(error: unknown, trial: StackTrial, run: Run): Promise<Attem
   if (error instanceof Inconclusive) return inconclusive(error.message, error.next);
   if (!(error instanceof PromiseBroken || error instanceof NodeDidNotStart)) throw error;
   await expectOwnNodes(trial);
+  // For the first stage, any response is enough.
+  const listens = error instanceof NodeDidNotStart && error.failures.every((it) => it.healthCheck?.responded);
+  if (listens && trial.check.stage?.number === 1) return { verdict: 'pass', facts: [] };
   const problem = await findReadOnlyFile(trial);
   if (problem) return inconclusive(problem.why, problem.next);
   expectTimeEnough(error, run.patience);

@@ -1,0 +1,53 @@
+/** Lays out the stage that someone who builds from scratch has reached. */
+import type { Stage } from '../../verify/check.ts';
+import type { CheckResult, Failure } from '../../verify/verdict.ts';
+import { inline } from '../output/inline.ts';
+import { paragraph, unbroken } from '../output/paragraph.ts';
+import { readCommand } from '../output/read-command.ts';
+import { block, heightOf, row } from '../output/rows.ts';
+import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
+import { expectedAndSeen, withStory } from './broken-promise.ts';
+
+/**
+ * What to build, an example from the contract, and what dsc saw. If it's a bug, what led to it comes first, so that
+ * the stage is on the screen when the report ends.
+ * @param footer the last rows, for a bug
+ * @param room how many lines it should take; Infinity if there's no limit
+ */
+export function stageText(
+  { promise, chapter, hints: [nudge], failure, stage }: CheckResult & { failure: Failure; stage: Stage },
+  footer: readonly string[],
+  room: number,
+  page: StartFailuresPage,
+): string[] {
+  const { paint, width } = page;
+  const { isMissing, notStarted, output } = failure;
+  const { number, of, task, example, comesFirst } = stage;
+  // A program that doesn't compile fails the first stage, however far its author has come.
+  if (notStarted && !isMissing && number === 1) return startFailures(notStarted, page);
+  const title = paragraph(
+    isMissing ? '▸ ' : '✖ ',
+    `Stage ${number} of ${of}: ${inline(promise, paint)}`,
+    width,
+  );
+  const first = `This session builds on session ${comesFirst}, which you haven't passed here. Begin with dsc start session-${comesFirst}`;
+  const help = comesFirst ? [row('First', first, page)] : [];
+  const card = (gap: string[], hint: string[]) => [
+    isMissing ? paint.bold(title) : paint.red.bold(title),
+    ...gap,
+    paragraph('  ', inline(task, paint), width),
+    ...(example.length > 0 ? [...gap, ...example.map((line) => `    ${paint.cyan(line)}`)] : []),
+    ...gap,
+    ...expectedAndSeen(failure, page),
+    ...hint,
+    row('Read', unbroken(`${readCommand(chapter)} --terminal`), page),
+    ...help,
+    ...(isMissing ? [] : footer),
+  ];
+  const hint = nudge && !isMissing && !comesFirst ? [row('Hint', inline(nudge, paint), page)] : [];
+  const shown = [card([''], hint), card([], hint)].find((it) => heightOf(it, width) <= room) ?? card([], []);
+  if (isMissing) return [...block('Your program printed', output, page), '', ...shown].slice(1);
+  return notStarted
+    ? [...startFailures(notStarted, page), '', ...shown]
+    : withStory(shown, failure, room, page);
+}
