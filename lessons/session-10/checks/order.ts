@@ -1,24 +1,24 @@
-/**
- * Three nodes act as one store. Then one node alone, with the checker in the role of its peers. Then three
- * nodes and faults.
- */
-export const order = [
-  'written-anywhere',
-  'bad-input',
-  'compare-and-set',
-  'appends-are-in-order',
-  'nothing-twice',
-  'not-in-circles',
-  'state-follows-the-log',
-  'new-leader-looks-first',
-  'read-asks-a-majority',
-  'old-responses-confirm-nothing',
-  'replaced-is-maybe',
-  'minority-refuses',
-  'copies-agree',
-  'nothing-twice-over-leaders',
-  'one-copy',
-  'one-copy-cut-up',
-  'stops-politely',
-  'bad-day',
-];
+/** One node alone, with the checker in the role of its peers. Then three nodes, and then faults. */
+export const order = {
+  'applies-a-put': 'consensus.md#local',
+  'applies-the-rest': 'consensus.md#commands',
+  'state-follows-the-log': 'consensus.md#repeated',
+  'writes-and-reads': 'consensus.md#writes',
+  'replaced-is-maybe': 'consensus.md#write-maybe',
+  'read-asks-a-majority': 'consensus.md#reads',
+  'old-responses-confirm-nothing': 'consensus.md#reads',
+  'new-leader-looks-first': 'consensus.md#new-leader',
+  'written-anywhere': 'consensus.md#any-node',
+  'not-in-circles': 'consensus.md#any-node',
+  'compare-and-set': 'consensus.md#compare-and-set',
+  'appends-are-in-order': 'consensus.md#append',
+  'nothing-twice': 'consensus.md#once',
+  'minority-refuses': 'consensus.md#one-copy',
+  'copies-agree': 'consensus.md#local',
+  'nothing-twice-over-leaders': 'consensus.md#once',
+  'one-copy': 'consensus.md#one-copy',
+  'one-copy-cut-up': 'consensus.md#one-copy',
+  'bad-input': 'consensus.md#bad-requests',
+  'stops-politely': 'every-node.md#stopping',
+  'bad-day': 'every-node.md#bad-days',
+};

@@ -1,0 +1,18 @@
+import { RaftPeer } from '../../consensus/peer.ts';
+import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'grants-a-vote',
+  promise: 'A node votes for the first candidate that asks in a term',
+  services: [SUBJECT],
+  settings: quiet,
+  async run(trial) {
+    const peer = await RaftPeer.meet(trial);
+    const term = await peer.expectVote(true, peer.term, 'node2', 'the first to ask');
+    trial.expectEqual(term, peer.term, '"term" in the response');
+    await peer.expectVote(false, term, 'node3', 'when it has already voted for node2');
+    const { currentTerm, votedFor } = await peer.status();
+    trial.expectEqual({ currentTerm, votedFor }, { currentTerm: term, votedFor: 'node2' }, 'its status');
+  },
+});

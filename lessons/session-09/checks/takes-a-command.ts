@@ -1,0 +1,19 @@
+import { command } from '../../consensus/commands.ts';
+import { campaigning } from '../../consensus/settings.ts';
+import { Voters } from '../../consensus/voters.ts';
+import { SUBJECT } from '../../shared/peer.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'takes-a-command',
+  promise: "A leader turns a client's command into an entry",
+  services: [SUBJECT],
+  settings: campaigning,
+  async run(trial) {
+    const voters = await Voters.play(trial);
+    await voters.leadsAndCommits();
+    const { index } = await command(trial, SUBJECT, 'color', 'blue', [SUBJECT]);
+    const { key, value } = (await voters.log(index))[0]?.command ?? {};
+    trial.expectEqual({ key, value }, { key: 'color', value: 'blue' }, `the command in entry ${index}`);
+  },
+});

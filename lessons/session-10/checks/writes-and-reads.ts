@@ -1,0 +1,20 @@
+import { KeyValues } from '../../consensus/key-values.ts';
+import { campaigning } from '../../consensus/settings.ts';
+import { Voters } from '../../consensus/voters.ts';
+import { SUBJECT } from '../../shared/peer.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'writes-and-reads',
+  promise: 'A leader writes, reads, and deletes a key',
+  services: [SUBJECT],
+  settings: campaigning,
+  async run(trial) {
+    await (await Voters.play(trial)).leadsAndCommits();
+    const store = new KeyValues(trial);
+    await store.write(SUBJECT, 'color', 'blue');
+    await store.expectValue(SUBJECT, 'color', 'blue', 'it was just written');
+    await store.erase(SUBJECT, 'color');
+    await store.expectGone(SUBJECT, 'color', 'it was just deleted');
+  },
+});
