@@ -1,14 +1,15 @@
 /**
  * Runs the bad days of `dsc simulate` on solutions that are known to be right or wrong.
  *   node accuracy/bad-days.ts [--kind solutions|variants|mutants] [--session n] [--lang ts|py|mixed]
- *     [--only id] [--every n] [--seeds n] [--seed n]
+ *     [--only id] [--every n] [--seeds n] [--seed n] [--from-scratch]
  * Solutions and variants must pass with every seed. If they do, it exits with 0. For mutants, it prints which
- * ones the bad days catch on their own.
+ * ones the bad days catch on their own. `--from-scratch` takes the seeds of the deeper search.
  */
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
+import { deepSeed } from '../src/verify/seeds.ts';
 import { type Simulation, simulate } from '../src/verify/virtual/bad-days.ts';
 import { type Alteration, mutantsOf, type Of, variantsOf } from './alteration.ts';
 import { CHOICE, choose } from './choose.ts';
@@ -56,7 +57,7 @@ function tryOut(session: number, alteration?: Of<Alteration>): Promise<Simulatio
     simulate({
       ...code,
       workers,
-      firstSeed: Number(args.seed),
+      firstSeed: args['from-scratch'] ? deepSeed(Number(args.seed)) : Number(args.seed),
       seeds: Number(args.seeds),
       onProgress: () => {},
       signal: new AbortController().signal,

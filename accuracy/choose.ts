@@ -10,6 +10,7 @@ export const CHOICE = {
   only: { type: 'string' },
   every: { type: 'string', default: '1' },
   runtime: { type: 'string', default: 'simulated' },
+  'from-scratch': { type: 'boolean', default: false },
 } as const;
 
 interface Choice {

@@ -26,6 +26,7 @@ await sideBySide(chosen, async ({ id, session, code }) => {
     languages: ['typescript'],
     runtime: args.runtime as RuntimeName,
     code,
+    fromScratch: true,
     only: args.only,
     seed: Number(args.seed),
   });

@@ -2,6 +2,7 @@
  * Verifies every mutant and says which function or check catches it.
  *   node accuracy/mutants.ts [--session n] [--lang ts|py] [--only id] [--every n]
  *     [--runtime simulated|process|docker] [--write]
+ *   node accuracy/mutants.ts --from-scratch [--session n] [--lang ts|py] [--only id] [--every n] [--runtime ...]
  *   node accuracy/mutants.ts --show [--session n] [--lang ts|py] [--only id] [--every n] [--by function|check]
  *   node accuracy/mutants.ts --generate [--session n] [--lang ts|py] [--every n] [--write]
  * It begins with whatever caught the mutant last time. If that's no longer enough, it goes on like `dsc verify`,
@@ -9,7 +10,8 @@
  * results are written to results/mutants.json. Mutants that survive in virtual time are verified on local processes.
  * `--every 3` takes a third of the mutants (shard.ts says which). `--generate` verifies mutants that nobody chose
  * (generated/). `--show` prints each failure as a learner sees it, and `--by` chooses mutants by what catches them.
- * Exits with 1 if a mutant survives.
+ * `--from-scratch` counts what the cluster checks catch alone, with the deeper search. Some mistakes never show there.
+ * Otherwise, exits with 1 if a mutant survives.
  */
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
@@ -61,14 +63,15 @@ await sideBySide(chosen, async (mutant) => {
   if (by.length === 0) survived += 1;
   console.log(`session ${nameOf(mutant)}: ${by.length > 0 ? `caught by ${by.join(' and ')}` : 'SURVIVED'}`);
 });
-if (args.write) await writeCatches(catches);
+if (args.write && !args['from-scratch']) await writeCatches(catches);
 console.log(`${chosen.length - survived} of ${chosen.length} mutants caught`);
 await endSimulations();
-process.exitCode = survived > 0 ? 1 : 0;
+process.exitCode = survived > 0 && !args['from-scratch'] ? 1 : 0;
 
 async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
-  if (args.runtime !== 'simulated') {
-    return { check: await firstFailure(mutant, { runtime: args.runtime as RuntimeName }) };
+  const fromScratch = args['from-scratch'];
+  if (args.runtime !== 'simulated' || fromScratch) {
+    return { check: await firstFailure(mutant, { runtime: args.runtime as RuntimeName, fromScratch }) };
   }
   const before = catches.get(nameOf(mutant));
   if (!args.write && before && (await isStillCaught(mutant, before))) return before;

@@ -1,7 +1,7 @@
 /**
  * Verifies correct solutions in other styles. Every check must pass.
  *   node accuracy/variants.ts [--session n] [--lang ts|py] [--only id] [--every n]
- *     [--runtime simulated|process|docker]
+ *     [--runtime simulated|process|docker] [--from-scratch]
  * `--every 3` takes a third of them (shard.ts says which). Exits with 1 if a check doesn't pass.
  */
 import { parseArgs } from 'node:util';
@@ -22,6 +22,7 @@ await sideBySide(chosen, async (variant) => {
     languages: [language],
     runtime: args.runtime as RuntimeName,
     alteration: variant,
+    fromScratch: args['from-scratch'],
   };
   const judged = await verifySolution(options);
   const isLiveOnly = judged.results.some(({ problem }) => problem?.code === LIVE_ONLY);

@@ -4,7 +4,7 @@ import { createSessionStack, type SessionStackOptions } from '../src/stack/sessi
 import type { Check, Property } from '../src/verify/check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { verifyLive } from '../src/verify/live-act.ts';
-import { loadChecks } from '../src/verify/load-checks.ts';
+import { loadChecks, loadStages } from '../src/verify/load-checks.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import type { RunOptions, VerifyEvent } from '../src/verify/run.ts';
 import type { VerifyResult } from '../src/verify/verdict.ts';
@@ -23,6 +23,8 @@ export interface VerifySolutionOptions extends Solution {
   checks?: readonly Check[];
   /** Whether to judge the session's functions before the checks. Only in virtual time. Default: true. */
   functions?: boolean;
+  /** Whether to judge it like a program that's built from scratch: all stages, the deeper search, and no functions. */
+  fromScratch?: boolean;
   /** The ids of the only functions and checks to judge. Default: all of them. */
   only?: string | string[] | undefined;
   /** How many inputs each function gets. Default: as many as in `dsc verify`. */
@@ -47,19 +49,20 @@ let clusters = 0;
  * @throws Error if the alteration doesn't fit the solution
  */
 export function verifySolution(options: VerifySolutionOptions): Promise<VerifyResult> {
-  const { session, languages, runtime, only, inputs } = options;
+  const { session, languages, runtime, only, inputs, fromScratch = false } = options;
   const isWanted = ({ id }: Property) => only === undefined || [only].flat().includes(id);
   return withCode(options, async (code, home) => {
     const run = {
       ...code,
-      checks: (options.checks ?? (await loadChecks(session))).filter(isWanted),
+      checks: (options.checks ?? (await (fromScratch ? loadStages : loadChecks)(session))).filter(isWanted),
+      fromScratch,
       seed: options.seed ?? 1,
       all: !options.untilFailure,
       onEvent: options.onEvent ?? (() => {}),
       signal: interruption.signal,
     };
     if (runtime === 'simulated') {
-      const hasFunctions = options.code === undefined && options.functions !== false;
+      const hasFunctions = options.code === undefined && options.functions !== false && !fromScratch;
       const functions = hasFunctions ? (await loadFunctions(session, languages[0]!)).filter(isWanted) : [];
       const reference = options.explains ? new Reference() : undefined;
       return simulate({
