@@ -375,3 +375,19 @@ export interface Check extends Property {
   isStep?: boolean;
   run(trial: Trial): Promise<void>;
 }
+
+/** What's measured after a pass from scratch: `lessons/session-NN/benchmark.ts`. */
+export interface Benchmark extends Pick<Check, 'services' | 'settings'> {
+  /** What a request is: `write`. Without it, requests only ask how the nodes are, and messages count per second. */
+  per?: string;
+  clients(trial: Trial): BenchmarkClients;
+}
+
+export interface BenchmarkClients {
+  /** Makes the nth request, and returns whether it was served. Several can be under way at once. */
+  request(number: number): Promise<boolean>;
+  /** Finds the node that matters most, and whether it has to come back because no other can take its place. */
+  victim(): Promise<{ node: string; isNeeded?: boolean }>;
+  /** How many messages the clients have gotten so far, apart from responses. */
+  pushed?(): number;
+}

@@ -68,6 +68,7 @@ export function conclude(
     acts,
     notJudged,
     needLive: needLive.map(({ id }) => id),
+    ...(virtual?.comparison && { comparison: virtual.comparison }),
   };
 }
 

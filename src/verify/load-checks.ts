@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
 import { lessonsPath, moduleExtension } from '../machine/package-root.ts';
-import type { Check } from './check.ts';
+import type { Benchmark, Check } from './check.ts';
 import { readSection } from './contract.ts';
 import type { Experiment } from './experiments/experiment.ts';
 import type { Predict } from './experiments/prediction.ts';
@@ -74,6 +74,12 @@ export async function loadExperiments(session: number, lessons = lessonsPath()):
 export async function loadPredictions(session: number, lessons = lessonsPath()): Promise<Predict> {
   const folder = join(lessons, sessionFolder(session));
   return (await importFrom<{ predictions: Predict }>(folder, 'predictions')).predictions;
+}
+
+/** What's measured after a pass from scratch, from `benchmark.ts` in the session's folder. */
+export async function loadBenchmark(session: number): Promise<Benchmark> {
+  const folder = join(lessonsPath(), sessionFolder(session));
+  return (await importFrom<{ benchmark: Benchmark }>(folder, 'benchmark')).benchmark;
 }
 
 async function loadCheck(folder: string, id: string): Promise<Check> {

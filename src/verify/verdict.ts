@@ -171,6 +171,23 @@ export interface VerifyResult {
   notJudged: NotJudged[];
   /** The ids of promises that were kept in virtual time, but also need live nodes, which didn't run. */
   needLive: string[];
+  /** Set if a program that's built from scratch has kept all promises in virtual time. */
+  comparison?: Comparison;
+}
+
+/** A program's figures, and those of our solution with the same seeds. */
+export interface Comparison {
+  yours: Figures;
+  ours: Figures;
+}
+
+export interface Figures {
+  /** What the messages are counted for: `write`, or `second`. */
+  per: string;
+  /** Requests between nodes, and frames to clients. Responses don't count. */
+  messages: number;
+  /** From a crash to the first request that's served after it, virtual ms. */
+  outageMs: number;
 }
 
 export interface NotJudged {

@@ -15,8 +15,9 @@ import type { Workers } from '../../verify/pool/workers.ts';
 import type { RunOptions, VerifyEvent } from '../../verify/run.ts';
 import { trySeeds } from '../../verify/seeds.ts';
 import type { Verdict, VerifyResult } from '../../verify/verdict.ts';
+import { compare } from '../../verify/virtual/benchmark.ts';
 import type { Reference } from '../../verify/virtual/reference.ts';
-import { verifySimulated } from '../../verify/virtual/virtual-act.ts';
+import { unlessAborted, verifySimulated } from '../../verify/virtual/virtual-act.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { openStack, type SessionTarget } from '../session/session-target.ts';
@@ -103,6 +104,16 @@ async function inVirtualTime(threads: Threads, verifying: Verifying): Promise<Vi
     }
     return run;
   });
+  if (target.fromScratch && plan.whole && worst.verdict === 'pass') {
+    checklist.step('comparing with our solution');
+    const session = { lesson: target.lesson, composeFile: composeFile(packagePath(), target.lesson) };
+    const { signal } = verifying.context;
+    const comparison = await compare(
+      (job) => threads.workers.judge(job, signal),
+      (job) => unlessAborted(threads.reference.judge(job, session), signal),
+    );
+    if (comparison) worst.result.comparison = comparison;
+  }
   return worst;
 }
 

@@ -3,6 +3,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { isLiveOnly } from '../../verify/decide.ts';
 import {
   type CheckResult,
+  type Comparison,
   firstToExplain,
   isNextStep,
   keptWords,
@@ -228,6 +229,7 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   const title = isPart ? `${words} (${seconds(result.ms)}).` : `${words} in ${seconds(result.ms)}.`;
   const color = result.passed || !(whole || isPart) ? paint.green : paint;
   const lines = [color.bold(paragraph('', title, options.width))];
+  if (result.comparison) lines.push(paragraph('', numberToBeat(result.comparison), options.width));
   lines.push(...factsSection(result, lesson, options), ...notJudgedSection(result.notJudged, options));
   if (!own || (options.hasKeys && result.passed)) return lines;
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
@@ -239,6 +241,11 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   }
   const compare = commandLine('solution', { session: String(lesson.number), diff: true, lang: flags?.lang });
   return [...lines, '', ...(options.fromScratch ? [] : [row('Compare', compare, options)]), ...next];
+}
+
+function numberToBeat({ yours, ours }: Comparison): string {
+  const messages = `${yours.messages.toFixed(1)} messages per ${yours.per} (ours: ${ours.messages.toFixed(1)})`;
+  return `${messages}, down ${Math.round(yours.outageMs)} ms after a crash (ours: ${Math.round(ours.outageMs)})`;
 }
 
 /** The facts of the session's most impressive checks, or of all that were asked for. */

@@ -5,6 +5,7 @@ import type { ComposeModel } from '../../stack/compose/model.ts';
 import type { Scenario } from '../functions/scenario.ts';
 import type { VerifyEvent } from '../run.ts';
 import type { AttemptResult } from '../trial/attempt.ts';
+import type { Figures } from '../verdict.ts';
 import type { Endless } from './endless.ts';
 
 /** What a worker needs to know to judge the code. Plain data. */
@@ -98,6 +99,8 @@ export interface JobResult extends AttemptResult {
   recording?: Recording;
   /** The requests and frames of the check's own clients, if the job asked for a recording. */
   requests?: Recording['messages'];
+  /** What a benchmark has measured. */
+  figures?: Figures;
   /** What shows a function's failure. */
   call?: { scenario: Scenario; language: Language };
   /** Set if a program left the simulation, so that this run says nothing about it. */

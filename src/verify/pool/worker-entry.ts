@@ -16,11 +16,12 @@ import {
   SpawnedProgram,
   stopClockForFiles,
 } from '../../simulator/index.ts';
-import type { Check, Property } from '../check.ts';
+import type { Benchmark, Check, Property } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
-import { loadStages } from '../load-checks.ts';
+import { loadBenchmark, loadStages } from '../load-checks.ts';
+import { BENCHMARK, measuring } from '../virtual/benchmark.ts';
 import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
 import { judgeCheck } from './judge-check.ts';
 
@@ -29,6 +30,7 @@ const port = parentPort!;
 interface Ready {
   setup: Setup;
   checks: Check[];
+  benchmark: Benchmark;
   functions: FunctionCheck[];
   /** The learner's program, if any node runs Python. */
   python: Callable | undefined;
@@ -99,11 +101,11 @@ async function prepare(
   const { number } = setup.lesson;
   // Python loads its packages while this thread loads the checks.
   if (setup.python && canFork) interpreter ??= new PythonInterpreter(setup.python);
-  const checks = await loadStages(number);
+  const [checks, benchmark] = await Promise.all([loadStages(number), loadBenchmark(number)]);
   const functions = setup.functions ? await loadFunctions(number, setup.languages[0]!) : [];
   // Node would do this when the thread ends, but not if it's terminated.
   flushCompileCache();
-  return { setup, checks, functions, python: loadPython(setup) };
+  return { setup, checks, benchmark, functions, python: loadPython(setup) };
 }
 
 function loadPython({ python, code, lesson }: Setup): Callable | undefined {
@@ -114,14 +116,19 @@ function loadPython({ python, code, lesson }: Setup): Callable | undefined {
 }
 
 async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined): Promise<JobResult> {
-  const { setup, checks, functions, python } = await ready!;
+  const { setup, checks, benchmark, functions, python } = await ready!;
   const isIt = ({ id }: Property) => id === job.id;
   // A function's inputs go to Python in batches, so there are hardly any turns to speed up.
   if (job.isFunction) return judgeFunctionJob(functions, job, setup, python, workerData);
   const whole = { ...setup, ...cluster! };
   const forks = python instanceof PythonProgram ? python : undefined;
-  const run = () => judgeCheck(checks.find(isIt)!, job, whole, nodesOf(whole, forks));
-  return forks ? forks.inLane(lane, run) : run();
+  const measured: Pick<JobResult, 'figures'> = {};
+  const check =
+    job.id === BENCHMARK
+      ? measuring(benchmark, (figures) => Object.assign(measured, { figures }))
+      : checks.find(isIt)!;
+  const run = () => judgeCheck(check, job, whole, nodesOf(whole, forks));
+  return { ...(await (forks ? forks.inLane(lane, run) : run())), ...measured };
 }
 
 function nodesOf(

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { writeSolution } from '../../course/derive/write-solution.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
-import type { Job } from '../pool/jobs.ts';
+import type { Job, JobResult } from '../pool/jobs.ts';
 import { type Code, prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 import type { Swap } from '../report/blame.ts';
@@ -20,14 +20,18 @@ export class Reference {
   #copies = 0;
   #isClosed = false;
 
-  async passes(job: Job, { lesson, composeFile }: Pick<Code, 'lesson' | 'composeFile'>): Promise<boolean> {
+  async passes(job: Job, code: Pick<Code, 'lesson' | 'composeFile'>): Promise<boolean> {
+    return (await this.judge(job, code)).verdict === 'pass';
+  }
+
+  async judge(job: Job, { lesson, composeFile }: Pick<Code, 'lesson' | 'composeFile'>): Promise<JobResult> {
     if (this.#session !== lesson.number) {
       const code = await this.#newCode((folder) => writeSolution(folder, lesson.number));
       const setup = await prepare({ lesson, languages: ['typescript'], code, composeFile });
       this.#open().setUp(setup);
       this.#session = lesson.number;
     }
-    return (await this.#open().judge(job)).verdict === 'pass';
+    return this.#open().judge(job);
   }
 
   /** Whether a copy of the learner's code passes, with one file swapped. A copy that doesn't start doesn't pass. */

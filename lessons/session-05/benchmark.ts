@@ -1,0 +1,1 @@
+export { benchmark } from '../session-04/benchmark.ts';

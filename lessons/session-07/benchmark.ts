@@ -1,0 +1,3 @@
+import { chatBenchmark } from '../chat/benchmark.ts';
+
+export const benchmark = chatBenchmark(['chat1', 'chat2']);

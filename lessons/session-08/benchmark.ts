@@ -1,0 +1,3 @@
+import { leaderBenchmark } from '../shared/leader-benchmark.ts';
+
+export const benchmark = leaderBenchmark();

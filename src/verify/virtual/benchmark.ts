@@ -1,0 +1,62 @@
+/** A number to beat: how a program that keeps its promises compares with our solution. */
+import type { Benchmark, Check, Trial } from '../check.ts';
+import type { Job, JobResult } from '../pool/jobs.ts';
+import type { Comparison, Figures } from '../verdict.ts';
+
+/** The id of the job that measures a program. No check has it. */
+export const BENCHMARK = '_benchmark';
+
+/** Always the same ones, so that the figures change only when the code does. */
+const SEEDS = [1, 2, 3];
+const REQUESTS = 20;
+const PAUSE_MS = 100;
+/** How often clients try while they wait for service, ms. */
+const TRY_EVERY_MS = 25;
+
+/** A check that promises nothing, and hands over its figures if it gets that far. */
+export function measuring({ per, clients, ...nodes }: Benchmark, take: (figures: Figures) => void): Check {
+  const run = async (trial: Trial) => {
+    const { request, victim, pushed = () => 0 } = clients(trial);
+    const sent = async () => ((await trial.wire.messages()).at(-1)?.seq ?? 0) + pushed();
+    let number = 0;
+    while (!(await request(number++))) await trial.elapse(PAUSE_MS);
+    const [before, began] = [await sent(), performance.now()];
+    for (let n = 0; n < REQUESTS; n++) await Promise.all([request(number++), trial.elapse(PAUSE_MS)]);
+    const messages = ((await sent()) - before) / (per ? REQUESTS : (performance.now() - began) / 1000);
+
+    const { node, isNeeded } = await victim();
+    await trial.faults.kill(node);
+    const killedAt = performance.now();
+    if (isNeeded) await trial.faults.restart(node);
+    let outageMs: number | undefined;
+    const note = (isServed: boolean) => {
+      if (isServed) outageMs ??= performance.now() - killedAt;
+    };
+    while (outageMs === undefined) {
+      // Requests that are still waiting when the check ends are rejected.
+      request(number++).then(note, () => {});
+      await trial.elapse(TRY_EVERY_MS);
+    }
+    take({ per: per ?? 'second', messages, outageMs });
+  };
+  return { id: BENCHMARK, promise: '', hints: ['', ''], chapter: '', ...nodes, run };
+}
+
+type Runner = (job: Job) => Promise<JobResult>;
+
+/** @returns the means over a few seeds; undefined if a run didn't end with figures */
+export async function compare(yours: Runner, ours: Runner): Promise<Comparison | undefined> {
+  const [mine, reference] = await Promise.all([yours, ours].map(measure));
+  return mine && reference && { yours: mine, ours: reference };
+}
+
+async function measure(run: Runner): Promise<Figures | undefined> {
+  const all: Figures[] = [];
+  for (const seed of SEEDS) {
+    const { figures } = await run({ id: BENCHMARK, seed });
+    if (!figures) return undefined;
+    all.push(figures);
+  }
+  const mean = (field: 'messages' | 'outageMs') => all.reduce((sum, it) => sum + it[field], 0) / all.length;
+  return { per: all[0]!.per, messages: mean('messages'), outageMs: mean('outageMs') };
+}
