@@ -15,11 +15,31 @@ export class Store extends KeyValues {
     return response.body.owners;
   }
 
-  /** Lists the keys that are stored on a node itself. */
-  async localKeys(node: string): Promise<Set<string>> {
+  /** Asks a node for the entries that it holds itself, by key. */
+  async local(node: string): Promise<Map<string, { value: unknown; version: number }>> {
     const response = await this.trial.node(node).call('GET', '/_local');
     this.trial.expectStatus(response, 200, `GET /_local at ${node}`);
-    return new Set(keysIn(response.body));
+    const { body } = response;
+    this.trial.expect(Array.isArray(body) && body.every((entry) => typeof entry?.key === 'string'), {
+      expected: `GET /_local at ${node} returns a list of entries, each with a "key"`,
+      seen: brief(body),
+    });
+    return new Map(body.map((entry) => [entry.key, entry]));
+  }
+
+  /** Waits until each of these nodes holds this value itself, or with undefined, none. */
+  async expectHeld(nodes: readonly string[], key: string, value: string | undefined): Promise<void> {
+    for (const node of nodes) {
+      let held: { value: unknown } | undefined;
+      await this.trial.eventually(
+        `GET /_local at ${node} ${value ? `lists ${key} with the value "${value}"` : `doesn't list ${key}`}`,
+        async () => {
+          held = (await this.local(node)).get(key);
+          return value ? held?.value === value : !held;
+        },
+        { seen: () => (held ? `it lists ${brief(held)}` : "it doesn't"), about: { values: [key] } },
+      );
+    }
   }
 
   async changeRing(node: string, nodes: readonly string[]): Promise<number> {
@@ -61,14 +81,4 @@ export class Store extends KeyValues {
       { seen: () => seen, damage: `the nodes never agree that ${key} is ${brief(value)}` },
     );
   }
-}
-
-/**
- * `/_local` may be a list of keys or entries, or an object by key. The contract only says that it contains
- * the keys stored on this node.
- */
-function keysIn(body: any): string[] {
-  const list = Array.isArray(body) ? body : (body?.keys ?? body?.entries ?? body ?? {});
-  if (!Array.isArray(list)) return Object.keys(list);
-  return list.map((each) => (typeof each === 'string' ? each : String(each?.key)));
 }

@@ -24,8 +24,11 @@ export class StorePeer extends Peer<LogEntry> {
   }
 
   /** Sends a heartbeat from the leader of a term. */
-  async heartbeat(term: number, { from = 'node2', commitIndex = 0 } = {}): Promise<Appended> {
-    const data = { leader: from, commitIndex, lastLogIndex: Math.max(this.end.index, commitIndex) };
+  async heartbeat(
+    term: number,
+    { from = 'node2', commitIndex = 0, lastLogIndex = this.end.index } = {},
+  ): Promise<Appended> {
+    const data = { leader: from, commitIndex, lastLogIndex: Math.max(lastLogIndex, commitIndex) };
     const response = await this.cluster.send({ type: 'Heartbeat', term, from, to: SUBJECT, data });
     return { success: response.data.ok === true, term: response.term };
   }

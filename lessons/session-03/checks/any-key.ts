@@ -21,7 +21,7 @@ export const check: Check = {
     const rule = ringRule(NODES, { vnodes: 64, replicas: 1 });
     const mark = trial.unique('k');
     const keys = [
-      `${mark} with spaces`,
+      ` ${mark} with spaces `,
       `${mark}/slash?and#more&%25`,
       `${mark}ü日本👩`,
       // The same letter in two forms makes two keys.

@@ -85,7 +85,7 @@ async function expectPlaces(
     async () => {
       seen = '';
       for (const node of NODES) {
-        const held = await store.localKeys(node);
+        const held = await store.local(node);
         wrong = keys.find((key) => held.has(key) !== (rule(key)[0] === node));
         if (!wrong) continue;
         seen = held.has(wrong)

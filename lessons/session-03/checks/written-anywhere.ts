@@ -47,7 +47,7 @@ export const check: Check = {
       }
     }
     for (const node of NODES) {
-      const held = [...(await store.localKeys(node))].filter((key) => key.startsWith(prefix));
+      const held = [...(await store.local(node)).keys()].filter((key) => key.startsWith(prefix));
       const foreign = held.filter((key) => rule(key)[0] !== node);
       trial.expect(foreign.length === 0, {
         expected: `with REPLICAS=1, ${node} holds only its own keys`,

@@ -12,8 +12,6 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-next',
   services: [SUBJECT],
   settings: quiet,
-  stands:
-    'leader-sleeps shows the same with three nodes, but only if the old leader happens to send something. This one always does.',
   async run(trial: Trial) {
     const peer = await StorePeer.meet(trial);
     const { end, term: old } = peer;

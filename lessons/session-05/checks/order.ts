@@ -1,16 +1,20 @@
-/** Three nodes, then three with widely different election timeouts, and then one alone, with the checker in the role of its peers. */
-export const order = [
-  'levels-agree',
-  'bad-levels',
-  'acknowledged-as-asked',
-  'eventual-reads-alone',
-  'session-follows-its-client',
-  'session-rather-waits',
-  'quorum-sees-it',
-  'new-leader-looks-first',
-  'one-copy',
-  'stops-politely',
-  'old-leader-asks-first',
-  'only-committed-is-read',
-  'bad-day',
-];
+/** One level after another, from the weakest to the strongest. */
+export const order = {
+  'gives-a-token': 'store.md#token',
+  'followers-apply': 'store.md#eventual',
+  'only-committed-is-read': 'store.md#only-committed',
+  'acknowledged-as-asked': 'store.md#ack',
+  'session-follows-its-client': 'store.md#session',
+  'session-rather-waits': 'store.md#session',
+  'tells-its-last-index': 'store.md#quorum',
+  'quorum-sees-it': 'store.md#quorum',
+  'levels-agree': 'store.md#levels',
+  'eventual-reads-alone': 'store.md#eventual',
+  'old-leader-asks-first': 'store.md#strong',
+  'new-leader-looks-first': 'store.md#strong',
+  'one-copy': 'store.md#strong',
+  'tells-its-lag': 'store.md#lag',
+  'bad-levels': 'store.md#bad-levels',
+  'stops-politely': 'every-node.md#stopping',
+  'bad-day': 'store.md#levels-bad-day',
+};

@@ -1,0 +1,17 @@
+import { step } from '../../shared/stages.ts';
+import { expectFields } from '../../store/expect-fields.ts';
+import { NODES } from '../../store/nodes.ts';
+import { ringPoints } from '../ring-rule.ts';
+import { ring } from '../settings.ts';
+
+export const check = step({
+  id: 'builds-the-ring',
+  promise: "A node knows every node's points on the ring",
+  services: NODES,
+  settings: ring,
+  async run(trial) {
+    const points = ringPoints(NODES, 64);
+    for (const node of NODES)
+      await expectFields(trial, node, 'GET /_ring', { nodes: NODES, vnodes: 64, replicas: 1, points });
+  },
+});

@@ -1,0 +1,16 @@
+import { step } from '../../shared/stages.ts';
+import { NODES } from '../../store/nodes.ts';
+import { refusing } from '../settings.ts';
+import { Store } from '../store.ts';
+
+export const check = step({
+  id: 'copies-a-write',
+  promise: 'With REPLICAS=3, a write reaches all three owners',
+  services: NODES,
+  settings: refusing,
+  async run(trial) {
+    const store = new Store(trial);
+    await store.write('node1', 'color', 'blue');
+    await store.expectHeld(NODES, 'color', 'blue');
+  },
+});

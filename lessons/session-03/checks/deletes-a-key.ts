@@ -1,0 +1,20 @@
+import { step } from '../../shared/stages.ts';
+import { expectFields } from '../../store/expect-fields.ts';
+import { NODES } from '../../store/nodes.ts';
+import { ring } from '../settings.ts';
+import { Store } from '../store.ts';
+
+export const check = step({
+  id: 'deletes-a-key',
+  promise: 'A node deletes a key, and remembers its version',
+  services: NODES,
+  settings: ring,
+  async run(trial) {
+    const about = { key: 'banana', servedBy: 'node1' };
+    const gone = { error: 'no_such_key', ...about };
+    await expectFields(trial, 'node1', 'GET /banana', { ...gone, version: 0 }, { status: 404 });
+    await new Store(trial).write('node1', 'banana', 'ripe');
+    await expectFields(trial, 'node1', 'DELETE /banana', { ...about, version: 2 });
+    await expectFields(trial, 'node1', 'GET /banana', { ...gone, version: 2 }, { status: 404 });
+  },
+});

@@ -1,0 +1,17 @@
+import { step } from '../../shared/stages.ts';
+import { NODES } from '../../store/nodes.ts';
+import { available } from '../settings.ts';
+import { Store } from '../store.ts';
+
+export const check = step({
+  id: 'goes-on-alone',
+  promise: "MODE=ap: an owner that's cut off still serves reads and writes",
+  services: NODES,
+  settings: available,
+  async run(trial) {
+    const store = new Store(trial);
+    await trial.faults.isolate('node1');
+    await store.write('node1', 'cart', 'milk');
+    await store.expectValue('node1', 'cart', 'milk', 'written there');
+  },
+});

@@ -1,0 +1,18 @@
+import { step } from '../../shared/stages.ts';
+import { NODES } from '../../store/nodes.ts';
+import { ring } from '../settings.ts';
+import { Store } from '../store.ts';
+
+export const check = step({
+  id: 'lists-its-entries',
+  promise: 'A node lists the entries that it holds',
+  services: NODES,
+  settings: ring,
+  async run(trial) {
+    const store = new Store(trial);
+    await store.write('node1', 'banana', 'ripe');
+    await store.expectHeld(['node1'], 'banana', 'ripe');
+    await store.erase('node1', 'banana');
+    await store.expectHeld(['node1'], 'banana', undefined);
+  },
+});

@@ -1,0 +1,21 @@
+import { step } from '../../shared/stages.ts';
+import { NODES } from '../../store/nodes.ts';
+import { refusing } from '../settings.ts';
+import { Store } from '../store.ts';
+
+export const check = step({
+  id: 'owners-catch-up',
+  promise: 'An owner that was cut off catches up, even if nobody reads or writes',
+  services: NODES,
+  settings: refusing,
+  async run(trial) {
+    const store = new Store(trial);
+    for (const key of ['color', 'size']) await store.write('node1', key, 'old');
+    await trial.faults.isolate('node3');
+    await store.write('node1', 'color', 'red');
+    await store.erase('node1', 'size');
+    await trial.faults.heal();
+    await store.expectHeld(NODES, 'color', 'red');
+    await store.expectHeld(NODES, 'size', undefined);
+  },
+});

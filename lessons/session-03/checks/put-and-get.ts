@@ -1,0 +1,17 @@
+import { step } from '../../shared/stages.ts';
+import { expectFields } from '../../store/expect-fields.ts';
+import { NODES } from '../../store/nodes.ts';
+import { ring } from '../settings.ts';
+
+export const check = step({
+  id: 'put-and-get',
+  promise: 'A node stores a value and returns it',
+  services: NODES,
+  settings: ring,
+  async run(trial) {
+    // node1 owns this key, so the check still passes once there's a ring.
+    const entry = { key: 'banana', value: 'ripe', version: 1, servedBy: 'node1' };
+    await expectFields(trial, 'node1', 'PUT /banana', entry, { body: { value: 'ripe' } });
+    await expectFields(trial, 'node1', 'GET /banana', entry);
+  },
+});

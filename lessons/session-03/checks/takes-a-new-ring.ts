@@ -1,0 +1,19 @@
+import { killAll } from '../../shared/kill-all.ts';
+import { step } from '../../shared/stages.ts';
+import { expectFields } from '../../store/expect-fields.ts';
+import { NODES } from '../../store/nodes.ts';
+import { ring } from '../settings.ts';
+import { Store } from '../store.ts';
+
+export const check = step({
+  id: 'takes-a-new-ring',
+  promise: 'All nodes switch to a new ring, and still have it after a crash',
+  services: NODES,
+  settings: ring,
+  async run(trial) {
+    const nodes = ['node1', 'node2'];
+    await new Store(trial).changeRing('node1', nodes);
+    await killAll(trial, NODES);
+    for (const node of NODES) await expectFields(trial, node, 'GET /_ring', { nodes });
+  },
+});

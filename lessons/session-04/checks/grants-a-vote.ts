@@ -1,0 +1,16 @@
+import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { step } from '../../shared/stages.ts';
+import { StorePeer } from '../../store/peer.ts';
+
+export const check = step({
+  id: 'grants-a-vote',
+  promise: 'A node votes for the first candidate of each term',
+  services: [SUBJECT],
+  settings: quiet,
+  async run(trial) {
+    const peer = await StorePeer.meet(trial);
+    await peer.expectVote(true, peer.term, 'node2', 'the first candidate');
+    await peer.expectVote(false, peer.term, 'node3', 'the second candidate');
+    await peer.expectVote(true, peer.term + 1, 'node3', 'the first candidate');
+  },
+});

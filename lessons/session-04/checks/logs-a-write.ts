@@ -1,0 +1,27 @@
+import { step } from '../../shared/stages.ts';
+import { StoreCluster } from '../../store/cluster.ts';
+import { KeyValues } from '../../store/key-values.ts';
+import { NODES } from '../../store/nodes.ts';
+import { electing } from '../../store/settings.ts';
+
+export const check = step({
+  id: 'logs-a-write',
+  promise: 'The leader begins its log with an empty entry, and adds each write',
+  services: NODES,
+  settings: electing,
+  async run(trial) {
+    const cluster = new StoreCluster(trial);
+    const store = new KeyValues(trial);
+    const { node } = await cluster.leader();
+    const { version } = await store.write(node, 'color', 'blue');
+    const log = await cluster.log(node);
+    trial.expectEqual(log[0]?.key, null, `"key" in the first entry of ${node}'s log`);
+    const { key, value, deleted } = log[version - 1] ?? {};
+    trial.expectEqual(
+      { key, value, deleted },
+      { key: 'color', value: 'blue', deleted: false },
+      `entry ${version} of ${node}'s log`,
+    );
+    await store.expectValue(node, 'color', 'blue', 'written there');
+  },
+});

@@ -1,0 +1,17 @@
+import { step } from '../../shared/stages.ts';
+import { StoreCluster } from '../../store/cluster.ts';
+import { KeyValues } from '../../store/key-values.ts';
+import { NODES } from '../../store/nodes.ts';
+import { electing } from '../../store/settings.ts';
+
+export const check = step({
+  id: 'sends-entries',
+  promise: 'The leader sends its entries to the followers',
+  services: NODES,
+  settings: electing,
+  async run(trial) {
+    const cluster = new StoreCluster(trial);
+    await new KeyValues(trial).write((await cluster.leader()).node, 'color', 'blue');
+    await cluster.logsAgree();
+  },
+});

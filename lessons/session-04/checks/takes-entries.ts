@@ -1,0 +1,18 @@
+import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { step } from '../../shared/stages.ts';
+import { StorePeer } from '../../store/peer.ts';
+
+export const check = step({
+  id: 'takes-entries',
+  promise: "A follower adds the leader's entries to its log",
+  services: [SUBJECT],
+  settings: quiet,
+  async run(trial) {
+    const peer = await StorePeer.meet(trial);
+    const entries = peer.entries(peer.end.index, Array<number>(256).fill(peer.term), 'color');
+    await peer.expectAccepted('an entry that follows its log', peer.end, entries.slice(0, 1));
+    await peer.expectLog(entries.slice(0, 1), 'once it has accepted one');
+    await peer.expectAccepted('255 more entries', entries[0]!, entries.slice(1));
+    await peer.expectLog(entries, 'once it has accepted them all');
+  },
+});

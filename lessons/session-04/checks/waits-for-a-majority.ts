@@ -1,0 +1,21 @@
+import { step } from '../../shared/stages.ts';
+import { StoreCluster } from '../../store/cluster.ts';
+import { KeyValues } from '../../store/key-values.ts';
+import { NODES } from '../../store/nodes.ts';
+import { electing } from '../../store/settings.ts';
+
+export const check = step({
+  id: 'waits-for-a-majority',
+  promise: "The leader doesn't acknowledge a write that no follower has",
+  services: NODES,
+  settings: electing,
+  async run(trial) {
+    const store = new KeyValues(trial);
+    const { node } = await new StoreCluster(trial).leader();
+    await store.write(node, 'color', 'blue');
+    await trial.faults.isolate(node);
+    const responses = await Promise.all([store.put(node, 'alone', 'alone'), store.remove(node, 'color')]);
+    for (const response of responses)
+      trial.expectStatus(response, [503, 504], `a write at ${node}, which is cut off,`);
+  },
+});

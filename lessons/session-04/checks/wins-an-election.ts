@@ -1,0 +1,18 @@
+import { step } from '../../shared/stages.ts';
+import { StoreCluster } from '../../store/cluster.ts';
+import { NODES } from '../../store/nodes.ts';
+import { electing } from '../../store/settings.ts';
+
+export const check = step({
+  id: 'wins-an-election',
+  promise: 'A node that hears from no leader runs for election, and wins',
+  services: NODES,
+  settings: electing,
+  async run(trial) {
+    const cluster = new StoreCluster(trial);
+    await trial.eventually('some node has the role "leader" in its health', async () => {
+      const all = await Promise.all(NODES.map((node) => cluster.health(node)));
+      return all.some((health) => health?.role === 'leader');
+    });
+  },
+});

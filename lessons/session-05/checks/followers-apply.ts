@@ -1,0 +1,20 @@
+import { step } from '../../shared/stages.ts';
+import { expectEventually } from '../../store/expect-eventually.ts';
+import { expectFields } from '../../store/expect-fields.ts';
+import { KeyValues } from '../../store/key-values.ts';
+import { NODES } from '../../store/nodes.ts';
+import { electing } from '../../store/settings.ts';
+
+export const check = step({
+  id: 'followers-apply',
+  promise: 'Every node applies committed entries, and serves eventual reads on its own',
+  services: NODES,
+  settings: electing,
+  async run(trial) {
+    await new KeyValues(trial).write('node1', 'color', 'blue');
+    for (const node of NODES) {
+      await expectEventually(trial, node, 'color', 'blue');
+      await expectFields(trial, node, 'GET /color?consistency=eventual', { servedBy: node });
+    }
+  },
+});

@@ -1,0 +1,31 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { decided } from '../../shared/repeat-until.ts';
+import { step } from '../../shared/stages.ts';
+import { StoreCluster } from '../../store/cluster.ts';
+import { KeyValues } from '../../store/key-values.ts';
+import { NODES } from '../../store/nodes.ts';
+import { electing } from '../../store/settings.ts';
+
+export const check = step({
+  id: 'gives-a-token',
+  promise: 'Every read and write returns a session token',
+  services: NODES,
+  settings: electing,
+  async run(trial: Trial) {
+    const store = new KeyValues(trial);
+    await new StoreCluster(trial).leader();
+    for (const node of NODES) {
+      for (const send of [
+        () => store.put(node, 'color', 'blue'),
+        () => store.get(node, 'color'),
+        () => store.get(node, 'size'),
+      ]) {
+        const { headers, body } = await decided(trial, `a request at ${node}`, [200, 404], send);
+        trial.expect(Number(headers['x-session-token']) >= body?.version, {
+          expected: `the response from ${node} has the header X-Session-Token, with ${body?.version} or more`,
+          seen: headers['x-session-token'] ?? 'no such header',
+        });
+      }
+    }
+  },
+});

@@ -1,0 +1,24 @@
+import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { step } from '../../shared/stages.ts';
+import { expectFields } from '../../store/expect-fields.ts';
+import { StorePeer } from '../../store/peer.ts';
+
+export const check = step({
+  id: 'tells-its-lag',
+  promise: 'A node says how far behind it is',
+  services: [SUBJECT],
+  settings: quiet,
+  async run(trial) {
+    const peer = await StorePeer.meet(trial);
+    await peer.expectAccepted('two entries', peer.end, peer.entries(0, [peer.term, peer.term], 'color'), {
+      leaderCommit: 1,
+    });
+    await peer.heartbeat(peer.term, { commitIndex: 1, lastLogIndex: 2 });
+    await expectFields(trial, SUBJECT, 'GET /_lag', {
+      lastLogIndex: 2,
+      appliedIndex: 1,
+      leaderLastLogIndex: 2,
+      behind: 1,
+    });
+  },
+});

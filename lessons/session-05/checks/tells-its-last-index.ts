@@ -1,0 +1,24 @@
+import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { step } from '../../shared/stages.ts';
+import { StoreCluster } from '../../store/cluster.ts';
+import { StorePeer } from '../../store/peer.ts';
+
+export const check = step({
+  id: 'tells-its-last-index',
+  promise: 'A node tells a peer where its log ends',
+  services: [SUBJECT],
+  settings: quiet,
+  async run(trial) {
+    const peer = await StorePeer.meet(trial);
+    const { term, end } = peer;
+    await peer.expectAccepted('two entries', end, peer.entries(end.index, [term, term], 'color'));
+    const { data } = await new StoreCluster(trial).send({
+      type: 'LastLogIndex',
+      term,
+      from: 'node2',
+      to: SUBJECT,
+      data: {},
+    });
+    trial.expectEqual(data.lastLogIndex, end.index + 2, `"lastLogIndex" in node1's response`);
+  },
+});
