@@ -36,10 +36,11 @@ async function survey(key: string): Promise<{ nodes: string[]; answers: Answer[]
   return { nodes, answers, known: answers.flatMap((answer) => answer.entries ?? []) };
 }
 
-/** Passes a request on to the first owner that's listening. */
+/** Passes a request on to the first owner that responds. */
 export async function forward(request: IncomingMessage, key: string, value: unknown): Promise<Reply> {
   const { method = 'GET', url, headers } = request;
   for (const owner of 'x-forwarded-by' in headers ? [] : owners(state.ring, key)) {
+    if (!(await ask(owner, 'read', { key }))) continue;
     try {
       const response = await fetch(`${PEERS.get(owner)}${url}`, {
         method,
@@ -49,8 +50,7 @@ export async function forward(request: IncomingMessage, key: string, value: unkn
       });
       const { status } = response;
       return { status, body: await response.json(), headers: status === 503 ? { 'retry-after': '1' } : {} };
-    } catch (error) {
-      if ((error as { cause?: { code?: string } }).cause?.code === 'ECONNREFUSED') continue;
+    } catch {
       refuse(504, 'timeout', "The owner didn't respond.");
     }
   }

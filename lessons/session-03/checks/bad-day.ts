@@ -1,27 +1,21 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
-import { brief } from '../../shared/brief.ts';
-import { type RunningClients, startClients } from '../../shared/clients.ts';
+import { oneOf } from '../../shared/dice.ts';
+import { killAll } from '../../shared/kill-all.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
-import { pathOf } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { available, refusing } from '../settings.ts';
+import { RingModel } from '../ring-model.ts';
+import { refusing } from '../settings.ts';
 
 const FAULTS = 10;
 const CLIENTS = 2;
 const PAUSE_MS = 150;
-const IMPATIENCE_MS = 600;
-/** Only a few, so that most keys have no write with an unknown outcome. */
-const WRITES_PER_KEY = 3;
+const FAULT_MS = 600;
+const SKEWS_MS = [-5_000, -150, 0, 150, 5_000];
+/** Several, because a node serves some keys itself, and forwards the others to different owners. */
+const PROGRESS_KEYS = ['apple', 'banana', 'cherry'];
 
 /** Owners don't wait long for each other, and compare rarely, because that takes many messages. */
 const quick = { REPLICA_TIMEOUT_MS: '250', RECONCILE_MS: '1000' } as const;
-
-/** The values that a key can have. Only one client writes to it, one value at a time. null is a deletion. */
-interface Possible {
-  acknowledged: unknown;
-  /** Writes that may have happened, or may still happen. */
-  maybe: unknown[];
-}
 
 export const check: Check = {
   id: 'bad-day',
@@ -32,73 +26,56 @@ export const check: Check = {
   ],
   chapter: 'data-store/05-cap-theorem.md#risk',
   seeds: 1,
+  deepSeeds: 12,
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
+  deepSizes: [2, 3, 3, 4, 5, 6],
   settings: { ...refusing, ...quick },
+  timeLimits: ['REPLICA_TIMEOUT_MS'],
   async run(trial: Trial) {
     const nodes = trial.services;
-    const mode = trial.random() < 0.5 ? refusing : available;
-    if (mode === available) {
-      const settings = { ...available, ...quick };
-      await Promise.all(nodes.map((node) => trial.faults.restart(node, { settings })));
+    const mode =
+      trial.turnsOn('nodes in mode ap', 3) || (!trial.isDeep && trial.random() < 0.5) ? 'ap' : 'cp';
+    const replicas = trial.turnsOn('other numbers of owners') ? oneOf(trial, [1, 2, 4, 5, 7]) : 3;
+    const skews = new Map(
+      nodes.map((node) => [node, trial.turnsOn('wrong clocks') ? oneOf(trial, SKEWS_MS) : 0]),
+    );
+    if (trial.isDeep || mode === 'ap') {
+      const settings = { ...trial.settings, MODE: mode, REPLICAS: String(replicas) };
+      const restart = (node: string) =>
+        trial.faults.restart(node, { settings: { ...settings, CLOCK_SKEW_MS: String(skews.get(node)) } });
+      await Promise.all(nodes.map(restart));
     }
-    const keys = new Map<string, Possible>();
-    const writers = startWriters(trial, nodes, keys);
+    const model = new RingModel(trial, { mode, replicas, skews });
+    const clients = model.startClients(CLIENTS, trial.turnsOn('busy clients') ? 30 : PAUSE_MS);
     const nemesis = new Nemesis(trial, nodes, { ownPath: '/_replica' });
-    await nemesis.rage(FAULTS, IMPATIENCE_MS);
+    await nemesis.rage(FAULTS, FAULT_MS);
+    const others = Math.min(replicas, nodes.length) - 1;
+    const healthy = nodes.length - (mode === 'ap' ? others : Math.floor(others / 2));
+    await nemesis.expectProgress('writes and reads succeed', (node) => isServing(trial, model, node), {
+      healthy,
+    });
+    await clients.stop();
     await nemesis.end();
-    await writers.more(CLIENTS);
-    await writers.stop();
-    for (const [key, possible] of keys) await expectOneValue(trial, nodes, key, possible);
+    for (const node of nodes) await model.insist({ node, key: 'last', writes: node });
+    await model.expectSettled();
+    if (trial.turnsOn('changes of the ring')) {
+      await model.changeRing(nodes.slice(1));
+      await killAll(trial, nodes);
+      await model.expectSettled();
+    }
     trial.fact(
-      `${nodes.length} nodes in mode ${mode.MODE} went through ${FAULTS} faults, and kept ${keys.size} keys`,
+      `${nodes.length} nodes in mode ${mode} went through ${FAULTS} faults, and served ${model.size} requests`,
     );
   },
 };
 
-function startWriters(trial: Trial, nodes: readonly string[], keys: Map<string, Possible>): RunningClients {
-  async function write(client: number, n: number): Promise<boolean> {
-    const node = nodes[Math.floor(trial.random() * nodes.length)]!;
-    const key = `x${client}.${Math.floor(n / WRITES_PER_KEY)}`;
-    const possible = keys.get(key) ?? { acknowledged: null, maybe: [] };
-    keys.set(key, possible);
-    const value = trial.random() < 0.2 ? null : `${client}.${n}`;
-    const options = { timeoutMs: IMPATIENCE_MS };
-    const { response, silence } = await (value === null
-      ? trial.node(node).try('DELETE', pathOf(key), undefined, options)
-      : trial.node(node).try('PUT', pathOf(key), { value }, options));
-    if (response) trial.expectStatus(response, [200, 503, 504], `a write of ${key} at ${node}`);
-    if (response?.status === 200) possible.acknowledged = value;
-    else if (response?.status !== 503 && silence?.kind !== 'refused') possible.maybe.push(value);
-    return response?.status === 200;
+async function isServing(trial: Trial, model: RingModel, node: string): Promise<boolean> {
+  for (const key of PROGRESS_KEYS) {
+    for (const what of [{ writes: node }, {}]) {
+      if (!(await model.send({ node, key, ...what }, trial.patience(5_000)))) return false;
+    }
   }
-  return startClients(trial, CLIENTS, 'writes are acknowledged', write, PAUSE_MS);
-}
-
-/** Expects all nodes to return the same value, which must be a possible one. */
-async function expectOneValue(
-  trial: Trial,
-  nodes: readonly string[],
-  key: string,
-  { acknowledged, maybe }: Possible,
-): Promise<void> {
-  const others = maybe.length > 0 ? `, or ${brief(maybe)}, whose outcome is unknown` : '';
-  let seen: unknown[] = [];
-  await trial.eventually(
-    `after the faults, all nodes have the same value for ${key}: ${brief(acknowledged)}, which was acknowledged last${others}`,
-    async () => {
-      const responses = await Promise.all(nodes.map((node) => trial.node(node).call('GET', pathOf(key))));
-      seen = responses.map(({ status, body }) =>
-        status === 200 ? body?.value : status === 404 ? null : status,
-      );
-      const [first, ...rest] = seen;
-      return rest.every((value) => value === first) && [acknowledged, ...maybe].includes(first);
-    },
-    {
-      seen: () => nodes.map((node, n) => `${node}: ${brief(seen[n])}`).join(', '),
-      damage: `the faults are over, but not every node has the last write of ${key}`,
-      about: { nodes, values: [key] },
-    },
-  );
+  return true;
 }

@@ -1,0 +1,127 @@
+import type { Trial } from '../../src/verify/check.ts';
+import { brief } from '../shared/brief.ts';
+import { type Dice, oneOf } from '../shared/dice.ts';
+import { expectFigure3 } from '../shared/figure-3.ts';
+import { killAll } from '../shared/kill-all.ts';
+import { Nemesis } from '../shared/nemesis.ts';
+import { type LogEntry, StoreCluster } from './cluster.ts';
+import { LEVELS, type Level, type RequestOptions } from './key-values.ts';
+import { ELECTION_MAX_MS } from './settings.ts';
+import { type Served, StoreModel, told } from './store-model.ts';
+
+const FAULTS = 10;
+const PAUSE_MS = 80;
+/** Less than REQUEST_TIMEOUT_MS, so a node that first waits for the missing ones is too late, ms. */
+const PROMPT_MS = 1_000;
+/** A value that just fits into a client's request, and no longer does once a node has wrapped it. */
+const LARGEST = 1024 * 1024 - 20;
+
+/** The store of sessions 4 and 5, in which one log orders all writes. */
+class LogModel extends StoreModel {
+  protected known({ writes, level, ack, client, served }: Served, before: readonly Served[]): Served[] {
+    if (level === 'eventual' || ack === 'one') return [];
+    const committed = this.served.filter(isCommitted);
+    // A node that has applied an entry has applied all earlier ones. In session 4, only the leader's own
+    // responses count, because it may have been replaced without knowing it.
+    const counts = (other: Served) =>
+      level === 'session'
+        ? client !== undefined && other.client === client && other.level !== 'eventual'
+        : level !== undefined || writes !== undefined || other.served.servedBy === served.servedBy;
+    const index = Math.max(
+      0,
+      ...before
+        .filter(isCommitted)
+        .filter(counts)
+        .map((other) => other.served.version),
+    );
+    return committed.filter((other) => other.served.version <= index && other.served.version > 0);
+  }
+
+  /** Expects the log to have everything that clients were told, and nothing that they didn't ask for. */
+  expectLog(log: readonly LogEntry[]): void {
+    const taken = new Set<number>();
+    for (const operation of this.served.filter(isCommitted)) {
+      const { version, value } = operation.served;
+      const entry = log[version - 1];
+      if (version > 0 && (entry?.key !== operation.key || entry.value !== value)) {
+        const there = entry ? `which ends up as ${brief(entry)}` : 'but the logs end before it';
+        this.fail(
+          operation,
+          `matches entry ${version} of all logs, ${there}`,
+          `${told(operation)}, and then that was lost`,
+        );
+      }
+      if (operation.writes === undefined) continue;
+      if (taken.has(version))
+        this.fail(
+          operation,
+          'gets an entry of its own',
+          `two writes of ${operation.key} get the same version`,
+        );
+      taken.add(version);
+    }
+    const unused = this.writes();
+    for (const entry of log.filter(({ key }) => key !== null)) {
+      const at = unused.findIndex(({ key, writes }) => key === entry.key && writes === entry.value);
+      this.trial.expect(at >= 0, () => ({
+        expected: 'each write is in the log at most once, and one that was refused never is',
+        seen: `no write accounts for ${brief(entry)}`,
+        damage: `a write of ${entry.key} takes effect twice, or although it was refused`,
+        about: { values: [entry.key], fields: { index: entry.index } },
+        conclusive: true,
+      }));
+      unused.splice(at, 1);
+    }
+  }
+}
+
+function isCommitted({ ack }: Served): boolean {
+  return ack !== 'one';
+}
+
+/** Lets clients use the store while one fault follows another. @param hasLevels true from session 5 on */
+export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: boolean }): Promise<void> {
+  const cluster = new StoreCluster(trial, trial.services);
+  const { nodes } = cluster;
+  const model = new LogModel(trial);
+  const levels: RequestOptions[] = hasLevels ? LEVELS.map((level: Level) => ({ level })) : [{}];
+  const options = (dice: Dice, isRead: boolean): RequestOptions => {
+    if (isRead) return oneOf(dice, levels);
+    return hasLevels && trial.turnsOn('writes with any ack')
+      ? { ack: oneOf(dice, ['one', 'majority', 'all']) }
+      : {};
+  };
+  const clients = model.startClients(
+    hasLevels ? 3 : 2,
+    trial.turnsOn('busy clients', 3) ? 15 : PAUSE_MS,
+    options,
+  );
+  const nemesis = new Nemesis(trial, nodes, { ownPath: '/_rpc' });
+  await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+  await nemesis.expectProgress('a write and a read succeed', async (node) => {
+    for (const what of [{ writes: node }, ...levels]) {
+      if (!(await model.send({ node, key: 'progress', client: -1, ...what }, trial.patience(PROMPT_MS))))
+        return false;
+    }
+    return true;
+  });
+  await clients.stop();
+  await nemesis.end();
+  // No new write helps the nodes that are behind.
+  await cluster.logsAgree();
+  if (trial.virtual && trial.turnsOn('large values', 3))
+    await model.insist({ node: nodes[0]!, key: 'largest', writes: 'x'.repeat(LARGEST) });
+  if (trial.turnsOn('power failures')) await killAll(trial, nodes);
+  await model.insist({ node: nodes[0]!, key: 'last', writes: 'last', client: -1 });
+  for (const [n, key] of model.keys.entries())
+    await model.insist({
+      node: nodes[n % nodes.length]!,
+      key,
+      client: -1,
+      ...(hasLevels && { level: 'session' }),
+    });
+  model.expectNothingRefused();
+  model.expectLog(await cluster.logsAgree());
+  await expectFigure3(trial, '/_rpc');
+  trial.fact(`${nodes.length} nodes went through ${FAULTS} faults, and served ${model.size} requests`);
+}
