@@ -13,6 +13,7 @@ x-node: &node
 x-build-args: &build-args
   NODE_IMAGE: ${NODE_IMAGE:-node:24-bookworm-slim}
   PYTHON_IMAGE: ${PYTHON_IMAGE:-python:3.13-slim-bookworm}
+  GO_IMAGE: ${GO_IMAGE:-golang:1.26-bookworm}
 
 x-environment: &environment
   HOST: 0.0.0.0

@@ -1,5 +1,5 @@
-import { realpathSync } from 'node:fs';
-import { basename } from 'node:path';
+import { copyFileSync, existsSync, realpathSync } from 'node:fs';
+import { basename, extname, resolve } from 'node:path';
 
 /* Which operating system this is. Other folders ask what it can do instead. */
 export const isWindows = process.platform === 'win32';
@@ -20,9 +20,25 @@ export function threadId(): number | undefined {
   }
 }
 
+/** Where programs find their libraries, toolchains, and caches. The rest could change what a node does, or be secret. */
+const INHERITED =
+  /^(PATH|HOME|LANG|TMPDIR|XDG_CACHE_HOME|(LOCAL)?APPDATA|(DY)?LD_\w*LIBRARY_PATH|GO[A-Z0-9]+|CLASSPATH|(CARGO|RUSTUP|JAVA|DOTNET|GEM|ERL|MIX|ASDF|MISE)_(HOME|ROOT|PATH|LIBS|TOOLCHAIN|DATA_DIR))$/i;
+
 /** What a program needs from the user's environment. On Windows, Node adds the variables that the system needs. */
 export function inheritedEnvironment(): NodeJS.ProcessEnv {
-  return { PATH: process.env.PATH, HOME: process.env.HOME };
+  return Object.fromEntries(Object.entries(process.env).filter(([name]) => INHERITED.test(name)));
+}
+
+/**
+ * What to start for the first word of a command line in this folder. Windows starts only files that end in `.exe`.
+ * Some compilers add that on their own, and for the others, this makes a copy.
+ */
+export function nameAsProgram(word: string, folder: string): string {
+  if (!word.includes('/')) return word;
+  const path = resolve(folder, word);
+  if (!isWindows || extname(path) !== '') return path;
+  if (existsSync(path) && !existsSync(`${path}.exe`)) copyFileSync(path, `${path}.exe`);
+  return `${path}.exe`;
 }
 
 /** A path as the course writes it on every system. */

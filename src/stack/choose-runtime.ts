@@ -1,4 +1,5 @@
 import { UserError } from '../machine/user-error.ts';
+import { readBuildStages } from './compose/dockerfile.ts';
 import type { Report, Runtime, RuntimeName } from './runtime.ts';
 
 /** A runtime that works on this machine, and how to create it for a project. */
@@ -16,8 +17,8 @@ export interface RuntimeWishes {
   requested: RuntimeName | undefined;
   /** The stack's home folder. */
   home: string;
-  /** The nodes' languages. */
-  languages: readonly string[];
+  /** The folders with the nodes' code. */
+  folders: readonly string[];
   report: Report;
 }
 
@@ -38,7 +39,7 @@ export async function chooseRuntime(wishes: RuntimeWishes): Promise<RuntimeChoic
   }
   try {
     const { ensureBaseImages } = await import('./docker/base-images.ts');
-    const images = await ensureBaseImages(engine, neededImages(wishes.languages), wishes.report);
+    const images = await ensureBaseImages(engine, await neededImages(wishes.folders), wishes.report);
     const { DockerRuntime } = await import('./docker/runtime.ts');
     return {
       name: 'docker',
@@ -84,7 +85,14 @@ async function processes(wishes: RuntimeWishes, because: string): Promise<Runtim
   };
 }
 
-/** The wire always runs on Node, no matter which language the nodes are written in. */
-function neededImages(languages: readonly string[]): ('node' | 'python')[] {
-  return languages.includes('python') ? ['node', 'python'] : ['node'];
+/** What the Dockerfiles start from; see `ensureBaseImages`. The wire always runs on Node. */
+async function neededImages(folders: readonly string[]): Promise<string[]> {
+  const read = (context: string) => readBuildStages({ context, dockerfile: 'Dockerfile' }).catch(() => []);
+  const stages = (await Promise.all(folders.map(read))).flat();
+  const images = stages.flatMap(({ image }) => {
+    const [, language] = /^\$\{?(NODE|PYTHON|GO)_IMAGE\}?$/.exec(image) ?? [];
+    const isNamed = !/^(scratch)?$|\$/.test(image) && !stages.some(({ name }) => name === image);
+    return language?.toLowerCase() ?? (isNamed ? image : []);
+  });
+  return [...new Set(['node', ...images])];
 }

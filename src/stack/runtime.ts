@@ -91,8 +91,11 @@ export interface LogOptions {
 export interface Runtime {
   readonly name: RuntimeName;
 
-  /** Builds images or finds interpreters. Throws UserError if it can't. */
-  prepare(model: ComposeModel, report: Report): Promise<void>;
+  /**
+   * Builds images or programs, and finds interpreters.
+   * @throws NodeDidNotStart if the code doesn't compile; UserError for other problems; the signal's reason
+   */
+  prepare(model: ComposeModel, report: Report, signal?: AbortSignal): Promise<void>;
 
   /** Chooses hosts and ports for all services, all links, and the wire. */
   place(model: ComposeModel, links: { from: string; to: string; port: number }[]): Promise<Placement>;

@@ -20,6 +20,8 @@ export interface SessionStackOptions {
   project: string;
   runtime: RuntimeName | undefined;
   report: Report;
+  /** Ends a build. */
+  signal?: AbortSignal | undefined;
   /** Use any free ports, because the ones in the Compose file are for the learner's nodes. */
   ownPorts?: boolean;
   /** Called with the chosen runtime as soon as it's known. */
@@ -31,16 +33,25 @@ export interface SessionStackOptions {
  * nodes.
  */
 export async function createSessionStack(options: SessionStackOptions): Promise<Stack> {
-  const { lesson, languages, code, home, project, report, settings = {} } = options;
+  const { lesson, languages, code, home, project, report, signal, settings = {} } = options;
   const file = options.composeFile ?? composeFile(packagePath(), lesson);
   const services = await serviceNames(file);
   const perService = services.map((_, index) => languageOf(languages, index));
-  const runtime = await chooseRuntime({ requested: options.runtime, home, languages: perService, report });
+  const folders = [...new Set(perService)].map((language) => code[language]);
+  const runtime = await chooseRuntime({ requested: options.runtime, home, folders, report });
   await options.onRuntime?.(runtime);
   const variables: Record<string, string> = { ...runtime.variables, COMPOSE_PROJECT_NAME: project };
   for (const [index, service] of services.entries()) {
     variables[codeVariable(service)] = code[perService[index]!];
     if (options.ownPorts) variables[portVariable(service)] = '0';
   }
-  return Stack.create({ home, composeFile: file, variables, settings, runtime: runtime.make, report });
+  return Stack.create({
+    home,
+    composeFile: file,
+    variables,
+    settings,
+    runtime: runtime.make,
+    report,
+    signal,
+  });
 }

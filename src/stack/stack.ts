@@ -43,6 +43,8 @@ export interface StackOptions {
   /** Creates the runtime once the project's name is known. */
   runtime: (project: string) => Runtime | Promise<Runtime>;
   report: Report;
+  /** Ends a build. */
+  signal?: AbortSignal | undefined;
 }
 
 export interface NodeStatus {
@@ -111,7 +113,7 @@ export class Stack {
     await registerStack({ project: model.project, home, runtime: runtime.name });
     try {
       const code = await versionsOf(model.services);
-      await runtime.prepare(model, report);
+      await runtime.prepare(model, report, options.signal);
       const place = async () => {
         const placement = await runtime.place(model, findLinks(model));
         await new Stack(home, model, { placement, started: {} }, runtime).#save();
@@ -233,9 +235,9 @@ export class Stack {
   }
 
   /** Rebuilds the code after a change. Running nodes keep the old code until they're restarted. */
-  async prepare(report: Report): Promise<void> {
+  async prepare(report: Report, signal?: AbortSignal): Promise<void> {
     const code = await versionsOf(this.model.services);
-    await this.#runtime.prepare(this.model, report);
+    await this.#runtime.prepare(this.model, report, signal);
     Object.assign(this.#code, code);
   }
 

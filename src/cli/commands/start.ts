@@ -113,6 +113,7 @@ async function startInWorkspace(
       settings,
       runtime: options.runtime ?? chosen,
       report: progress.step,
+      signal: context.signal,
       onRuntime: async ({ note, variables }) => {
         notes.push(note);
         if (chosen) notes.push('(--runtime docker changes that)');

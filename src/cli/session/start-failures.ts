@@ -26,7 +26,8 @@ export function startFailures(failures: readonly StartFailure[], page: StartFail
     }
     if (error) lines.push(text(error.message));
     if (error?.place) lines.push('', ...sourceLines(error.place, page));
-    if (printed) lines.push(text('It printed:'), ...printed.map((line) => INDENT + INDENT + line));
+    if (failure.isBuild) lines.push(...printed!);
+    else if (printed) lines.push(text('It printed:'), ...printed.map((line) => INDENT + INDENT + line));
     if (fix) lines.push('', paragraph('  Fix: ', fix, width));
     if (others.length > 0) {
       const names = new Intl.ListFormat('en').format(others);

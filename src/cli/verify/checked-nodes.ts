@@ -36,13 +36,14 @@ export async function prepareNodes(
   target: SessionTarget,
   runtime: RuntimeName | undefined,
   report: Report,
+  signal?: AbortSignal,
 ): Promise<{ nodes: CheckedNodes; ignored: IgnoredLine[] }> {
   const { workspace, lesson, languages } = target;
   const changed = await completeWorkspace(workspace, lesson);
   if (languages.includes('python') && !existsSync(join(workspace, '.venv'))) {
     await linkPython(workspace, report);
   }
-  const nodes = await findNodes(target, runtime, report);
+  const nodes = await findNodes(target, runtime, report, signal);
   try {
     return { nodes, ignored: [...changed, ...(await useCourseSettings(nodes.stack, workspace, lesson))] };
   } catch (error) {
@@ -68,6 +69,7 @@ async function findNodes(
   target: SessionTarget,
   runtime: RuntimeName | undefined,
   report: Report,
+  signal: AbortSignal | undefined,
 ): Promise<CheckedNodes> {
   const wanted = runtime ?? (await chosenRuntime(target.workspace));
   const running = await findStack(target);
@@ -75,14 +77,14 @@ async function findNodes(
   const fitting = alive && !running.isByHand && fits(running, target, runtime);
   if (fitting && (await isCurrent(running.model))) {
     report('preparing your code');
-    await running.prepare(report);
+    await running.prepare(report, signal);
     return { stack: running, afterward: 'restart' };
   }
   if (alive && !fitting) {
     const aside = stateFolder(target.workspace, 'verify');
     const place = { home: aside, project: `${target.project}-verify`, ownPorts: true };
     return {
-      stack: await createSessionStack({ ...target, ...place, runtime: wanted, report }),
+      stack: await createSessionStack({ ...target, ...place, runtime: wanted, report, signal }),
       afterward: 'remove',
       aside,
     };
@@ -92,7 +94,7 @@ async function findNodes(
   }
   const same = runtime ?? (fitting ? running.runtimeName : wanted);
   const settings = fitting ? running.settings : {};
-  const stack = await createSessionStack({ ...target, runtime: same, settings, report });
+  const stack = await createSessionStack({ ...target, runtime: same, settings, report, signal });
   return { stack, afterward: fitting ? 'restart' : 'remove' };
 }
 

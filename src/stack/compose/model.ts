@@ -1,9 +1,18 @@
+/** `context` is an absolute path, and `dockerfile` is relative to it. */
+export interface Build {
+  context: string;
+  dockerfile: string;
+  args: Record<string, string>;
+}
+
 /** A service in a Compose file, with variables and defaults filled in. */
 export interface Service {
   name: string;
-  /** `context` is an absolute path, and `dockerfile` is relative to it. Missing if the service has an `image`. */
-  build?: { context: string; dockerfile: string; args: Record<string, string> };
+  /** Missing if the service has an `image`. */
+  build?: Build;
   image?: string;
+  /** Replaces the image's ENTRYPOINT. */
+  entrypoint?: string[];
   /** Arguments for the image's ENTRYPOINT. */
   command: string[];
   environment: Record<string, string>;

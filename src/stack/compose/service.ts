@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Service } from './model.ts';
+import type { Build, Service } from './model.ts';
 import type { ComposeValues } from './values.ts';
 import type { ComposeValue } from './yaml.ts';
 
@@ -13,6 +13,7 @@ type Reader = (value: ComposeValue, values: ComposeValues, directory: string) =>
 const READERS: Record<string, Reader> = {
   build: (value, values, directory) => ({ build: readBuild(value, values, directory) }),
   image: (value, values) => ({ image: values.text(value) }),
+  entrypoint: (value, values) => (value.kind === 'nothing' ? {} : { entrypoint: values.words(value) }),
   command: (value, values) => ({ command: value.kind === 'nothing' ? [] : values.words(value) }),
   environment: (value, values) => ({ environment: values.pairs(value) }),
   ports: (value, values) => ({ ports: readPorts(value, values) }),
@@ -68,11 +69,7 @@ export function readService(
   return service;
 }
 
-function readBuild(
-  value: ComposeValue,
-  values: ComposeValues,
-  directory: string,
-): NonNullable<Service['build']> {
+function readBuild(value: ComposeValue, values: ComposeValues, directory: string): Build {
   const build = { context: directory, dockerfile: 'Dockerfile', args: {} };
   if (value.kind === 'text') return { ...build, context: resolve(directory, value.text) };
   for (const [key, entry] of values.map(value)) {

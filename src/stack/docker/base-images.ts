@@ -2,25 +2,33 @@ import { pythonEnvironment } from '../../machine/python.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { Report } from '../runtime.ts';
 import type { Engine } from './engine.ts';
-import { type HostImage, hostNodeImage, hostPythonImage, requireSameSystem } from './host-image.ts';
+import {
+  type HostImage,
+  hostGoImage,
+  hostNodeImage,
+  hostPythonImage,
+  requireSameSystem,
+} from './host-image.ts';
 import { tarOf } from './image-files.ts';
 import { versionsOf } from './remove.ts';
 
-export type BaseLanguage = 'node' | 'python';
+export type BaseLanguage = 'node' | 'python' | 'go';
 
 /** The default images of the Dockerfiles and Compose files. */
 export const OFFICIAL_IMAGES: Readonly<Record<BaseLanguage, string>> = {
   node: 'node:24-bookworm-slim',
   python: 'python:3.13-slim-bookworm',
+  go: 'golang:1.26-bookworm',
 };
 
 /** The variables that select other images in the Compose files. */
-const VARIABLES = { node: 'NODE_IMAGE', python: 'PYTHON_IMAGE' } as const;
+const VARIABLES = { node: 'NODE_IMAGE', python: 'PYTHON_IMAGE', go: 'GO_IMAGE' } as const;
 
 /** Variables for the Compose file. If a variable is missing, the official image is used. */
 export interface BaseImages {
   NODE_IMAGE?: string;
   PYTHON_IMAGE?: string;
+  GO_IMAGE?: string;
 }
 
 /** How long a pull can go without receiving data before dsc gives up, ms. */
@@ -28,19 +36,25 @@ const PULL_SILENCE_MS = 15_000;
 
 /**
  * Makes sure that the engine has base images for the nodes: the official slim ones if it has them or can pull
- * them, or else images made from this machine's own programs. NODE_IMAGE and PYTHON_IMAGE override both.
+ * them, or else images made from this machine's own programs. The `VARIABLES` override both.
+ * @param needed languages, or names of other images, which can only be pulled
  * @param options.venvPython python3 of a virtual environment, whose packages go into the Python image if it's
  *   made here
  * @throws UserError `no-base-image` if there's no way to get one
  */
 export async function ensureBaseImages(
   engine: Engine,
-  needed: readonly BaseLanguage[],
+  needed: readonly string[],
   report: Report,
   options: { venvPython?: string } = {},
 ): Promise<BaseImages> {
   const images: BaseImages = {};
-  for (const language of needed) {
+  for (const name of needed) {
+    if (!Object.hasOwn(VARIABLES, name)) {
+      await requireImage(engine, name, report);
+      continue;
+    }
+    const language = name as BaseLanguage;
     const given = process.env[VARIABLES[language]];
     const image = given || (await ensureBaseImage(engine, language, report, options.venvPython));
     if (image !== OFFICIAL_IMAGES[language]) images[VARIABLES[language]] = image;
@@ -63,9 +77,9 @@ async function ensureBaseImage(
   try {
     requireSameSystem(engine.architecture);
     const image =
-      language === 'node'
-        ? await hostNodeImage()
-        : await hostPythonImage(venvPython ?? (await pythonEnvironment(report)));
+      language === 'python'
+        ? await hostPythonImage(venvPython ?? (await pythonEnvironment(report)))
+        : await (language === 'go' ? hostGoImage() : hostNodeImage());
     if (!(await hasImage(engine, image.name))) await importImage(engine, image, language, report);
     return image.name;
   } catch (error) {
@@ -79,6 +93,12 @@ async function ensureBaseImage(
       cause: error,
     });
   }
+}
+
+/** Pulls an image if the engine doesn't have it. @throws UserError `docker-pull` */
+export async function requireImage(engine: Engine, name: string, report: Report): Promise<void> {
+  const refusal = (await hasImage(engine, name)) ? undefined : await pull(engine, name, report);
+  if (refusal) throw new UserError(refusal, { code: 'docker-pull', fix: `docker pull ${name}` });
 }
 
 export async function hasImage(engine: Engine, name: string): Promise<boolean> {
@@ -126,7 +146,9 @@ async function importImage(
   language: BaseLanguage,
   report: Report,
 ): Promise<void> {
-  report(`making a base image from this machine's ${language === 'node' ? 'Node' : 'Python'} (only once)`);
+  report(
+    `making a base image from this machine's ${language.replace(/^./, (first) => first.toUpperCase())} (only once)`,
+  );
   const changes = [
     ...Object.entries(image.environment).map(([name, value]) => `ENV ${name}=${value}`),
     `LABEL dsc.base=${language}`,

@@ -37,6 +37,7 @@ export function containerDefinition(
   const { hostIp, port: hostPort } = options.publish;
   const definition: Dockerode.ContainerCreateOptions = {
     Image: options.image,
+    ...(service.entrypoint && { Entrypoint: service.entrypoint }),
     Cmd: service.command,
     Env: Object.entries({ NODE_COMPILE_CACHE: COMPILED, ...service.environment }).map(
       ([name, value]) => `${name}=${value}`,

@@ -45,6 +45,29 @@ export async function hostNodeImage(): Promise<HostImage> {
   };
 }
 
+/**
+ * Contains this machine's Go, and a shell for RUN lines. There's no C compiler.
+ * @throws UserError if Go isn't installed
+ */
+export async function hostGoImage(): Promise<HostImage> {
+  const { stdout, failed } = await execa('go', ['env', 'GOROOT', 'GOVERSION'], { reject: false });
+  if (failed) throw new UserError("Go isn't installed on this machine, either.", { code: 'no-base-image' });
+  const [root = '', version = ''] = stdout.split('\n');
+  const isUnneeded = (name: string, path: string) =>
+    /^(api|doc|test|src\/cmd)$/.test(path) || name === 'testdata';
+  return {
+    name: `dsc-base-go:${/[\d.]+/.exec(version)}-${await fingerprint([root])}`,
+    environment: { ...BASE_ENVIRONMENT, PATH: '/usr/local/go/bin:/bin', GOROOT: '/usr/local/go' },
+    files: async () => [
+      ...(await systemFiles()),
+      ...(await filesBelow(root, 'usr/local/go/', isUnneeded)),
+      // These include the C library, which a distribution's `go` can need, too.
+      ...(await libraryFiles(['/bin/sh'], ['/bin/sh'])),
+      { path: 'bin/sh', from: '/bin/sh' },
+    ],
+  };
+}
+
 const BASE_ENVIRONMENT = {
   PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
   LD_LIBRARY_PATH: `/${LIBRARIES}`,

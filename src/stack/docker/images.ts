@@ -1,20 +1,16 @@
-import { access } from 'node:fs/promises';
-import { join } from 'node:path';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import type { ComposeModel, Service } from '../compose/model.ts';
+import { isLeftOut } from '../code-version.ts';
+import { readBuildStages } from '../compose/dockerfile.ts';
+import type { Build, ComposeModel, Service } from '../compose/model.ts';
 import type { Report } from '../runtime.ts';
-import { hasImage, jsonLines, pull } from './base-images.ts';
+import { didNotBuild } from '../startup/node-did-not-start.ts';
+import { jsonLines, requireImage } from './base-images.ts';
 import type { Engine } from './engine.ts';
 import { statusOf, unless } from './errors.ts';
 import { filesBelow, type ImageFile, tarOf } from './image-files.ts';
 import { listImages } from './listing.ts';
 import { names, PROJECT_LABEL } from './names.ts';
 import { removeImages } from './remove.ts';
-
-type Build = NonNullable<Service['build']>;
-
-/** Installed packages, caches, and version control, which never go into an image. */
-const LEFT_OUT = /^(node_modules|__pycache__|\.git|\.venv|\.dsc|\.DS_Store|\.(mypy|ruff|pytest)_cache)$/;
 
 /** How many lines of a failed build's output to show. */
 const SHOWN_LINES = 15;
@@ -23,13 +19,14 @@ const SHOWN_LINES = 15;
  * Builds or pulls every service's image and names it the way Compose does. Services with the same code share
  * one build. Removes the images that were replaced.
  * @param labels what to label the images with
- * @throws UserError `build-failed` with the last lines of the output
+ * @throws NodeDidNotStart if the code doesn't compile; UserError `build-failed` with the last lines of the output
  */
 export async function prepareImages(
   engine: Engine,
   model: ComposeModel,
   labels: Record<string, string>,
   report: Report,
+  signal?: AbortSignal,
 ): Promise<void> {
   const builds = new Map<string, { build: Build; services: string[] }>();
   for (const { name, build, image } of model.services) {
@@ -38,23 +35,33 @@ export async function prepareImages(
       const same = builds.get(key) ?? { build, services: [] };
       same.services.push(name);
       builds.set(key, same);
-    } else if (image && !(await hasImage(engine, image))) {
-      const refusal = await pull(engine, image, report);
-      if (refusal) throw new UserError(refusal, { code: 'docker-pull', fix: `docker pull ${image}` });
-    }
+    } else await requireImage(engine, image!, report);
   }
   // Waits for all builds even if one fails, because a build in the background would leave its image behind.
   const results = await Promise.allSettled(
     [...builds.values()].map(async ({ build, services }) => {
       report(`building ${services.join(', ')}`);
       const tags = services.map((service) => names.image(model.project, service));
-      const files = await contextFiles(build);
+      const stages = await readBuildStages(build);
+      const files = await filesBelow(build.context, '', isLeftOut, { directories: true });
+      const steps = stages.flatMap((stage) => stage.steps);
+      const what = services.join(', ');
+      const common = { what, dockerfile: build.dockerfile, buildargs: build.args, steps, signal };
+      // Earlier stages get a name that outlives the stack, so that the next build can reuse their layers.
+      const cached: string[] = [];
+      for (const { name } of stages.slice(0, -1)) {
+        if (!name) continue;
+        report(`building your program (stage "${name}" of the Dockerfile)`);
+        const tag = `dsc-build:${tags[0]}-${name}`;
+        const options = { target: name, labels: { 'dsc.build': model.project }, tags: [tag], cached };
+        await buildImage(engine, files, { ...common, ...options });
+        cached.push(tag);
+      }
       await buildImage(engine, files, {
-        what: services.join(', '),
-        dockerfile: build.dockerfile,
-        buildargs: build.args,
+        ...common,
         labels: { ...labels, [PROJECT_LABEL]: model.project },
         tags,
+        cached,
       });
     }),
   );
@@ -74,19 +81,6 @@ export async function imageId(
   return image?.Id;
 }
 
-async function contextFiles({ context, dockerfile }: Build): Promise<ImageFile[]> {
-  const path = join(context, dockerfile);
-  await access(path).catch((cause) => {
-    throw new UserError(`${path} is missing.`, {
-      code: 'dockerfile-missing',
-      why: 'It says how to build and start a node.',
-      fix: 'dsc start puts missing files back; it never overwrites yours.',
-      cause,
-    });
-  });
-  return filesBelow(context, '', (name) => LEFT_OUT.test(name), { directories: true });
-}
-
 export interface BuildOptions {
   /** What's being built, for error messages. */
   what: string;
@@ -95,6 +89,13 @@ export interface BuildOptions {
   labels: Record<string, string>;
   /** At least one. */
   tags: readonly string[];
+  /** The stage to stop at. */
+  target?: string;
+  /** More images whose layers can be reused. */
+  cached?: readonly string[];
+  /** The RUN lines that fail because of the code. */
+  steps?: readonly string[];
+  signal?: AbortSignal | undefined;
 }
 
 /**
@@ -102,22 +103,24 @@ export interface BuildOptions {
  * @throws UserError `build-failed`
  */
 export async function buildImage(engine: Engine, files: ImageFile[], options: BuildOptions): Promise<void> {
-  const { what, tags, ...rest } = options;
-  const output: string[] = [];
+  const { what, tags, cached = [], steps = [], signal, ...rest } = options;
+  let output = '';
   // The types allow only one tag, but the engine accepts several, and sets them all at once.
   const tagList = tags as unknown as string;
   try {
     const stream = await engine.docker.buildImage(tarOf(files), {
       ...rest,
       t: tagList,
-      ...(engine.product === 'Docker' && ownLayersOnly(tags)),
+      ...(engine.product === 'Docker' && ownLayersOnly([...tags, ...cached])),
       forcerm: true,
+      ...(signal && { abortSignal: signal }),
     });
     for await (const step of jsonLines(stream)) {
-      if (step.stream) output.push(...step.stream.split('\n').filter((line) => line.trim() !== ''));
-      if (step.error) throw buildFailed(what, step.error, output);
+      output += step.stream ?? '';
+      if (step.error) throw compilerError(steps, step.error, output) ?? buildFailed(what, step.error, output);
     }
   } catch (error) {
+    signal?.throwIfAborted();
     // 400: the engine can't parse the Dockerfile.
     if (statusOf(error) === 400) throw buildFailed(what, (error as Error).message, output);
     throw error;
@@ -132,8 +135,24 @@ function ownLayersOnly(tags: readonly string[]): { cachefrom: string } {
   return { cachefrom: JSON.stringify(tags) };
 }
 
-function buildFailed(what: string, error: string, output: readonly string[]): UserError {
-  const last = output.slice(-SHOWN_LINES).map((line) => `  ${line}`);
+/** @returns undefined unless the step that failed is one of these RUN lines */
+function compilerError(steps: readonly string[], error: string, output: string): UserError | undefined {
+  // Docker prints `Step 5/9 : RUN ...`, and Podman `[1/2] STEP 5/9: RUN ...`.
+  const last = output.split(/^(?:\[\S+\] )?step \d+\/\d+ ?: /im).at(-1)!;
+  const [line = '', ...rest] = last.split('\n');
+  const step = steps.find((each) => `RUN${each}`.replace(/\s/g, '') === line.replace(/\s/g, ''));
+  const printed = rest
+    .filter((each) => !/^\S*( ---> |Removing intermediate container )/.test(each))
+    .join('\n');
+  if (step === undefined) return undefined;
+  return didNotBuild(
+    step.replace(/^\["|"\]$/g, '').replace(/",\s*"/g, ' '),
+    printed.trim() ? printed : error,
+  );
+}
+
+function buildFailed(what: string, error: string, output: string): UserError {
+  const last = (output.match(/.*\S.*/g) ?? []).slice(-SHOWN_LINES).map((line) => `  ${line}`);
   return new UserError(`The image for ${what} couldn't be built.`, {
     code: 'build-failed',
     why: [error.trim(), ...last].join('\n'),
@@ -144,7 +163,8 @@ function buildFailed(what: string, error: string, output: readonly string[]): Us
 
 /** Removes the project's images that newer ones replaced, except those that a container still uses. */
 async function removeReplaced(engine: Engine, project: string): Promise<void> {
-  const images = await listImages(engine, [`dsc.project=${project}`]);
+  const lists = ['dsc.project', 'dsc.build'].map((label) => listImages(engine, [`${label}=${project}`]));
+  const images = (await Promise.all(lists)).flat();
   await removeImages(
     engine,
     images.flatMap(({ id, tags }) => (tags.length === 0 ? id : [])),

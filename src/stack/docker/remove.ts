@@ -47,8 +47,14 @@ export async function removeProject(engine: Engine, project: string): Promise<vo
   );
 }
 
-/** Images that all projects share, and their labels. There's a new one for each version of dsc, Node, or Python. */
-const SHARED_IMAGES = { 'dsc-wire': 'dsc.wire', 'dsc-base-node': 'dsc.base', 'dsc-base-python': 'dsc.base' };
+/** Images that outlive a stack, and their labels. There's a new one for each version of dsc or a language, or each project. */
+const SHARED_IMAGES = {
+  'dsc-wire': 'dsc.wire',
+  'dsc-base-node': 'dsc.base',
+  'dsc-base-python': 'dsc.base',
+  'dsc-base-go': 'dsc.base',
+  'dsc-build': 'dsc.build',
+};
 
 /** The versions of a shared image, newest first, each with only the tags that dsc gave it. */
 export async function versionsOf(engine: Engine, name: keyof typeof SHARED_IMAGES): Promise<ListedImage[]> {

@@ -64,8 +64,10 @@ export class DockerRuntime implements Runtime {
     this.#earlier = new DockerLogArchive(home);
   }
 
-  prepare(model: ComposeModel, report: Report): Promise<void> {
-    return onEngine('building the images', () => prepareImages(this.#engine, model, this.#labels, report));
+  prepare(model: ComposeModel, report: Report, signal?: AbortSignal): Promise<void> {
+    return onEngine('building the images', () =>
+      prepareImages(this.#engine, model, this.#labels, report, signal),
+    );
   }
 
   place(model: ComposeModel, named: NamedLink[]): Promise<Placement> {

@@ -1,8 +1,8 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { constants } from 'node:fs';
+import { constants, existsSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, realpath, stat, writeFile } from 'node:fs/promises';
-import { dirname, join, relative } from 'node:path';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { removeFolder } from '../../machine/files/files.ts';
 import { newestLines } from '../../machine/files/newest-lines.ts';
@@ -20,11 +20,11 @@ import {
   startInBackground,
 } from '../../machine/processes/processes.ts';
 import { backgroundPython, PYTHON_SETTINGS, pythonEnvironment } from '../../machine/python.ts';
-import { inheritedEnvironment, withSlashes } from '../../machine/system.ts';
+import { inheritedEnvironment, nameAsProgram, withSlashes } from '../../machine/system.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { NOT_ON_THIS_SYSTEM, UserError } from '../../machine/user-error.ts';
 import { until } from '../../machine/wait.ts';
-import { readEntrypoint } from '../compose/dockerfile.ts';
+import { readCommandLine } from '../compose/dockerfile.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
 import { portIsGivenBack } from '../ports.ts';
@@ -38,8 +38,10 @@ import type {
   Report,
   Runtime,
 } from '../runtime.ts';
+import { NodeDidNotStart } from '../startup/node-did-not-start.ts';
 import { WireClient } from '../wire/client.ts';
 import { PORT_TAKEN, type WireConfig } from '../wire/protocol.ts';
+import { buildCode, notInstalled } from './build.ts';
 import { followFile } from './follow-file.ts';
 import { LOOPBACK, moveProcess, placeProcesses, placeWire } from './place.ts';
 import { readProcessRecords, writeProcessRecord } from './records.ts';
@@ -58,17 +60,17 @@ export class ProcessRuntime implements Runtime {
   #python: string | undefined;
   /** Processes that this dsc command started. Exit codes are known only for these. */
   readonly #children = new Map<string, ChildProcess>();
+  /** The folders that nodes run in, by their Dockerfile. Nodes with the same code share one build. */
+  readonly #folders = new Map<string, Promise<string>>();
 
   /** @param home directory for process records, logs, and data */
   constructor(home: string) {
     this.#home = home;
   }
 
-  async prepare(model: ComposeModel, report: Report): Promise<void> {
-    for (const service of model.services) {
-      const entrypoint = await this.#entrypoint(service);
-      if (entrypoint[0]?.startsWith('python')) this.#python = await pythonEnvironment(report);
-    }
+  async prepare(model: ComposeModel, report: Report, signal?: AbortSignal): Promise<void> {
+    this.#folders.clear();
+    for (const service of model.services) await this.#launch(service, report, signal);
   }
 
   place(model: ComposeModel, named: NamedLink[]): Promise<Placement> {
@@ -95,11 +97,10 @@ export class ProcessRuntime implements Runtime {
     await this.kill(service.name);
     const port = Number(new URL(placement.nodes[service.name]!).port);
     if (!(await portIsGivenBack(port))) await moveProcess(service.name, placement);
-    const [program = '', ...args] = [...(await this.#entrypoint(service)), ...service.command];
+    const { command, folder } = await this.#launch(service, () => {});
     const data = this.#data(service.name);
     await mkdir(data, { recursive: true });
-    const folder = await realpath(service.build!.context);
-    await this.#spawn(service.name, [await this.#executable(program), ...args], folder, {
+    await this.#spawn(service.name, command, folder, {
       ...service.environment,
       HOST: LOOPBACK,
       PORT: new URL(placement.nodes[service.name]!).port,
@@ -273,6 +274,8 @@ export class ProcessRuntime implements Runtime {
       this.#children.set(keyOf(identity), child);
       await writeProcessRecord(this.#home, { service, ...identity });
     } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT' && !isAbsolute(program))
+        throw notInstalled(program);
       const known = asUserError(error);
       if (known) throw known;
       throw new UserError(`${service} couldn't be started.`, {
@@ -319,22 +322,31 @@ export class ProcessRuntime implements Runtime {
     return endingOf(child);
   }
 
-  async #entrypoint(service: Service): Promise<string[]> {
-    if (!service.build) {
+  /** What to start for a service, and where. Builds its code if that's needed. */
+  async #launch(service: Service, report: Report, signal?: AbortSignal) {
+    const { build } = service;
+    if (!build) {
       throw new UserError(`${service.name} has an image but no code to build.`, {
         code: 'needs-containers',
         why: 'The process runtime runs the code in the build context.',
         fix: 'Use --runtime docker for this stack.',
       });
     }
-    return readEntrypoint(join(service.build.context, service.build.dockerfile));
+    const [word = '', ...args] = await readCommandLine(service, build);
+    const key = join(build.context, build.dockerfile);
+    if (!this.#folders.has(key)) this.#folders.set(key, buildCode(build, this.#home, report, signal));
+    const folder = await realpath(await this.#folders.get(key)!);
+    const program = await this.#executable(word, folder, report);
+    if (!isAbsolute(program) || existsSync(program)) return { command: [program, ...args], folder };
+    const fix = `In ${key}, the RUN lines after the last COPY of the stage named "build" have to make it.`;
+    throw new NodeDidNotStart([{ node: service.name, what: `runs ${word}, but there's no such file`, fix }]);
   }
 
   /** Uses dsc's own Node and the course's Python in place of those in the images. */
-  async #executable(program: string): Promise<string> {
+  async #executable(program: string, folder: string, report: Report): Promise<string> {
     if (program === 'node') return process.execPath;
-    if (!program.startsWith('python')) return program;
-    this.#python ??= await pythonEnvironment(() => {});
+    if (!program.startsWith('python')) return nameAsProgram(program, folder);
+    this.#python ??= await pythonEnvironment(report);
     return backgroundPython(this.#python);
   }
 

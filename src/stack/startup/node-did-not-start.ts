@@ -1,19 +1,26 @@
+import { stripVTControlCharacters } from 'node:util';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { frameLines } from './code-frame.ts';
+import { refusedByMachine } from './refused-by-machine.ts';
 import { describeCodeError, foldFailures, type StartFailure } from './start-failure.ts';
 
-/** Nodes exited after they started, or never responded correctly to /health. The cause is in their code. */
+/** How many lines of a compiler's output are shown. Its first errors matter most. */
+const COMPILER_LINES = 60;
+
+/** Nodes couldn't be built, exited after they started, or never responded correctly to /health. The cause is in their code. */
 export class NodeDidNotStart extends UserError {
   /** At least one, in node order. */
   readonly failures: readonly StartFailure[];
 
   constructor(failures: readonly StartFailure[]) {
-    const { node, what, error, healthCheck, printed = [], fix = error?.fix } = failures[0]!;
+    const { node, what, error, healthCheck, printed = [], isBuild, fix = error?.fix } = failures[0]!;
     const why = error
       ? describeCodeError(error)
       : healthCheck
         ? `${healthCheck.request}: ${healthCheck.came}`
-        : printed.at(-1);
+        : isBuild
+          ? printed.join('\n')
+          : printed.at(-1);
     super(`${node} ${what}.`, {
       code: 'node-did-not-start',
       ...(why && { why }),
@@ -35,4 +42,18 @@ export class NodeDidNotStart extends UserError {
   get isLate(): boolean {
     return this.failures.some(({ late }) => late);
   }
+}
+
+/** The error for a build step that failed: the learner's, with the output as it is, unless it points to the machine. */
+export function didNotBuild(command: string, output: string): UserError {
+  const lines = stripVTControlCharacters(output).trimEnd().split(/\r?\n/);
+  const printed = lines.slice(0, COMPILER_LINES);
+  if (lines.length > printed.length) printed.push(`(and ${lines.length - printed.length} more lines)`);
+  const failure = {
+    node: 'Your program',
+    what: `doesn't build (${command})`,
+    printed,
+    isBuild: true,
+  } as const;
+  return refusedByMachine('The build', lines) ?? new NodeDidNotStart([failure]);
 }

@@ -2,7 +2,7 @@ import { readdir, readFile, realpath } from 'node:fs/promises';
 import { basename, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { withSlashes } from '../../machine/system.ts';
-import { readWorkdir } from '../compose/dockerfile.ts';
+import { readBuildStages } from '../compose/dockerfile.ts';
 
 /** A place in a node's code, as its author would refer to it. */
 export interface CodePlace {
@@ -36,7 +36,8 @@ export class OwnCode {
 
   /** The code in a build context. In a container, it's in the Dockerfile's WORKDIR. */
   static async of({ context, dockerfile }: { context: string; dockerfile: string }): Promise<OwnCode> {
-    const inContainer = await readWorkdir(join(context, dockerfile));
+    const inContainer =
+      (await readBuildStages({ context, dockerfile }).catch(() => [])).at(-1)?.workdir ?? '/';
     const here = [context, await realpath(context).catch(() => context)];
     const urls = [...here.map((path) => pathToFileURL(path).href), `file://${inContainer}`];
     const paths = [...here.map((path) => path + sep), `${inContainer}/`];

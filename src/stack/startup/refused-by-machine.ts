@@ -1,9 +1,9 @@
 import { UserError } from '../../machine/user-error.ts';
 
-/** What Node and Python print when the machine runs out of something. */
+/** What programs print when the machine runs out of something. */
 const REFUSALS = [
   {
-    says: /\b(ENOSPC|EDQUOT)\b|No space left on device|Disk quota exceeded/,
+    says: /\b(ENOSPC|EDQUOT)\b|no space left on device|disk quota exceeded/i,
     why: 'The disk is full.',
     fix: 'Free some space, and then run the command again.',
   },

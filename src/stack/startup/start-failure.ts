@@ -5,6 +5,8 @@ export interface StartFailure {
   node: string;
   /** Set if dsc stopped waiting only because the node took too long. */
   late?: true;
+  /** Set if the code doesn't compile. Then `node` stands for all nodes, and `printed` is the compiler's output. */
+  isBuild?: true;
   /** What's wrong, as a phrase that follows the node's name: `is running, but isn't responding`. */
   what: string;
   /** The error in its code, if it printed one. */
