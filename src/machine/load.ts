@@ -4,15 +4,21 @@ import { isWindows } from './system.ts';
 /** Windows counts CPU time in ticks of 15.6 ms, so a short busy loop would often seem to get none at all. */
 const SPINS_MS = isWindows ? [80] : [4, 4, 4];
 
+/** A busy loop this long has to share its CPU if the machine is really overloaded, ms. */
+const CONFIRM_MS = 150;
+
 /**
  * How many times longer things take right now than on an idle machine. Takes 12 ms of CPU time, or 80 on
  * Windows, which has no load average.
- * @param most the result for a busy loop that gets no CPU time at all
+ * @param most a larger result is returned only if a longer busy loop confirms it
  */
 export function measureSlowness(most: number): number {
   const load = (loadavg()[0] ?? 0) / availableParallelism();
   const spins = SPINS_MS.map((ms) => contention(ms) ?? most).sort((a, b) => a - b);
-  return Math.max(1, load, spins[Math.floor(spins.length / 2)]!);
+  const slowness = Math.max(1, load, spins[Math.floor(spins.length / 2)]!);
+  if (slowness <= most) return slowness;
+  // The load average lags by a minute, and in a container, it's that of the whole host.
+  return (contention(CONFIRM_MS) ?? most) < 2 ? most : slowness;
 }
 
 /** Wall time divided by CPU time for a busy loop: 1 if the loop had the CPU to itself, 2 if it had half of it. */

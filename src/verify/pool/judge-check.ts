@@ -59,7 +59,7 @@ export async function judgeCheck(
       onRequests: (requests: JobResult['requests']) => record && Object.assign(clients, { requests }),
       signal: new AbortController().signal,
     };
-    return attemptCheck(check, run, true);
+    return attemptCheck(check, run);
   };
   const outcome = await cluster.run(attempt).catch(liveOnly);
   // The best explanation comes first.

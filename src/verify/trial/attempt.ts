@@ -16,10 +16,10 @@ const DEADLINE_MS = 60_000;
 export type AttemptResult = Pick<CheckResult, 'verdict' | 'facts' | 'failure' | 'problem'>;
 
 /**
- * Runs a check once, on a stack of live or simulated nodes, and undoes what it did to them.
- * @param fresh whether to start the nodes with empty data and without earlier faults
+ * Runs a check once, on a stack of live or simulated nodes, and undoes what it did to them. The nodes start with empty
+ * data, so nothing that an earlier check left behind can affect it.
  */
-export async function attemptCheck(check: Check, run: Run, fresh: boolean): Promise<AttemptResult> {
+export async function attemptCheck(check: Check, run: Run): Promise<AttemptResult> {
   const { stack, patience, seed, simulation, signal } = run;
   const deadlineMs = (check.deepSeeds ? 3 : 1) * DEADLINE_MS;
   const deadline = AbortSignal.timeout(Math.round(patience.factor * deadlineMs));
@@ -34,7 +34,7 @@ export async function attemptCheck(check: Check, run: Run, fresh: boolean): Prom
   });
   const pauses = new PauseMonitor();
   try {
-    const outcome = await play(trial, fresh, run).catch((error: unknown) => {
+    const outcome = await play(trial, run).catch((error: unknown) => {
       signal.throwIfAborted();
       const pause = simulation ? undefined : pauses.longest;
       if (pause && mayComeFromPause(error)) return inconclusive(explainPause(pause), 'Run dsc verify again.');
@@ -55,14 +55,10 @@ export async function attemptCheck(check: Check, run: Run, fresh: boolean): Prom
   }
 }
 
-async function play(
-  trial: StackTrial,
-  fresh: boolean,
-  { signal, simulation, onEvent }: Run,
-): Promise<AttemptResult> {
+async function play(trial: StackTrial, { signal, simulation, onEvent }: Run): Promise<AttemptResult> {
   // What the learner broke by hand isn't the code's fault.
-  if (fresh) await trial.stack.faults.heal();
-  await trial.begin(fresh || trial.check.fresh === true, signal);
+  await trial.stack.faults.heal();
+  await trial.begin(signal);
   if (!simulation) onEvent({ type: 'nodes-ready', services: trial.services });
   await trial.check.run(trial);
   await expectNoNodeDied(trial);
@@ -79,7 +75,7 @@ async function judge(error: unknown, trial: StackTrial, run: Run): Promise<Attem
   if (listens && trial.check.stage?.number === 1) return { verdict: 'pass', facts: [] };
   const problem = await findReadOnlyFile(trial);
   if (problem) return inconclusive(problem.why, problem.next);
-  expectTimeEnough(error, run.patience);
+  await expectTimeEnough(error, trial, run.patience);
   return { verdict: 'fail', facts: [], failure: await explain(error, trial, run) };
 }
 

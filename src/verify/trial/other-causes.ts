@@ -59,15 +59,26 @@ export async function findReadOnlyFile(trial: StackTrial): Promise<CheckResult['
  * On a machine that's too busy, everything is late.
  * @throws UserError if the check gave up waiting, and this machine is too slow for that to mean anything
  */
-export function expectTimeEnough(error: PromiseBroken | NodeDidNotStart, patience: Patience): void {
+export async function expectTimeEnough(
+  error: PromiseBroken | NodeDidNotStart,
+  trial: StackTrial,
+  patience: Patience,
+): Promise<void> {
   const waited = error instanceof TooLate || (error instanceof NodeDidNotStart && error.isLate);
   if (!waited) return;
   const wasAtItsEnd = patience.isAtItsEnd;
   patience.measure();
   if (!wasAtItsEnd && !patience.isAtItsEnd) return;
+  // No amount of time would have helped a node that has crashed.
+  for (const node of trial.services)
+    if (!trial.record.stopped.has(node) && (await trial.stack.state(node)).status === 'exited') return;
+  const awaited =
+    error instanceof NodeDidNotStart
+      ? `${error.failures[0]!.node} responds to GET /health`
+      : error.how.expected;
   throw new UserError('This machine is too busy for a verdict.', {
     code: 'machine-too-busy',
-    why: 'Something took too long, but on this machine, anything would. That says nothing about your code.',
+    why: `The check was waiting for this: ${awaited}. It didn't happen in time, but right now, anything would be late.`,
     fix: 'Close some programs, and then run dsc verify again.',
   });
 }

@@ -91,15 +91,14 @@ export class StackTrial implements Trial {
   }
 
   /**
-   * Starts the nodes. Their output is kept from the start, but the wire's messages only once they're running.
-   * @param fresh whether to start with empty data, even if they're already running with the same settings
+   * Starts the nodes with empty data. Their output is kept from the start, but the wire's messages only once they're running.
    */
-  async begin(fresh: boolean, signal: AbortSignal): Promise<void> {
+  async begin(signal: AbortSignal): Promise<void> {
     const marks = this.services.map(async (service) => {
       this.#outputs.set(service, await this.stack.outputFromNow(service));
     });
     await Promise.all(marks);
-    await this.stack.run(this.services, this.settings, { fresh, signal });
+    await this.stack.run(this.services, this.settings, { fresh: true, signal });
     this.begunAt = Date.now();
     this.#movesBefore = this.stack.placement.moved.length;
     await this.wire.begin();

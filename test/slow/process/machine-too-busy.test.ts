@@ -4,12 +4,20 @@ import type { Stack } from '../../../src/stack/stack.ts';
 import type { Check } from '../../../src/verify/check.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { patientSettings } from '../../../src/verify/trial/patience.ts';
-import { smallStack, verifyOne } from '../../support/verify-one.ts';
+import { smallStack, verifyAll, verifyOne } from '../../support/verify-one.ts';
 
 vi.mock(import('node:os'), async (original) => ({ ...(await original()), loadavg: vi.fn() }));
 
 const IDLE = [0, 0, 0];
-const FLOODED = [1_000, 1_000, 1_000];
+
+/** Gives the machine a huge load average. @param share how much of a CPU a busy loop still gets */
+function flood(share = 0.1): void {
+  vi.mocked(loadavg).mockReturnValue([1_000, 1_000, 1_000]);
+  vi.spyOn(process, 'cpuUsage').mockImplementation((before) => ({
+    user: performance.now() * 1000 * share - (before?.user ?? 0),
+    system: 0,
+  }));
+}
 
 let stack: Stack;
 
@@ -21,6 +29,7 @@ beforeAll(async () => {
 
 beforeEach(() => {
   vi.mocked(loadavg).mockReturnValue(IDLE);
+  return () => vi.restoreAllMocks();
 });
 
 const verdictOf = (run: Check['run']) => verifyOne(stack, 'node1', run);
@@ -34,23 +43,46 @@ test("on an idle machine, a late response is the code's failure", async () => {
 });
 
 test("on an overloaded machine, it's the machine's", async () => {
-  vi.mocked(loadavg).mockReturnValue(FLOODED);
+  flood();
   const { verdict, problem } = await verdictOf(neverComes);
   expect(verdict).toBe('environment');
-  expect(problem?.why).toContain('too busy');
+  expect(problem?.why).toMatch(/too busy.*waiting for this: it comes/);
   expect(problem?.next).toContain('run dsc verify again');
 });
 
-test('even if the overload started while the check was waiting', async () => {
+test('but not if only the load average says so, as in a container on a large host', async () => {
+  flood(1);
+  expect((await verdictOf(neverComes)).verdict).toBe('fail');
+});
+
+test('nor if a node has crashed', async () => {
+  flood();
+  const crashes: Check['run'] = async (trial) => {
+    await stack.terminate('node1', 0);
+    await neverComes(trial);
+  };
+  expect((await verdictOf(crashes)).verdict).toBe('fail');
+});
+
+test('a check finds nothing in DATA_DIR that an earlier one left there', async () => {
+  const damages: Check['run'] = async (trial) => {
+    trial.expectEqual([...(await trial.readData('node1')).keys()].includes('torn'), false, 'the torn file');
+    await trial.writeData('node1', 'torn', Buffer.from('{'));
+  };
+  const results = await verifyAll(stack, 'node1', [damages, damages]);
+  expect(results.map(({ verdict }) => verdict)).toEqual(['pass', 'pass']);
+});
+
+test('a late response is also the fault of the machine if the overload started while the check was waiting', async () => {
   const floods: Check['run'] = async (trial) => {
-    vi.mocked(loadavg).mockReturnValue(FLOODED);
+    flood();
     await neverComes(trial);
   };
   expect((await verdictOf(floods)).verdict).toBe('environment');
 });
 
 test("a wrong response is the code's failure even on an overloaded machine", async () => {
-  vi.mocked(loadavg).mockReturnValue(FLOODED);
+  flood();
   const outcome = await verdictOf(async (trial) => trial.expectEqual(1, 2, 'the sum'));
   expect(outcome).toMatchObject({ verdict: 'fail', failure: { seen: '1' } });
 });
