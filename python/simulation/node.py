@@ -109,6 +109,7 @@ class Node:
         self,
         inbox: IO[bytes],
         outbox: IO[bytes],
+        main: str,
         args: Sequence[str],
         env: dict[str, str],
         seed: int,
@@ -119,14 +120,15 @@ class Node:
         Args:
             inbox: The pipe from the simulation.
             outbox: The pipe to the simulation.
-            args: The command line of the learner's `main.py`.
+            main: The module to run.
+            args: Its command line.
             epoch: When the simulation began, in s since 1970.
         """
         self._clock.begin(epoch)
         self._entropy.begin(seed)
         os.environ.clear()
         os.environ.update(env)
-        sys.argv = ["main.py", *args]
+        sys.argv = [f"{main}.py", *args]
         self._output.print = self._channel.print
         if "DATA_DIR" in env:
             self._guard.own_paths.append(os.path.abspath(env["DATA_DIR"]))
@@ -136,7 +138,7 @@ class Node:
             self._watch(outbox, self._report_endless, lambda *why: self._end("unsimulated", *why))
             if self._shadowing:
                 self._end("unsimulated", SHADOWS, self._shadowing, 1)
-            runpy.run_module("main", run_name="__main__", alter_sys=True)
+            runpy.run_module(main, run_name="__main__", alter_sys=True)
         except SimulationEnded:
             _end_process(0)
         except SystemExit as exit:

@@ -369,6 +369,11 @@ export interface Check extends Property {
    * show: "real processes are killed".
    */
   live?: string;
+  /**
+   * What a pass on live nodes leaves open: "whether a node calls fsync". There, the promise can be broken, but it
+   * counts as kept only if virtual time agrees.
+   */
+  liveCannotShow?: string;
   /** Why the check is worth keeping even though no mutant needs it. */
   stands?: string;
   /** Set if it's only a small step for those who build from scratch. Guided learners don't run it. */

@@ -12,6 +12,8 @@ export interface Wanted {
   whole: boolean;
   /** Whether live nodes are ruled out. */
   onlySimulated: boolean;
+  /** From scratch, a program that can't be simulated can still pass. */
+  target?: { fromScratch?: boolean };
 }
 
 /** What's left for live nodes to do. */
@@ -40,7 +42,10 @@ export function decideLiveAct(wanted: Wanted, virtual: VerifyResult | undefined)
   // If the nodes can't be simulated, live nodes get all they can judge. Otherwise, only the checks that need them.
   const isSimulated = wanted.checks.every(({ id }) => isKept(entryOf(virtual, id)));
   const checks = isSimulated ? possible.filter(({ live }) => live !== undefined) : possible;
-  return checks.length > 0 ? { checks, canWait: isSimulated } : undefined;
+  // What live nodes can't show doesn't matter if virtual time has shown it.
+  const shown = ({ liveCannotShow: _, ...check }: Check) => check;
+  const rest = checks.map((check) => (isKept(entryOf(virtual, check.id)) ? shown(check) : check));
+  return checks.length > 0 ? { checks: rest, canWait: isSimulated } : undefined;
 }
 
 /**
@@ -53,7 +58,11 @@ export function conclude(
   virtual: VerifyResult | undefined,
   live: VerifyResult | undefined,
 ): VerifyResult {
-  const entries = [...wanted.functions, ...wanted.checks].map((each) => decidingEntry(each, virtual, live));
+  const entries = [...wanted.functions, ...wanted.checks].map((each) => {
+    const entry = decidingEntry(each, virtual, live);
+    const isExcused = wanted.target?.fromScratch && live && 'reason' in entry && entry.reason === 'code';
+    return isExcused ? excused(each, live) : entry;
+  });
   const results = entries.filter((entry) => 'verdict' in entry);
   const notJudged = entries.filter((entry) => 'reason' in entry);
   const verdict = verdictOf({ results, notJudged });
@@ -77,11 +86,25 @@ type Entry = CheckResult | NotJudged;
 /** If a promise belongs to both acts, the live one decides, unless it didn't get that far. */
 function decidingEntry({ id, promise }: Property, virtual?: VerifyResult, live?: VerifyResult): Entry {
   const [first, second] = [entryOf(virtual, id), entryOf(live, id)];
-  if (second) return 'reason' in second && second.reason === 'not-reached' && isKept(first) ? first : second;
+  const reason = second && 'reason' in second ? second.reason : undefined;
+  if (reason === 'not-reached' && isKept(first)) return first;
+  if (second && !(reason === 'not-live' && first)) return second;
   if (!virtual) return { id, promise, reason: 'left-out', why: '--live leaves out what needs virtual time.' };
   if (!first) return { id, promise, ...NOT_REACHED };
   if (!live || !('verdict' in first && isLiveOnly(first))) return first;
   return { id, promise, reason: 'code', why: first.problem!.why, next: first.problem!.next };
+}
+
+/** A promise that only the simulation could have judged. That's not worth saying until live nodes keep the others. */
+function excused({ id, promise, liveCannotShow }: Property & Partial<Check>, live: VerifyResult): NotJudged {
+  if (live.results.some(({ verdict }) => verdict !== 'pass')) return { id, promise, ...NOT_REACHED };
+  const what = liveCannotShow ?? 'what happens at every single moment, which takes hundreds of runs';
+  return {
+    id,
+    promise,
+    reason: 'not-live',
+    why: `Your program can't be simulated, and live nodes can't show ${what}.`,
+  };
 }
 
 function entryOf(act: VerifyResult | undefined, id: string): Entry | undefined {

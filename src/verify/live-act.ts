@@ -3,11 +3,12 @@ import type { Stack } from '../stack/stack.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import type { Check } from './check.ts';
 import { canBeLive } from './decide.ts';
+import { explainStart } from './report/explain.ts';
 import { type Judge, type Judgment, judgeInOrder, type Run, type RunOptions } from './run.ts';
 import { deepSeed, trySeeds } from './seeds.ts';
 import { attemptCheck } from './trial/attempt.ts';
 import { PORT_TAKEN } from './trial/other-causes.ts';
-import { MeasuredPatience } from './trial/patience.ts';
+import { MeasuredPatience, VIRTUAL_PATIENCE } from './trial/patience.ts';
 import { CheckEnded, Inconclusive, PromiseBroken, type VerifyResult } from './verdict.ts';
 
 const MAX_ATTEMPTS = 2;
@@ -16,8 +17,8 @@ const MAX_ATTEMPTS = 2;
 const BAD_DAYS = 3;
 
 /**
- * Runs the checks, in order, against the live nodes. Whatever a check did to the stack is undone before the
- * next one starts. Each check's randomness depends only on the seed and its own id, so with `--only`, a check
+ * Runs the checks, in order, against the live nodes. Each starts with new nodes and empty
+ * data. Each check's randomness depends only on the seed and its own id, so with `--only`, a check
  * does exactly what it did in the full run. Checks that need virtual time are left out.
  * @returns the verdicts with their evidence
  */
@@ -26,12 +27,12 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
   const judge: Judge<Check> = {
     runtime: options.stack.runtimeName,
     patience,
-    async judge(check, earlier) {
+    async judge(check) {
       const run = { ...options, patience };
-      const judgment = await (check.deepSeeds
-        ? runBadDays(check, run)
-        : runCheck(check, run, earlier.length === 0));
-      const { problem } = judgment;
+      const judgment = await (check.deepSeeds ? runBadDays(check, run) : runCheck(check, run));
+      const { verdict, problem } = judgment;
+      if (verdict === 'pass' && check.liveCannotShow)
+        return { reason: 'not-live', why: `Live nodes can't show ${check.liveCannotShow}.` };
       return problem?.code === NOT_ON_THIS_SYSTEM ? { reason: 'platform', why: problem.why } : judgment;
     },
     endsRun({ verdict, failure }) {
@@ -52,22 +53,32 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
 async function runBadDays(check: Check, run: Run): Promise<Judgment> {
   const began = performance.now();
   const seeds = { first: deepSeed(run.seed), count: run.fromScratch ? BAD_DAYS : 1 };
-  const { worst } = await trySeeds(seeds, (seed) => runCheck(check, { ...run, seed }, true));
+  const { worst } = await trySeeds(seeds, (seed) => runCheck(check, { ...run, seed }));
   const limits =
     'only virtual time has other cluster sizes, slow disks, long silences, and lost unsynced writes';
   return { ...worst, facts: [...worst.facts, limits], ms: performance.now() - began };
 }
 
+/** The result if the code doesn't even build. It's the first check that fails, like when a node exits at once. */
+export function notBuilt(error: NodeDidNotStart, options: RunOptions): Promise<VerifyResult> {
+  const failure = explainStart(error, Date.now());
+  const judge = async () => ({ verdict: 'fail' as const, ms: 0, attempts: 1, facts: [], failure });
+  return judgeInOrder(
+    options.checks,
+    { runtime: 'build', patience: VIRTUAL_PATIENCE, judge, endsRun: () => true },
+    options,
+  );
+}
+
 /**
  * Runs a check, and runs it again if there was no verdict. The second time, a node that lost its port to
  * another program gets a new one. A broken promise is final.
- * @param first whether this is the first check, so the nodes might still be as the learner left them
  */
-async function runCheck(check: Check, run: Run, first: boolean): Promise<Judgment> {
+async function runCheck(check: Check, run: Run): Promise<Judgment> {
   const began = performance.now();
   for (let attempt = 1; ; attempt++) {
     run.patience.measure();
-    const outcome = await attemptCheck(check, run, first || attempt > 1);
+    const outcome = await attemptCheck(check, run);
     const isOpen = outcome.verdict === 'inconclusive' || outcome.problem?.code === PORT_TAKEN;
     if (isOpen && attempt < MAX_ATTEMPTS) continue;
     return { ms: performance.now() - began, attempts: attempt, ...outcome };

@@ -160,7 +160,7 @@ export interface VerifyResult {
   seed: number;
   /** About what was asked for, which can be less than the session. */
   verdict: Verdict;
-  /** Whether the session is passed: both acts ran, and every promise that this platform can judge was kept. */
+  /** Whether the session is passed: both acts ran, and every promise was kept that can be judged for this program here. */
   passed: boolean;
   ms: number;
   /** The factor by which waiting was extended because this machine is busy or slow; 1 on an idle one. */
@@ -196,8 +196,9 @@ export interface NotJudged {
   /**
    * `not-reached`: the run ended earlier. `left-out`: the learner chose an act that can't judge it. `code`:
    * something in the learner's code prevents it. `platform`: this operating system can't do it.
+   * `not-live`: live nodes can't show it, and the program doesn't have to be simulated.
    */
-  reason: 'not-reached' | 'left-out' | 'code' | 'platform';
+  reason: 'not-reached' | 'left-out' | 'code' | 'platform' | 'not-live';
   /** One or two sentences. */
   why: string;
   /** What the learner can do about it, if the reason is `code`. */

@@ -36,17 +36,21 @@ export async function solutionForPages(session: number): Promise<string> {
  * A learner's code, as an expression in JavaScript: a `CompiledProgram`.
  * @param code the folder with their TypeScript files
  */
-export function codeForPages(code: string, system: string): Promise<string> {
+export function codeForPages(code: string, system: string, main?: string): Promise<string> {
   const filter = (path: string) => basename(path) !== 'node_modules';
-  return programForPages(system, (folder) => cp(code, folder, { recursive: true, filter }));
+  return programForPages(system, (folder) => cp(code, folder, { recursive: true, filter }), main);
 }
 
 /** @param write writes the system's code into a folder @returns an expression: a `CompiledProgram` */
-async function programForPages(system: string, write: (folder: string) => Promise<unknown>): Promise<string> {
+async function programForPages(
+  system: string,
+  write: (folder: string) => Promise<unknown>,
+  main?: string,
+): Promise<string> {
   const folder = createCodeFolder('page');
   try {
     await write(folder);
-    return await buildPageProgram(folder, system);
+    return await buildPageProgram(folder, system, main);
   } finally {
     await removeFolder(folder);
   }

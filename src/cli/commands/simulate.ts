@@ -3,9 +3,7 @@ import { findServer } from '../../book/server/served-book.ts';
 import { writeSolution } from '../../course/derive/write-solution.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
-import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
-import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sameName } from '../../verify/functions/spell.ts';
 import { Workers } from '../../verify/pool/workers.ts';
@@ -74,7 +72,7 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
 }
 
 async function watched(
-  { lesson, languages, code }: SessionTarget,
+  { lesson, languages, code, composeFile }: SessionTarget,
   options: OptionsOf<'simulate'>,
   context: Context,
 ): Promise<Simulation> {
@@ -88,7 +86,7 @@ async function watched(
       lesson,
       languages,
       code,
-      composeFile: composeFile(packagePath(), lesson),
+      composeFile,
       workers,
       ...(!options.solution && { reference }),
       firstSeed: options.seed ?? DEEP,

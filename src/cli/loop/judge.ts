@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
@@ -142,9 +143,16 @@ function resumed(
 
 const firstFailure = ({ results }: VerifyResult) => results.find(({ verdict }) => verdict === 'fail');
 
-/** Changes with the code, the session, and dsc itself. */
-async function versionOf({ workspace, lesson, languages, code }: SessionTarget): Promise<string> {
+/** Changes with the code, the Compose file, the session, and dsc itself. */
+async function versionOf({
+  workspace,
+  lesson,
+  languages,
+  code,
+  composeFile,
+}: SessionTarget): Promise<string> {
   const { dsc, sessions } = await readProgress(workspace);
-  const versions = await Promise.all(languages.map((language) => codeVersion(code[language])));
+  const folders = [...languages.map((language) => code[language]), dirname(composeFile)];
+  const versions = await Promise.all(folders.map(codeVersion));
   return JSON.stringify([dsc, lesson.number, sessions[lesson.number]?.startedAt, versions]);
 }

@@ -104,8 +104,8 @@ export class WorkspaceBackend implements PanelBackend {
   async program(): Promise<{ program: string }> {
     const { lesson, code, composeFile } = await findTarget(this.#workspace);
     // If the code can't run, this explains why.
-    await prepareCluster({ lesson, languages: ['typescript'], code, composeFile });
-    return { program: await codeForPages(code.typescript, lesson.system) };
+    const { mains } = await prepareCluster({ lesson, languages: ['typescript'], code, composeFile });
+    return { program: await codeForPages(code.typescript, lesson.system, mains.typescript) };
   }
 
   /** Waits for anything that's in progress. A running `dsc verify` is stopped as if by Ctrl-C. */

@@ -56,7 +56,8 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
       isFirst = false;
       ids = event.checks.map(({ id }) => id);
       const act =
-        event.runtime === 'simulated' ? 'In virtual time' : `On live nodes (runtime ${event.runtime})`;
+        { simulated: 'In virtual time', build: 'Building' }[event.runtime] ??
+        `On live nodes (runtime ${event.runtime})`;
       print(paint.bold(act));
     } else if (event.type === 'check-started') {
       progress.step(

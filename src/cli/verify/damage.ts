@@ -1,5 +1,3 @@
-import { composeFile } from '../../course/workspace/compose-folder.ts';
-import { packagePath } from '../../machine/package-root.ts';
 import type { Code } from '../../verify/pool/prepare.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import { type DamageOptions, findDamage } from '../../verify/virtual/damage.ts';
@@ -38,11 +36,7 @@ export async function showDamage(
 
 /** The same with all details. See `findDamage`. */
 export async function recordDamage(target: SessionTarget, what: Omit<DamageOptions, keyof Code>) {
-  const damage = await findDamage({
-    ...target,
-    ...what,
-    composeFile: composeFile(packagePath(), target.lesson),
-  });
+  const damage = await findDamage({ ...target, ...what });
   what.signal.throwIfAborted();
   return typeof damage === 'string' ? damage : { ...damage, run: await recordVirtual(damage, target) };
 }

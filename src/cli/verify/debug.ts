@@ -6,7 +6,6 @@ import { serialize } from 'node:v8';
 import { execa } from 'execa';
 import { findFunction } from '../../course/derive/our-versions.ts';
 import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
-import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
 import { moduleExtension, packagePath } from '../../machine/package-root.ts';
 import { pythonEnvironment } from '../../machine/python.ts';
@@ -56,7 +55,7 @@ export async function debug(
     (a, b) => Number(b.id === failed?.id) - Number(a.id === failed?.id),
   );
   const seed = options.seed ?? failed?.seed ?? plan.seed;
-  const source = { ...plan.target, composeFile: composeFile(packagePath(), lesson) };
+  const source = plan.target;
   let call: JobResult['call'];
   const run = { functions, checks: [], seed, workers, all: false, signal: new AbortController().signal };
   const judge = (allowsBreakpoints: boolean) =>
@@ -84,10 +83,12 @@ export async function debug(
       ? 'All your functions work'
       : `dsc found nothing wrong with ${functions.map(({ id }) => id).join(', ')}`;
     context.say(
-      first ? "There's no failing call to debug yet." : `${which}, so there's no failing call to debug.`,
+      result.verdict !== 'pass'
+        ? "There's no failing call to debug yet."
+        : `${which}, so there's no failing call to debug.`,
     );
     const rest = { own: true, nodesRun: true, next: [], run: undefined, book: undefined };
-    if (first) context.print(...verifySummary(result, lesson, { ...page, ...rest }));
+    if (result.verdict !== 'pass') context.print(...verifySummary(result, lesson, { ...page, ...rest }));
     return EXIT_CODES[result.verdict];
   }
   const { failure } = first;

@@ -8,8 +8,9 @@ import { packagePath } from '../../machine/package-root.ts';
 import { keepRun, RunRecorder } from '../../observe/recording/recorder.ts';
 import { eventsOf } from '../../observe/recording/simulated-run.ts';
 import type { Stack } from '../../stack/stack.ts';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { conclude, decideLiveAct, type LiveAct } from '../../verify/decide.ts';
-import { verifyLive } from '../../verify/live-act.ts';
+import { notBuilt, verifyLive } from '../../verify/live-act.ts';
 import type { JobResult } from '../../verify/pool/jobs.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
 import type { RunOptions, VerifyEvent } from '../../verify/run.ts';
@@ -17,7 +18,7 @@ import { trySeeds } from '../../verify/seeds.ts';
 import type { Verdict, VerifyResult } from '../../verify/verdict.ts';
 import { compare } from '../../verify/virtual/benchmark.ts';
 import type { Reference } from '../../verify/virtual/reference.ts';
-import { unlessAborted, verifySimulated } from '../../verify/virtual/virtual-act.ts';
+import { unlessAborted, unlessSimulated, verifySimulated } from '../../verify/virtual/virtual-act.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { openStack, type SessionTarget } from '../session/session-target.ts';
@@ -75,10 +76,13 @@ export async function verifyOnce(
   const verifying = { plan, context, checklist: await startChecklist(plan, context) };
   try {
     if (solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
-    const virtual = threads && (await inVirtualTime(threads, verifying));
+    const virtual = await inVirtualTime(threads, verifying);
     const live = decideLiveAct(plan, virtual?.result);
-    if (!live || (live.canWait && !(await beforeLive()))) return await endWith(virtual!, verifying);
+    if (!live || (live.canWait && !(await beforeLive())))
+      return await endWith(conclude(plan, virtual!.result, undefined), virtual!, verifying);
     const nodes = await startNodes(verifying);
+    if (nodes instanceof NodeDidNotStart)
+      return await endUnbuilt(nodes, { ...live, virtual: virtual?.result }, verifying);
     onNodes?.(nodes);
     return await nodes.stack.undisturbed('verify', () =>
       onLiveNodes({ ...live, virtual: virtual?.result }, nodes, verifying),
@@ -89,11 +93,19 @@ export async function verifyOnce(
   }
 }
 
-/** @returns the first run that doesn't pass, or else that of the first seed */
-async function inVirtualTime(threads: Threads, verifying: Verifying): Promise<VirtualRun> {
+/** @returns the first run that doesn't pass, or else that of the first seed; undefined if this act is left out */
+async function inVirtualTime(
+  threads: Threads | undefined,
+  verifying: Verifying,
+): Promise<VirtualRun | undefined> {
   const { plan, checklist } = verifying;
   const { target, seed: first, seeds: count } = plan;
   if (!plan.solution) await completeWorkspace(target.workspace, target.lesson);
+  if (!threads) {
+    // If there's nothing to simulate, then nothing is left out.
+    const result = await unlessSimulated({ ...plan, ...target, ...forBothActs(verifying), onEvent() {} });
+    return result && { verdict: result.verdict, result, events: [], failed: undefined };
+  }
   const { worst } = await trySeeds({ first, count }, async (seed) => {
     if (seed === first) return judgeSeed(seed, threads, verifying, checklist.show);
     // Later seeds show only what's wrong.
@@ -129,7 +141,7 @@ async function judgeSeed(
   const result = await verifySimulated({
     ...forBothActs(verifying),
     ...threads,
-    composeFile: composeFile(packagePath(), target.lesson),
+    composeFile: target.composeFile,
     functions,
     checks,
     seed,
@@ -144,12 +156,26 @@ async function judgeSeed(
   return { verdict: result.verdict, result, events, failed };
 }
 
-/** Presents the result in virtual time. The learner's nodes aren't touched. */
-async function endWith(virtual: VirtualRun, { plan, context }: Verifying): Promise<VerifyResult> {
-  const result = conclude(plan, virtual.result, undefined);
-  const events = virtual.events.map((event) => (event.type === 'finished' ? { ...event, result } : event));
+/** Presents a compiler's error. */
+async function endUnbuilt(error: NodeDidNotStart, { checks, virtual }: SecondAct, verifying: Verifying) {
+  const { plan, checklist } = verifying;
+  const events: VerifyEvent[] = [];
+  const onEvent = (event: VerifyEvent) => void events.push(event);
+  const live = await notBuilt(error, { ...forBothActs(verifying), checks, seed: plan.seed, onEvent });
+  for (const event of events) checklist.show(event);
+  return endWith(conclude(plan, virtual, live), { events, failed: undefined }, verifying);
+}
+
+/** Presents a result that needed no nodes. The learner's aren't touched. */
+async function endWith(
+  result: VerifyResult,
+  ran: Pick<VirtualRun, 'events' | 'failed'>,
+  { plan, context }: Verifying,
+): Promise<VerifyResult> {
+  const events = ran.events.map((event) => (event.type === 'finished' ? { ...event, result } : event));
   const nodesRun = !plan.solution && (await openStack(plan.target.home)) !== undefined;
-  const run = plan.solution ? undefined : await recordVirtual({ ...virtual, events }, plan.target);
+  const run =
+    plan.solution || events.length === 0 ? undefined : await recordVirtual({ ...ran, events }, plan.target);
   await present({ result, run, nodesRun, healed: [] }, plan, context);
   return result;
 }
@@ -168,16 +194,22 @@ export async function recordVirtual(
   return keepRun(target.workspace, happened, events).catch(() => undefined);
 }
 
-/** Prepares the nodes to check. Prints which lines of the learner's Compose file the checks ignore. */
-async function startNodes({ plan, context }: Verifying): Promise<CheckedNodes> {
+/**
+ * Prepares the nodes to check. Prints which lines of the learner's Compose file the checks ignore.
+ * @returns the error if the code doesn't build
+ */
+async function startNodes({ plan, context }: Verifying): Promise<CheckedNodes | NodeDidNotStart> {
   const { target, runtime } = plan;
   const progress = await ProgressLine.create(context, plan.json);
   try {
     if (plan.solution) return await solutionNodes(target, runtime, progress.step);
-    const { nodes, ignored } = await prepareNodes(target, runtime, progress.step);
+    const { nodes, ignored } = await prepareNodes(target, runtime, progress.step, context.signal);
     progress.stop();
     for (const line of ignored) context.stderr.write(`${context.paintError.yellow(describeIgnored(line))}\n`);
     return nodes;
+  } catch (error) {
+    if (error instanceof NodeDidNotStart) return error;
+    throw error;
   } finally {
     progress.stop();
   }

@@ -67,14 +67,15 @@ const FOR_CHATS = new Map([
 
 /**
  * Bundles a system's code for pages.
- * @param folder the code in TypeScript, with `main.ts`; files are added to it
+ * @param folder the code in TypeScript; files are added to it
+ * @param main see `buildProgram`
  * @returns an expression: a `CompiledProgram`
  */
-export async function buildPageProgram(folder: string, system: string): Promise<string> {
+export async function buildPageProgram(folder: string, system: string, main?: string): Promise<string> {
   const { transform } = await import('esbuild');
   const isChat = system === 'chat';
   if (isChat) await writeTree(folder, FOR_CHATS);
-  const { code } = await buildProgram(folder, system, isChat ? ['person'] : []);
+  const { code } = await buildProgram(folder, system, isChat ? ['person'] : [], main);
   const placed = code.replaceAll(pathToFileURL(folder).href, INSTALLED);
   const program = `async (${PARAMETERS.join(', ')}) => { const { Buffer } = __builtIn('buffer'); ${placed} }`;
   // esbuild would remove an expression that nothing uses.

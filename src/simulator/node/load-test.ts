@@ -27,15 +27,18 @@ const moduleOf = (code: string) => `data:text/javascript,${encodeURIComponent(co
  * this stops it before it gets to `main.ts`, so no node starts.
  * @param folder the learner's code in TypeScript
  * @param signal stops Node, and then the result means nothing
+ * @param main the file that the program starts with
  * @returns what Node prints; undefined if it has no objection
  */
 export function whyNodeCannotLoad(
   folder: string,
   system: string,
   signal?: AbortSignal,
+  main = 'main.ts',
 ): Promise<string | undefined> {
-  const ofSystem = existsSync(join(folder, system, 'main.ts')) ? [`./${system}/main.ts`] : [];
-  const modules = [moduleOf(BEFORE), ...ofSystem, moduleOf('process.exit(0)'), './main.ts'];
+  const ofSystem =
+    main === 'main.ts' && existsSync(join(folder, system, 'main.ts')) ? [`./${system}/main.ts`] : [];
+  const modules = [moduleOf(BEFORE), ...ofSystem, moduleOf('process.exit(0)'), `./${main}`];
   const script = modules.map((name) => `import ${JSON.stringify(name)};`).join('\n');
   const cache = compileCache();
   const limits = [

@@ -19,20 +19,22 @@ export interface Program {
 
 /**
  * Bundles a system's code, with everything that it imports, for the simulated world.
- * @param folder the learner's code in TypeScript, with `main.ts`
- * @param system the system that `main.ts` starts
+ * @param folder the learner's code in TypeScript
+ * @param system the system that the program starts
  * @param others more systems that it can start
+ * @param main the file that it starts with
  * @returns if the code can't be bundled, a program that only leaves the simulation
  */
 export function buildProgram(
   folder: string,
   system: string,
   others: readonly string[] = [],
+  main = 'main.ts',
 ): Promise<Program> {
   // Like Node, esbuild names modules by their real paths.
   const real = realpathSync(folder);
   const file = join(real, 'program.js');
-  return bundle(file, entry(real, [system, ...others])).catch((error) => leaving(file, error));
+  return bundle(file, entry(real, [system, ...others], main)).catch((error) => leaving(file, error));
 }
 
 /**
@@ -176,14 +178,15 @@ function isFile(path: string): boolean {
  * Adds the systems' modules to the bundle, because the course's `main.ts` imports them by their URLs. A program that's
  * organized in another way doesn't have them.
  */
-function entry(folder: string, systems: readonly string[]): string {
+function entry(folder: string, systems: readonly string[], main: string): string {
   const present = systems.filter((system) => isFile(join(folder, system, 'main.ts')));
   const lines = present.map((system) => {
     const { href } = pathToFileURL(join(folder, system, 'main.ts'));
     // The module can have a top-level `await`. esbuild copies what `require` returns, which a real promise wouldn't survive.
     return `__modules.set(${JSON.stringify(href)}, () => ({ then: (...to) => import('./${system}/main.ts').then(...to) }));`;
   });
-  return [...lines, `await import('./main.ts');`].join('\n');
+  if (main !== 'main.ts') lines.push(`process.argv[1] = ${JSON.stringify(join(folder, main))};`);
+  return [...lines, `await import('./${main}');`].join('\n');
 }
 
 /** Any import that doesn't end in `.ts`. esbuild resolves the others much faster on its own. */

@@ -159,10 +159,10 @@ export class PythonProgram implements Callable {
 
   /**
    * Starts a process that runs the program. The process waits for its first message.
-   * @param start.args the command line of the learner's `main.py`
+   * @param start.args the command line of the module `start.main`
    * @param start.seed determines all random numbers in the process
    */
-  start(start: { args: string[]; env: Record<string, string>; seed: number }): PythonChild {
+  start(start: { main: string; args: string[]; env: Record<string, string>; seed: number }): PythonChild {
     return this.#interpreter.fork(this.#process, { ...start, epoch: EPOCH / 1_000 });
   }
 

@@ -28,6 +28,7 @@ type Turn = [now: number, until: number | null, actions: [name: string, ...detai
 export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   readonly #world: World;
   readonly #program: PythonProgram | undefined;
+  readonly #main: string;
   #child: PythonChild | undefined;
   readonly #connections = new Map<number, Connection>();
   /** By port: a function that stops listening there. */
@@ -44,11 +45,19 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   /**
    * @param program undefined on Windows, where processes can't be forked
    * @param output where to add the lines it prints
+   * @param main the module to run
    */
-  constructor(world: World, name: string, program: PythonProgram | undefined, output: string[]) {
+  constructor(
+    world: World,
+    name: string,
+    program: PythonProgram | undefined,
+    output: string[],
+    main = 'main',
+  ) {
     super(world.scheduler, name, world.randomFor(name), output);
     this.#world = world;
     this.#program = program;
+    this.#main = main;
   }
 
   run(args: string[], env: Record<string, string>): void {
@@ -59,7 +68,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     }
     const data = new DataFolder(this.#world.disk, env.DATA_DIR!, program.folder);
     const seed = Math.floor(this.random() * 2 ** 32);
-    const child = program.start({ args, env: { ...env, DATA_DIR: data.path }, seed });
+    const child = program.start({ main: this.#main, args, env: { ...env, DATA_DIR: data.path }, seed });
     this.#child = child;
     this.onEnd(() => {
       child.end(this.#hasExited);

@@ -26,6 +26,8 @@ export interface Setup {
 /** What it takes to run the code as nodes. */
 export interface NodeProgram {
   model: ComposeModel;
+  /** Where each language's program starts: the file `main.ts`, and the module `main`. */
+  mains: Partial<Record<Language, string | undefined>>;
   /** The learner's program in TypeScript. Undefined if no node runs it. */
   program: Program | undefined;
 }

@@ -1,23 +1,13 @@
-import { type Language, languageOf } from '../../course/lessons/languages.ts';
-import type { Lesson } from '../../course/lessons/lesson.ts';
-import { codeVariable, serviceNames } from '../../course/workspace/compose-folder.ts';
 import { pythonEnvironment } from '../../machine/python.ts';
 import { whyNodeCannotLoad } from '../../simulator/node/load-test.ts';
 import { buildProgram } from '../../simulator/node/program.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
-import { readCompose } from '../../stack/compose/read-compose.ts';
 import { explainExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { NodeProgram, Setup } from './jobs.ts';
+import { type Code, readLaunch } from './launch.ts';
 
-export interface Code {
-  lesson: Lesson;
-  /** The nodes' languages, in order. The last one applies to all remaining nodes. */
-  languages: readonly Language[];
-  /** Absolute path of each language's code. */
-  code: Readonly<Record<Language, string>>;
-  composeFile: string;
-}
+export type { Code };
 
 /**
  * Reads everything that workers need to judge checks.
@@ -34,24 +24,19 @@ export async function prepareCode({ lesson, languages, code }: Code): Promise<Se
 }
 
 /**
- * Reads the Compose file, and bundles the program.
- * @throws NodeDidNotStart if Node can't load the code
+ * Finds out what the nodes start, and bundles that program.
+ * @throws NodeDidNotStart if Node can't load the code; what `readLaunch` throws
  */
-export async function prepareCluster(
-  { lesson, languages, code, composeFile }: Code,
-  signal?: AbortSignal,
-): Promise<NodeProgram> {
-  const services = await serviceNames(composeFile);
-  const folders = services.map((name, index) => [codeVariable(name), code[languageOf(languages, index)]]);
-  const environment = { ...process.env, COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
-  const model = await readCompose(composeFile, { environment });
-  if (!languages.includes('typescript')) return { model, program: undefined };
+export async function prepareCluster(source: Code, signal?: AbortSignal): Promise<NodeProgram> {
+  const { lesson, code } = source;
+  const { model, mains } = await readLaunch(source);
+  if (!mains.typescript) return { model, mains, program: undefined };
   const [printed, program] = await Promise.all([
-    whyNodeCannotLoad(code.typescript, lesson.system, signal),
-    buildProgram(code.typescript, lesson.system),
+    whyNodeCannotLoad(code.typescript, lesson.system, signal, mains.typescript),
+    buildProgram(code.typescript, lesson.system, [], mains.typescript),
   ]);
   if (printed !== undefined) throw await didNotStart(printed, model, code.typescript);
-  return { model, program };
+  return { model, mains, program };
 }
 
 /** Reports the error in the same way as for a live node that exits right after it starts. */

@@ -132,7 +132,7 @@ async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined
 }
 
 function nodesOf(
-  { program, model, languages }: Setup & NodeProgram,
+  { program, model, mains, languages }: Setup & NodeProgram,
   python: PythonProgram | undefined,
 ): MakeNode {
   const run = program && compile(program);
@@ -141,7 +141,7 @@ function nodesOf(
     const place = names.indexOf(name);
     // A check can run more nodes than the Compose file has.
     const language = languageOf(languages, place < 0 ? names.length : place);
-    if (language === 'python') return new PythonProcess(world, name, python, output);
+    if (language === 'python') return new PythonProcess(world, name, python, output, mains.python);
     return new NodeProcess(world, name, run!, output);
   };
 }

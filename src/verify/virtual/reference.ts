@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { writeSolution } from '../../course/derive/write-solution.ts';
+import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder } from '../../machine/files/files.ts';
+import { packagePath } from '../../machine/package-root.ts';
 import type { Job, JobResult } from '../pool/jobs.ts';
 import { type Code, prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
@@ -20,14 +22,15 @@ export class Reference {
   #copies = 0;
   #isClosed = false;
 
-  async passes(job: Job, code: Pick<Code, 'lesson' | 'composeFile'>): Promise<boolean> {
+  async passes(job: Job, code: Pick<Code, 'lesson'>): Promise<boolean> {
     return (await this.judge(job, code)).verdict === 'pass';
   }
 
-  async judge(job: Job, { lesson, composeFile }: Pick<Code, 'lesson' | 'composeFile'>): Promise<JobResult> {
+  async judge(job: Job, { lesson }: Pick<Code, 'lesson'>): Promise<JobResult> {
     if (this.#session !== lesson.number) {
       const code = await this.#newCode((folder) => writeSolution(folder, lesson.number));
-      const setup = await prepare({ lesson, languages: ['typescript'], code, composeFile });
+      const ours = composeFile(packagePath(), lesson);
+      const setup = await prepare({ lesson, languages: ['typescript'], code, composeFile: ours });
       this.#open().setUp(setup);
       this.#session = lesson.number;
     }

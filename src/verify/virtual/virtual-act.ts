@@ -1,7 +1,9 @@
+import { UserError } from '../../machine/user-error.ts';
 import type { Check } from '../check.ts';
 import { isLiveOnly } from '../decide.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
-import { type FinishedJob, type JobResult, NOT_CALLABLE } from '../pool/jobs.ts';
+import { type FinishedJob, type JobResult, LIVE_ONLY, NOT_CALLABLE } from '../pool/jobs.ts';
+import { readLaunch } from '../pool/launch.ts';
 import { blameFile } from '../report/blame.ts';
 import { type Judge, judgeInOrder, NOT_REACHED } from '../run.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
@@ -27,6 +29,8 @@ export interface SimulatedOptions extends Batch {
 export async function verifySimulated(options: SimulatedOptions): Promise<VerifyResult> {
   const { functions = [], checks } = options;
   const promises = [...functions, ...checks];
+  const nothing = await unlessSimulated(options);
+  if (nothing) return nothing;
   const over = new AbortController();
   try {
     return await judgeInOrder(promises, virtualJudge(promises, options, over.signal), options);
@@ -34,6 +38,22 @@ export async function verifySimulated(options: SimulatedOptions): Promise<Verify
     // In the loop, the next save needs the workers.
     over.abort();
   }
+}
+
+/** @returns a result in which nothing is judged, without any events; undefined if the nodes can be simulated */
+export async function unlessSimulated(options: Omit<Batch, 'workers'>): Promise<VerifyResult | undefined> {
+  const error = await readLaunch(options).catch((error: unknown) => {
+    if (error instanceof UserError && error.code === LIVE_ONLY) return error;
+    throw error;
+  });
+  if (!(error instanceof UserError)) return undefined;
+  const judge = async () => ({ reason: 'code' as const, why: error.message, next: error.fix! });
+  const result = await judgeInOrder(
+    [...(options.functions ?? []), ...options.checks],
+    { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge, endsRun: () => false },
+    { ...options, onEvent() {} },
+  );
+  return { ...result, acts: [] };
 }
 
 /**

@@ -1,0 +1,72 @@
+/** Finds out what the nodes start, because the simulation must never judge other code that lies beside it. */
+import { relative } from 'node:path';
+import { type Language, languageOf } from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import { codeVariable, composeFile, serviceNames } from '../../course/workspace/compose-folder.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { readBuildStages, readCommandLine } from '../../stack/compose/dockerfile.ts';
+import { readCompose } from '../../stack/compose/read-compose.ts';
+import { LIVE_ONLY, type NodeProgram } from './jobs.ts';
+
+export interface Code {
+  lesson: Lesson;
+  /** The nodes' languages, in order. The last one applies to all remaining nodes. */
+  languages: readonly Language[];
+  /** Absolute path of each language's code. */
+  code: Readonly<Record<Language, string>>;
+  /** The Compose file that says what each node starts. Their settings always come from the course's. */
+  composeFile: string;
+}
+
+/** The command lines that can be simulated, up to the program's own arguments. Other flags could change what runs. */
+const SIMULATED: Record<Language, RegExp> = {
+  typescript:
+    /^node(?: --(?:no-warnings|enable-source-maps|experimental-strip-types))* (?:\.\/)?([\w./-]+\.ts)(?= |$)/,
+  python: /^python[\d.]*(?: -[uB]+)* (?:-m ([\w.]+)|(?:\.\/)?(\w+)\.py)(?= |$)/,
+};
+
+/**
+ * Reads the Dockerfiles and the Compose file.
+ * @returns the course's cluster, in which each node's `command` has only the arguments for the learner's program
+ * @throws UserError `live-only` if a node starts something that can't be simulated; others if a file can't be read
+ */
+export async function readLaunch(source: Code): Promise<Omit<NodeProgram, 'program'>> {
+  const { lesson, languages, code } = source;
+  const ours = composeFile(packagePath(), lesson);
+  const services = await serviceNames(ours);
+  const folders = services.map((name, index) => [codeVariable(name), code[languageOf(languages, index)]]);
+  const environment = { ...process.env, COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
+  const model = await readCompose(ours, { environment });
+  const theirs = source.composeFile === ours ? model : await readCompose(source.composeFile, { environment });
+  const mains: NodeProgram['mains'] = {};
+  for (const service of model.services) {
+    const language = languageOf(languages, services.indexOf(service.name));
+    const own = theirs.services.find(({ name }) => name === service.name) ?? service;
+    const { build, name } = own;
+    if (!build || relative(build.context, code[language]) !== '')
+      throw liveOnly(`${name} comes from ${build?.context ?? own.image}`);
+    const stages = await readBuildStages(build);
+    if (stages.some(({ name, steps }) => name === 'build' && steps.length > 0))
+      throw liveOnly('Your program is compiled');
+    const line = await readCommandLine(own, build).catch(() => {
+      throw liveOnly("The ENTRYPOINT isn't in JSON form");
+    });
+    const [start, ...names] = SIMULATED[language].exec(line.join(' ')) ?? [];
+    const main = names.find(Boolean);
+    mains[language] ??= main;
+    if (!start) throw liveOnly(`${name} runs "${line.join(' ')}"`);
+    if (main !== mains[language])
+      throw liveOnly(`The nodes start different files (${mains[language]}, ${main})`);
+    service.command = line.slice(start.split(' ').length);
+  }
+  return { model, mains };
+}
+
+function liveOnly(fact: string): UserError {
+  return new UserError(`${fact}, so dsc can't simulate it.`, {
+    code: LIVE_ONLY,
+    fix: 'Only TypeScript and Python are simulated, if the ENTRYPOINT in the Dockerfile starts them directly.',
+    exitCode: ExitCode.inconclusive,
+  });
+}
