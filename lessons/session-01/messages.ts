@@ -1,13 +1,16 @@
 import type { NodeResponse, Trial } from '../../src/verify/check.ts';
 import { parseJson } from '../shared/parse-json.ts';
+import { brisk } from './settings.ts';
 
-export interface InboxEntry {
+/** A message without its `to`. */
+export interface Envelope {
   id: string;
   type: string;
-  from: string;
+  from?: string;
   data: any;
-  receivedAt: number;
 }
+
+export type InboxEntry = Required<Envelope> & { receivedAt: number };
 
 /** The longest that a send can take on an idle machine if every fault is temporary, ms. */
 const GENEROUS_MS = 5_000;
@@ -48,8 +51,51 @@ export class Messages {
   }
 
   /** Sends `POST /message`, as a peer would. */
-  async message(to: string, envelope: Record<string, unknown>): Promise<NodeResponse> {
-    return this.#trial.node(to).call('POST', '/message', { from: 'node1', to, ...envelope });
+  async message(to: string, envelope: Envelope): Promise<NodeResponse> {
+    return this.#trial
+      .node(to)
+      .call('POST', '/message', { from: to === 'node1' ? 'node2' : 'node1', to, ...envelope });
+  }
+
+  /** Like `message`, but the node must respond with this reply. */
+  async expectReply(to: string, envelope: Envelope, reply: unknown): Promise<NodeResponse> {
+    const response = await this.message(to, envelope);
+    const what = `the ${envelope.type} message "${envelope.id}"`;
+    this.#trial.expectStatus(response, 200, `POST /message with ${what}`);
+    const { body } = response;
+    const seen = { id: body?.id, from: body?.from, reply: body?.reply };
+    const about = { nodes: [to], values: [envelope.id] };
+    this.#trial.expectEqual(seen, { id: envelope.id, from: to, reply }, `the response to ${what}`, about);
+    return response;
+  }
+
+  /** The response must be a 504, and the node must have tried for as long as it could. */
+  expectTimeout(response: NodeResponse, deadlineMs: number, whom: string): void {
+    const { body, ms } = response;
+    this.#trial.expectStatus(response, 504, `POST /send with a deadline of ${deadlineMs} ms to ${whom}`);
+    this.#trial.expectEqual(body?.error, 'timeout', 'the error', { message: response });
+    this.#trial.expect(typeof body.id === 'string' && Number.isInteger(body.attempts), {
+      expected: "the 504 has the message's id, and says how many attempts were made",
+      seen: JSON.stringify(body),
+      about: { message: response },
+    });
+    // A slow machine only makes the response later. Timers can be a little early.
+    this.#trial.expect(ms > deadlineMs - Number(brisk.BACKOFF_MAX_MS) - 20, {
+      expected: `the sender keeps trying until its next pause would last beyond the deadline of ${deadlineMs} ms`,
+      seen: `it gave up after ${Math.round(ms)} ms`,
+      damage: `a client is willing to wait ${deadlineMs} ms, but its node gives up after ${Math.round(ms)} ms`,
+      about: { message: response },
+    });
+  }
+
+  /** Sends a node this many different messages, fifty at a time. */
+  async flood(to: string, count: number): Promise<void> {
+    let sent = 0;
+    const send = async () => {
+      while (sent++ < count)
+        await this.expectReply(to, { id: this.#trial.unique('other'), type: 'echo', data: 1 }, 1);
+    };
+    await Promise.all(Array.from({ length: 50 }, send));
   }
 
   async inbox(node: string): Promise<InboxEntry[]> {
@@ -102,7 +148,7 @@ export class Messages {
     if (messages.length > 0) return;
     this.#trial.inconclusive(
       `No request from ${from} to ${to} went to the address in PEERS, so dsc couldn't break the connection.`,
-      'A node reaches a peer only by its URL in PEERS; the provided RpcClient does that.',
+      'A node reaches a peer only by its URL in PEERS.',
     );
   }
 }

@@ -11,12 +11,14 @@ export interface Load extends RunningClients {
  * Starts posting. A missing response isn't a failure here: the task may or may not exist.
  *
  * @param makeData returns the data of a task
+ * @param pauseMs the time between two tasks of a client
  */
 export function startLoad(
   trial: Trial,
   broker: NodeClient,
   clients: number,
   makeData: (id: string) => unknown,
+  pauseMs = 0,
 ): Load {
   const accepted = new Map<string, unknown>();
   async function post(): Promise<boolean> {
@@ -28,5 +30,5 @@ export function startLoad(
     accepted.set(id, data);
     return true;
   }
-  return { accepted, ...startClients(trial, clients, 'tasks are accepted', post) };
+  return { accepted, ...startClients(trial, clients, 'tasks are accepted', post, pauseMs) };
 }

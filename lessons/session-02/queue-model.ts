@@ -1,22 +1,44 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Trial } from '../../src/verify/check.ts';
+import type { NodeResponse, Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
 import { below, type Dice, oneOf } from '../shared/dice.ts';
-import type { Task } from './queue.ts';
+import { padded, silence, timeoutOf } from '../shared/swarm.ts';
+import { CLOCK_GRAIN_MS, type Task } from './queue.ts';
 
 /** How much earlier or later something can happen by the broker's clock than by dsc's, ms. */
 const MARGIN_MS = 20;
+/** How long the contract gives a broker to notice that a lease has run out, ms. */
+const NOTICE_MS = 200;
+/** Longer waits are skipped, ms. */
+const LONG_MS = 2_000;
 const MAX_AT_ONCE = 3;
+const MAX_BYTES = 100_000;
 /** JSON of every type, especially values that are easily mistaken for a missing one. */
 const VALUES = [0, '', false, null, [], 'soup', { dish: 'pasta', plates: [1, 2] }] as const;
+/** Values that are easily mistaken for each other. Only the last two are the same. */
+const TWINS = [
+  [
+    [1, 2],
+    [2, 1],
+  ],
+  [{ n: 1 }, { n: true }],
+  ['\u00e9', 'e\u0301'],
+  [
+    { a: 1, b: { c: 2, d: 3 } },
+    { b: { d: 3, c: 2 }, a: 1 },
+  ],
+];
+
+/** A response was so slow that a lease or a pause may have ended meanwhile, so the model can't know what's right. */
+class Overtaken extends Error {}
 
 /** ms and counts, as in the Compose file. */
-interface Settings {
+type Settings = {
   LEASE_MS: string;
   BACKOFF_BASE_MS: string;
   BACKOFF_MAX_MS: string;
   MAX_RETRIES: string;
-}
+};
 
 /** A span of time in which something happens, from `performance.now`, ms. */
 interface Span {
@@ -25,7 +47,7 @@ interface Span {
 }
 
 /** What the broker must return for a task. */
-interface Expected extends Pick<Task, 'id' | 'payload' | 'status' | 'retries' | 'result'> {
+interface Expected extends Pick<Task, 'id' | 'payload' | 'status' | 'retries' | 'result' | 'error'> {
   leases: string[];
   /** When its lease or its pause ends. */
   ends?: Span;
@@ -38,11 +60,13 @@ interface Expected extends Pick<Task, 'id' | 'payload' | 'status' | 'retries' | 
 /** Sends a broker random requests, one after another, and knows what each response must be. */
 export class QueueModel {
   readonly #trial: Trial;
-  readonly #settings: Settings;
+  #settings: Settings;
   /** The random numbers of the current step. */
   #dice: Dice;
-  readonly #tasks: Expected[] = [];
-  /** Tasks whose leases ran out, which may not be on disk yet. */
+  #tasks: Expected[] = [];
+  /** How long the last response took, ms. */
+  #lastMs = 0;
+  /** Tasks whose leases ran out. That needn't be on disk until a response has shown it. */
   readonly #unsaved = new Set<Expected>();
 
   constructor(trial: Trial, settings: Settings) {
@@ -57,9 +81,9 @@ export class QueueModel {
 
   /** @param name names the step in the timeline: `step 7` */
   async step(name: string): Promise<void> {
-    if (this.#trial.leavesOut(name)) return;
-    this.#dice = { random: () => this.#trial.random(name) };
-    await this.#untilCertain();
+    const trial = this.#trial;
+    if (trial.leavesOut(name)) return;
+    this.#dice = { random: () => trial.random(name) };
     const known = this.#tasks.length > 0;
     const steps = [
       () => this.#post(),
@@ -68,21 +92,47 @@ export class QueueModel {
       ...(known ? [() => this.#settle(), () => this.#settle(), () => this.#settle()] : []),
       ...(known ? [() => this.#postAgain(), () => this.#revive()] : []),
       () => this.#crash(),
-      () => this.#trial.elapse(this.#dice.random() * Number(this.#settings.LEASE_MS)),
+      () => this.#pass(this.#dice.random() * Number(this.#settings.LEASE_MS)),
     ];
-    await oneOf(this.#dice, steps)();
+    // Busy workers, which report on the tasks that they hold.
+    const work = async () => {
+      await this.#lease(1);
+      await this.#settle(this.#tasks.findLast(({ status }) => status === 'processing'));
+    };
+    if (trial.isDeep) steps.push(work, work, () => this.#silence());
+    await this.#attempt(oneOf(this.#dice, steps));
   }
 
-  /** Expects the broker's tasks to match the model. */
-  async expectAll(): Promise<void> {
-    for (const task of this.#tasks) await this.#expectAsKnown(task, 'at the end');
+  /** Expects the broker's tasks to match the model, and a worker to get every one that's left to do. */
+  async finish(): Promise<void> {
+    await this.#attempt(() => this.#expectAll('at the end'));
+    if (!this.#trial.isDeep) return;
+    await this.#attempt(async () => {
+      const { LEASE_MS, BACKOFF_MAX_MS } = this.#settings;
+      await this.#pass(Number(LEASE_MS) + Number(BACKOFF_MAX_MS));
+      await this.#untilCertain();
+      for (const _ of this.#tasks.filter(({ status }) => status === 'pending')) await this.#lease(1);
+    });
+  }
+
+  async #attempt(step: () => Promise<unknown>): Promise<void> {
+    try {
+      await this.#untilCertain();
+      await step();
+    } catch (error) {
+      if (!(error instanceof Overtaken)) throw error;
+      await this.#trial.faults.restart('broker', { wipe: true, settings: this.#settings });
+      this.#tasks = [];
+      this.#unsaved.clear();
+    }
   }
 
   async #post(): Promise<void> {
-    const id = this.#trial.unique('task');
-    const payload = oneOf(this.#dice, VALUES);
+    const id = this.#trial.unique(this.#trial.turnsOn('odd ids') ? 'a:b/c é?%' : 'task');
+    const payload = this.#value();
     const from = performance.now();
     const send = () => this.#broker.try('POST', '/task', { id, data: payload });
+    await this.#hangUp('/task', { id, data: payload });
     // Sometimes it's sent twice. Either response is a promise, even if the broker is killed right after the
     // first.
     const { response } = await (below(this.#dice, 2) === 0 ? send() : Promise.race([send(), send()]));
@@ -92,23 +142,35 @@ export class QueueModel {
     });
     const since = { from, by: performance.now() };
     this.#tasks.push({ id, payload, status: 'pending', retries: 0, leases: [], since, result: undefined });
-    this.#unsaved.clear();
+  }
+
+  /** An impatient client sends a request that it will repeat. */
+  async #hangUp(path: string, body: unknown): Promise<void> {
+    if (!this.#trial.turnsOn('clients that hang up')) return;
+    await this.#broker.try('POST', path, body, { timeoutMs: timeoutOf(this.#trial, 5_000) });
+  }
+
+  #value(): unknown {
+    if (!this.#trial.isDeep) return oneOf(this.#dice, VALUES);
+    const text = padded(this.#trial, 'text', MAX_BYTES);
+    return text === 'text' ? oneOf(this.#dice, [...VALUES, ...TWINS.flat(1)]) : text;
   }
 
   async #postAgain(): Promise<void> {
     const task = oneOf(this.#dice, this.#tasks);
-    const data = oneOf(this.#dice, VALUES);
+    const twins = TWINS.find((pair) => pair.some((value) => value === task.payload));
+    const data =
+      twins?.find((value) => value !== task.payload) ?? oneOf(this.#dice, [task.payload, this.#value()]);
     const isSame = isDeepStrictEqual(data, task.payload);
     await this.#expect('POST', '/task', { id: task.id, data }, isSame ? 200 : 409);
   }
 
   /** @param count how many workers ask at the same time */
   async #lease(count: number): Promise<void> {
+    await this.#untilCertain();
     const requestedAt = performance.now();
     const workers = Array.from({ length: count }, (_, n) => `w${n + 1}`);
-    const responses = await Promise.all(
-      workers.map((worker) => this.#broker.call('POST', '/lease', { worker })),
-    );
+    const responses = await Promise.all(workers.map((worker) => this.#call('POST', '/lease', { worker })));
     const now = performance.now();
     const ready = this.#tasks.filter(({ status, ends }) => status === 'pending' && !ends);
     for (const response of responses) {
@@ -135,9 +197,17 @@ export class QueueModel {
       ready.splice(ready.indexOf(task), 1);
       task.status = 'processing';
       task.isVoid = false;
-      task.leases.push(response.body.leaseId);
-      task.ends = this.#after(Number(this.#settings.LEASE_MS), { from: requestedAt, by: now });
-      this.#unsaved.clear();
+      const { leaseId } = response.body;
+      this.#trial.expect(!task.leases.includes(leaseId), {
+        expected: `each lease of ${task.id} has a new number`,
+        seen: `${leaseId} was given out twice`,
+        damage: `two workers get the same lease, ${leaseId}, so the broker can't tell them apart`,
+        about: { values: [leaseId] },
+        conclusive: true,
+      });
+      task.leases.push(leaseId);
+      task.ends = this.#endOfLease({ from: requestedAt, by: now });
+      this.#unsaved.delete(task);
     }
   }
 
@@ -152,25 +222,27 @@ export class QueueModel {
   }
 
   /** Lets a worker report on a task, under its current lease or an earlier one. */
-  async #settle(): Promise<void> {
-    const task = oneOf(this.#dice, this.#tasks);
-    if (task.leases.length === 0) return;
+  async #settle(task = oneOf(this.#dice, this.#tasks)): Promise<void> {
+    await this.#untilCertain();
+    if (!task?.leases.length) return;
     const leaseId = oneOf(this.#dice, [...task.leases, task.leases.at(-1)!]);
     const isHolder = task.status === 'processing' && leaseId === task.leases.at(-1);
     const action = oneOf(this.#dice, ['complete', 'fail', 'extend']);
     const isRepeated = action === 'complete' && task.status === 'completed' && leaseId === task.leases.at(-1);
-    const drawn = oneOf(this.#dice, VALUES);
+    const drawn = this.#value();
+    const error = padded(this.#trial, 'no', MAX_BYTES);
     const result = isRepeated ? task.result : drawn;
     const from = performance.now();
-    const body = { leaseId, ...(action === 'complete' ? { result } : action === 'fail' && { error: 'no' }) };
+    const body = { leaseId, ...(action === 'complete' ? { result } : action === 'fail' && { error }) };
     const status = isHolder || isRepeated ? 200 : 409;
-    await this.#expect('POST', `/task/${task.id}/${action}`, body, status);
+    const path = `${pathOf(task)}/${action}`;
+    if (action === 'complete') await this.#hangUp(path, body);
+    await this.#expect('POST', path, body, status);
     if (!isHolder) return;
     const now = { from, by: performance.now() };
-    if (action === 'extend') task.ends = this.#after(Number(this.#settings.LEASE_MS), now);
-    else if (action === 'fail') this.#failed(task, now);
+    if (action === 'extend') task.ends = this.#endOfLease(now);
+    else if (action === 'fail') this.#failed(Object.assign(task, { error }), now);
     else Object.assign(task, { status: 'completed', result, ends: undefined });
-    this.#unsaved.clear();
   }
 
   #failed(task: Expected, now: Span): void {
@@ -192,9 +264,9 @@ export class QueueModel {
     const task = this.#tasks.find(({ status }) => status === 'failed');
     if (!task) return;
     const from = performance.now();
-    await this.#expect('POST', `/task/${task.id}/retry`, undefined, 200);
+    await this.#expect('POST', `${pathOf(task)}/retry`, undefined, 200);
     Object.assign(task, { status: 'pending', retries: 0, since: { from, by: performance.now() } });
-    this.#unsaved.clear();
+    this.#unsaved.delete(task);
   }
 
   /**
@@ -202,64 +274,105 @@ export class QueueModel {
    * failure of their tasks.
    */
   async #crash(): Promise<void> {
-    const from = performance.now();
-    await this.#trial.faults.restart('broker');
+    const trial = this.#trial;
+    await trial.faults.kill('broker');
+    this.#expectInTime();
+    const isChanged = trial.turnsOn('changing settings');
+    if (isChanged) this.#settings = { ...this.#settings, MAX_RETRIES: String(below(this.#dice, 4)) };
+    await trial.faults.restart('broker', trial.isDeep ? { settings: this.#settings } : {});
     const by = performance.now();
-    for (const task of this.#unsaved) await this.#adopt(task);
-    this.#unsaved.clear();
     for (const task of this.#tasks) {
       if (task.status === 'processing') {
         delete task.ends;
-        Object.assign(task, { status: 'pending', since: { from, by }, isVoid: true });
-      } else if (task.isVoid) task.since.by = by;
+        Object.assign(task, { status: 'pending', isVoid: true });
+      }
+      // It can keep its old place in line, or go to the end.
+      if (task.isVoid) task.since = { from: 0, by };
     }
-    for (const task of this.#tasks) await this.#expectAsKnown(task, 'after the broker was killed');
+    await this.#untilCertain();
+    for (const task of this.#unsaved) await this.#adopt(task);
+    await this.#expectAll('after the broker was killed');
   }
 
   /** The broker may forget in a crash that a lease ran out if it hadn't told anyone yet. */
   async #adopt(task: Expected): Promise<void> {
-    const { body } = await this.#broker.call('GET', `/task/${task.id}`);
+    const { body } = await this.#call('GET', pathOf(task));
     if (body?.retries !== task.retries - 1) return;
     const since = { from: 0, by: performance.now() };
     Object.assign(task, { status: 'pending', retries: body.retries, since, isVoid: true });
   }
 
-  async #expectAsKnown(task: Expected, when: string): Promise<void> {
-    // Asking for the previous task took time.
-    await this.#untilCertain();
-    const { id, payload, status, retries, result } = task;
-    const response = await this.#broker.call('GET', `/task/${id}`);
-    this.#trial.expectStatus(
-      response,
-      200,
-      `GET /task/${id} ${when}`,
-      response.status === 404 ? `${id} was accepted, and then lost` : undefined,
-    );
-    const { body } = response;
-    const seen = {
-      payload: body?.payload,
-      status: body?.status,
-      retries: body?.retries,
-      result: body?.result,
-    };
-    const damage =
-      seen.status === status ? undefined : `${when}, ${id} is ${seen.status}, though it should be ${status}`;
-    this.#trial.expectEqual(
-      seen,
-      { payload, status, retries, result },
-      `task ${id} ${when}`,
-      { values: [id] },
-      damage,
-    );
+  async #expectAll(when: string): Promise<void> {
+    for (const task of this.#tasks) {
+      // Asking for the previous task took time.
+      await this.#untilCertain();
+      const { id, payload, status, retries, result, error } = task;
+      const response = await this.#call('GET', pathOf(task));
+      const lost = response.status === 404 ? `${id} was accepted, and then lost` : undefined;
+      this.#trial.expectStatus(response, 200, `GET /task/${id} ${when}`, lost);
+      const { body } = response;
+      const seen = {
+        payload: body?.payload,
+        status: body?.status,
+        retries: body?.retries,
+        result: body?.result ?? null,
+      };
+      const damage =
+        seen.status === status
+          ? undefined
+          : `${when}, ${id} is ${seen.status}, though it should be ${status}`;
+      const about = { values: [id] };
+      this.#trial.expectEqual(
+        seen,
+        { payload, status, retries, result: result ?? null },
+        `task ${id} ${when}`,
+        about,
+        damage,
+      );
+      if (error && status !== 'completed' && retries > 0)
+        this.#trial.expectEqual(body.error, error, `the error of ${id} ${when}`, about);
+      this.#unsaved.delete(task);
+    }
   }
 
   async #expect(method: string, path: string, body: unknown, status: number): Promise<void> {
-    const response = await this.#broker.call(method, path, body);
-    const damage =
-      status === 409 && response.status === 200
-        ? `the broker accepts ${method} ${path} from a worker that no longer holds the task`
-        : undefined;
+    const response = await this.#call(method, path, body);
+    const wrong =
+      path === '/task'
+        ? 'other data for a task that it has'
+        : `${method} ${path} from a worker that no longer holds the task`;
+    const damage = status === 409 && response.status === 200 ? `the broker accepts ${wrong}` : undefined;
     this.#trial.expectStatus(response, status, `${method} ${path} with ${brief(body)}`, damage);
+  }
+
+  async #call(method: string, path: string, body?: unknown): Promise<NodeResponse> {
+    const response = await this.#broker.call(method, path, body);
+    this.#lastMs = response.ms;
+    this.#expectInTime();
+    return response;
+  }
+
+  #expectInTime(): void {
+    const now = performance.now() + CLOCK_GRAIN_MS;
+    if (this.#tasks.some(({ ends }) => ends && ends.from < now)) throw new Overtaken();
+  }
+
+  async #pass(ms: number): Promise<void> {
+    const { virtual } = this.#trial;
+    if (!virtual || ms < LONG_MS) return this.#trial.elapse(ms);
+    virtual.skip(ms);
+    this.#wakeUp();
+  }
+
+  async #silence(): Promise<void> {
+    if ((await silence(this.#trial)) > 0) this.#wakeUp();
+  }
+
+  /** The broker has slept through the time that was skipped, so it notices only now what has ended. */
+  #wakeUp(): void {
+    const now = performance.now();
+    for (const { ends } of this.#tasks)
+      if (ends && ends.from < now) ends.by = Math.max(ends.by, now + NOTICE_MS);
   }
 
   /** Lets time pass until no lease or pause is just about to end, and notes which ones have ended. */
@@ -267,10 +380,10 @@ export class QueueModel {
     for (;;) {
       const now = performance.now();
       const soon = this.#tasks.find(
-        ({ ends }) => ends && now > ends.from - MARGIN_MS && now < ends.by + MARGIN_MS,
+        ({ ends }) => ends && now > ends.from - MARGIN_MS - 2 * this.#lastMs && now < ends.by + MARGIN_MS,
       );
       if (!soon) break;
-      await this.#trial.elapse(soon.ends!.by + MARGIN_MS - now + 1);
+      await this.#pass(soon.ends!.by + MARGIN_MS - now + 1);
     }
     for (const task of this.#tasks) {
       if (!task.ends || task.ends.from > performance.now()) continue;
@@ -278,16 +391,22 @@ export class QueueModel {
       delete task.ends;
       if (task.status !== 'processing') continue;
       this.#countRetry(task);
+      delete task.error;
       task.since = { from: ends.from, by: ends.by + MARGIN_MS };
       this.#unsaved.add(task);
     }
   }
 
-  #after(ms: number, { from, by }: Span): Span {
-    return { from: from + ms, by: by + ms };
+  #endOfLease({ from, by }: Span): Span {
+    const ms = Number(this.#settings.LEASE_MS);
+    return { from: from + ms, by: by + ms + NOTICE_MS };
   }
 
   get #broker() {
     return this.#trial.node('broker');
   }
+}
+
+function pathOf({ id }: Expected): string {
+  return `/task/${encodeURIComponent(id)}`;
 }

@@ -36,7 +36,6 @@ export class Queue {
   readonly broker: NodeClient;
   readonly #trial: Trial;
   readonly #leaseMs: number;
-  readonly #own = new Set<string>();
   readonly #running = new Map<string, { grant: Grant; since: number }>();
   readonly #completed = new Map<string, Grant>();
   readonly #newest = new Map<string, Grant>();
@@ -50,16 +49,9 @@ export class Queue {
 
   /** Posts a task that must be accepted as new. */
   async add(data: unknown, id = this.#trial.unique('task')): Promise<Task> {
-    // This comes first, because a waiting worker may get the task before this request gets its response.
-    this.own(id);
     const response = await this.broker.call('POST', '/task', { id, data });
     this.#trial.expectStatus(response, 201, `POST /task of the new task ${id}`);
     return this.readTask(response.body, 'the response to POST /task');
-  }
-
-  /** Marks a task as this check's own. Any other task that turns up is completed, to get it out of the way. */
-  own(id: string): void {
-    this.#own.add(id);
   }
 
   async task(id: string): Promise<Task> {
@@ -137,22 +129,31 @@ export class Queue {
     return { pending, processing, completed, failed };
   }
 
-  /**
-   * Asks for a task. If it gets one that another check left behind, it completes that and asks again.
-   * @param waitMs how long the broker may wait for a task
-   * @returns undefined if the broker says that none is ready
-   */
-  async lease(worker: string, waitMs = 0): Promise<Grant | undefined> {
-    const until = performance.now() + waitMs;
-    for (;;) {
-      const left = Math.max(0, Math.round(until - performance.now()));
-      const grant = await this.#ask(worker, left);
-      if (!grant || this.#own.has(grant.task.id)) return grant;
-      await this.broker.call('POST', settlePath(grant, 'complete'), { leaseId: grant.leaseId });
+  /** While nothing else happens, GET /stats and GET /tasks must agree. */
+  async expectViewsAgree(): Promise<void> {
+    const stats = await this.stats();
+    const all = await this.tasks();
+    for (const status of ['pending', 'processing', 'completed', 'failed'] as const) {
+      const counted = all.filter((task) => task.status === status).length;
+      this.#trial.expectEqual(
+        stats[status],
+        counted,
+        `the number of ${status} tasks in GET /stats, counted in GET /tasks,`,
+      );
+      const listed = await this.tasks(status);
+      this.#trial.expect(listed.length === counted && listed.every((task) => task.status === status), {
+        expected: `GET /tasks?status=${status} lists the ${counted} tasks that are ${status}`,
+        seen: `it lists ${listed.length}: ${[...new Set(listed.map((task) => task.status))].join(', ')}`,
+      });
     }
+    const one = await this.broker.call('GET', '/tasks?limit=1');
+    this.#trial.expect(one.status === 200 && one.body?.length === 1, {
+      expected: 'GET /tasks?limit=1 lists one task',
+      seen: `${one.status}, ${one.body?.length} tasks`,
+    });
   }
 
-  /** Like lease, but there must be a task within the given time, scaled to this machine. */
+  /** Asks for a task. There must be one within the given time, scaled to this machine. */
   async expectLease(worker: string, why: string, withinMs = 3_000): Promise<Grant> {
     const grant = await this.lease(worker, Math.min(30_000, this.#trial.patience(withinMs)));
     if (grant) return grant;
@@ -234,7 +235,12 @@ export class Queue {
     return body;
   }
 
-  async #ask(worker: string, waitMs: number): Promise<Grant | undefined> {
+  /**
+   * Asks for a task.
+   * @param waitMs how long the broker may wait for a task
+   * @returns undefined if the broker says that none is ready
+   */
+  async lease(worker: string, waitMs = 0): Promise<Grant | undefined> {
     const askedAt = performance.now();
     const timeoutMs = waitMs + this.#trial.patience(5_000);
     const response = await this.broker.call('POST', '/lease', { worker, waitMs }, { timeoutMs });

@@ -48,4 +48,5 @@ export const working = {
   TASK_INTERVAL_MS: '10',
 } as const;
 
-export const everyone = ['broker', 'worker1', 'worker2', 'worker3', 'producer'] as const;
+export const WORKERS = ['worker1', 'worker2', 'worker3'] as const;
+export const everyone = ['broker', ...WORKERS, 'producer'] as const;

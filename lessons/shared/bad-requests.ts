@@ -30,3 +30,12 @@ export async function expectRefused(
   if (error !== undefined) trial.expectEqual(response.body?.error, error, `the error of ${what}`);
   return response;
 }
+
+/** Posts this body with more than 1 MiB of `data`. The node must refuse it, but it may hang up instead of reading on. */
+export async function expectTooLarge(trial: Trial, node: string, path: string, body = {}): Promise<void> {
+  const raw = JSON.stringify({ ...body, data: 'x'.repeat(1024 * 1024) });
+  const { response } = await trial.node(node).try('POST', path, undefined, { raw });
+  if (!response) return;
+  trial.expectStatus(response, 413, `POST ${path} with more than 1 MiB`);
+  trial.expectEqual(response.body?.error, 'too_large', 'the error');
+}

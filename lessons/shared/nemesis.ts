@@ -23,6 +23,8 @@ export interface NemesisOptions {
   ownPath?: string;
   /** Whether long silences are among the faults. Default: true. */
   silences?: boolean;
+  /** The node that all others send their requests to, if they have no links between them. */
+  hub?: string;
 }
 
 /** A fault, and the feature that a deep seed has to turn on for it. Without one, every seed has it. */
@@ -244,6 +246,8 @@ export class Nemesis {
   /** Two different nodes. */
   #link(): [from: string, to: string] {
     const from = this.#node();
+    const { hub } = this.#options;
+    if (hub) return [from === hub ? this.#nodes.find((node) => node !== hub)! : from, hub];
     return [
       from,
       oneOf(

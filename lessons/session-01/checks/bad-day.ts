@@ -2,9 +2,12 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
 import { oneOf } from '../../shared/dice.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
+import { timeoutOf } from '../../shared/swarm.ts';
+import { MessageModel } from '../message-model.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
+const STEPS = 60;
 const FAULTS = 12;
 const FAULT_EVERY_MS = 500;
 const CLIENTS = 4;
@@ -30,11 +33,16 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   seeds: 3,
+  deepSeeds: 12,
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   settings: brisk,
   async run(trial: Trial) {
     const messages = new Messages(trial);
+    if (trial.isDeep) {
+      const model = new MessageModel(trial);
+      for (let step = 1; step <= STEPS; step++) await model.step(`step ${step}`);
+    }
     const sent: Sent[] = [];
     /** When each node last came back. A killed node has forgotten everything that happened before. */
     const backSince = new Map<string, number>();
@@ -43,6 +51,10 @@ export const check: Check = {
       onRestart: async (node) => backSince.set(node, performance.now()),
     });
     await nemesis.rage(FAULTS, FAULT_EVERY_MS);
+    await nemesis.expectProgress('a message gets through', async (from, healthy) => {
+      const to = healthy.find((node) => node !== from)!;
+      return (await messages.send(from, to, 'echo', 1)).status === 200;
+    });
     await nemesis.end();
     await clients.more(CLIENTS);
     await clients.stop();
@@ -63,9 +75,20 @@ export const check: Check = {
         }));
       }
     }
+    if (trial.virtual && trial.turnsOn('full memories', 12)) await fillMemory(trial, messages);
     trial.fact(`${sent.length} messages went through ${FAULTS} faults, and none was handled twice`);
   },
 };
+
+/** A node that has to forget some messages still knows the last 10,000. */
+async function fillMemory(trial: Trial, messages: Messages): Promise<void> {
+  await messages.flood('node1', 100);
+  const early = { id: trial.unique('early'), type: 'add', data: { n: 1 } };
+  const first = await messages.message('node1', early);
+  await messages.flood('node1', 9_990);
+  const what = 'the response to a copy that arrives 9,990 messages later';
+  trial.expectEqual((await messages.message('node1', early)).body, first.body, what);
+}
 
 /**
  * Starts clients that tell random nodes to send messages to others. A node may be dead or paused, so it
@@ -81,8 +104,10 @@ function startSenders(trial: Trial, sent: Sent[]): RunningClients {
     const message: Sent = { mark: trial.unique('add'), to, at: performance.now(), succeeded: false };
     sent.push(message);
     const body = { to, type: 'add', data: { n: 1, mark: message.mark }, deadlineMs: DEADLINE_MS };
-    const { response } = await trial.node(from).try('POST', '/send', body, { timeoutMs: 2 * DEADLINE_MS });
+    const timeoutMs = timeoutOf(trial, 2 * DEADLINE_MS);
+    const { response } = await trial.node(from).try('POST', '/send', body, { timeoutMs });
     if (response) trial.expectStatus(response, [200, 504], `POST /send from ${from} to ${to}`);
+    if (response?.status === 504) new Messages(trial).expectTimeout(response, DEADLINE_MS, to);
     message.succeeded = response?.status === 200;
     return message.succeeded;
   }

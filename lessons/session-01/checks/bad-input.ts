@@ -1,5 +1,5 @@
 import type { Check, NodeResponse, Trial } from '../../../src/verify/check.ts';
-import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
+import { type BadRequest, expectRefused, expectTooLarge } from '../../shared/bad-requests.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -13,7 +13,6 @@ const BAD_REQUESTS: BadRequest[] = [
   ['POST', '/message', { ...envelope, to: 'node3' }, 400, 'wrong_node'],
   ['GET', '/nowhere', undefined, 404, 'not_found'],
   ['DELETE', '/inbox', undefined, 405, 'method_not_allowed'],
-  ['POST', '/message', Buffer.alloc(1024 * 1024 + 200, ' '), 413, 'too_large'],
 ];
 
 /** In each of these, one field of the body is wrong, and the response has to name it. */
@@ -50,6 +49,7 @@ export const check: Check = {
       const response = await expectRefused(trial, 'node2', ['POST', path, body, 400, 'bad_request']);
       expectReason(trial, response, field);
     }
+    await expectTooLarge(trial, 'node2', '/message', envelope);
     const typed = await trial.node('node2').call('POST', '/message', undefined, {
       raw: JSON.stringify({ ...envelope, id: trial.unique('form') }),
       headers: { 'content-type': 'application/x-www-form-urlencoded' },
@@ -57,7 +57,7 @@ export const check: Check = {
     trial.expectStatus(typed, 200, 'POST /message with JSON that claims to be a form, as curl -d sends it');
     const after = (await messages.inbox('node2')).length;
     trial.expectEqual(after, before + 1, 'the number of messages in the inbox');
-    trial.fact(`${BAD_REQUESTS.length + WRONG_FIELDS.length} bad requests, and node2 kept running`);
+    trial.fact(`${BAD_REQUESTS.length + WRONG_FIELDS.length + 1} bad requests, and node2 kept running`);
   },
 };
 

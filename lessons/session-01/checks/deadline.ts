@@ -1,4 +1,4 @@
-import type { Check, NodeResponse, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/check.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -52,7 +52,7 @@ async function sendInVain(trial: Trial, to: string, type: string, data: object, 
   for (let left = TRIES; ; left--) {
     const mark = trial.unique('in-vain');
     const response = await messages.send('node1', to, type, { ...data, mark }, DEADLINE_MS);
-    expectTimeout(trial, response, whom);
+    messages.expectTimeout(response, DEADLINE_MS, whom);
     const ms = Math.round(response.ms);
     if (response.ms <= DEADLINE_MS + 100 + trial.slackMs) return { to, mark, ms };
     trial.note(`the 504 about ${whom} came after ${ms} ms`);
@@ -63,13 +63,4 @@ async function sendInVain(trial: Trial, to: string, type: string, data: object, 
       damage: `a client with a deadline of ${DEADLINE_MS} ms has to wait for ${ms} ms`,
     });
   }
-}
-
-function expectTimeout(trial: Trial, response: NodeResponse, whom: string): void {
-  trial.expectStatus(response, 504, `POST /send with a deadline of ${DEADLINE_MS} ms to ${whom}`);
-  trial.expectEqual(response.body?.error, 'timeout', 'the error');
-  trial.expect(Number.isInteger(response.body?.attempts) && response.body.attempts >= 1, {
-    expected: 'the response says how many attempts were made',
-    seen: JSON.stringify(response.body),
-  });
 }

@@ -7,7 +7,6 @@ import { brisk, NODES } from '../settings.ts';
  * which takes longer. If a node forgets too early, it usually does so after 1,000 at the latest.
  */
 const OTHERS = 1_100;
-const AT_ONCE = 50;
 
 export const check: Check = {
   id: 'long-memory',
@@ -25,18 +24,7 @@ export const check: Check = {
     const early = { id: trial.unique('early'), type: 'add', data: { n: 1, mark } };
     const first = await messages.message('node3', early);
     trial.expectStatus(first, 200, 'the first message');
-    let sent = 0;
-    async function sendOthers(): Promise<void> {
-      while (sent++ < OTHERS) {
-        const response = await messages.message('node3', {
-          id: trial.unique('other'),
-          type: 'echo',
-          data: sent,
-        });
-        trial.expectStatus(response, 200, 'a message in between');
-      }
-    }
-    await Promise.all(Array.from({ length: AT_ONCE }, sendOthers));
+    await messages.flood('node3', OTHERS);
     const copy = await messages.message('node3', early);
     trial.expectEqual(copy.body, first.body, `the response to a copy that arrives ${OTHERS} messages later`);
     await messages.expectHandled('node3', mark, 1, `a copy arrived ${OTHERS} messages later`);

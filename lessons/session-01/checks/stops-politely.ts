@@ -1,4 +1,5 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
+import { expectPoliteEnd } from '../../shared/polite-end.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -9,7 +10,7 @@ export const check: Check = {
   id: 'stops-politely',
   promise: 'After a SIGTERM, a node finishes the work in progress and exits within 2 s with code 0',
   hints: [
-    'Something keeps the process alive, or ended it the hard way. What is still running after stop()?',
+    'Something keeps the process alive, or ended it the hard way. What is still running after the signal?',
     'The provided main calls stop(). Is there a timer, a loop, or an endless retry in your code that nothing stops?',
   ],
   chapter: 'fundamentals/02-message-passing.md#stopping-politely',
@@ -27,27 +28,17 @@ export const check: Check = {
       // Some solutions add a message to the inbox only after handling it.
       responding.then(() => false),
     ]);
-    const { exitCode, ms } = await trial.terminate('node3');
+    const ms = await expectPoliteEnd(trial, 'node3');
     const { response } = await responding;
     trial.expect(!inProgress || response?.status === 200, {
       expected: `before it exits, node3 responds to the message it's working on, which takes ${WORK_MS} ms`,
       seen: response ? `${response.status} ${JSON.stringify(response.body)}` : 'it closed the connection',
       about: { nodes: ['node3'] },
     });
-    trial.expect(exitCode === 0 || exitCode === null, {
-      expected: 'node3 exits with code 0',
-      seen: `exit code ${exitCode}`,
-      about: { nodes: ['node3'] },
-    });
-    trial.expect(ms <= 2_000 + trial.slackMs, {
-      expected: 'node3 exits within 2 s of the SIGTERM',
-      seen: `it took ${Math.round(ms)} ms`,
-      about: { nodes: ['node3'] },
-    });
     await trial.faults.restart('node3');
     await messages.deliver('node1', 'node3', 'echo', { mark: trial.unique('after') });
     trial.fact(
-      `node3 finished its work, exited ${Math.round(ms)} ms after the SIGTERM, and responds again after the restart`,
+      `node3 finished its work, exited ${ms} ms after the SIGTERM, and responds again after the restart`,
     );
   },
 };

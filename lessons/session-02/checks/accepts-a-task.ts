@@ -17,7 +17,6 @@ export const check: Check = {
   async run(trial: Trial) {
     const queue = new Queue(trial, calm);
     await postAsCurlDoes(trial, queue);
-    await refusesNoData(trial, queue);
     const payloads = makePayloads();
     for (const payload of payloads) {
       const { id } = await queue.add(payload);
@@ -37,7 +36,6 @@ async function postAsCurlDoes(trial: Trial, queue: Queue): Promise<void> {
     });
     trial.expectStatus(response, 201, `curl -X POST /task -d '{"data": "test"}'`);
     const { id, payload, status, retries } = queue.readTask(response.body, 'the response to POST /task');
-    queue.own(id);
     trial.expectEqual(
       { payload, status, retries },
       { payload: 'test', status: 'pending', retries: 0 },
@@ -55,13 +53,6 @@ async function postAsCurlDoes(trial: Trial, queue: Queue): Promise<void> {
     expected: 'two tasks have different ids',
     seen: `both are called ${ids[0]}`,
   });
-}
-
-async function refusesNoData(trial: Trial, queue: Queue): Promise<void> {
-  const before = await queue.stats();
-  const response = await queue.broker.call('POST', '/task', { id: trial.unique('empty') });
-  trial.expectStatus(response, 400, 'POST /task without "data"');
-  trial.expectEqual(await queue.stats(), before, 'GET /stats after a task was refused');
 }
 
 function makePayloads(): unknown[] {

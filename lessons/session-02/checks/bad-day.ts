@@ -1,4 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
+import { slowDown } from '../../shared/swarm.ts';
+import { Queue } from '../queue.ts';
 import { QueueModel } from '../queue-model.ts';
 
 const STEPS = 120;
@@ -10,6 +12,11 @@ const settings = {
   MAX_RETRIES: '2',
 } as const;
 
+/** A slow disk needs more time. Only virtual time has that much. */
+const patient = { ...settings, LEASE_MS: '60000', BACKOFF_BASE_MS: '20000', BACKOFF_MAX_MS: '90000' };
+/** More than a worker usually holds, and than GET /tasks lists by default. */
+const BACKLOG = 1_010;
+
 export const check: Check = {
   id: 'bad-day',
   promise: 'Whatever producers and workers do, and whenever the broker dies, each task is where it belongs',
@@ -19,13 +26,32 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
   seeds: 3,
+  deepSeeds: 24,
   stands: 'It finds bugs that no other check looks for.',
   services: ['broker'],
   settings,
   async run(trial: Trial) {
-    const queue = new QueueModel(trial, settings);
-    for (let step = 1; step <= STEPS; step++) await queue.step(`step ${step}`);
-    await queue.expectAll();
-    trial.fact(`${queue.size} tasks went through ${STEPS} random steps`);
+    const isPatient = trial.virtual && trial.turnsOn('slow disks');
+    if (isPatient) await trial.faults.restart('broker', { settings: patient });
+    if (isPatient) await slowDown(trial, ['broker']);
+    const queue = new QueueModel(trial, isPatient ? patient : settings);
+    const steps = trial.virtual ? STEPS : STEPS / 2;
+    for (let step = 1; step <= steps; step++) await queue.step(`step ${step}`);
+    await queue.finish();
+    if (trial.virtual && !isPatient && trial.turnsOn('long backlogs', 7)) await workOffBacklog(trial);
+    trial.fact(`${queue.size} tasks went through ${steps} random steps`);
   },
 };
+
+/** One worker gets all of a long line of tasks, in order. */
+async function workOffBacklog(trial: Trial): Promise<void> {
+  await trial.faults.restart('broker', { wipe: true, settings: patient });
+  const queue = new Queue(trial, patient);
+  const ids: string[] = [];
+  while (ids.length < BACKLOG) ids.push((await queue.add(null)).id);
+  for (const id of ids) {
+    const { task } = await queue.expectLease('w1', `${id} is waiting`);
+    const damage = `${task.id} jumps the queue, ahead of ${id}`;
+    trial.expectEqual(task.id, id, 'the next task of a long backlog', { values: [id] }, damage);
+  }
+}

@@ -1,10 +1,8 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
-import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
+import { type BadRequest, expectRefused, expectTooLarge } from '../../shared/bad-requests.ts';
 import { brief } from '../../shared/brief.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
-
-const OVER_THE_LIMIT = 1024 * 1024 + 1;
 
 const BAD_REQUESTS: BadRequest[] = [
   ['POST', '/task', '{"data":', 400, 'bad_json'],
@@ -32,21 +30,21 @@ export const check: Check = {
   settings: calm,
   async run(trial: Trial) {
     const queue = new Queue(trial, calm);
+    const { id } = await queue.add('stays as it is');
+    await queue.expectLease('w1', `${id} is waiting`);
+    const noLease: BadRequest = ['POST', `/task/${id}/complete`, { result: 1 }, 400, 'bad_request'];
     const before = await queue.stats();
-    for (const request of BAD_REQUESTS) {
+    for (const request of [...BAD_REQUESTS, noLease]) {
       const { status, headers } = await expectRefused(trial, 'broker', request);
       trial.expect(status !== 405 || /\bGET\b/.test(headers.allow ?? ''), {
         expected: 'a 405 has an Allow header that names GET',
         seen: `Allow: ${headers.allow}`,
       });
     }
-    // A server may also close the connection instead of reading on.
-    const large = JSON.stringify({ data: 'x'.repeat(OVER_THE_LIMIT) });
-    const { response } = await queue.broker.try('POST', '/task', undefined, { raw: large });
-    if (response) trial.expectStatus(response, 413, 'POST /task with more than 1 MiB');
+    await expectTooLarge(trial, 'broker', '/task');
     trial.expectEqual(await queue.stats(), before, 'GET /stats after nothing but bad input');
     await survivesDeepNesting(trial, queue);
-    trial.fact(`${BAD_REQUESTS.length + 2} bad requests, and the broker kept running`);
+    trial.fact(`${BAD_REQUESTS.length + 3} bad requests, and the broker kept running`);
   },
 };
 

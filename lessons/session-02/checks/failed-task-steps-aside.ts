@@ -51,8 +51,6 @@ export const check: Check = {
     const third = await queue.lease('w3');
     if (third) await expectPause(third.task.id, third.gotAt);
     trial.fact(`${behind.id} went ahead of ${failing.id}, which waits at least ${SHORTEST_PAUSE_MS} ms`);
-    await queue.complete(second);
-    if (third) await queue.complete(third);
 
     async function expectPause(id: string, gotAt: number): Promise<void> {
       const pauseMs = gotAt - failedAt;

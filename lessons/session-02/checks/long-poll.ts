@@ -23,7 +23,6 @@ export const check: Check = {
 };
 
 async function waitsInVain(trial: Trial, queue: Queue): Promise<void> {
-  await queue.lease('sweeper');
   const began = performance.now();
   const none = await queue.lease('patient', SHORT_MS);
   const waited = performance.now() - began;
@@ -64,5 +63,4 @@ async function hearsOfATask(trial: Trial, queue: Queue): Promise<void> {
   trial.fact(
     `a waiting worker got the new task after ${Math.max(0, Math.round(grant!.gotAt - postedAt))} ms`,
   );
-  await queue.complete(grant!);
 }

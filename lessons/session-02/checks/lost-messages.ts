@@ -2,14 +2,13 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { parseJson } from '../../shared/parse-json.ts';
 import { deliveries } from '../deliveries.ts';
 import { inParallel, Queue } from '../queue.ts';
-import { everyone, working } from '../settings.ts';
+import { everyone, WORKERS, working } from '../settings.ts';
 
 type Trap = Parameters<Trial['wire']['trap']>[0];
 
 const TASKS = 12;
 const ARRIVES_WITHIN_MS = 100;
 const FROM_PRODUCER = Number(working.PRODUCER_TASKS);
-const WORKERS = ['worker1', 'worker2', 'worker3'];
 
 export const check: Check = {
   id: 'lost-messages',

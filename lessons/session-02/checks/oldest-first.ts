@@ -14,12 +14,11 @@ export const check: Check = {
   settings: calm,
   async run(trial: Trial) {
     const queue = new Queue(trial, calm);
-    await queue.lease('sweeper');
     const tasks = [];
     for (const dish of ['soup', 'pasta', 'cake']) tasks.push(await queue.add({ dish }));
     const grants: Grant[] = [];
     for (const worker of ['w1', 'w2']) grants.push(await leaseNow(queue, worker));
-    await statsAgree(trial, queue);
+    await queue.expectViewsAgree();
     grants.push(await leaseNow(queue, 'w3'));
     trial.expectEqual(
       grants.map(({ task }) => task.id),
@@ -42,34 +41,9 @@ export const check: Check = {
       seen: `w4 got ${none?.task.id}`,
     }));
     trial.fact(`given out as ${grants.map(({ leaseId }) => leaseId).join(', ')}`);
-    await Promise.all(grants.map((grant) => queue.complete(grant)));
 
     function leaseNow(queue: Queue, worker: string): Promise<Grant> {
       return queue.expectLease(worker, 'three were posted');
     }
   },
 };
-
-/** Nothing else happens during this check, so the three views must agree. */
-async function statsAgree(trial: Trial, queue: Queue): Promise<void> {
-  const stats = await queue.stats();
-  const all = await queue.tasks();
-  for (const status of ['pending', 'processing', 'completed', 'failed'] as const) {
-    const counted = all.filter((task) => task.status === status).length;
-    trial.expectEqual(
-      stats[status],
-      counted,
-      `the number of ${status} tasks in GET /stats, counted in GET /tasks,`,
-    );
-    const listed = await queue.tasks(status);
-    trial.expect(listed.length === counted && listed.every((task) => task.status === status), {
-      expected: `GET /tasks?status=${status} lists the ${counted} tasks that are ${status}`,
-      seen: `it lists ${listed.length}: ${[...new Set(listed.map((task) => task.status))].join(', ')}`,
-    });
-  }
-  const one = await queue.broker.call('GET', '/tasks?limit=1');
-  trial.expect(one.status === 200 && one.body?.length === 1, {
-    expected: 'GET /tasks?limit=1 lists one task',
-    seen: `${one.status}, ${one.body?.length} tasks`,
-  });
-}

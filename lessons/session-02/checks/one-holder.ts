@@ -37,6 +37,5 @@ export const check: Check = {
     trial.fact(
       `${WORKERS} workers asked at once, and each of the ${grants.length} tasks went to one of them`,
     );
-    await inParallel(grants, WORKERS, async (grant) => void (await queue.complete(grant)));
   },
 };

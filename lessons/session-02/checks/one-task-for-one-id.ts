@@ -37,7 +37,6 @@ async function allAtOnce(trial: Trial, queue: Queue): Promise<void> {
   const responses = await Promise.all(
     Array.from({ length: COPIES }, () => queue.broker.call('POST', '/task', { id, data: id })),
   );
-  queue.own(id);
   for (const response of responses)
     trial.expectStatus(response, [200, 201], `one of ${COPIES} posts of ${id} at once`);
   const created = responses.filter(({ status }) => status === 201).length;

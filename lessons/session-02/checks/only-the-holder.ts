@@ -19,17 +19,16 @@ export const check: Check = {
     const foreign = await queue.expectLease('w2', 'two are waiting');
     // Another check says which tasks have to come first.
     const waiting = tasks.find(({ id }) => ![grant.task.id, foreign.task.id].includes(id))!;
-    await refusesOthers(trial, queue, grant, foreign);
+    await refusesOthers(queue, grant, foreign);
     await refusesUnleased(queue, { ...grant, task: waiting, leaseId: `${waiting.id}:1`, number: 1 });
     await completesOnce(trial, queue, grant);
     const unknown = { ...grant, task: { ...grant.task, id: trial.unique('unknown') } };
     trial.expectStatus(await queue.complete(unknown), 404, 'completing a task that does not exist');
     trial.expectStatus(await queue.complete(foreign), 200, `completing ${foreign.task.id} without a result`);
-    await queue.finish([waiting.id]);
   },
 };
 
-async function refusesOthers(trial: Trial, queue: Queue, grant: Grant, foreign: Grant): Promise<void> {
+async function refusesOthers(queue: Queue, grant: Grant, foreign: Grant): Promise<void> {
   const { id } = grant.task;
   for (const leaseId of [foreign.leaseId, `${id}:${grant.number + 1}`, 'nonsense']) {
     for (const [action, fields] of [
@@ -46,8 +45,6 @@ async function refusesOthers(trial: Trial, queue: Queue, grant: Grant, foreign: 
       });
     }
   }
-  const response = await queue.broker.call('POST', `/task/${id}/complete`, { result: 'no lease' });
-  trial.expectStatus(response, 400, 'complete without "leaseId"');
 }
 
 async function refusesUnleased(queue: Queue, never: Grant): Promise<void> {

@@ -30,18 +30,10 @@ export const check: Check = {
     trial.note(`${load.accepted.size} tasks had gotten a 201 when the broker was killed`);
     await trial.faults.restart('broker');
     const kept = await queue.expectKept([...load.accepted.keys()], 'after the restart');
-    for (const [id, data] of load.accepted) {
-      trial.expect(sameData(kept.get(id)?.payload, data), {
-        expected: `the payload of ${id} is the one that was posted`,
-        seen: 'after the restart, it is a different one',
-        about: { values: [id] },
-        conclusive: true,
+    for (const [id, data] of load.accepted)
+      trial.expectEqual(kept.get(id)?.payload, data, `the payload of ${id} after the restart`, {
+        values: [id],
       });
-    }
     trial.fact(`killed under load: all ${load.accepted.size} accepted tasks were there after the restart`);
   },
 };
-
-function sameData(payload: unknown, data: unknown): boolean {
-  return JSON.stringify(payload) === JSON.stringify(data);
-}

@@ -22,7 +22,6 @@ export const check: Check = {
   fresh: true,
   async run(trial: Trial) {
     const queue = new Queue(trial, calm);
-    await queue.lease('sweeper');
     const kept: string[] = [];
     for (let n = 0; n < 5; n++) kept.push((await queue.add(n)).id);
     await Promise.all(kept.map(() => queue.expectLease('w1', 'tasks are waiting')));

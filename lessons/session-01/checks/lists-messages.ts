@@ -1,0 +1,25 @@
+import { step } from '../../shared/stages.ts';
+import { Messages } from '../messages.ts';
+
+export const check = step({
+  id: 'lists-messages',
+  promise: 'A node lists the messages that it has handled',
+  services: ['node1'],
+  async run(trial) {
+    const messages = new Messages(trial);
+    const sent = ['one', 'two'].map((data) => ({
+      id: trial.unique('echo'),
+      type: 'echo',
+      from: 'node2',
+      data,
+    }));
+    for (const message of sent) await messages.expectReply('node1', message, message.data);
+    const listed = (await messages.inbox('node1')).map((entry) => ({
+      id: entry?.id,
+      type: entry?.type,
+      from: entry?.from,
+      data: entry?.data,
+    }));
+    trial.expectEqual(listed, sent, "node1's inbox");
+  },
+});

@@ -1,0 +1,15 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { step } from '../../shared/stages.ts';
+import { Messages } from '../messages.ts';
+
+export const check = step({
+  id: 'takes-its-time',
+  promise: 'A slow message takes its time',
+  services: ['node1'],
+  async run(trial: Trial) {
+    const slow = { id: trial.unique('slow'), type: 'slow', data: { ms: 50 } };
+    const { ms } = await new Messages(trial).expectReply('node1', slow, slow.data);
+    // Timers can be a little early.
+    trial.expect(ms > 40, { expected: 'the reply comes after 50 ms', seen: `it took ${Math.round(ms)} ms` });
+  },
+});

@@ -1,0 +1,204 @@
+import type { PuppetResponse, Trial } from '../../src/verify/check.ts';
+import { below, type Dice, oneOf } from '../shared/dice.ts';
+import { padded, silence, timeoutOf } from '../shared/swarm.ts';
+import { type Envelope, Messages } from './messages.ts';
+import { brisk, NODES } from './settings.ts';
+
+const MAX_BYTES = 200_000;
+/** How long a failed attempt and its pause can take, ms. */
+const FAILURE_MS = Number(brisk.ATTEMPT_TIMEOUT_MS) + Number(brisk.BACKOFF_MAX_MS);
+const HOUR_MS = 3_600_000;
+/** Ways to make a new id that's easily mistaken for an old one. */
+const TWINS = [(id: string) => `${id} `, (id: string) => `x${id}`, (id: string) => id.toUpperCase()];
+
+/** Sends messages and their copies one after another, as a client and as a peer, and knows what each response must be. */
+export class MessageModel {
+  readonly #trial: Trial;
+  readonly #messages: Messages;
+  /** The random numbers of the current step. */
+  #dice: Dice;
+  /** What the nodes have handled since they were last started. */
+  #handled: { to: string; envelope: Envelope; reply: unknown }[] = [];
+  /** How dsc responds in a peer's place, by the message's mark. */
+  readonly #puppets = new Map<string, () => PuppetResponse>();
+  readonly #ids = new Set<string>();
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+    this.#dice = trial;
+    this.#messages = new Messages(trial);
+    for (const node of NODES)
+      trial.wire.respondAs(node, ({ body }) => this.#puppets.get(/mark-\w+/.exec(body)?.[0] ?? '')?.());
+  }
+
+  /** @param name names the step in the timeline: `step 7` */
+  async step(name: string): Promise<void> {
+    const trial: Trial = this.#trial;
+    if (trial.leavesOut(name)) return;
+    this.#dice = { random: () => trial.random(name) };
+    const from = oneOf(this.#dice, NODES);
+    const to = oneOf(
+      this.#dice,
+      NODES.filter((node) => node !== from),
+    );
+    await oneOf<() => Promise<unknown>>(this.#dice, [
+      () => this.#receive(from, to),
+      () => this.#receive(from, to),
+      () => this.#copy(),
+      () => this.#copy(),
+      () => this.#send(from, to),
+      () => this.#send(from, to),
+      () => this.#refuse(from, to),
+      () => this.#giveUp(from, to),
+      () => this.#restart(to),
+      () => silence(trial),
+      () => this.#takeHours(from, to),
+    ])();
+  }
+
+  /** A message from a peer, which may hang up and send it again. */
+  async #receive(from: string, to: string): Promise<void> {
+    const old = this.#handled.findLast((each) => each.to === to)?.envelope.id;
+    const twin = old && oneOf(this.#dice, TWINS)(old);
+    const id = twin && !this.#ids.has(twin) ? twin : this.#trial.unique('a-long-message-id');
+    const envelope = { id, from, ...this.#content() };
+    const reply = this.#remember(to, envelope);
+    const timeoutMs = timeoutOf(this.#trial, 5_000);
+    await this.#trial.node(to).try('POST', '/message', { to, ...envelope }, { timeoutMs });
+    await this.#messages.expectReply(to, envelope, reply);
+    await this.#messages.expectHandled(to, id, 1, 'it was sent twice');
+  }
+
+  async #copy(): Promise<void> {
+    if (this.#handled.length === 0) return;
+    const { to, envelope, reply } = oneOf(this.#dice, this.#handled);
+    for (let left = oneOf(this.#dice, [1, 1, 2, 30]); left > 0; left--)
+      await this.#messages.expectReply(to, envelope, reply);
+    await this.#messages.expectHandled(to, envelope.id, 1, 'the others were late copies');
+  }
+
+  /** One client's message, or two with the same content, whose first attempts fail. */
+  async #send(from: string, to: string): Promise<void> {
+    const trial: Trial = this.#trial;
+    const { type, data } = this.#content();
+    const times = oneOf(this.#dice, [1, 1, 2, 7]);
+    const action = oneOf(this.#dice, [
+      'lose-request',
+      'lose-response',
+      'reset',
+      'puppet',
+      'duplicate',
+    ] as const);
+    const status = oneOf(this.#dice, [500, 502, 503, 504]);
+    this.#puppets.set(data.mark, () => ({ status, body: { error: 'internal', message: 'Not now.' } }));
+    await trial.wire.trap({ from, to, contains: `"${data.mark}"`, action, times });
+    const deadlineMs = times * FAILURE_MS + trial.patience(5_000);
+    // There's no telling which of two additions comes first.
+    const clients = type === 'add' ? [1] : oneOf(this.#dice, [[1], [1, 2]]);
+    const sent = await Promise.all(
+      clients.map(() => this.#messages.deliver(from, to, type, data, deadlineMs)),
+    );
+    for (const { id, reply } of sent) this.#expectSent(to, { id, type, from, data }, reply);
+    await this.#messages.expectHandled(to, data.mark, sent.length, "that's how often clients sent it");
+  }
+
+  /** The peer refuses a message. */
+  async #refuse(from: string, to: string): Promise<void> {
+    const { type, data } = this.#content();
+    const status = oneOf(this.#dice, [400, 404, 408, 429]);
+    const body = oneOf(this.#dice, [{ error: 'unknown_type', message: 'Not this one.' }, undefined]);
+    this.#puppets.set(data.mark, () => ({ status, body: body ?? {} }));
+    await this.#trial.wire.trap({ from, to, contains: `"${data.mark}"`, action: 'puppet', times: 0 });
+    const response = await this.#messages.send(from, to, type, data);
+    const what = `a message that ${to} refuses with a ${status}`;
+    this.#trial.expectStatus(response, status, `POST /send of ${what}`);
+    this.#trial.expectEqual(response.body?.error, body?.error ?? 'refused', `the error of ${what}`);
+  }
+
+  /** Messages that never arrive. However many there are, they don't hold up one that can. */
+  async #giveUp(from: string, to: string): Promise<void> {
+    const trial: Trial = this.#trial;
+    const data = { mark: trial.unique('mark') };
+    await trial.wire.trap({ from, to, contains: `"${data.mark}"`, action: 'lose-request', times: 0 });
+    const isCrowd = trial.virtual && trial.turnsOn('crowds', 3);
+    const deadlineMs = oneOf(this.#dice, [1, 30, 500]);
+    const giveUp = async () => {
+      const response = await this.#messages.send(from, to, 'echo', data, deadlineMs);
+      this.#messages.expectTimeout(response, deadlineMs, `${to}, which never gets it`);
+    };
+    const other = async () => {
+      await trial.elapse(20);
+      const third = NODES.find((node) => node !== from && node !== to)!;
+      const { status } = await this.#messages.send(from, third, 'echo', 1, FAILURE_MS / 2);
+      trial.expect(status === 200, {
+        expected: `${from}'s message to ${third} doesn't wait for its many messages to the silent ${to}`,
+        seen: `it got a ${status}`,
+        damage: `${to} is silent, and so ${from} can't reach ${third} either`,
+      });
+    };
+    await Promise.all(isCrowd ? [...Array.from({ length: 50 }, giveUp), other()] : [giveUp()]);
+  }
+
+  /** A client waits for hours, and so do the copies of its message. */
+  async #takeHours(from: string, to: string): Promise<void> {
+    const trial: Trial = this.#trial;
+    if (!trial.virtual || !trial.turnsOn('long silences')) return;
+    const data = { mark: trial.unique('mark'), ms: 2 * HOUR_MS };
+    const passTime = async () => {
+      for (const _ of [1, 2]) {
+        await trial.elapse(FAILURE_MS);
+        trial.virtual?.skip(HOUR_MS);
+      }
+    };
+    const body = { to, type: 'slow', data, deadlineMs: 3 * HOUR_MS };
+    const [response] = await Promise.all([trial.node(from).call('POST', '/send', body), passTime()]);
+    trial.expectStatus(
+      response,
+      200,
+      'POST /send of a message that takes two hours, with a deadline of three',
+    );
+    await this.#messages.expectHandled(to, data.mark, 1, 'its copies arrived while it was being handled');
+  }
+
+  async #restart(node: string): Promise<void> {
+    await this.#trial.faults.restart(node);
+    this.#handled = this.#handled.filter(({ to }) => to !== node);
+  }
+
+  #expectSent(to: string, envelope: Envelope, reply: unknown): void {
+    const { id, from } = envelope;
+    this.#trial.expect(!this.#ids.has(id), {
+      expected: 'each send has a new id, even after a restart',
+      seen: `${from} used ${id}, which an earlier message had`,
+      damage: `${from} gives two messages the same id, so one can be taken for a copy`,
+      about: { values: [id] },
+      conclusive: true,
+    });
+    this.#trial.expectEqual(reply, this.#remember(to, envelope), `the reply to ${id}`, { values: [id] });
+  }
+
+  /** Notes that a node handles a message. Returns the reply. */
+  #remember(to: string, envelope: Envelope): unknown {
+    const { id, type, data } = envelope;
+    const last: any = this.#handled.findLast((each) => each.to === to && each.envelope.type === 'add')?.reply;
+    const reply = { echo: data, slow: { ms: data.ms }, add: { counter: (last?.counter ?? 0) + data.n } }[
+      type
+    ];
+    this.#ids.add(id);
+    this.#handled.push({ to, envelope, reply });
+    return reply;
+  }
+
+  /** An echo of this looks like an error. The mark comes first, where the wire's record has room for it. */
+  #content() {
+    const [mark, text] = [this.#trial.unique('mark'), padded(this.#trial, 'hi', MAX_BYTES)];
+    const data = {
+      mark,
+      error: 'none',
+      n: oneOf(this.#dice, [1, -3, 0.5, 2 ** 40]),
+      ms: below(this.#dice, 60),
+      text,
+    };
+    return { type: oneOf(this.#dice, ['echo', 'add', 'slow']), data };
+  }
+}

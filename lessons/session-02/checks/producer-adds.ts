@@ -1,0 +1,22 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { step } from '../../shared/stages.ts';
+import { Queue } from '../queue.ts';
+import { working } from '../settings.ts';
+
+export const check = step({
+  id: 'producer-adds',
+  promise: 'The producer adds its tasks',
+  services: ['broker', 'producer'],
+  settings: working,
+  async run(trial: Trial) {
+    const queue = new Queue(trial, working);
+    let count = 0;
+    const hasAll = async () => {
+      count = (await queue.tasks()).length;
+      return count === Number(working.PRODUCER_TASKS);
+    };
+    await trial.eventually(`the producer adds ${working.PRODUCER_TASKS} tasks (PRODUCER_TASKS)`, hasAll, {
+      seen: () => `the broker has ${count}`,
+    });
+  },
+});

@@ -1,0 +1,27 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { step } from '../../shared/stages.ts';
+import { Queue } from '../queue.ts';
+import { calm } from '../settings.ts';
+
+export const check = step({
+  id: 'takes-reports',
+  promise: 'A worker can extend its lease, and complete or fail its task',
+  services: ['broker'],
+  settings: calm,
+  async run(trial: Trial) {
+    const queue = new Queue(trial, calm);
+    for (const [action, fields, status, retries] of [
+      ['extend', {}, 'processing', 0],
+      ['complete', { result: 'hot' }, 'completed', 0],
+      ['fail', { error: 'no eggs' }, 'pending', 1],
+    ] as const) {
+      const { id } = await queue.add(action);
+      const { leaseId } = await queue.expectLease('w1', `${id} is waiting`);
+      const path = `/task/${id}/${action}`;
+      const response = await queue.broker.call('POST', path, { leaseId, ...fields });
+      trial.expectStatus(response, 200, `POST ${path}`);
+      const task = queue.readTask(response.body, `the response to POST ${path}`);
+      trial.expectEqual(task, { ...task, status, retries, ...fields }, `the response to POST ${path}`);
+    }
+  },
+});

@@ -1,0 +1,19 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { step } from '../../shared/stages.ts';
+import { Queue } from '../queue.ts';
+import { calm } from '../settings.ts';
+
+export const check = step({
+  id: 'worker-works',
+  promise: 'A worker completes one task after another',
+  services: ['broker', 'worker1'],
+  settings: calm,
+  async run(trial: Trial) {
+    const queue = new Queue(trial, calm);
+    for (const dish of ['soup', 'pasta']) {
+      const { id } = await queue.add(dish);
+      const done = await queue.expectCompleted(`worker1 completes ${id}`, [id]);
+      trial.expectEqual(done.get(id)?.result, dish, `the result of ${id}`);
+    }
+  },
+});

@@ -1,0 +1,42 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { below } from '../../shared/dice.ts';
+import { Nemesis } from '../../shared/nemesis.ts';
+import { step } from '../../shared/stages.ts';
+import { padded } from '../../shared/swarm.ts';
+import { startLoad } from '../load.ts';
+import { Queue } from '../queue.ts';
+import { WORKERS, working } from '../settings.ts';
+
+export const check = step({
+  id: 'workers-go-on',
+  promise: 'Whatever happens to nodes and links, the workers get every task done',
+  seeds: 1,
+  deepSeeds: 6,
+  services: ['broker', ...WORKERS],
+  // On a slow disk, one lease after another runs out.
+  settings: { ...working, MAX_RETRIES: '1000' },
+  timeLimits: ['LEASE_MS'],
+  async run(trial: Trial) {
+    const queue = new Queue(trial, working);
+    const makeData = (id: string) => ({
+      op: 'sleep',
+      ms: below(trial, 100),
+      text: padded(trial, id, 20_000),
+    });
+    const load = startLoad(trial, queue.broker, 1, makeData, 150);
+    const nemesis = new Nemesis(trial, trial.services, { hub: 'broker' });
+    await nemesis.rage(12, 500);
+    await load.stop();
+    const ids = [...load.accepted.keys()];
+    // Each worker has to manage alone, or the others would hide that it's stuck.
+    for (const worker of WORKERS) {
+      await nemesis.end();
+      for (const other of WORKERS) if (other !== worker) await trial.faults.pause(other);
+      ids.push((await queue.add(worker)).id);
+      await queue.expectCompleted(`${worker}, the only worker that's awake, completes all tasks`, ids);
+    }
+    const tasks = await queue.expectKept(ids, 'in the end');
+    for (const [id, data] of load.accepted)
+      trial.expectEqual(tasks.get(id)?.result, data, `the result of ${id}`, { values: [id] });
+  },
+});
