@@ -211,7 +211,7 @@ export const typescript: Mutant[] = [
   {
     id: 'escapes-for-html',
     mistake: "escapes HTML on the server, so clients that aren't browsers show the escapes",
-    chapter: 'promises/chat.md#websocket',
+    chapter: 'promises/chat.md#names',
     file: 'chat/message.ts',
     replace: [
       [
@@ -223,7 +223,7 @@ export const typescript: Mutant[] = [
   {
     id: 'names-in-small-letters',
     mistake: 'trims the names of rooms',
-    chapter: 'promises/chat.md#websocket',
+    chapter: 'promises/chat.md#names',
     file: 'chat/frames.ts',
     replace: [['if (isName(roomId)) return roomId;', 'if (isName(roomId)) return roomId.trim();']],
   },
@@ -276,7 +276,7 @@ export const typescript: Mutant[] = [
   {
     id: 'trims-content',
     mistake: 'trims the content of messages',
-    chapter: 'promises/chat.md#websocket',
+    chapter: 'promises/chat.md#names',
     file: 'chat/frames.ts',
     replace: [
       [
@@ -288,7 +288,7 @@ export const typescript: Mutant[] = [
   {
     id: 'users-in-lower-case',
     mistake: 'converts the names of users to lowercase',
-    chapter: 'promises/chat.md#websocket',
+    chapter: 'promises/chat.md#names',
     file: 'chat/clients.ts',
     replace: [['new Connection(userId, socket)', 'new Connection(userId.toLowerCase(), socket)']],
   },

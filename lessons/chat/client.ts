@@ -2,7 +2,7 @@ import { describeFrame, runs } from '../../src/systems/chat/frames.ts';
 import type { ClientSocket, Frame, Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
 import { tooBusy } from '../shared/too-busy.ts';
-import { type ChatMessage, readMessage } from './message.ts';
+import { type ChatMessage, fieldsOf, readMessage } from './message.ts';
 import { type Presence, type RoomView, Views } from './room-view.ts';
 
 /** The interval between a client's heartbeats, ms. */
@@ -156,14 +156,21 @@ export class ChatClient {
     const isIt = (body: any) => body?.type === 'ack' && body.clientMessageId === id;
     const again = () => this.post(roomId, content, id);
     const isOwn = (error: any) => (error.clientMessageId ?? id) === id;
-    const { message } = await this.reply(`an ack of ${id}`, isIt, from, again, isOwn);
-    readMessage(this.#trial, message, `the message in the ack of ${id}`);
+    const ack = await this.reply(`an ack of ${id}`, isIt, from, again, isOwn);
+    const message = readMessage(this.#trial, ack.message, `the message in the ack of ${id}`);
     const { roomId: room, userId, content: text } = message;
     this.#trial.expect(room === roomId && userId === this.user && text === content, () => ({
       expected: `the ack of ${id} contains the message that ${this.user} sent to ${roomId}: ${brief(content)}`,
       seen: brief(message),
     }));
     return message;
+  }
+
+  /** Sends this many messages, each after the ack of the one before. */
+  async sayMany(roomId: string, count: number): Promise<ChatMessage[]> {
+    const said = [];
+    for (let n = 1; n <= count; n++) said.push(await this.say(roomId, `number ${n}`));
+    return said;
   }
 
   /**
@@ -276,7 +283,7 @@ export class ChatClient {
       expected,
       () => {
         this.expectInOrder(roomId);
-        if (this.lastOf(roomId) >= last) return this.view(roomId).messages;
+        if (this.lastOf(roomId) >= last) return this.view(roomId).messages.map(fieldsOf);
         this.expectOpen(expected);
         return undefined;
       },

@@ -54,7 +54,7 @@ export async function expectHistory(trial: Trial, room: string, total: number): 
 }
 
 /** Waits until both servers list the same history, with at least this many messages. */
-export async function sameHistory(trial: Trial, room: string, atLeast: number): Promise<ChatMessage[]> {
+async function sameHistory(trial: Trial, room: string, atLeast: number): Promise<ChatMessage[]> {
   let seen = '';
   return trial.eventually(
     `both servers have the same messages of ${room}`,

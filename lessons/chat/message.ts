@@ -1,3 +1,4 @@
+import { runs } from '../../src/systems/chat/frames.ts';
 import type { Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
@@ -19,7 +20,36 @@ export function readMessage(trial: Trial, body: any, what: string): ChatMessage 
     expected: `${what} is a message with id, roomId, userId, content, timestamp, and sequenceNumber`,
     seen: `${problem}: ${brief(body)}`,
   }));
-  return body;
+  return fieldsOf(body);
+}
+
+/** Expects a list to have exactly these messages. `what` names the request that returned it. */
+export function expectMessages(
+  trial: Trial,
+  list: unknown,
+  wanted: readonly ChatMessage[],
+  what: string,
+): void {
+  trial.expect(Array.isArray(list), { expected: `${what} has a list of messages`, seen: brief(list) });
+  const [seen, expected] = [list, wanted].map((each) => runs(each.map((one) => one?.sequenceNumber)));
+  trial.expect(seen === expected, {
+    expected: `${what} has the messages ${expected}`,
+    seen: `it has ${seen}`,
+  });
+  for (const [n, message] of wanted.entries())
+    trial.expectEqual(fieldsOf(list[n]), fieldsOf(message), `message ${message.sequenceNumber} in ${what}`);
+}
+
+/** A message without any fields that the contract doesn't have. */
+export function fieldsOf({
+  id,
+  roomId,
+  userId,
+  content,
+  timestamp,
+  sequenceNumber,
+}: ChatMessage): ChatMessage {
+  return { id, roomId, userId, content, timestamp, sequenceNumber };
 }
 
 function problemOf(body: any): string | undefined {

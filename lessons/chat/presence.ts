@@ -40,3 +40,19 @@ export function expectOnline(
     ],
   });
 }
+
+/** A room's entry in `GET /rooms`. The room must have members. */
+export async function listedRoom(trial: Trial, server: string, room: string): Promise<any> {
+  const response = await trial.node(server).call('GET', '/rooms');
+  trial.expectStatus(response, 200, `GET /rooms at ${server}`);
+  const entry = Array.isArray(response.body) && response.body.find((each) => each?.roomId === room);
+  trial.expect(Boolean(entry), {
+    expected: `GET /rooms at ${server} lists ${room}, which has members`,
+    seen: brief(response.body),
+    hints: [
+      'The room has members. Where does the list of rooms come from?',
+      'GET /rooms lists every room that has members. Look at what the code for that path returns.',
+    ],
+  });
+  return entry;
+}

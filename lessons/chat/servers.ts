@@ -4,3 +4,6 @@ export type Server = (typeof SERVERS)[number];
 export function otherThan(server: Server): Server {
   return server === 'chat1' ? 'chat2' : 'chat1';
 }
+
+/** A room that each server numbers, by the contract's ring. */
+export const ROOM_OF = { chat1: 'cellar', chat2: 'garden' } as const;

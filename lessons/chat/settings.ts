@@ -17,6 +17,12 @@ export const brisk = {
   PUBLISH_TIMEOUT_MS: '600',
 } as const;
 
+/** A bad day is long enough for a silent client to be dropped. */
+export const watchful = {
+  ...brisk,
+  PRESENCE_TIMEOUT_MS: '8000',
+} as const;
+
 /** Servers soon give up on a silent client. */
 export const attentive = {
   HEARTBEAT_MS: '100',

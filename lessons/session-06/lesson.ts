@@ -27,7 +27,7 @@ export const lesson: Lesson = {
     { id: 'join-leave', title: 'Who is in which room', file: 'chat/rooms', symbol: 'join' },
     { id: 'on-close', title: 'Clean up after a connection', file: 'chat/on-close', symbol: 'onClose' },
   ],
-  survived: ['slow-reader', 'cut-in-mid-message', 'many-come-and-go'],
+  survived: ['slow-reader', 'half-open', 'many-come-and-go'],
   useIt: {
     text: 'Open your chat in two browser windows, join the room, and talk to yourself:\n  {chat1}/?userId=alice&roomId=garden\n  {chat1}/?userId=bob&roomId=garden\nYou can join them from this terminal, too. Ctrl-C leaves the room.',
     commands: ['dsc chat --user carol --room garden'],

@@ -26,7 +26,7 @@ export const lesson: Lesson = {
       symbol: 'accept',
     },
   ],
-  survived: ['server-dies', 'comes-back-elsewhere', 'power-failure'],
+  survived: ['server-dies', 'cut-apart', 'power-failure'],
   useIt: {
     text: 'Open your chat in two browser windows, one on each server, and talk across them:\n  {chat1}/?userId=alice&roomId=garden\n  {chat2}/?userId=bob&roomId=garden\nThen join from this terminal, and see what you missed. Ctrl-C leaves the room.',
     commands: ['dsc chat --user carol --room garden --node chat2'],

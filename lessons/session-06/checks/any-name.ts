@@ -1,11 +1,13 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
-import { ChatClient } from '../../chat/client.ts';
+import { ChatClient, expectClosed } from '../../chat/client.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
 import { calm } from '../../chat/settings.ts';
 
+/** 128 bytes. */
+const LONGEST = 'ü'.repeat(64);
 /** Names with a special meaning in programs, paths, or web pages. */
-const ROOMS = ['__proto__', 'constructor', 'a/b?c#d', 'ü 日本 👩', '<b>bold</b>', ' '];
-const USERS = ['__proto__', 'Ü&日=本', '<script>alert(1)</script>'];
+const ROOMS = ['__proto__', 'constructor', 'a/b?c#d', 'ü 日本 👩', '<b>bold</b>', ' ', LONGEST];
+const USERS = ['__proto__', 'Ü&日=本', '<script>alert(1)</script>', LONGEST];
 
 export const check: Check = {
   id: 'any-name',
@@ -14,7 +16,7 @@ export const check: Check = {
     'Names and messages can have any characters. What happens to these on their way through your code?',
     'Keep every text as it came: no trimming, no escaping, no lowercase. Look names up in a Map (or a dict), because every plain object has a "constructor".',
   ],
-  chapter: 'promises/chat.md#websocket',
+  chapter: 'promises/chat.md#names',
   services: ['chat1'],
   settings: calm,
   stands: 'The rooms are kept in a given Map; the check shows learners who change it what broke.',
@@ -22,6 +24,7 @@ export const check: Check = {
     const clients = [];
     for (const user of USERS) clients.push(await ChatClient.connect(trial, 'chat1', user));
     const [first, second] = clients as [ChatClient, ChatClient];
+    for (const client of clients) await client.ping();
     // Messages keep their whitespace and special characters, too.
     const content = ` \t"Quoted" \\ <i>tag</i>\n\t\u0000 ü日本👩 ${trial.unique('said')} \n`;
     for (const room of ROOMS) {
@@ -33,6 +36,11 @@ export const check: Check = {
       trial.expectEqual(heard, posted, `the message that ${second.user} gets in the room ${room}`);
       const users = [first.user, second.user];
       expectOnline(trial, await presenceOf(trial, 'chat1', room), users, `the presence in the room ${room}`);
+    }
+    for (const query of ['', '?userId=', `?userId=${encodeURIComponent(`${LONGEST}x`)}`]) {
+      const socket = await trial.connect('chat1', `/ws${query}`, 'nobody');
+      const how = query.includes('%') ? 'with a name of 129 bytes' : `to /ws${query}, without a name,`;
+      await expectClosed(trial, socket, 1008, `a connection ${how} is closed with 1008`);
     }
     trial.fact(`${ROOMS.length} rooms with unusual names`);
   },

@@ -30,6 +30,7 @@ const FRAMES: [data: string | Buffer, what: string, codes: Codes][] = [
   ['{"type":"join"}', 'a join without a room', BAD_ROOM],
   ['{"type":"join","roomId":7}', 'a join of the room 7', BAD_ROOM],
   ['{"type":"join","roomId":""}', 'a join of a room without a name', BAD_ROOM],
+  [`{"type":"join","roomId":"${'ü'.repeat(65)}"}`, 'a join of a room whose name has 130 bytes', BAD_ROOM],
   ['{"type":"leave","roomId":null}', 'a leave without a room', BAD_ROOM],
 ];
 
@@ -67,7 +68,7 @@ export const check: Check = {
       about: { nodes: ['alice'], fields: { type: 'error' } },
     });
     trial.expectEqual(first?.content, 'now in earnest', `the first message that alice gets in ${room}`);
-    trial.fact(`${FRAMES.length + 6} bad frames: each got an error, and nothing else happened`);
+    trial.fact(`${FRAMES.length + 7} bad frames: each got an error, and nothing else happened`);
   },
 };
 
@@ -76,6 +77,7 @@ function messagesWithout(roomId: string): [fields: object, what: string][] {
   const clientMessageId = 'm-1';
   return [
     [{ roomId, clientMessageId }, 'a message without content'],
+    [{ roomId, content: '', clientMessageId }, 'a message whose content is empty'],
     [{ roomId, content: 7, clientMessageId }, 'a message whose content is a number'],
     [{ roomId, content: ['deep', [['deeper']]], clientMessageId }, 'a message whose content is a list'],
     [{ roomId, content }, 'a message without a clientMessageId'],

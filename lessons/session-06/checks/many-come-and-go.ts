@@ -25,7 +25,6 @@ export const check: Check = {
       await client.join(room);
       await client.join(hall);
     }
-    const before = await connections(trial);
     for (let round = 0; round < ROUNDS; round++) {
       const names = Array.from({ length: AT_ONCE }, (_, n) => `guest${round}-${n}`);
       const guests = await Promise.all(names.map((name) => ChatClient.connect(trial, 'chat1', name)));
@@ -42,26 +41,18 @@ export const check: Check = {
     await bob.upTo(room, last);
     await bob.upTo(hall, ROUNDS);
     for (const name of [room, hall]) await expectAlone(trial, bob, name);
-    if (before !== undefined) {
-      let now: number | undefined;
-      await trial.eventually(
-        `/health counts no more than ${before} connections, as it did before the guests came`,
-        async () => {
-          now = await connections(trial);
-          return now !== undefined && now <= before;
-        },
-        { seen: () => `it counts ${now}` },
-      );
-    }
+    let count: unknown;
+    await trial.eventually(
+      '"connections" in /health is 2, for alice and bob',
+      async () => {
+        count = (await trial.node('chat1').call('GET', '/health')).body?.connections;
+        return count === 2;
+      },
+      { seen: () => `it's ${count ?? 'missing'}` },
+    );
     trial.fact(`${last} guests came and went; ${last + ROUNDS} messages reached those who stayed`);
   },
 };
-
-/** How many connections the server counts, if it says so. */
-async function connections(trial: Trial): Promise<number | undefined> {
-  const { body } = await trial.node('chat1').call('GET', '/health');
-  return Number.isInteger(body?.connections) ? body.connections : undefined;
-}
 
 async function expectAlone(trial: Trial, bob: ChatClient, room: string): Promise<void> {
   for (let n = 0; n < AT_ONCE; n++) {

@@ -1,5 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient } from '../../chat/client.ts';
+import { listedRoom } from '../../chat/presence.ts';
 import { calm } from '../../chat/settings.ts';
 import { brief } from '../../shared/brief.ts';
 
@@ -31,7 +32,7 @@ export const check: Check = {
       seen: brief(joined.presence),
     });
     await carol.join(other);
-    await expectListed(trial, [room, other, capitals]);
+    for (const name of [room, other, capitals]) await listedRoom(trial, 'chat1', name);
     await alice.expectError('not_joined', `a message from alice to ${other}, which she hasn't joined,`, () =>
       alice.post(other, 'through the wall'),
     );
@@ -63,20 +64,3 @@ export const check: Check = {
     trial.fact(`${2 * ROUNDS} messages in two rooms, numbered from 1 in each room, and delivered only there`);
   },
 };
-
-/** The list can have any form, as long as the room's name is in it. */
-async function expectListed(trial: Trial, rooms: readonly string[]): Promise<void> {
-  const response = await trial.node('chat1').call('GET', '/rooms');
-  trial.expectStatus(response, 200, 'GET /rooms');
-  const list = JSON.stringify(response.body) ?? '';
-  for (const room of rooms) {
-    trial.expect(list.includes(JSON.stringify(room)), {
-      expected: `GET /rooms includes ${room}, which has members`,
-      seen: brief(response.body),
-      hints: [
-        'The room has members. Where does the list of rooms come from?',
-        'GET /rooms lists every room that has members. Look at what the code for that path returns.',
-      ],
-    });
-  }
-}

@@ -1,14 +1,12 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
-import { sameHistory } from '../../chat/history.ts';
-import { expectOnline, presenceOf } from '../../chat/presence.ts';
+import { ChatModel } from '../../chat/chat-model.ts';
+import { Day } from '../../chat/day.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { brisk } from '../../chat/settings.ts';
-import { expectOneTruth, Talker } from '../../chat/talker.ts';
+import { watchful } from '../../chat/settings.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 
 const FAULTS = 10;
 const FAULT_EVERY_MS = 600;
-const PAUSE_MS = 100;
 
 export const check: Check = {
   id: 'bad-day',
@@ -20,50 +18,29 @@ export const check: Check = {
   ],
   chapter: 'real-time/10-chat-system.md#when-a-server-dies',
   seeds: 1,
+  deepSeeds: 12,
   stands: 'It finds bugs that no other check looks for.',
   services: SERVERS,
-  settings: brisk,
+  deepSizes: [2, 3, 2, 4, 1],
+  settings: watchful,
   async run(trial: Trial) {
-    const room = trial.unique('den');
-    const talkers = [
-      new Talker(trial, 'ann', room, ['chat1']),
-      new Talker(trial, 'ben', room, ['chat2']),
-      new Talker(trial, 'wanderer', room, SERVERS),
-    ];
-    const talking = Promise.all(talkers.map((talker) => talker.talk(PAUSE_MS)));
-    const nemesis = new Nemesis(trial, SERVERS);
-    await Promise.race([nemesis.rage(FAULTS, FAULT_EVERY_MS), talking]);
-    await nemesis.end();
-    for (const talker of talkers) talker.stop();
-    await talking;
-    const acknowledged = talkers.reduce((sum, talker) => sum + talker.acknowledged.length, 0);
-    const history = await sameHistory(trial, room, acknowledged);
-    await Promise.all(talkers.map((talker) => talker.upTo(history.length)));
-    expectOneTruth(trial, talkers, history);
-    for (const server of SERVERS) await expectAllOnline(trial, server, room, talkers);
-    trial.fact(
-      `${acknowledged} messages were acknowledged during ${FAULTS} faults, and each is there exactly once`,
-    );
+    const chat = new ChatModel(trial, true);
+    const day = new Day(trial, chat);
+    await day.bustle(50, 10);
+    await chat.settle();
+    const nemesis = new Nemesis(trial, trial.services);
+    await chat.storm(async () => {
+      await Promise.all([nemesis.rage(FAULTS, FAULT_EVERY_MS), day.bustle(120, 250)]);
+      await nemesis.expectProgress('a room works', async (server, healthy) => {
+        for (const room of chat.rooms.filter(({ sequencer = '' }) => healthy.includes(sequencer)))
+          await chat.expectServed('scout', server, room, [`at ${server}, ${room.drafts.length}`]);
+        return true;
+      });
+      await nemesis.end();
+    });
+    await chat.settle();
+    await day.surprise();
+    await chat.finish();
+    trial.fact(`${chat.size} messages were sent during ${FAULTS} faults, and each is there exactly once`);
   },
 };
-
-async function expectAllOnline(
-  trial: Trial,
-  server: string,
-  room: string,
-  talkers: readonly Talker[],
-): Promise<void> {
-  const users = talkers.map(({ user }) => user);
-  let presence: any;
-  await trial.eventually(
-    `${server} shows ${users.join(', ')} online in ${room}`,
-    async () => {
-      presence = await presenceOf(trial, server, room);
-      return users.every((user) =>
-        presence.some((each: any) => each?.userId === user && each.status === 'online'),
-      );
-    },
-    { seen: () => JSON.stringify(presence), about: { nodes: [server], values: [room] } },
-  );
-  expectOnline(trial, presence, users, `GET /rooms/${room}/presence at ${server}`);
-}

@@ -33,6 +33,16 @@ export const check: Check = {
       alice.socket.frames.flatMap(({ body }) => (body?.type === 'ack' ? [body.clientMessageId] : []));
     await trial.eventually('both messages are acknowledged', () => acknowledged().length === sent.length);
     trial.expectEqual(acknowledged(), sent, 'the order in which two messages of one client are acknowledged');
+    const asked = await trial.wire.trap({
+      ...published,
+      path: '/_subscribe',
+      action: 'hold-response',
+      times: 0,
+    });
+    const bob = await ChatClient.connect(trial, 'chat1', 'bob');
+    bob.socket.send({ type: 'join', roomId: far });
+    await trial.eventually('chat1 asks chat2 for the history', async () => (await asked.caught()).length > 0);
+    await bob.ping();
     trial.fact('a pong came while a message was waiting for the other server, and the next message waited');
   },
 };

@@ -52,7 +52,8 @@ async function whileItIsRead(trial: Trial): Promise<void> {
   await bob.say(hall, 'next door, meanwhile');
   await trial.eventually('chat2 delivers the new messages to chat1', async () => {
     const delivered = await trial.wire.messages({ from: 'chat2', to: 'chat1', path: '/_deliver' });
-    return delivered.some(({ body, status }) => status === 200 && body.includes(`"${room}"`));
+    // chat1 may refuse them, because alice isn't in the room yet.
+    return delivered.some(({ body, status }) => Boolean(status) && body.includes(`"${room}"`));
   });
   await trap.release();
   await joining;

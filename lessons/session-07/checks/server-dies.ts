@@ -1,12 +1,9 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
-import { sameHistory } from '../../chat/history.ts';
-import { roomOf } from '../../chat/sequencer.ts';
-import { SERVERS } from '../../chat/servers.ts';
+import { ChatModel } from '../../chat/chat-model.ts';
+import { ROOM_OF, SERVERS } from '../../chat/servers.ts';
 import { calm } from '../../chat/settings.ts';
-import { expectOneTruth, Talker } from '../../chat/talker.ts';
 
-const PAUSE_MS = 5;
-const ENOUGH = 30;
+const ROUNDS = 20;
 
 export const check: Check = {
   id: 'server-dies',
@@ -23,41 +20,25 @@ export const check: Check = {
   stands:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(trial: Trial) {
-    const { room } = await roomOf(trial, 'chat1');
-    const talkers = SERVERS.flatMap((server) =>
-      ['a', 'b'].map((letter) => new Talker(trial, `${letter}-${server}`, room, [server])),
-    );
-    // This talker switches to the other server when its own is dead.
-    talkers.push(new Talker(trial, 'wanderer', room, SERVERS));
-    const talking = Promise.all(talkers.map((talker) => talker.talk(PAUSE_MS)));
-    talking.catch(() => {});
-    const acknowledged = () => talkers.reduce((sum, talker) => sum + talker.acknowledged.length, 0);
-    const more = (count: number) => {
-      const goal = acknowledged() + count;
-      const reached = trial.eventually(
-        `${count} more messages are acknowledged`,
-        () => acknowledged() >= goal,
-        {
-          withinMs: 15_000,
-          seen: () => `${acknowledged() - goal + count} were`,
-        },
-      );
-      return Promise.race([reached, talking.then(() => reached)]);
+    const chat = new ChatModel(trial, true);
+    const room = chat.addRoom(ROOM_OF.chat1);
+    const talk = async () => {
+      for (let round = 0; round < ROUNDS; round++) {
+        chat.look();
+        for (const window of chat.windows) chat.say(window, room, `message ${room.drafts.length + 1}`);
+        await trial.elapse(5);
+      }
     };
-    await more(ENOUGH);
-    const before = acknowledged();
-    await trial.faults.kill('chat1');
-    await trial.elapse(200);
-    await trial.faults.restart('chat1');
-    await more(ENOUGH);
-    for (const talker of talkers) talker.stop();
-    await talking;
-    const history = await sameHistory(trial, room, acknowledged());
-    await Promise.all(talkers.map((talker) => talker.upTo(history.length)));
-    expectOneTruth(trial, talkers, history);
-    const repeats = talkers.reduce((sum, talker) => sum + talker.repeats, 0);
-    trial.fact(
-      `${acknowledged()} acknowledged messages, ${before} before the kill, and ${repeats} repeats: all of them are there once`,
-    );
+    for (const server of SERVERS) for (const user of ['ann', 'ben']) await chat.enter(user, server, room);
+    await chat.settle();
+    await talk();
+    await chat.storm(async () => {
+      await Promise.all([talk(), trial.elapse(20).then(() => trial.faults.kill('chat1'))]);
+      await trial.faults.restart('chat1');
+    });
+    await chat.enter('cem', 'chat1', room, 0);
+    await talk();
+    await chat.finish();
+    trial.fact(`${chat.size} messages before, during, and after the kill: all of them are there once`);
   },
 };

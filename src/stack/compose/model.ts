@@ -44,10 +44,10 @@ export interface ComposeModel {
   volumes: string[];
 }
 
-/** The same cluster with `count` nodes: `node1`, `node2`, and so on. Each has all the others as its peers. */
+/** The same cluster with `count` nodes, named like the first: `node1`, `node2`, and so on. Each has all the others as its peers. */
 export function withNodes(model: ComposeModel, count: number): ComposeModel {
   const like = model.services[0]!;
-  const names = Array.from({ length: count }, (_, index) => `node${index + 1}`);
+  const names = Array.from({ length: count }, (_, index) => like.name.replace(/\d*$/, `${index + 1}`));
   const services = names.map((name) => {
     const peers = names.filter((other) => other !== name);
     const PEERS = peers.map((peer) => `${peer}=http://${peer}:${like.environment.PORT}`).join(',');

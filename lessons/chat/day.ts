@@ -1,0 +1,227 @@
+import type { Trial } from '../../src/verify/check.ts';
+import { below, type Dice, oneOf } from '../shared/dice.ts';
+import { padded, silence } from '../shared/swarm.ts';
+import type { ChatModel } from './chat-model.ts';
+import type { RoomRecord } from './room-record.ts';
+import type { Window } from './window.ts';
+
+const USUAL = {
+  users: ['ann', 'ben', 'cem'],
+  rooms: ['cellar', 'garden', 'Cellar', 'garden-2'],
+  id: 'm',
+  margin: '',
+};
+/** Names that look alike, or mean something to a program, and ids that differ only at the end. */
+const UNUSUAL = {
+  users: ['constructor', 'ü', 'b\0ü'],
+  rooms: ['lunch?', 'lunch!', 'lunch!\0b', '__proto__'],
+  id: 'm'.repeat(70),
+  margin: ' \n',
+};
+const MAX_WINDOWS = 7;
+const CROWD = 110;
+const LONG_HISTORY = 1_050;
+const MAX_CONTENT_BYTES = 60_000;
+const HOUR_MS = 3_600_000;
+
+/** What a chat's users do on a bad day. The seed decides, and the model judges. */
+export class Day {
+  readonly #trial: Trial;
+  readonly #chat: ChatModel;
+  readonly #names: typeof USUAL;
+  readonly #rooms: RoomRecord[];
+  /** The random numbers of the current step. */
+  #dice: Dice;
+  #steps = 0;
+
+  constructor(trial: Trial, chat: ChatModel) {
+    this.#trial = trial;
+    this.#dice = trial;
+    this.#chat = chat;
+    this.#names = trial.turnsOn('unusual names', 3) ? UNUSUAL : USUAL;
+    const count = trial.isDeep ? 1 + below(trial, 4) : 3;
+    this.#rooms = this.#names.rooms.slice(0, count).map((id) => chat.addRoom(id));
+  }
+
+  /** Users come, go, and talk, often without waiting for a response. @param pauseMs the longest pause */
+  async bustle(steps: number, pauseMs: number): Promise<void> {
+    const enter = () => this.#enter(oneOf(this.#dice, this.#rooms));
+    const talk = () => {
+      const room = oneOf(this.#dice, this.#rooms);
+      return this.#chat.windows.some((each) => each.wants(room)) ? this.#talk(room) : this.#enter(room);
+    };
+    const kinds = [enter, enter, talk, talk, talk, talk, () => this.#leave(), () => this.#end()];
+    for (let n = 0; n < steps; n++) {
+      if (!this.#begins(`step ${++this.#steps}`)) continue;
+      this.#chat.look();
+      await oneOf(this.#dice, kinds)();
+      if (below(this.#dice, 2) === 0) await this.#trial.elapse(pauseMs ** this.#dice.random());
+    }
+  }
+
+  /** Whatever else this seed turns on. It happens once, while nothing else is wrong. */
+  async surprise(): Promise<void> {
+    const trial = this.#trial;
+    const { keepsMessages } = this.#chat;
+    const surprises = [
+      [trial.turnsOn('long silences'), 'silence', () => silence(trial)],
+      [keepsMessages && trial.turnsOn('wrong clocks'), 'clock 1', () => this.#crash(HOUR_MS)],
+      [keepsMessages && trial.turnsOn('wrong clocks'), 'clock 2', () => this.#crash(-HOUR_MS)],
+      [keepsMessages && trial.turnsOn('disks that stall'), 'stall', () => this.#crash(0, 3_000)],
+      [trial.turnsOn('silent clients'), 'doze', () => this.#doze(this.#window())],
+      [trial.turnsOn('crowds', 5), 'crowd', () => this.#crowd()],
+      [trial.turnsOn('clients that stop reading', 4), 'flood', () => this.#flood()],
+      [keepsMessages && trial.turnsOn('long histories', 6), 'history', () => this.#longHistory()],
+    ] as const;
+    for (const [isOn, name, happen] of surprises) {
+      if (!isOn) continue;
+      if (this.#begins(name)) await happen();
+      await this.#chat.settle();
+      await this.bustle(15, 10);
+      await this.#chat.settle();
+    }
+  }
+
+  /** Whether this step takes place. If so, it gets its own random numbers. */
+  #begins(step: string): boolean {
+    this.#dice = { random: () => this.#trial.random(step) };
+    return !this.#trial.leavesOut(step);
+  }
+
+  /** A new window joins a room, or an old one does, even if it's already there. */
+  async #enter(room: RoomRecord): Promise<void> {
+    const window = this.#window();
+    const afters = [undefined, 0, room.last, below(this.#dice, room.last), window?.rooms.get(room)?.has];
+    const after = this.#chat.keepsMessages ? oneOf(this.#dice, afters) : undefined;
+    if (window && (this.#chat.windows.length >= MAX_WINDOWS || below(this.#dice, 2) === 0))
+      return window.send({ type: 'join', room, after });
+    const opening = this.#chat.enter(oneOf(this.#dice, this.#names.users), this.#server(), room, after);
+    // The server may be frozen.
+    await Promise.race([opening, this.#trial.elapse(100)]);
+  }
+
+  /** Says something new, says the same as before, or repeats an earlier message with its id. */
+  #talk(room: RoomRecord): void {
+    const window = this.#window(room);
+    for (let n = below(this.#dice, 3); window && n >= 0; n--) {
+      const own = this.#chat.keepsMessages ? room.drafts.filter(({ userId }) => userId === window.user) : [];
+      const { id, margin } = this.#names;
+      const text =
+        padded(this.#trial, `${margin}message ${room.drafts.length + 1}`, MAX_CONTENT_BYTES) + margin;
+      const what = oneOf(this.#dice, [text, text, text, 'ha', own.at(-1), oneOf(this.#dice, own)]);
+      this.#chat.say(window, room, what ?? text, id);
+    }
+  }
+
+  #leave(): void {
+    const room = oneOf(this.#dice, this.#rooms);
+    this.#window(room)?.send({ type: 'leave', room });
+  }
+
+  #end(): void {
+    const window = this.#window();
+    const half = { type: 'message', roomId: this.#rooms[0]!.id, content: 'half', clientMessageId: 'half' };
+    const how = below(this.#dice, 3);
+    if (window)
+      this.#chat.close(window, (socket) =>
+        [socket.close, socket.cut, socket.cutInMidFrame][how]!.call(socket, half),
+      );
+  }
+
+  /** Kills a room's sequencer while people talk there, and starts it with its clock this far off. */
+  async #crash(skewMs: number, syncMs = 0): Promise<void> {
+    const room = this.#rooms.find(({ sequencer }) => sequencer) ?? this.#rooms[0]!;
+    const server = room.sequencer ?? this.#server();
+    await this.#chat.storm(async () => {
+      this.#trial.virtual?.slowDisk(server, syncMs);
+      for (let n = 0; n < 4; n++) {
+        this.#talk(room);
+        await this.#trial.elapse((this.#dice.random() * (syncMs + 20)) / 5);
+      }
+      await this.#trial.faults.kill(server);
+      this.#trial.virtual?.slowDisk(server, 0);
+      await this.#chat.restart(server, skewMs);
+    });
+    await this.#chat.expectServed('scout', this.#server(), room, [`after the restart, ${room.last}`]);
+  }
+
+  /** A client falls silent. Until its time is up, it's a member like any other, and then it's dropped. */
+  async #doze(window: Window | undefined): Promise<void> {
+    if (!window) return;
+    const timeoutMs = Number(this.#trial.settings.PRESENCE_TIMEOUT_MS);
+    window.isSilent = true;
+    await this.#trial.elapse(0.7 * timeoutMs);
+    for (const room of window.rooms.keys()) {
+      await this.#chat.expectServed(window.user, window.socket.node, room, [`still there, ${room.last}`]);
+    }
+    await this.#chat.settle();
+    const othersTalk = async () => {
+      for (const room of window.rooms.keys()) this.#talk(room);
+      await this.#trial.elapse(timeoutMs / 8);
+    };
+    await this.#chat.until(window, `is closed after ${timeoutMs} ms without a ping`, othersTalk, {
+      withinMs: timeoutMs,
+      damage: `${window.user} is gone, but stays online`,
+    });
+  }
+
+  /** Many windows are in one room, and the last one falls silent. */
+  async #crowd(): Promise<void> {
+    const [room, server] = [oneOf(this.#dice, this.#rooms), this.#server()];
+    const crowd = [];
+    for (let n = 1; n <= CROWD; n++)
+      crowd.push((await this.#chat.enter(n < CROWD ? 'fan' : 'late', server, room))!);
+    await this.#chat.settle();
+    await this.#doze(crowd.at(-1));
+    for (const window of crowd) this.#chat.close(window);
+  }
+
+  /** A client stops reading, while it or another one sends large messages, until its server gives up on it. */
+  async #flood(): Promise<void> {
+    const room = this.#chat.addRoom('attic');
+    const reader = (await this.#chat.enter('reader', this.#server(), room))!;
+    const hog = (await this.#chat.enter('hog', this.#server(), room))!;
+    await this.#chat.settle();
+    hog.socket.pauseReading();
+    const speaker = oneOf(this.#dice, [hog, hog, reader]);
+    // A real network's buffers hold several megabytes.
+    const megabytes = this.#trial.virtual ? 3 : 24;
+    while (hog.rooms.has(room) && reader.socket.isOpen && reader.rooms.get(room)?.online.has('hog')) {
+      const last = room.last;
+      this.#trial.expect(last * MAX_CONTENT_BYTES < megabytes * 1e6, {
+        expected: `${hog.who}, which doesn't read, is dropped when more than MAX_BUFFER_BYTES are waiting for it`,
+        seen: `it's still in ${room.id} after ${megabytes} MB`,
+        damage: "one client stops reading, and the server's memory fills up with its messages",
+      });
+      const draft = this.#chat.say(speaker, room, 'z'.repeat(MAX_CONTENT_BYTES));
+      const isOver = () => room.last > last || !reader.rooms.get(room)!.online.has('hog');
+      await this.#chat.until(reader, `gets ${draft.clientMessageId} from ${speaker.user}`, isOver);
+    }
+    for (const window of [hog, reader]) this.#chat.close(window, (socket) => socket.cut());
+  }
+
+  async #longHistory(): Promise<void> {
+    const room = this.#chat.addRoom('library');
+    const texts = Array.from({ length: LONG_HISTORY }, (_, n) => `page ${n + 1}`);
+    const author = (await this.#chat.enter('author', this.#server(), room))!;
+    while (texts.length > 0 && author.socket.isOpen) {
+      for (const text of texts.splice(0, 50)) this.#chat.say(author, room, text);
+      await this.#chat.answered(author);
+    }
+    this.#chat.close(author);
+    for (const server of this.#trial.services) await this.#chat.expectServed('reader', server, room, []);
+  }
+
+  /** A window that isn't silent. With a room, it's nearly always one that's in that room. */
+  #window(room?: RoomRecord): Window | undefined {
+    const isAny = !room || below(this.#dice, 10) === 0;
+    return oneOf(
+      this.#dice,
+      this.#chat.windows.filter((each) => !each.isSilent && (isAny || each.wants(room))),
+    );
+  }
+
+  #server(): string {
+    return oneOf(this.#dice, this.#trial.services);
+  }
+}

@@ -1,0 +1,120 @@
+import type { Trial } from '../../src/verify/check.ts';
+import { brief } from '../shared/brief.ts';
+import { type ChatMessage, readMessage } from './message.ts';
+
+/** How far a server's clock can be from dsc's, apart from its skew, ms. */
+const DRIFT_MS = 60_000;
+
+/** What a user has sent to a room, once or several times. */
+export interface Draft {
+  userId: string;
+  content: string;
+  clientMessageId: string;
+  /** When it was first sent, epoch ms. */
+  sentAt: number;
+  /** The number in its ack, if it has gotten one. */
+  number?: number;
+}
+
+/** A server's CLOCK_SKEW_MS, and until when it had it, in epoch ms. */
+export interface Clock {
+  server: string;
+  skewMs: number;
+  until: number;
+}
+
+/** What was sent to a room, and what anybody has seen of it. A number means the same message to everyone, forever. */
+export class RoomRecord {
+  readonly id: string;
+  readonly drafts: Draft[] = [];
+  /** The highest number that anybody has seen. */
+  last = 0;
+  /** The server that numbers its messages, once a server has said so. */
+  sequencer: string | undefined;
+  readonly #trial: Trial;
+  readonly #clocks: readonly Clock[];
+  readonly #seen = new Map<number, { message: ChatMessage; who: string }>();
+
+  constructor(trial: Trial, id: string, clocks: readonly Clock[]) {
+    this.#trial = trial;
+    this.id = id;
+    this.#clocks = clocks;
+  }
+
+  /** Judges a message that a client got, in whatever way. @returns its number */
+  see(body: unknown, who: string): number {
+    const message = readMessage(this.#trial, body, `what ${who} gets from ${this.id}`);
+    const number = message.sequenceNumber;
+    const known = this.#seen.get(number);
+    if (!known) this.#expectNew(message);
+    for (const [field, value] of Object.entries(known?.message ?? {})) {
+      const now = message[field as keyof ChatMessage];
+      if (now === value) continue;
+      this.#broken(
+        message,
+        `message ${number} of ${this.id} has the ${field} ${brief(value)}, as it had for ${known!.who}`,
+        `for ${who}, it has ${brief(now)}`,
+        `${this.id} has two different messages with the number ${number}`,
+      );
+    }
+    this.#seen.set(number, known ?? { message, who });
+    this.last = Math.max(this.last, number);
+    return number;
+  }
+
+  /** Judges the message in a draft's ack. */
+  acknowledge(draft: Draft, message: ChatMessage, who: string): void {
+    const number = this.see(message, who);
+    const expected = `the ack of ${draft.clientMessageId} from ${draft.userId} has its own message, always with the same number`;
+    if (!isOf(draft, message) || this.drafts.some((other) => other !== draft && other.number === number))
+      this.#broken(message, expected, `it has ${brief(message)}`, 'a message is acknowledged, and then lost');
+    if ((draft.number ?? number) !== number)
+      this.#broken(
+        message,
+        expected,
+        `it had ${draft.number}, and then ${number}`,
+        'a message changes its number',
+      );
+    draft.number = number;
+  }
+
+  #expectNew(message: ChatMessage): void {
+    const { id, roomId, userId, content, timestamp, sequenceNumber } = message;
+    const what = `message ${sequenceNumber} of ${this.id}`;
+    const drafts = this.drafts.filter((draft) => roomId === this.id && isOf(draft, message));
+    if (drafts.length === 0) {
+      const damage = `${this.id} shows a message that nobody sent there`;
+      this.#broken(message, `${what} is exactly what somebody sent there`, brief(message), damage);
+    }
+    const others = [...this.#seen.values()].map((each) => each.message);
+    const copies = others.filter((other) => isOf(other, message));
+    if (copies.length >= drafts.length) {
+      const seen = `it's number ${copies.at(-1)!.sequenceNumber} and number ${sequenceNumber}`;
+      const damage = `a message from ${userId} was said once, and shows up twice`;
+      this.#broken(
+        message,
+        `${brief(content)} is in ${this.id} once, however often it was sent`,
+        seen,
+        damage,
+      );
+    }
+    if (others.some((other) => other.id === id))
+      this.#broken(message, `${what} has an id of its own`, `an earlier message has ${brief(id)}, too`);
+    const { sentAt } = drafts[0]!;
+    const fits = ({ skewMs, until }: Clock) =>
+      until >= sentAt && timestamp - skewMs > sentAt - DRIFT_MS && timestamp - skewMs < Date.now() + DRIFT_MS;
+    if (!this.#clocks.some(fits)) {
+      const seen = `it's ${Math.round((timestamp - sentAt) / 1000)} s from dsc's clock, and no server has that skew`;
+      this.#broken(message, `the timestamp of ${what} is its sequencer's time plus CLOCK_SKEW_MS`, seen);
+    }
+  }
+
+  #broken({ sequenceNumber }: ChatMessage, expected: string, seen: string, damage?: string): never {
+    const about = { fields: { roomId: this.id, sequenceNumber } };
+    return this.#trial.broken({ expected, seen, damage, about, conclusive: true });
+  }
+}
+
+function isOf(draft: Pick<Draft, 'userId' | 'content'>, { userId, content }: ChatMessage): boolean {
+  return draft.userId === userId && draft.content === content;
+}

@@ -1,0 +1,160 @@
+import { describeFrame, runs } from '../../src/systems/chat/frames.ts';
+import type { ClientSocket, Trial } from '../../src/verify/check.ts';
+import type { Draft, RoomRecord } from './room-record.ts';
+
+/** How many messages a join without `after` gets. */
+const LATEST = 50;
+const RESPONSES = { join: 'joined', leave: 'left', message: 'ack' } as const;
+
+type Request = { room: RoomRecord } & (
+  | { type: 'join'; after?: number | undefined }
+  | { type: 'leave' }
+  | { type: 'message'; draft: Draft }
+);
+
+/** What a window knows about a room that it's in. */
+interface Membership {
+  /** The number of the last message that it has. */
+  has: number;
+  online: Set<string>;
+}
+
+/**
+ * One of a user's connections. It sends frames without waiting. The responses come in order, so at each frame
+ * that arrives, it knows which rooms it's in, and what may come next.
+ */
+export class Window {
+  readonly user: string;
+  readonly socket: ClientSocket;
+  readonly rooms = new Map<RoomRecord, Membership>();
+  /** The requests that have no response yet, oldest first. */
+  readonly pending: Request[] = [];
+  /** When the pings that have no pong yet were sent, epoch ms. */
+  readonly pings: number[] = [];
+  /** The server has heard from it at this time or later, epoch ms. */
+  heardAt: number;
+  /** Whether it has stopped sending. */
+  isSilent = false;
+  /** Whether its server may have been killed. */
+  mayBreak = false;
+  readonly #trial: Trial;
+  readonly #keepsMessages: boolean;
+  #read = 0;
+  /** A message that arrived before `joined`. That's wrong unless the join fails. */
+  #early: unknown;
+  /** The rooms in which it was told that its own user is online, which can happen before `joined`. */
+  readonly #welcomed = new Set<string>();
+
+  /** @param openedAt when it began to connect, epoch ms */
+  constructor(trial: Trial, user: string, socket: ClientSocket, openedAt: number, keepsMessages: boolean) {
+    this.#trial = trial;
+    this.user = user;
+    this.socket = socket;
+    this.heardAt = openedAt;
+    this.#keepsMessages = keepsMessages;
+  }
+
+  get who(): string {
+    return `${this.socket.name} at ${this.socket.node}`;
+  }
+
+  /** Whether it's in the room, or has asked to be. */
+  wants(room: RoomRecord): boolean {
+    const last = this.pending.findLast((each) => each.room === room && each.type !== 'message');
+    return last ? last.type === 'join' : this.rooms.has(room);
+  }
+
+  send(request: Request): void {
+    const { room, draft, ...rest } = request as Request & { draft?: Draft };
+    const text = draft && { content: draft.content, clientMessageId: draft.clientMessageId };
+    this.pending.push(request);
+    this.socket.send({ ...rest, roomId: room.id, ...text });
+  }
+
+  ping(): void {
+    if (this.isSilent || !this.socket.isOpen) return;
+    this.pings.push(Date.now());
+    this.socket.send({ type: 'ping' });
+  }
+
+  /** Judges the frames that have arrived since the last call. */
+  read(): void {
+    while (this.#read < this.socket.frames.length) {
+      const { body } = this.socket.frames[this.#read++]!;
+      if (body?.type === 'pong') {
+        this.#expect(this.pings.length > 0, body, 'gets one pong for each ping, and no others');
+        this.heardAt = this.pings.shift()!;
+      } else if (body?.type === 'message' || body?.type === 'presence') this.#onNews(body);
+      else this.#onResponse(body);
+    }
+  }
+
+  #onNews(body: any): void {
+    const { roomId, sequenceNumber } = body.type === 'message' ? (body.message ?? {}) : body;
+    const [room, membership] = [...this.rooms].find(([{ id }]) => id === roomId) ?? [];
+    if (!room || !membership) {
+      const isJoining = this.pending.some(({ type, room }) => type === 'join' && room.id === roomId);
+      const damage = `${this.user} sees what happens in ${roomId} without being in it`;
+      const isOwn = body.userId === this.user;
+      this.#expect(isJoining || isOwn, body, `gets nothing from ${roomId}, which it isn't in`, damage);
+      if (body.type === 'message') this.#early = body;
+      else if (isOwn && body.status === 'online') this.#welcomed.add(roomId);
+    } else if (body.type === 'presence') note(membership.online, body);
+    else {
+      const next = ++membership.has;
+      const damage = `${this.user} gets message ${sequenceNumber} of ${roomId} when message ${next} is next`;
+      this.#expect(sequenceNumber === next, body, `gets message ${next} of ${roomId} next`, damage);
+      room.see(body.message, this.who);
+    }
+  }
+
+  #onResponse(body: any): void {
+    const request = this.pending.shift();
+    this.#expect(request !== undefined, body, 'gets one response for each request, and no others');
+    const { room, type } = request;
+    const isAllowed = type === 'join' || this.rooms.has(room);
+    // Whether a room ever works again is judged when the faults are over.
+    const isUnavailable = this.#keepsMessages && type !== 'leave' && body?.code === 'room_unavailable';
+    const isRight = isAllowed ? body?.type === RESPONSES[type] || isUnavailable : body?.code === 'not_joined';
+    const response = isAllowed ? RESPONSES[type] : 'not_joined';
+    this.#expect(isRight, body, `gets "${response}" next, for its ${type} in ${room.id}`);
+    const [field, value] =
+      type === 'message' ? ['clientMessageId', request.draft.clientMessageId] : ['roomId', room.id];
+    this.#expect(body[field] === value, body, `gets a response with the ${field} "${value}" next`);
+    if (body.type === 'error') this.#early = type === 'join' ? undefined : this.#early;
+    else if (type === 'message') room.acknowledge(request.draft, body.message, this.who);
+    else if (type === 'leave') this.rooms.delete(room);
+    else this.#onJoined(room, request.after, body);
+  }
+
+  #onJoined(room: RoomRecord, after: number | undefined, body: any): void {
+    this.#expect(!this.#early, this.#early, `gets no message from ${room.id} before "joined"`);
+    const { sequenceNumber: last, messages, presence } = body;
+    const isWhole = Number.isInteger(last) && Array.isArray(messages) && Array.isArray(presence);
+    this.#expect(isWhole, body, 'gets a sequenceNumber, messages, and presence in "joined"');
+    const from = this.#keepsMessages ? (after ?? Math.max(0, last - LATEST)) : last;
+    const wanted = Array.from({ length: Math.min(last - from, room.drafts.length) }, (_, n) => from + n + 1);
+    const numbers = messages.map((message: unknown) => room.see(message, this.who));
+    const damage = `${this.user} gets the wrong history of ${room.id}`;
+    this.#expect(numbers.join() === wanted.join(), body, `gets ${runs(wanted)} as the history`, damage);
+    const online = new Set(this.#welcomed.delete(room.id) || this.rooms.has(room) ? [this.user] : []);
+    for (const each of presence) note(online, each);
+    this.rooms.set(room, { has: Math.max(last, after ?? 0), online });
+  }
+
+  #expect(condition: boolean, frame: any, expected: string, damage?: string): asserts condition {
+    this.#trial.expect(condition, () => ({
+      expected: `${this.who} ${expected}`,
+      seen: `it got ${describeFrame(frame)}`,
+      damage,
+      about: { nodes: [this.socket.name], values: [frame?.roomId ?? frame?.message?.roomId] },
+      at: this.socket.frames[this.#read - 1]!.at,
+      conclusive: true,
+    }));
+  }
+}
+
+function note(online: Set<string>, presence: any): void {
+  if (presence?.status === 'online') online.add(presence.userId);
+  else online.delete(presence?.userId);
+}

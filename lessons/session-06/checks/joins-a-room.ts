@@ -1,0 +1,16 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { calm } from '../../chat/settings.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'joins-a-room',
+  promise: 'A client that joins a room is told that it has joined',
+  services: ['chat1'],
+  settings: calm,
+  async run(trial: Trial) {
+    const alice = await ChatClient.connect(trial, 'chat1', 'alice');
+    const { sequenceNumber } = await alice.join('garden');
+    trial.expectEqual(sequenceNumber, 0, 'the sequenceNumber of a room without messages');
+  },
+});

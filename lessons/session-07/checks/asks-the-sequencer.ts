@@ -1,0 +1,25 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { readPage } from '../../chat/history.ts';
+import { expectMessages } from '../../chat/message.ts';
+import { ROOM_OF, SERVERS } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'asks-the-sequencer',
+  promise: "A message to another server's room gets its number there",
+  services: SERVERS,
+  settings: calm,
+  async run(trial: Trial) {
+    const room = ROOM_OF.chat2;
+    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const said = await alice.sayMany(room, 2);
+    expectMessages(
+      trial,
+      await readPage(trial, 'chat2', room, 0, 10),
+      said,
+      `the history of ${room} at chat2`,
+    );
+  },
+});

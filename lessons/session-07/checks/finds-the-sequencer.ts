@@ -1,0 +1,28 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { listedRoom } from '../../chat/presence.ts';
+import { SERVERS } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'finds-the-sequencer',
+  promise: 'Each server knows which server numbers the messages of a room',
+  services: SERVERS,
+  settings: calm,
+  async run(trial: Trial) {
+    const rooms = {
+      chat1: ['cellar', 'library', 'den', 'studio'],
+      chat2: ['garden', 'attic', 'porch', 'hall'],
+    };
+    for (const server of SERVERS) {
+      const client = await ChatClient.connect(trial, server, 'alice');
+      for (const room of rooms[server]) {
+        await client.join(room);
+        const { sequencer, sequenceNumber } = await listedRoom(trial, server, room);
+        const what = `what GET /rooms at ${server} says about ${room}`;
+        trial.expectEqual({ sequencer, sequenceNumber }, { sequencer: server, sequenceNumber: 0 }, what);
+      }
+    }
+  },
+});

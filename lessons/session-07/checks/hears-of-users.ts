@@ -1,0 +1,36 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { expectOnline, presenceOf } from '../../chat/presence.ts';
+import { ROOM_OF } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'hears-of-users',
+  promise: 'A server shows the users that another server tells it about',
+  services: ['chat1'],
+  settings: calm,
+  async run(trial: Trial) {
+    const room = ROOM_OF.chat1;
+    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const tell = async (version: number, ...users: string[]) => {
+      const presence = users.map((userId) => ({
+        userId,
+        roomId: room,
+        status: 'online',
+        lastSeen: Date.now(),
+      }));
+      const response = await trial
+        .node('chat1')
+        .call('POST', '/_presence', { server: 'chat2', version, presence });
+      trial.expectStatus(response, 200, 'POST /_presence');
+    };
+    await tell(7, 'alice', 'bob');
+    await alice.sees('bob', room, 'online', 'he is in the list of chat2');
+    await tell(9, 'carol');
+    await alice.sees('bob', room, 'offline', 'he is no longer in the list of chat2');
+    await tell(8, 'bob');
+    const what = `after version 9 and then 8, GET /rooms/${room}/presence`;
+    expectOnline(trial, await presenceOf(trial, 'chat1', room), ['alice', 'carol'], what);
+  },
+});

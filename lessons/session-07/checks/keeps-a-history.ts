@@ -1,0 +1,23 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { expectMessages } from '../../chat/message.ts';
+import { ROOM_OF } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'keeps-a-history',
+  promise: 'A client that joins gets the messages that it missed',
+  services: ['chat1'],
+  settings: calm,
+  async run(trial: Trial) {
+    const room = ROOM_OF.chat1;
+    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const said = await alice.sayMany(room, 55);
+    for (const after of [53, 0, 55, undefined]) {
+      const bob = await ChatClient.connect(trial, 'chat1', 'bob');
+      const { messages } = await bob.join(room, after);
+      expectMessages(trial, messages, said.slice(after ?? -50), `a join with after ${after ?? 'left out'}`);
+    }
+  },
+});

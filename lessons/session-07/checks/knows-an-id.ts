@@ -1,0 +1,22 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { ROOM_OF } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'knows-an-id',
+  promise: 'A message that is sent again with the same id is still one message',
+  services: ['chat1'],
+  settings: calm,
+  async run(trial: Trial) {
+    const room = ROOM_OF.chat1;
+    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const bob = await ChatClient.enter(trial, 'chat1', 'bob', room);
+    const first = await alice.say(room, 'Hello!', 'm-1');
+    trial.expectEqual(await alice.say(room, 'Hello!', 'm-1'), first, 'the message in the second ack of m-1');
+    const { sequenceNumber } = await bob.say(room, 'Hello!', 'm-1');
+    trial.expectEqual(sequenceNumber, 2, "the number of bob's message with the same id");
+    await bob.upTo(room, 2);
+  },
+});

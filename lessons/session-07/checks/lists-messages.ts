@@ -1,0 +1,28 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { expectMessages } from '../../chat/message.ts';
+import { ROOM_OF } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'lists-messages',
+  promise: "A room's messages can be read over HTTP",
+  services: ['chat1'],
+  settings: calm,
+  async run(trial: Trial) {
+    const room = ROOM_OF.chat1;
+    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const said = await alice.sayMany(room, 55);
+    for (const [query, from, to] of [
+      ['', 5, 55],
+      ['?after=2', 2, 55],
+      ['?after=17&limit=5', 17, 22],
+    ] as const) {
+      const path = `/rooms/${room}/messages${query}`;
+      const response = await trial.node('chat1').call('GET', path);
+      trial.expectStatus(response, 200, `GET ${path}`);
+      expectMessages(trial, response.body, said.slice(from, to), `GET ${path}`);
+    }
+  },
+});

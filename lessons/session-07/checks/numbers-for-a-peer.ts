@@ -1,0 +1,25 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { readMessage } from '../../chat/message.ts';
+import { ROOM_OF } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { expectRefused } from '../../shared/bad-requests.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'numbers-for-a-peer',
+  promise: 'A sequencer numbers the messages that another server sends it',
+  services: ['chat1'],
+  settings: calm,
+  async run(trial: Trial) {
+    const room = ROOM_OF.chat1;
+    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const draft = { roomId: room, userId: 'bob', content: 'Hello!', clientMessageId: 'm-1' };
+    const response = await trial.node('chat1').call('POST', '/_publish', draft);
+    trial.expectStatus(response, 200, 'POST /_publish');
+    const message = readMessage(trial, response.body?.message, '"message" in the response');
+    trial.expectEqual(await alice.upTo(room, 1), [message], 'the messages that alice gets');
+    const foreign = { ...draft, roomId: ROOM_OF.chat2 };
+    await expectRefused(trial, 'chat1', ['POST', '/_publish', foreign, 400, 'wrong_node']);
+  },
+});

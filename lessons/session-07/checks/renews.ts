@@ -1,0 +1,20 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { ROOM_OF, SERVERS } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'renews',
+  promise: "After a sequencer's restart, the other server's clients get messages again",
+  services: SERVERS,
+  settings: calm,
+  async run(trial: Trial) {
+    const room = ROOM_OF.chat2;
+    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    await trial.faults.restart('chat2');
+    const bob = await ChatClient.enter(trial, 'chat2', 'bob', room);
+    await bob.sayMany(room, 2);
+    await alice.upTo(room, 2);
+  },
+});

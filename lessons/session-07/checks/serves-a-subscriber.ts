@@ -1,0 +1,26 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { expectMessages } from '../../chat/message.ts';
+import { ROOM_OF } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { expectRefused } from '../../shared/bad-requests.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'serves-a-subscriber',
+  promise: 'A sequencer gives another server the messages that it asks for',
+  services: ['chat1'],
+  settings: calm,
+  async run(trial: Trial) {
+    const room = ROOM_OF.chat1;
+    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const said = await alice.sayMany(room, 18);
+    const request = { roomId: room, server: 'chat2', after: 17 };
+    const response = await trial.node('chat1').call('POST', '/_subscribe', request);
+    trial.expectStatus(response, 200, 'POST /_subscribe');
+    expectMessages(trial, response.body?.messages, said.slice(17), 'POST /_subscribe with after 17');
+    trial.expectEqual(response.body.sequenceNumber, 18, '"sequenceNumber" in the response');
+    const foreign = { ...request, roomId: ROOM_OF.chat2 };
+    await expectRefused(trial, 'chat1', ['POST', '/_subscribe', foreign, 400, 'wrong_node']);
+  },
+});

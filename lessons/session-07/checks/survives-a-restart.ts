@@ -1,0 +1,27 @@
+import type { Trial } from '../../../src/verify/check.ts';
+import { ChatClient } from '../../chat/client.ts';
+import { expectMessages } from '../../chat/message.ts';
+import { ROOM_OF } from '../../chat/servers.ts';
+import { calm } from '../../chat/settings.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'survives-a-restart',
+  promise: 'After a restart, a server has its messages and knows their ids',
+  services: ['chat1'],
+  settings: calm,
+  async run(trial: Trial) {
+    const room = ROOM_OF.chat1;
+    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const said = [await alice.say(room, 'Hello!', 'first'), await alice.say(room, 'Anybody?')];
+    await trial.faults.restart('chat1');
+    const back = await ChatClient.connect(trial, 'chat1', 'alice', { name: 'alice again' });
+    expectMessages(trial, (await back.join(room, 0)).messages, said, 'a join after the restart');
+    trial.expectEqual(
+      await back.say(room, 'Hello!', 'first'),
+      said[0],
+      'the message in the second ack of "first"',
+    );
+    trial.expectEqual((await back.say(room, 'Again!')).sequenceNumber, 3, 'the number of the next message');
+  },
+});
