@@ -25,6 +25,7 @@ const OUR_OWN = [
   'read-asks-a-majority',
   'old-responses-confirm-nothing',
   'replaced-is-maybe',
+  'bad-day',
 ];
 
 const { values: args } = parseArgs({

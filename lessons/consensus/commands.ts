@@ -1,8 +1,15 @@
 import type { CallOptions, NodeResponse, Trial } from '../../src/verify/check.ts';
-import type { Acknowledged } from '../shared/acknowledged.ts';
+import { type Acknowledged, expectInLog } from '../shared/acknowledged.ts';
 import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
+import { padded, timeoutOf } from '../shared/swarm.ts';
+import type { LogEntry } from './messages.ts';
 import { NODES } from './nodes.ts';
+
+/** More than the 64 KiB that many buffers hold. */
+const MAX_VALUE_BYTES = 70_000;
+/** A node can name a leader that's silent. A client gives up on it after this many ms. */
+const IMPATIENCE_MS = 1_000;
 
 /** The node that acknowledged a command, and how long that took, ms. */
 export interface Acknowledgement extends Acknowledged {
@@ -72,6 +79,10 @@ function readAcknowledged(
 /** Clients that send commands until they are stopped, each with a new key. */
 export interface CommandClients extends RunningClients {
   readonly acknowledged: readonly Acknowledged[];
+  /** Sends one more command to this node, and then to the leader that it names. Returns whether it's acknowledged. */
+  sendVia(node: string): Promise<boolean>;
+  /** Expects a whole log to have every acknowledged command once, no refused one, and the others at most once. */
+  expectLog(log: readonly LogEntry[]): void;
 }
 
 /**
@@ -85,22 +96,51 @@ export function startCommandClients(
   trial: Trial,
   nodes: readonly string[],
   clients: number,
-  { pauseMs = 0, ...options }: { pauseMs?: number; timeoutMs?: number } = {},
+  { pauseMs = 0, timeoutMs }: { pauseMs?: number; timeoutMs?: number } = {},
 ): CommandClients {
   const acknowledged: Acknowledged[] = [];
+  const refused = new Set<unknown>();
+  /** @returns whether the command was acknowledged, and which node leads according to the response */
+  async function sendTo(node: string, options?: CallOptions): Promise<{ isDone: boolean; leader?: string }> {
+    const key = trial.unique('c');
+    const value = padded(trial, key, MAX_VALUE_BYTES);
+    const response = await tryCommand(trial, node, key, value, options);
+    if (response?.status === 200) {
+      acknowledged.push(readAcknowledged(trial, response, key, value, `POST /command at ${node}`));
+      return { isDone: true, leader: node };
+    }
+    if (response && response.status !== 504) refused.add(key);
+    const leader = response?.status === 421 ? response.body?.leader : undefined;
+    return { isDone: false, ...(nodes.includes(leader) && { leader }) };
+  }
   let believed: string | undefined;
   async function send(client: number, n: number): Promise<boolean> {
-    const node = believed ?? nodes[(client + n) % nodes.length]!;
-    const key = trial.unique('c');
-    const response = await tryCommand(trial, node, key, key, options);
-    if (response?.status === 200) {
-      acknowledged.push(readAcknowledged(trial, response, key, key, `POST /command at ${node}`));
-      believed = node;
-      return true;
-    }
-    const leaderHint = response?.status === 421 ? response.body?.leader : undefined;
-    believed = nodes.includes(leaderHint) ? leaderHint : undefined;
-    return false;
+    const options = timeoutMs ? { timeoutMs: timeoutOf(trial, timeoutMs) } : {};
+    const { isDone, leader } = await sendTo(believed ?? nodes[(client + n) % nodes.length]!, options);
+    believed = leader;
+    return isDone;
   }
-  return { acknowledged, ...startClients(trial, clients, 'commands are acknowledged', send, pauseMs) };
+  return {
+    acknowledged,
+    ...startClients(trial, clients, 'commands are acknowledged', send, pauseMs),
+    async sendVia(node) {
+      const options = { timeoutMs: trial.patience(IMPATIENCE_MS) };
+      const { isDone, leader } = await sendTo(node, options);
+      return isDone || (leader !== undefined && (await sendTo(leader, options)).isDone);
+    },
+    expectLog(log) {
+      expectInLog(trial, acknowledged, log, 'all logs');
+      const written = log.filter(({ command }) => command);
+      for (const [key, entries] of Map.groupBy(written, ({ command }) => command?.key)) {
+        const what = refused.has(key) ? 'was refused' : 'was sent once';
+        trial.expect(entries.length === 1 && !refused.has(key), {
+          expected: `the command for ${key}, which ${what}, is ${refused.has(key) ? 'not in the log' : 'in the log at most once'}`,
+          seen: `it's entry ${entries.map(({ index }) => index).join(' and ')}`,
+          damage: `a command ${what}, but takes effect ${refused.has(key) ? 'anyway' : 'twice'}`,
+          about: { values: [key] },
+          conclusive: true,
+        });
+      }
+    },
+  };
 }

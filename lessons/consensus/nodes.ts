@@ -3,6 +3,9 @@ const CLUSTER_SIZE = (process.env.COMPOSE_PROFILES ?? '').split(',').includes('f
 
 export const NODES: readonly string[] = Array.from({ length: CLUSTER_SIZE }, (_, n) => `node${n + 1}`);
 
+/** The sizes of the deeper search. Small clusters are quick, and in one of three, every node matters. */
+export const SIZES = [3, 4, 5, 3, 2, 3, 6];
+
 /** More than half of all nodes. */
 export const MAJORITY = Math.floor(CLUSTER_SIZE / 2) + 1;
 

@@ -270,7 +270,7 @@ export interface Trial {
    * that still breaks the promise.
    */
   leavesOut(step: string): boolean;
-  /** Whether this run is part of the deeper search, which only its seed decides. */
+  /** Whether this run is part of the deeper search, which takes a deep seed and a check with `deepSeeds`. */
   readonly isDeep: boolean;
   /**
    * Whether this run has a feature, such as `large values`. Only deep seeds turn features on, and they take turns:

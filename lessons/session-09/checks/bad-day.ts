@@ -1,9 +1,8 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
-import { NODES } from '../../consensus/nodes.ts';
+import { NODES, SIZES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, underNemesis } from '../../consensus/settings.ts';
-import { expectInLog } from '../../shared/acknowledged.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 
 const FAULTS = 10;
@@ -18,23 +17,37 @@ export const check: Check = {
   ],
   chapter: 'consensus/14-log-replication.md#what-may-go-wrong',
   seeds: 1,
+  deepSeeds: 28,
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
+  deepSizes: SIZES,
   settings: underNemesis,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);
+    if (trial.turnsOn('nodes with different settings', 3)) {
+      const settings = { ...trial.settings, MAX_ENTRIES_PER_APPEND: '64' };
+      for (const node of cluster.nodes.filter((_, n) => n % 2 === 0))
+        await trial.faults.restart(node, { settings });
+    }
     const clients = startCommandClients(trial, cluster.nodes, CLIENTS, { pauseMs: 50, timeoutMs: 500 });
     const nemesis = new Nemesis(trial, cluster.nodes, {
       onRestart: (node) => cluster.status(node),
       ownPath: '/raft',
     });
     await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+    await nemesis.expectProgress('a command succeeds (or is redirected, and then succeeds)', async (node) => {
+      if (!(await clients.sendVia(node))) return false;
+      await cluster.applied(clients.acknowledged.at(-1)!.index, [node]);
+      await cluster.expectCommittedIsFinal([node]);
+      return true;
+    });
     await nemesis.end();
     await clients.more(CLIENTS);
     await clients.stop();
     const log = await cluster.logsAgree();
-    expectInLog(trial, clients.acknowledged, log, 'all logs');
+    clients.expectLog(log);
+    await cluster.expectCommittedIsFinal();
     await cluster.applied(clients.acknowledged.at(-1)!.index);
     await cluster.expectFigure3();
     trial.fact(

@@ -1,16 +1,23 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
-import { startLedgerClients } from '../../consensus/ledger.ts';
-import { NODES } from '../../consensus/nodes.ts';
+import { KeyValues, pathOf } from '../../consensus/key-values.ts';
+import { NODES, SIZES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, underNemesis } from '../../consensus/settings.ts';
+import { StoreModel } from '../../consensus/store-model.ts';
 import { everyKindOfRequest } from '../../consensus/workload.ts';
+import { startClients } from '../../shared/clients.ts';
+import { oneOf } from '../../shared/dice.ts';
 import { startRecordedClients } from '../../shared/histories.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
+import { silence } from '../../shared/swarm.ts';
 
 const FAULTS = 8;
 const CLIENTS = 2;
 const KEYS = 2;
 const PAUSE_MS = 80;
+/** More than a table with room for 1,024 holds. */
+const CROWD = 1_050;
+const AT_ONCE = 50;
 
 export const check: Check = {
   id: 'bad-day',
@@ -22,14 +29,18 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
   seeds: 1,
+  deepSeeds: 24,
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
+  deepSizes: SIZES,
   settings: underNemesis,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);
     const { nodes } = cluster;
-    const ledger = startLedgerClients(trial, nodes, CLIENTS, PAUSE_MS);
+    const models = Array.from({ length: CLIENTS }, () => new StoreModel(trial));
+    const step = (client: number) => models[client - 1]!.step(oneOf(trial, nodes));
+    const owners = startClients(trial, CLIENTS, 'requests get a result', step, PAUSE_MS);
     const others = startRecordedClients(trial, nodes, everyKindOfRequest(), {
       clients: CLIENTS,
       keys: KEYS,
@@ -40,12 +51,35 @@ export const check: Check = {
       ownPath: '/raft',
     });
     await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+    await nemesis.expectProgress('a write and a read succeed', (node) => writeAndRead(trial, node));
     await nemesis.end();
-    await Promise.all([ledger.more(CLIENTS), others.more(CLIENTS)]);
-    await Promise.all([ledger.stop(), others.stop()]);
-    const operations = (await ledger.expectOnce()) + (await others.expectLinearizable());
+    await Promise.all([owners.more(CLIENTS), others.more(CLIENTS)]);
+    await Promise.all([owners.stop(), others.stop()]);
+    const operations = models.reduce((sum, { size }) => sum + size, await others.expectLinearizable());
     await cluster.logsAgree();
     await cluster.expectFigure3();
+    if (trial.turnsOn('crowds', 8)) await letCrowdIn(trial, cluster);
+    await silence(trial);
+    for (const model of models) await model.expectAll(nodes);
     trial.fact(`${nodes.length} nodes went through ${FAULTS} faults and ${operations} operations`);
   },
 };
+
+async function writeAndRead(trial: Trial, node: string): Promise<boolean> {
+  const path = pathOf(trial.unique('probe'));
+  const succeeds = async (method: string, body?: unknown) =>
+    (await trial.node(node).try(method, path, body)).response?.status === 200;
+  return (await succeeds('PUT', { value: 1 })) && succeeds('GET');
+}
+
+/** Each of many new clients writes a new key. A node that makes room for them forgets something that it needs. */
+async function letCrowdIn(trial: Trial, cluster: RaftCluster): Promise<void> {
+  const settings = { ...trial.settings, MAX_ENTRIES_PER_APPEND: String(AT_ONCE) };
+  await Promise.all(cluster.nodes.map((node) => trial.faults.restart(node, { settings })));
+  const { node } = await cluster.leader();
+  const store = new KeyValues(trial);
+  const write = (client: string) => store.write(node, client, 1, { numbered: { client, request: 1 } });
+  for (let n = 0; n < CROWD; n += AT_ONCE) {
+    await Promise.all(Array.from({ length: AT_ONCE }, () => write(trial.unique('guest'))));
+  }
+}

@@ -82,7 +82,7 @@ export class StackTrial implements Trial {
     this.record = new CheckRecord(onEvent);
     this.faults = recordedFaults(stack, this.record);
     this.virtual = simulation && recordedVirtualFaults(simulation, this.record);
-    this.isDeep = seed >= DEEP;
+    this.isDeep = seed >= DEEP && check.deepSeeds !== undefined;
     this.wire = new CheckWire(stack);
     this.#patience = patience;
     this.#seed = seed;

@@ -1,0 +1,195 @@
+/** A model of session 10's store, for bad days. */
+import { isDeepStrictEqual } from 'node:util';
+import type { NodeResponse, Trial } from '../../src/verify/check.ts';
+import { brief } from '../shared/brief.ts';
+import { below, type Dice, oneOf } from '../shared/dice.ts';
+import { UNDECIDED } from '../shared/repeat-until.ts';
+import { padded, timeoutOf } from '../shared/swarm.ts';
+import { headersOf, KeyValues, type Numbered, pathOf } from './key-values.ts';
+
+const IMPATIENCE_MS = 1_000;
+const CLIENTS = 3;
+/** More than the 64 KiB that many buffers hold. */
+const MAX_VALUE_BYTES = 70_000;
+/** Pairs of different keys. */
+const ALIKE_KEYS = [
+  ['\u00eb', 'e\u0308'],
+  ['a', 'A'],
+  ['a/b', 'a%2Fb'],
+  ['a b?', 'a+b?'],
+];
+/** Values as JSON. In each row, some are equal, and the others only look like it. */
+const ALIKE_VALUES = [
+  ['1', '1.0', 'true', '"1"'],
+  ['0', 'false', '""', 'null'],
+  ['[1]', '[1.0]', '[true]', '[1,1]'],
+  ['{"a":1,"b":2}', '{"b":2,"a":1}', '{"a":1}', '{"a":true,"b":2}'],
+  ['"\u00eb"', '"\\u00eb"', '"e\u0308"'],
+];
+/** How far a client's next number can be from its last one. Some clients use a clock. */
+const GAPS = [1, 9, 3e9, 2e12];
+
+interface Request {
+  method: string;
+  key: string;
+  /** The body, as JSON. */
+  raw?: string;
+  numbered?: Numbered;
+  /** The status and the fields that the response must have, and why. */
+  expected: Record<string, unknown>;
+  why: string;
+  /** Whether it changes the key, to `expected.value`. */
+  writes?: boolean;
+  /** That value, as it's spelled in JSON. */
+  json?: string;
+}
+
+/**
+ * A few clients that take turns using two keys of their own. They number their writes, and repeat each request until
+ * it has a result. So the model always knows what the keys hold, and exactly what each response has to be.
+ */
+export class StoreModel {
+  /** How many requests have had a result. */
+  size = 0;
+  readonly #trial: Trial;
+  readonly #dice: Dice;
+  readonly #name: string;
+  readonly #keys: readonly string[];
+  readonly #held = new Map<string, { value: unknown; json: string; version: number }>();
+  /** By client: its latest write, which expects the result that it got the first time. */
+  readonly #latest = new Map<string, Request>();
+  #version = 0;
+  #pending: Request | undefined;
+
+  constructor(trial: Trial) {
+    const name = trial.unique('k');
+    this.#trial = trial;
+    this.#name = name;
+    this.#dice = { random: () => trial.random(name) };
+    const endings = trial.turnsOn('keys that look alike') ? oneOf(this.#dice, ALIKE_KEYS) : ['x', 'y'];
+    this.#keys = endings.map((ending) => `${name}${ending}`);
+  }
+
+  /** Sends the request that has no result yet, or else a new one. @returns whether it has a result now */
+  async step(node: string): Promise<boolean> {
+    this.#pending ??= this.#choose();
+    const { method, key, raw, numbered, json, writes, expected } = this.#pending;
+    const timeoutMs = timeoutOf(this.#trial, IMPATIENCE_MS);
+    const options = { timeoutMs, ...(raw && { raw }), ...(numbered && { headers: headersOf(numbered) }) };
+    const { response } = await this.#trial.node(node).try(method, pathOf(key), undefined, options);
+    if (!response || UNDECIDED.includes(response.status)) return false;
+    this.#expect(this.#pending, response, node);
+    const { version } = response.body;
+    if (writes) this.#version = version;
+    if (writes && json) this.#held.set(key, { value: expected.value, json, version });
+    else if (writes) this.#held.delete(key);
+    if (numbered && expected.error !== 'stale_request') {
+      const again = { expected: { ...expected, ...(writes && { version }) }, writes: false };
+      const why = 'the client is repeating its latest request, which gets the same result as before';
+      this.#latest.set(numbered.client, { ...this.#pending, ...again, why });
+    }
+    this.#pending = undefined;
+    this.size += 1;
+    return true;
+  }
+
+  /** Once all nodes are healthy: expects them to remember every client, and each copy to be up to date. */
+  async expectAll(nodes: readonly string[]): Promise<void> {
+    const finish = async (request: Request | undefined) => {
+      this.#pending = request;
+      const node = oneOf(this.#dice, nodes);
+      if (request)
+        await this.#trial.eventually(`${describe(request, node)} gets a result`, () => this.step(node));
+    };
+    await finish(this.#pending);
+    for (const request of this.#latest.values()) await finish(request);
+    for (const key of this.#keys) {
+      await finish(this.#read(key));
+      await new KeyValues(this.#trial).expectLocal(nodes, key, this.#held.get(key)?.value, 'the last write');
+    }
+  }
+
+  #choose(): Request {
+    const key = oneOf(this.#dice, this.#keys);
+    const client = `${this.#name}-client${1 + below(this.#dice, CLIENTS)}`;
+    const latest = this.#latest.get(client);
+    const last = latest?.numbered?.request ?? -1;
+    const chance = this.#dice.random();
+    if (chance < 0.25) return this.#read(key);
+    if (chance < 0.4 && latest) return latest;
+    if (chance < 0.45 && last > 0) {
+      const numbered = { client, request: oneOf(this.#dice, [0, last - 1]) };
+      const expected = { status: 409, error: 'stale_request' };
+      return {
+        method: 'DELETE',
+        key,
+        numbered,
+        expected,
+        why: `the client has already made request ${last}`,
+      };
+    }
+    const gap = this.#trial.turnsOn('large request numbers', 3) ? oneOf(this.#dice, GAPS) : 1;
+    return { key, numbered: { client, request: last + gap }, ...this.#write(key) };
+  }
+
+  #read(key: string): Request {
+    const held = this.#held.get(key);
+    const expected = held ? { status: 200, value: held.value, version: held.version } : { status: 404 };
+    return { method: 'GET', key, expected, why: "that's what the last acknowledged write left" };
+  }
+
+  #write(key: string): Omit<Request, 'key'> {
+    const held = this.#held.get(key);
+    const why = held ? `the key holds ${brief(held.value)}` : "the key doesn't exist";
+    const current = held && { value: held.value, version: held.version };
+    const refused = { why, expected: { status: 409, error: 'mismatch', exists: Boolean(held), ...current } };
+    const done = (json: string) => ({
+      why,
+      json,
+      writes: true,
+      expected: { status: 200, value: JSON.parse(json) },
+    });
+    const text = padded(this.#trial, `v${this.size}`, MAX_VALUE_BYTES);
+    const isAlike = this.#trial.turnsOn('values that look alike') && below(this.#dice, 4) > 0;
+    const json = isAlike ? oneOf(this.#dice, oneOf(this.#dice, ALIKE_VALUES)) : JSON.stringify(text);
+    const chance = this.#dice.random();
+    if (chance < 0.1 && held) return { method: 'DELETE', why, writes: true, expected: { status: 200 } };
+    if (chance < 0.3) return { method: 'PUT', raw: `{"value":${json}}`, ...done(json) };
+    if (chance < 0.55) {
+      const before = held ? held.value : '';
+      const result = typeof before === 'string' ? done(JSON.stringify(before + text)) : refused;
+      return { method: 'POST', raw: JSON.stringify({ append: text }), ...result };
+    }
+    const own = held?.json ?? 'null';
+    const guess = oneOf(
+      this.#dice,
+      ALIKE_VALUES.find((row) => row.includes(own)) ?? [own, own, 'null', '"v"'],
+    );
+    const fits = guess === 'null' ? !held : isDeepStrictEqual(JSON.parse(guess), held?.value);
+    return { method: 'PUT', raw: `{"value":${json},"expected":${guess}}`, ...(fits ? done(json) : refused) };
+  }
+
+  #expect(request: Request, response: NodeResponse, node: string): void {
+    const { key, expected, why, writes, numbered } = request;
+    const got = { ...response.body, status: response.status };
+    const wrong = Object.keys(expected).find((name) => !isDeepStrictEqual(got[name], expected[name]));
+    if (!wrong && (!writes || (Number.isInteger(got.version) && got.version > this.#version))) return;
+    const wanted = wrong ? `the ${wrong} ${brief(expected[wrong])}` : `a version above ${this.#version}`;
+    const isRepeated = numbered && this.#latest.get(numbered.client) === request;
+    this.#trial.broken({
+      expected: `${describe(request, node)} gets ${wanted}, because ${wrong ? why : 'it comes after that write'}`,
+      seen: `${response.status} ${brief(response.body)}`,
+      damage: isRepeated
+        ? `a client repeats a write of ${key}, and gets a different result`
+        : `${node} responds as if ${key} held something other than what was last written`,
+      about: { values: [key], message: response },
+      conclusive: true,
+    });
+  }
+}
+
+function describe({ method, key, raw, numbered }: Request, node: string): string {
+  const body = raw && raw.length > 60 ? `${raw.slice(0, 60)}...` : raw;
+  const number = numbered && `(request ${numbered.request} of ${numbered.client})`;
+  return [method, pathOf(key), body, number, `at ${node}`].filter(Boolean).join(' ');
+}
