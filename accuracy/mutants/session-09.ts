@@ -318,6 +318,18 @@ export const typescript: Mutant[] = [
     ],
   },
   {
+    id: 'counts-itself-before-its-sync',
+    mistake: 'as the leader, sends entries while it writes them, and counts itself before its own disk has them',
+    chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
+    file: 'consensus/shell.ts',
+    replace: [
+      [
+        '      await this.#storage.sync();\n',
+        "      const synced = this.#storage.sync();\n      if (this.node.state !== 'leader') await synced;\n",
+      ],
+    ],
+  },
+  {
     id: 'any-entry-there-will-do',
     mistake: 'tells the client "done" when any entry is committed at the command\'s index',
     chapter: 'consensus/14-log-replication.md#one-log',

@@ -372,6 +372,19 @@ export const typescript: Mutant[] = [
     replace: [['if (by !== undefined) throw noLeader(', "if (by === 'nobody') throw noLeader("]],
   },
   {
+    id: 'forwards-to-a-dead-leader',
+    mistake: "keeps forwarding to the same node until that one says that it doesn't lead",
+    chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
+    file: API,
+    replace: [
+      ['  const { node, stateMachine } = shell;\n', '  const { node, stateMachine } = shell;\n  let known: string | undefined;\n'],
+      [
+        '    return forwarder.forward(leader, request);\n',
+        '    known ??= leader;\n    return forwarder.forward(known, request).then((answer) => {\n      if (answer.status === 503) known = undefined;\n      return answer;\n    });\n',
+      ],
+    ],
+  },
+  {
     id: 'lease-read',
     mistake: 'responds to reads if a majority has responded to anything since the last election timeout',
     file: 'consensus/reads.ts',
