@@ -55,7 +55,7 @@ export class Nemesis {
   /** @param pauseMs the longest time between two faults */
   async rage(faults: number, pauseMs: number): Promise<void> {
     const trial = this.#trial;
-    const kinds = this.#kinds(pauseMs);
+    const kinds = this.#kinds();
     const isOn = ([, feature]: Kind) => !trial.isDeep || !feature || trial.turnsOn(feature);
     for (let n = 1; n <= faults; n++) {
       if (!this.#begins(`fault ${n}`)) continue;
@@ -67,6 +67,8 @@ export class Nemesis {
       await kind[0]();
       await trial.elapse(this.#dice.random() * pauseMs);
     }
+    if (this.#nodes.length < 3 || !trial.turnsOn('combined faults')) return;
+    for (const n of [1, 2]) if (this.#begins(`combined fault ${n}`)) await this.#switchMajority(pauseMs);
   }
 
   /**
@@ -105,7 +107,7 @@ export class Nemesis {
     await this.#restart();
   }
 
-  #kinds(pauseMs: number): Kind[] {
+  #kinds(): Kind[] {
     const trial = this.#trial;
     const { faults, wire } = trial;
     const { ownPath = '/', silences = true } = this.#options;
@@ -129,7 +131,6 @@ export class Nemesis {
     ];
     const kinds = [...ofNodes, ...(this.#nodes.length > 1 ? ofLinks : [[() => this.#heal()] satisfies Kind])];
     if (!trial.isDeep) return kinds;
-    if (this.#nodes.length > 2) kinds.push([() => this.#switchMajority(pauseMs), 'combined faults']);
     if (trial.virtual) kinds.push([() => this.#slowDown(this.#node())]);
     if (trial.virtual && silences) kinds.push([() => silence(trial), 'long silences']);
     return kinds;
@@ -178,8 +179,8 @@ export class Nemesis {
   }
 
   /**
-   * A bare majority goes on alone, until it loses power. Then the nodes that were away return, with as few of the
-   * others as make a majority. Whatever those few have forgotten is gone.
+   * A bare majority goes on alone, often with one slow disk, until it loses power. Then the nodes that were away
+   * return, with as few of the others as make a majority. Whatever those few have forgotten is gone.
    */
   async #switchMajority(pauseMs: number): Promise<void> {
     await this.end();
@@ -188,7 +189,10 @@ export class Nemesis {
     const order = [...new Set([leader, shuffled(this.#dice, this.#nodes)].flat())];
     const away = order.slice(this.#majority);
     await this.#takeAway(away);
-    await this.#slowDown(order[0]!);
+    if (this.#trial.virtual && this.#dice.random() < 0.75) {
+      this.#trial.virtual.slowDisk(order[0]!, pauseMs / 4);
+      this.#slowDisks.add(order[0]!);
+    }
     await this.#trial.elapse((0.5 + this.#dice.random()) * pauseMs);
     await Promise.all(this.#nodes.map((node) => this.#kill(node)));
     await this.#heal();
