@@ -116,7 +116,8 @@ export function explainStart(error: NodeDidNotStart, began: number): Failure {
   const { node, what, healthCheck, isMissing, detail, printed = [] } = error.failures[0]!;
   const failure = { ...startAgain(error), timeline, output: [], notStarted: error.failures };
   if (!isMissing) return failure;
-  const seen = `${node} ${what}${healthCheck ? `: ${healthCheck.came}` : '.'}${detail ? `. ${detail}` : ''}`;
+  const did = healthCheck?.responded ? 'responds with' : "doesn't respond:";
+  const seen = `${node} ${healthCheck ? `${did} ${healthCheck.came}` : what}. ${detail ?? ''}`.trimEnd();
   return { ...failure, seen, output: printed, isMissing };
 }
 
