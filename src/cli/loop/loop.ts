@@ -8,7 +8,7 @@ import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
-import { type CheckResult, firstToExplain } from '../../verify/verdict.ts';
+import { type CheckResult, firstToExplain, isNextStep } from '../../verify/verdict.ts';
 import { type Hint, hintLines, takeHint } from '../commands/hint.ts';
 import { type Context, changed } from '../context.ts';
 import { renderError, showError } from '../output/error.ts';
@@ -359,7 +359,7 @@ class Loop {
       keys.push(['r', state.wasOpened ? 'read here' : 'read', () => this.#read(place)]);
     if (judged && check?.failure && !check.toWrite && !page) {
       const story = check.failure.account ? damage : { check, run: judged.run };
-      if (story?.run && stepsOf(story.check).length > 0) {
+      if (story?.run && !isNextStep(check) && stepsOf(story.check).length > 0) {
         const { run } = story;
         const foreground = async (context: Context) => {
           const address = judged.book && replayAddress(judged.book, run, story.check);

@@ -8,6 +8,9 @@ import { block, heightOf, row } from '../output/rows.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 import { expectedAndSeen, withStory } from './broken-promise.ts';
 
+/** The end of a bug's timeline matters more than empty lines. */
+const STORY_LINES = 8;
+
 /**
  * What to build, an example from the contract, and what dsc saw. If it's a bug, what led to it comes first, so that
  * the stage is on the screen when the report ends.
@@ -30,7 +33,7 @@ export function stageText(
     `Stage ${number} of ${of}: ${inline(promise, paint)}`,
     width,
   );
-  const first = `This session builds on session ${comesFirst}, which you haven't passed here. Begin with dsc start session-${comesFirst}`;
+  const first = `This session builds on session ${comesFirst}, which you haven't passed here. Begin there: dsc start session-${comesFirst}`;
   const help = comesFirst ? [row('First', first, page)] : [];
   const card = (gap: string[], hint: string[]) => [
     isMissing ? paint.bold(title) : paint.red.bold(title),
@@ -45,7 +48,8 @@ export function stageText(
     ...(isMissing ? [] : footer),
   ];
   const hint = nudge && !isMissing && !comesFirst ? [row('Hint', inline(nudge, paint), page)] : [];
-  const shown = [card([''], hint), card([], hint)].find((it) => heightOf(it, width) <= room) ?? card([], []);
+  const fits = (lines: string[], spare = 0) => heightOf(lines, width) + spare <= room && lines;
+  const shown = fits(card([''], hint), isMissing ? 0 : STORY_LINES) || fits(card([], hint)) || card([], []);
   if (isMissing) return [...block('Your program printed', output, page), '', ...shown].slice(1);
   return notStarted
     ? [...startFailures(notStarted, page), '', ...shown]
