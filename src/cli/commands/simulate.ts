@@ -72,7 +72,7 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
 }
 
 async function watched(
-  { lesson, languages, code, composeFile }: SessionTarget,
+  { lesson, languages, code, composeFile, fromScratch }: SessionTarget,
   options: OptionsOf<'simulate'>,
   context: Context,
 ): Promise<Simulation> {
@@ -87,6 +87,7 @@ async function watched(
       languages,
       code,
       composeFile,
+      fromScratch,
       workers,
       ...(!options.solution && { reference }),
       firstSeed: options.seed ?? DEEP,

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { loadChecks } from '../load-checks.ts';
+import { loadChecks, loadStages } from '../load-checks.ts';
 import type { JobResult } from '../pool/jobs.ts';
 import type { Code } from '../pool/prepare.ts';
 import type { VerifyEvent } from '../run.ts';
@@ -7,7 +7,7 @@ import { trySeeds } from '../seeds.ts';
 import type { VerifyResult } from '../verdict.ts';
 import { type SimulatedOptions, unlessAborted, verifySimulated } from './virtual-act.ts';
 
-export interface SimulateOptions extends Code, Pick<SimulatedOptions, 'workers' | 'reference' | 'signal'> {
+export interface SimulateOptions extends Code, Pick<SimulatedOptions, 'workers' | 'reference' | 'signal' | 'fromScratch'> {
   firstSeed: number;
   /** How many seeds to try. */
   seeds: number;
@@ -28,7 +28,9 @@ export interface Simulation {
 export async function simulate(options: SimulateOptions): Promise<Simulation> {
   const { lesson, workers, firstSeed, seeds, onProgress, signal } = options;
   const began = performance.now();
-  const check = (await loadChecks(lesson.number)).findLast(({ seeds }) => seeds !== undefined)!;
+  const checks = await (options.fromScratch ? loadStages : loadChecks)(lesson.number);
+  // This is already the deeper search.
+  const { deepSeeds: _, ...check } = checks.findLast(({ seeds }) => seeds !== undefined)!;
   let events: VerifyEvent[] = [];
   let failed: JobResult | undefined;
   const explain = (seed: number) => {
@@ -38,7 +40,6 @@ export async function simulate(options: SimulateOptions): Promise<Simulation> {
       checks: [{ ...check, seeds: 1 }],
       seed,
       all: false,
-      fromScratch: false,
       onEvent: (event) => events.push(event),
       onRecording(recorded) {
         failed = recorded;
