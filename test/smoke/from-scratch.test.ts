@@ -22,10 +22,14 @@ test('from scratch has its own folder and progress, and judges only the program 
 
   const started = json(await start(guided, '1', '--from-scratch'));
   expect(started).toMatchObject({ workspace: own, fromScratch: true, nodes: {} });
-  expect(json(await dsc(['verify', '--json'], own)).results).toMatchObject([{ id: 'listens', verdict: 'fail' }]);
+  expect(json(await dsc(['verify', '--json'], own)).results).toMatchObject([
+    { id: 'listens', verdict: 'fail' },
+  ]);
 
   await cp(packagePath('accuracy', 'controls', 'messaging'), join(own, 'messaging'), { recursive: true });
-  const verified = json(await dsc(['verify', 'listens,health', '--simulated', '--json'], join(own, 'messaging')));
+  const verified = json(
+    await dsc(['verify', 'listens,health', '--simulated', '--json'], join(own, 'messaging')),
+  );
   expect(verified.verdict).toBe('pass');
   expect(await guidedFiles()).toEqual(before);
 });

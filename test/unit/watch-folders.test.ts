@@ -2,7 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ANY_LANGUAGE, watchFolders } from '../../src/cli/loop/watch-folders.ts';
+import { watchFolders } from '../../src/cli/loop/watch-folders.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { until } from '../../src/machine/wait.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -147,11 +147,11 @@ test('from scratch, a folder that comes later is watched for sources in any lang
   const folder = join(await temporaryFolder(), 'store');
   const seen = new Set<string>();
   const changed = (files: string[]) => files.forEach((file) => void seen.add(file));
-  const watching = await watchFolders([folder], { changed, polls: () => {} }, ANY_LANGUAGE);
+  const watching = await watchFolders([folder], { changed, polls: () => {} }, true);
   onTestFinished(() => watching.close());
   for (const name of ['data', 'target']) await mkdir(join(folder, name), { recursive: true });
   const sources = ['main.go', 'go.mod', 'Makefile', 'data/disk.rs'].map((name) => join(folder, name));
-  for (const name of ['server', 'main.go~', 'debug.log', 'Main.class', 'target/made.rs'])
+  for (const name of ['4913', 'main.go~', 'debug.log', 'Main.class', 'target/made.rs'])
     await writeFile(join(folder, name), '');
   for (const file of sources) await writeFile(file, '');
   await until(() => sources.every((file) => seen.has(file)), { ...WITHIN, what: 'the sources' });

@@ -1,7 +1,8 @@
 import widthOf from 'fast-string-width';
 import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
-import { findWorkspace } from '../../course/workspace/workspace.ts';
+import { findFromScratch, findWorkspace } from '../../course/workspace/workspace.ts';
+import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import type { Standing } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
@@ -9,6 +10,7 @@ import { asTyped } from '../output/as-typed.ts';
 import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph } from '../output/paragraph.ts';
+import { shownPath } from '../output/shown-path.ts';
 import { renderTable } from '../output/table.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { type CourseEntry, courseEntries, nextStep } from '../session/course-entries.ts';
@@ -18,8 +20,22 @@ export async function run(options: OptionsOf<'list'>, context: Context): Promise
   const entries = await courseEntries(context.cwd);
   if (options.session !== undefined) return showSession(options, entries, context);
   if (options.json) context.print(JSON.stringify({ sessions: entries }, null, 2));
-  else context.print(...renderEntries(entries, context), '', ...(await nextStep(entries, context)));
+  else
+    context.print(
+      ...(await trackLines(context)),
+      ...renderEntries(entries, context),
+      '',
+      ...(await nextStep(entries, context)),
+    );
   return ExitCode.ok;
+}
+
+/** If there's a from-scratch folder, says which of the two the list is about. */
+async function trackLines({ cwd, paint }: Context): Promise<string[]> {
+  const [here, own] = [await findWorkspace(cwd), await findFromScratch(cwd)];
+  if (!own) return [];
+  const where = `(${here === own ? own : `from scratch: cd ${shellWord(shownPath(cwd, own))}`})`;
+  return [`${paint.bold(here === own ? 'From scratch' : 'Guided')} ${paint.dim(where)}`];
 }
 
 /** One line for each session. In a narrow terminal, each has only its mark, number, and title, which wraps. */

@@ -34,7 +34,7 @@ import {
   worksLine,
 } from './pages.ts';
 import { appendedLines, type Frame, type Terminal, wholeScreen } from './terminal.ts';
-import { ANY_LANGUAGE, watchFolders } from './watch-folders.ts';
+import { watchFolders } from './watch-folders.ts';
 
 /** Something that needs the terminal to itself. Unless it returns false, its output stays until a key is pressed. */
 type Foreground = (context: Context) => Promise<unknown>;
@@ -129,7 +129,7 @@ class Loop {
         },
         polls: (why) => this.#polling.push(`Your files are polled instead of watched: ${why}.`),
       },
-      fromScratch ? ANY_LANGUAGE : undefined,
+      fromScratch,
     );
     const resize = () =>
       this.#try(() => this.#state.page && this.#open(this.#state.page.name, this.#state.page.load));

@@ -1,6 +1,7 @@
 import { relative, sep } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
 import { isRemote } from '../../machine/files/files.ts';
+import { isSource } from '../../stack/code-version.ts';
 
 /**
  * Changes within this many ms count as one, because editors save a file in several steps, and git changes
@@ -11,20 +12,11 @@ const SETTLE_MS = 30;
 /** How often to poll files if the system doesn't report changes, in ms. */
 const POLL_EVERY_MS = 300;
 
-/**
- * The files that make up a node's code, and the folders that programs write to: packages, compiled code, a node's data.
- * Editors use other names for backups and swap files.
- */
-const GUIDED = {
-  source: /(\.([cm]?[jt]s|py|json|toml|txt)|Dockerfile)$/,
-  ignored: ['node_modules', '__pycache__', 'data'],
-};
+/** The files that make up a node's code. Editors use other names for backups and swap files. */
+const SOURCE = /(\.([cm]?[jt]s|py|json|toml|txt)|Dockerfile)$/;
 
-/** The same for any language: all files with an extension, except what editors, compilers, and nodes write. */
-export const ANY_LANGUAGE: typeof GUIDED = {
-  source: /(\.(?!(tmp|sw.|bak|log|out|jsonl|md|o|a|so|class|jar|exe|dll|pdb)$)[a-z\d]+|[a-z]file)$/i,
-  ignored: ['node_modules', '__pycache__', 'venv', 'target', 'build', 'dist', 'obj'],
-};
+/** Folders that programs write to: packages, compiled code, a node's data. */
+const IGNORED = new Set(['node_modules', '__pycache__', 'data']);
 
 export interface FolderListener {
   /** Called with the absolute paths of the changed files whenever some were saved, added, or removed. */
@@ -36,12 +28,13 @@ export interface FolderListener {
 /**
  * Reports changes to source files in these folders, no matter how an editor or git writes them. If a folder
  * doesn't exist yet, it's watched as soon as it's created.
+ * @param anyLanguage whether the folders can hold any program, rather than the guided code
  * @returns once it's ready to notice every change; `close` stops watching
  */
 export async function watchFolders(
   folders: readonly string[],
   listener: FolderListener,
-  { source, ignored } = GUIDED,
+  anyLanguage = false,
 ): Promise<{ close(): Promise<void> }> {
   const changes = new Set<string>();
   let settling: NodeJS.Timeout | undefined;
@@ -62,11 +55,11 @@ export async function watchFolders(
         pollingInterval: POLL_EVERY_MS,
         ignoreInitial: true,
         ignorePermissionErrors: true,
-        ignored: (path) => isIgnored(folders, path, ignored),
+        ignored: (path) => isIgnored(folders, path, anyLanguage),
       });
       watcher.on('ready', resolve);
       watcher.on('all', (event, file) => {
-        if (event.endsWith('Dir') || !source.test(file)) return;
+        if (event.endsWith('Dir') || !(anyLanguage || SOURCE.test(file))) return;
         changes.add(file);
         settle();
       });
@@ -92,12 +85,13 @@ export async function watchFolders(
 }
 
 /** Whether this path in a watched folder is hidden, or written by programs (like `node_modules`). */
-function isIgnored(folders: readonly string[], path: string, ignored: readonly string[]): boolean {
+function isIgnored(folders: readonly string[], path: string, anyLanguage: boolean): boolean {
   const folder = folders.find((each) => path.startsWith(`${each}${sep}`));
   if (folder === undefined) return false;
+  if (anyLanguage) return !isSource(relative(folder, path));
   return relative(folder, path)
     .split(sep)
-    .some((name) => name.startsWith('.') || ignored.includes(name));
+    .some((name) => name.startsWith('.') || IGNORED.has(name));
 }
 
 function reason({ code, message }: NodeJS.ErrnoException): string {

@@ -55,7 +55,7 @@ export function parseProgramLanguage(text: string): AnyLanguage {
   if (SPELLINGS[word]?.length === 1) return SPELLINGS[word][0]!;
   throw new UserError(`There's no empty program for "${text}".`, {
     code: 'unknown-language',
-    why: 'From scratch, all nodes of a system run one program.',
+    why: 'From scratch, each system has one program, in one language.',
     fix: '--lang ts, --lang py, --lang go, or for any other language, --lang other',
     exitCode: ExitCode.usage,
   });

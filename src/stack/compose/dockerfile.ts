@@ -26,7 +26,7 @@ export async function readBuildStages({ context, dockerfile }: Omit<Build, 'args
     throw new UserError(`${file} is missing.`, {
       code: 'dockerfile-missing',
       why: 'It says how to build and start a node.',
-      fix: 'dsc start puts missing files back; it never overwrites yours.',
+      fix: 'For guided code, dsc start puts it back. From scratch, write one, or get a new program with dsc reset.',
       cause,
     });
   });
