@@ -13,6 +13,8 @@ export interface Catch {
   check?: string | undefined;
   /** Whether it fails only on live nodes. */
   isLive?: boolean;
+  /** Whether it takes the deeper search. */
+  isDeep?: boolean;
 }
 
 /** What catches each mutant, by the mutant's name. */

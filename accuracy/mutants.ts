@@ -7,7 +7,7 @@
  *   node accuracy/mutants.ts --generate [--session n] [--lang ts|py] [--every n] [--write]
  * It begins with whatever caught the mutant last time. If that's no longer enough, it goes on like `dsc verify`,
  * and calls the functions first. With `--write`, every mutant goes through the functions and the checks, and the
- * results are written to results/mutants.json. Mutants that survive in virtual time are verified on local processes.
+ * results are written to results/mutants.json. Survivors go on to the deeper search, and then to local processes.
  * `--every 3` takes a third of the mutants (shard.ts says which). `--generate` verifies mutants that nobody chose
  * (generated/). `--show` prints each failure as a learner sees it, and `--by` chooses mutants by what catches them.
  * `--from-scratch` counts what the cluster checks catch alone, with the deeper search. Some mistakes never show there.
@@ -85,6 +85,8 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
     untilFailure: byFunction === undefined,
   });
   if (byFunction || check) return { function: byFunction, check };
+  const deep = await firstFailure(mutant, { runtime: 'simulated', fromScratch: true });
+  if (deep) return { check: deep, isDeep: true };
   // Some bugs show up only on live nodes, and races don't show up every time. Learners run `dsc verify` more
   // than once, too.
   for (let tries = 0; tries < 2; tries++) {
@@ -96,7 +98,7 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
 
 async function showFailure(mutant: Of<Mutant>): Promise<void> {
   const before = catches.get(nameOf(mutant));
-  const how = { runtime: 'simulated', explains: true } as const;
+  const how = { runtime: 'simulated', explains: true, fromScratch: before?.isDeep ?? false } as const;
   let result = await verifyMutant(mutant, { ...how, only: before?.function ?? before?.check });
   if (result.verdict !== 'fail') result = await verifyMutant(mutant, how);
   console.log(
@@ -105,9 +107,10 @@ async function showFailure(mutant: Of<Mutant>): Promise<void> {
 }
 
 /** Whether a mutant is caught in the same way as before, which is quicker to find out than what catches it. */
-async function isStillCaught(mutant: Of<Mutant>, { function: id, check, isLive }: Catch): Promise<boolean> {
+async function isStillCaught(mutant: Of<Mutant>, caught: Catch): Promise<boolean> {
+  const { function: id, check, isLive, isDeep = false } = caught;
   const runtime = !id && isLive ? 'process' : 'simulated';
-  return (await firstFailure(mutant, { runtime, only: id ?? check })) !== undefined;
+  return (await firstFailure(mutant, { runtime, only: id ?? check, fromScratch: isDeep })) !== undefined;
 }
 
 type How = Omit<VerifySolutionOptions, 'session' | 'languages'>;
