@@ -98,7 +98,7 @@ function decidingEntry({ id, promise }: Property, virtual?: VerifyResult, live?:
 /** A promise that only the simulation could have judged. That's not worth saying until live nodes keep the others. */
 function excused({ id, promise, liveCannotShow }: Property & Partial<Check>, live: VerifyResult): NotJudged {
   if (live.results.some(({ verdict }) => verdict !== 'pass')) return { id, promise, ...NOT_REACHED };
-  const what = liveCannotShow ?? 'what happens at every single moment, which takes hundreds of runs';
+  const what = liveCannotShow ?? 'what takes hundreds of runs';
   return {
     id,
     promise,

@@ -152,6 +152,52 @@ test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed
   ]);
 });
 
+const SYNCS = checkOf('syncs', { liveCannotShow: 'whether a node calls fsync' });
+const COMPILED: Says = { echo: 'code', syncs: 'code', 'bad-day': 'code' };
+const BLIND: Says = { echo: 'pass', syncs: 'not-live' };
+
+test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
+  // what's shown, from scratch, virtual time, live nodes, the outcome, the entries
+  [
+    'from scratch, live nodes are enough',
+    true,
+    COMPILED,
+    BLIND,
+    'session passed',
+    ['pass', 'not-live', 'not-live'],
+  ],
+  ["in the guided track, they aren't", false, COMPILED, BLIND, 'inconclusive', ['pass', 'code', 'code']],
+  [
+    'from scratch, a program can leave the simulation',
+    true,
+    { echo: 'pass', syncs: 'live only', 'bad-day': 'code' },
+    BLIND,
+    'session passed',
+    ['pass', 'not-live', 'not-live'],
+  ],
+  [
+    "live nodes can break a promise that they can't confirm",
+    true,
+    COMPILED,
+    { echo: 'pass', syncs: 'fail' },
+    'fail',
+    ['pass', 'fail', 'not-reached'],
+  ],
+])('%s', async (_, fromScratch, virtual, live, outcome, entries) => {
+  const wanted = { ...SESSION, functions: [], checks: [ECHO, SYNCS, BAD_DAY], target: { fromScratch } };
+  const result = conclude(wanted, await actOf('simulated', virtual), await actOf('process', live));
+  expect(result.passed ? 'session passed' : result.verdict).toBe(outcome);
+  expect(wanted.checks.map(({ id }) => saysOf(result)[id])).toEqual(entries);
+  if (result.passed) expect(result.notJudged[0]!.why).toContain('whether a node calls fsync');
+});
+
+test("what live nodes can't show matters only until virtual time has shown it", async () => {
+  const wanted = { ...SESSION, checks: [{ ...SYNCS, live: 'It needs a real disk.' }] };
+  const left = async (syncs: Word) =>
+    decideLiveAct(wanted, await actOf('simulated', { syncs }))!.checks[0]!.liveCannotShow;
+  expect([await left('pass'), await left('live only')]).toEqual([undefined, SYNCS.liveCannotShow]);
+});
+
 const PAGE = {
   paint: new Chalk({ level: 0 }),
   width: Infinity,

@@ -15,6 +15,7 @@ export const check: Check = {
   stands: 'It tries every moment, and the other checks only one.',
   services: ['broker'],
   settings: calm,
+  liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const queue = new Queue(trial, calm);
     const count = await failAfterEachMessage(trial, ['broker'], () => everythingAtOnce(trial, queue));

@@ -17,6 +17,7 @@ export const check: Check = {
   stands: 'It tries every moment, and the other checks only one.',
   services: NODES,
   settings: refusing,
+  liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const store = new Store(trial);
     const count = await failAfterEachMessage(trial, NODES, () => writeTwice(trial, store));

@@ -13,6 +13,7 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#catching-up',
   services: [SUBJECT],
   settings: quiet,
+  liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const peer = await StorePeer.meet(trial);
     const { term, end } = peer;

@@ -18,6 +18,7 @@ export const check: Check = {
   stands: 'It tries every moment, and the other checks only one.',
   services: SERVERS,
   settings: calm,
+  liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const room = trial.unique('den');
     const count = await failAfterEachMessage(trial, SERVERS, () => talkAtOnce(trial, room));

@@ -17,6 +17,7 @@ export const check: Check = {
   services: NODES,
   // Few heartbeats, because it's the messages before them that matter.
   settings: { ...electing, HEARTBEAT_MS: '200' },
+  liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const count = await failAfterEachMessage(trial, NODES, async () => ({

@@ -14,6 +14,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: [SUBJECT],
   settings: quiet,
+  liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const peer = await RaftPeer.meet(trial);
     const { term, end } = peer;

@@ -21,6 +21,7 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   stands: 'It shows in a cluster what the checks before it try on a single node.',
+  liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const { node: leader } = await cluster.leader();

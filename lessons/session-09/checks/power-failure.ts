@@ -18,6 +18,7 @@ export const check: Check = {
   stands: 'It tries every moment, and the other checks only one.',
   services: NODES,
   settings: electing,
+  liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const count = await failAfterEachMessage(trial, NODES, () => commandTheLeader(trial, cluster));

@@ -27,7 +27,8 @@ export function stageText(
   const { isMissing, notStarted, output } = failure;
   const { number, of, task, example, comesFirst } = stage;
   // A program that doesn't compile fails the first stage, however far its author has come.
-  if (notStarted && !isMissing && (number === 1 || notStarted[0]!.isBuild)) return startFailures(notStarted, page);
+  if (notStarted && !isMissing && (number === 1 || notStarted[0]!.isBuild))
+    return startFailures(notStarted, page);
   const title = paragraph(
     isMissing ? '▸ ' : '✖ ',
     `Stage ${number} of ${of}: ${inline(promise, paint)}`,

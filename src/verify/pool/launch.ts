@@ -66,7 +66,7 @@ export async function readLaunch(source: Code): Promise<Omit<NodeProgram, 'progr
 function liveOnly(fact: string): UserError {
   return new UserError(`${fact}, so dsc can't simulate it.`, {
     code: LIVE_ONLY,
-    fix: 'Only TypeScript and Python are simulated, if the ENTRYPOINT in the Dockerfile starts them directly.',
+    fix: 'dsc verify judges it on live nodes. To be simulated, it has to be TypeScript or Python that the ENTRYPOINT starts directly.',
     exitCode: ExitCode.inconclusive,
   });
 }

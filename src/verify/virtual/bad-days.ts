@@ -7,7 +7,9 @@ import { trySeeds } from '../seeds.ts';
 import type { VerifyResult } from '../verdict.ts';
 import { type SimulatedOptions, unlessAborted, verifySimulated } from './virtual-act.ts';
 
-export interface SimulateOptions extends Code, Pick<SimulatedOptions, 'workers' | 'reference' | 'signal' | 'fromScratch'> {
+export interface SimulateOptions
+  extends Code,
+    Pick<SimulatedOptions, 'workers' | 'reference' | 'signal' | 'fromScratch'> {
   firstSeed: number;
   /** How many seeds to try. */
   seeds: number;
