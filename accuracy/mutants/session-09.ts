@@ -319,7 +319,8 @@ export const typescript: Mutant[] = [
   },
   {
     id: 'counts-itself-before-its-sync',
-    mistake: 'as the leader, sends entries while it writes them, and counts itself before its own disk has them',
+    mistake:
+      'as the leader, sends entries while it writes them, and counts itself before its own disk has them',
     chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
     file: 'consensus/shell.ts',
     replace: [

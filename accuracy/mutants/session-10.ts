@@ -377,7 +377,10 @@ export const typescript: Mutant[] = [
     chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
     file: API,
     replace: [
-      ['  const { node, stateMachine } = shell;\n', '  const { node, stateMachine } = shell;\n  let known: string | undefined;\n'],
+      [
+        '  const { node, stateMachine } = shell;\n',
+        '  const { node, stateMachine } = shell;\n  let known: string | undefined;\n',
+      ],
       [
         '    return forwarder.forward(leader, request);\n',
         '    known ??= leader;\n    return forwarder.forward(known, request).then((answer) => {\n      if (answer.status === 503) known = undefined;\n      return answer;\n    });\n',

@@ -28,7 +28,9 @@ test("what isn't built yet is the next step, and only a bug gets a timeline", as
 
   const health = { id: 'node1', status: 'ok' };
   const { stdout: missing } = await verify(serving({ '/health': health }));
-  expect(missing).toMatch(/▸ Stage 3 of \d+.*client: GET \/log.*Seen +404.*consensus#get-log.*start session-8/s);
+  expect(missing).toMatch(
+    /▸ Stage 3 of \d+.*client: GET \/log.*Seen +404.*consensus#get-log.*start session-8/s,
+  );
   expect(missing).not.toMatch(/Timeline|✖/);
 
   const numbers = { currentTerm: 0, commitIndex: 0, lastApplied: 0, lastLogIndex: 0, lastLogTerm: 0 };

@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Build, Service } from './model.ts';
 
+const COPIES_ALL = /^\s*COPY\s+(?:--chown\S+\s+)?\.\/?\s/im;
+
 /** The lines from one FROM to the next, without their keywords. */
 export interface BuildStage {
   image: string;
@@ -12,7 +14,7 @@ export interface BuildStage {
   workdir: string | undefined;
   entrypoint: string | undefined;
   env: string[];
-  /** The RUN lines after the last COPY. They work on the code, while earlier ones install things. */
+  /** The RUN lines after `COPY . .`, or else after the last COPY. They work on the code, while earlier ones install things. */
   steps: string[];
 }
 
@@ -36,7 +38,8 @@ export async function readBuildStages({ context, dockerfile }: Omit<Build, 'args
     const all = (keyword: string, from = part) =>
       [...from.matchAll(new RegExp(`^\\s*${keyword}\\s+(.*)`, 'gim'))].map(([, rest]) => rest!.trim());
     const [image = '', , name] = (all('FROM')[0] ?? '').replace(/^--\S+\s+/, '').split(/\s+/);
-    const [, ...afterCopy] = part.split(/^\s*(?:COPY|ADD)\s/im);
+    const copy = COPIES_ALL.test(part) ? COPIES_ALL : /^\s*(?:COPY|ADD)\s/im;
+    const [, ...afterCopy] = part.split(copy);
     const [workdir, entrypoint] = [all('WORKDIR').at(-1), all('ENTRYPOINT').at(-1)];
     return { image, name, workdir, entrypoint, env: all('ENV'), steps: all('RUN', afterCopy.at(-1) ?? '') };
   });

@@ -40,7 +40,6 @@ export async function prepareImages(
   // Waits for all builds even if one fails, because a build in the background would leave its image behind.
   const results = await Promise.allSettled(
     [...builds.values()].map(async ({ build, services }) => {
-      report(`building ${services.join(', ')}`);
       const tags = services.map((service) => names.image(model.project, service));
       const stages = await readBuildStages(build);
       const files = await filesBelow(build.context, '', isLeftOut, { directories: true });
@@ -57,6 +56,7 @@ export async function prepareImages(
         await buildImage(engine, files, { ...common, ...options });
         cached.push(tag);
       }
+      report(`building ${what}`);
       await buildImage(engine, files, {
         ...common,
         labels: { ...labels, [PROJECT_LABEL]: model.project },
@@ -120,6 +120,7 @@ export async function buildImage(engine: Engine, files: ImageFile[], options: Bu
       if (step.error) throw compilerError(steps, step.error, output) ?? buildFailed(what, step.error, output);
     }
   } catch (error) {
+    await removeUnfinished(engine, output).catch(() => {});
     signal?.throwIfAborted();
     // 400: the engine can't parse the Dockerfile.
     if (statusOf(error) === 400) throw buildFailed(what, (error as Error).message, output);
@@ -133,6 +134,12 @@ export async function buildImage(engine: Engine, files: ImageFile[], options: Bu
  */
 function ownLayersOnly(tags: readonly string[]): { cachefrom: string } {
   return { cachefrom: JSON.stringify(tags) };
+}
+
+/** Removes the layers of a build that has failed. They have no label, so nothing could find them later. */
+async function removeUnfinished(engine: Engine, output: string): Promise<void> {
+  const id = [...output.matchAll(/^ ?-+> ([0-9a-f]{12})$/gm)].at(-1)?.[1];
+  if (id && !(await engine.docker.getImage(id).inspect()).RepoTags?.length) await removeImages(engine, [id]);
 }
 
 /** @returns undefined unless the step that failed is one of these RUN lines */

@@ -10,7 +10,10 @@ import { readCompose } from '../../../src/stack/compose/read-compose.ts';
 import { DockerRuntime } from '../../../src/stack/docker/runtime.ts';
 import { httpRequest } from '../../../src/stack/http.ts';
 import { findLinks } from '../../../src/stack/links.ts';
+import { COMPILED_PROGRAM, COMPILER_ERROR } from '../../support/compiled-program.ts';
+import { writeTree } from '../../support/course-fixture.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { COMPOSE_FILE, DockerProject, NODES, REPOSITORY } from './docker-stack.ts';
 
 /** Runs docker-compose as a learner might. */
@@ -169,6 +172,23 @@ describe('a project', () => {
       why: expect.stringContaining(word),
     });
     expect(await project.leftovers()).toEqual([]);
+  });
+
+  test("builds a compiled program, reuses that stage after it's removed, and shows a compiler's error", async () => {
+    const folder = await temporaryFolder();
+    await writeTree(folder, COMPILED_PROGRAM);
+    const code = { NODE1_CODE: folder, NODE2_CODE: folder, NODE3_CODE: folder };
+    const stage = project.engine.docker.getImage(`dsc-build:${project.project}-node1-build`);
+    await (await project.stack(code)).remove();
+    const { Id } = await stage.inspect();
+    const stack = await project.stack(code);
+    expect((await stage.inspect()).Id).toBe(Id);
+    await stack.run(['node1']);
+    expect(await stack.health('node1', 20_000)).toMatchObject({ source: 'one' });
+    await writeFile(join(folder, 'source.txt'), 'wrong');
+    await expect(stack.prepare(() => {})).rejects.toMatchObject(COMPILER_ERROR);
+    await stack.remove();
+    await stage.remove();
   });
 
   test('without a Dockerfile is explained', async () => {

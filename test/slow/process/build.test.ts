@@ -1,0 +1,82 @@
+import { existsSync } from 'node:fs';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
+import { Stack } from '../../../src/stack/stack.ts';
+import { COMPILED_PROGRAM, COMPILER_ERROR } from '../../support/compiled-program.ts';
+import { writeTree } from '../../support/course-fixture.ts';
+import { writeSmallCluster } from '../../support/small-cluster.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+async function compiled(files: Record<string, string> = {}) {
+  const folder = await temporaryFolder();
+  const { composeFile } = await writeSmallCluster(folder);
+  const [code, home, log] = [join(folder, 'code'), join(folder, 'home'), join(folder, 'builds')];
+  await writeTree(code, { ...COMPILED_PROGRAM, ...files });
+  vi.stubEnv('BUILDS', log);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const create = async (signal?: AbortSignal) => {
+    const runtime = () => new ProcessRuntime(home);
+    const variables = { COMPOSE_PROJECT_NAME: 'compiled' };
+    const stack = await Stack.create({ home, composeFile, variables, runtime, report() {}, signal });
+    onTestFinished(() => stack.remove());
+    return stack;
+  };
+  const builds = async () => (await readFile(log, 'utf8').catch(() => '')).split('\n').length - 1;
+  return { code, home, create, builds };
+}
+
+test('code is built once for each change, in a copy, and old builds are removed', async () => {
+  const { code, home, create, builds } = await compiled();
+  vi.stubEnv('GOCACHE', '/somewhere');
+  await (await create()).remove();
+  const stack = await create();
+  await stack.run(stack.services);
+  expect(await stack.health('node2', 20_000)).toMatchObject({ source: 'one', cache: '/somewhere' });
+  await writeFile(join(code, 'source.txt~'), 'a backup');
+  await stack.prepare(() => {});
+  expect(await builds()).toBe(1);
+  for (const source of ['two', 'three']) {
+    await writeFile(join(code, 'source.txt'), source);
+    await stack.prepare(() => {});
+  }
+  await stack.restart('node2');
+  expect(await stack.health('node2', 20_000)).toMatchObject({ source: 'three' });
+  expect([await builds(), existsSync(join(code, 'server.cjs'))]).toEqual([3, false]);
+  const kept = await readdir(join(home, 'build'), { recursive: true });
+  expect(kept.filter((path) => path.endsWith('server.cjs'))).toHaveLength(2);
+});
+
+test("a compiler's error is the learner's, and is shown as it is", async () => {
+  await expect((await compiled({ 'source.txt': 'wrong' })).create()).rejects.toMatchObject(COMPILER_ERROR);
+});
+
+test("a missing compiler is the machine's fault", async () => {
+  const Dockerfile = COMPILED_PROGRAM.Dockerfile.replace('"node", "compile.cjs"', '"no-such-compiler"');
+  const error = {
+    code: 'program-missing',
+    exitCode: 3,
+    message: expect.stringContaining('no-such-compiler'),
+  };
+  await expect((await compiled({ Dockerfile })).create()).rejects.toMatchObject(error);
+});
+
+test("RUN lines outside the stage named build never run on the learner's machine", async () => {
+  const { create, builds } = await compiled({
+    Dockerfile: COMPILED_PROGRAM.Dockerfile.replace(' AS build', ''),
+  });
+  await create();
+  expect(await builds()).toBe(0);
+});
+
+test("an interrupted build ends, and doesn't count as done", async () => {
+  const { create, builds } = await compiled({ 'source.txt': 'endless' });
+  for (const count of [1, 2]) {
+    const interruption = new AbortController();
+    const creating = create(interruption.signal).catch((error: unknown) => error);
+    await expect.poll(builds).toBe(count);
+    interruption.abort();
+    expect(await creating).toBe(interruption.signal.reason);
+  }
+});
