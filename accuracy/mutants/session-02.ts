@@ -892,6 +892,28 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'ids-expire',
+    mistake: 'takes a known id for a new one if it first saw it more than a day ago',
+    file: 'workqueue/broker.ts',
+    replace: [
+      [
+        '    const known = this.#tasks.get(id);\n',
+        '    let known = this.#tasks.get(id);\n    const firstSeen = ((this as any).firstSeen ??= new Map());\n    if (!firstSeen.has(id)) firstSeen.set(id, this.#wallClock());\n    if (this.#wallClock() - firstSeen.get(id) > 86_400_000) known = undefined;\n',
+      ],
+    ],
+  },
+  {
+    id: 'forgets-who-completed',
+    mistake: 'accepts a repeated report only for a minute',
+    file: 'workqueue/broker.ts',
+    replace: [
+      [
+        '      entry.completedBy = leaseId;\n',
+        '      entry.completedBy = leaseId;\n      setTimeout(() => delete entry.completedBy, 60_000).unref();\n',
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -1468,6 +1490,17 @@ export const python: Mutant[] = [
       [
         '        if entry.completed_by != lease_id:\n',
         '        if entry.completed_by == lease_id:\n            entry.task.result = result\n        else:\n',
+      ],
+    ],
+  },
+  {
+    id: 'ids-expire',
+    mistake: 'takes a known id for a new one if it first saw it more than a day ago',
+    file: 'workqueue/broker.py',
+    replace: [
+      [
+        '        known = self._tasks.get(id)\n',
+        '        known = self._tasks.get(id)\n        if self._wall_clock() - vars(self).setdefault("first_seen", {}).setdefault(id, self._wall_clock()) > 86_400_000:\n            known = None\n',
       ],
     ],
   },

@@ -521,6 +521,17 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'members-expire',
+    mistake: 'removes a member from its room an hour after it joined',
+    file: 'chat/rooms.ts',
+    replace: [
+      [
+        '    connection.roomIds.add(roomId);\n',
+        '    connection.roomIds.add(roomId);\n    setTimeout(() => members.delete(connection), 3_600_000).unref();\n',
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [

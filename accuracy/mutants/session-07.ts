@@ -766,6 +766,17 @@ ${SEQUENCING}`,
       ['    room.append(message, draft.clientMessageId);\n', '    room.append(message, clientMessageId);\n'],
     ],
   },
+  {
+    id: 'repeats-expire',
+    mistake: 'takes a repeated draft for a new one after a day',
+    file: 'chat/sequence.ts',
+    replace: [
+      [
+        'if (message === undefined) {',
+        'if (message === undefined || timestamp - message.timestamp > 86_400_000) {',
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [

@@ -431,6 +431,17 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'votes-expire',
+    mistake: "takes its vote back if the candidate hasn't won after a minute",
+    file: 'consensus/election.ts',
+    replace: [
+      [
+        '    node.votedFor = from;\n',
+        '    node.votedFor = from;\n    setTimeout(() => {\n      if (node.currentTerm === term && node.leader === null) node.votedFor = null;\n    }, 60_000).unref();\n',
+      ],
+    ],
+  },
 ];
 
 const PY_ELECTION = 'consensus/election.py';

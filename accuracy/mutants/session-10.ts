@@ -644,6 +644,43 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'forgets-silent-clients',
+    mistake: 'forgets a client that has been silent for 60 s',
+    file: 'consensus/state-machine.ts',
+    replace: [
+      [
+        '    const last = this.#sessions.get(clientId);\n',
+        '    if (Date.now() - (this.#seen.get(clientId) ?? 0) > 60_000) this.#sessions.delete(clientId);\n    this.#seen.set(clientId, Date.now());\n    const last = this.#sessions.get(clientId);\n',
+      ],
+      [
+        '  get(key: string): Held {',
+        '  readonly #seen = new Map<string, number>();\n\n  get(key: string): Held {',
+      ],
+    ],
+  },
+  {
+    id: 'forgets-clients-by-a-timer',
+    mistake: 'sets a timer that forgets a client after a day',
+    file: 'consensus/state-machine.ts',
+    replace: [
+      [
+        '    return outcome;\n',
+        '    setTimeout(() => this.#sessions.delete(clientId), 86_400_000).unref();\n    return outcome;\n',
+      ],
+    ],
+  },
+  {
+    id: 'values-expire',
+    mistake: 'lets a value expire an hour after it was put, like a cache',
+    file: 'consensus/state-machine.ts',
+    replace: [
+      [
+        "      case 'put':\n",
+        "      case 'put':\n        setTimeout(() => this.#held.delete(key), 3_600_000).unref();\n",
+      ],
+    ],
+  },
 ];
 
 const PY_MACHINE = 'consensus/state_machine.py';
@@ -941,6 +978,33 @@ export const python: Mutant[] = [
       [
         '                return self._write(key, Held(text + str(value), True, version))\n',
         '                if not held.exists:\n                    return self._write(key, Held(str(value), True, version))\n                held.value += str(value)\n                held.version = version\n                return Outcome("done", held)\n',
+      ],
+    ],
+  },
+  {
+    id: 'forgets-silent-clients',
+    mistake: 'forgets a client that has been silent for 60 s',
+    file: 'consensus/state_machine.py',
+    replace: [
+      ['from dataclasses import dataclass\n', 'import time\nfrom dataclasses import dataclass\n'],
+      [
+        '        last_id, last_outcome =',
+        '        seen = vars(self).setdefault("seen", {})\n        if time.monotonic() - seen.get(client_id, 0) > 60:\n            self._sessions.pop(client_id, None)\n        seen[client_id] = time.monotonic()\n        last_id, last_outcome =',
+      ],
+    ],
+  },
+  {
+    id: 'forgets-clients-at-midnight',
+    mistake: 'remembers only the clients of the current day',
+    file: 'consensus/state_machine.py',
+    replace: [
+      [
+        'from dataclasses import dataclass\n',
+        'from dataclasses import dataclass\nfrom datetime import date\n',
+      ],
+      [
+        '        last_id, last_outcome =',
+        '        client_id = f"{date.today()} {client_id}"\n        last_id, last_outcome =',
       ],
     ],
   },

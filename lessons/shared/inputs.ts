@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import type { Scenario } from '../../src/verify/functions/scenario.ts';
 
 /** Whole numbers, both limits included. */
 export const int = (min: number, max: number) => fc.integer({ min, max: Math.max(min, max) });
@@ -94,6 +95,16 @@ export const LONGEST_WAIT_MS = 25_000;
 
 /** Nothing that a node has to remember may be forgotten just because time passes, ms. */
 export const MONTH_MS = 30 * 24 * 3_600_000;
+
+/** In some scenarios, a month passes before one of the calls, which otherwise follow each other right away. */
+export function withLongPause(scenarios: fc.Arbitrary<Scenario>): fc.Arbitrary<Scenario> {
+  return fc.tuple(scenarios, fc.constantFrom(0, 0, 0, 0, 1, 1, 2, 4)).map(([scenario, place]) => {
+    const calls = scenario.calls.map((call, n) =>
+      n > 0 && n === place && !call.probe ? { ...call, at: MONTH_MS } : call,
+    );
+    return { ...scenario, calls };
+  });
+}
 
 /** Every 4xx is final, even those after which HTTP clients usually try again. */
 export const refusalStatus = fc.oneof(fc.constantFrom(400, 408, 409, 425, 429), int(400, 499));

@@ -10,7 +10,7 @@ import {
   method,
   type Scenario,
 } from '../../../src/verify/functions/scenario.ts';
-import { LONGEST_WAIT_MS } from '../../shared/inputs.ts';
+import { LONGEST_WAIT_MS, MONTH_MS } from '../../shared/inputs.ts';
 
 export const NOW = 1_700_000_000_000;
 
@@ -26,6 +26,9 @@ interface Pace {
 export const BRISK: Pace = { syncMs: 1, stepMs: 20 };
 /** Days can pass between two requests. */
 export const SLOW: Pace = { syncMs: LONGEST_WAIT_MS, stepMs: 900_000 };
+
+/** A step by which a month has passed, on every clock. */
+export const NEXT_MONTH = MONTH_MS / BRISK.stepMs + 1;
 
 /** In steps. */
 export const LEASE = 5.5;
@@ -74,7 +77,7 @@ export function brokerWith(
       'workqueue/broker#Broker',
       { leaseMs, maxRetries, backoffBaseMs: PAUSES.base * stepMs, backoffMaxMs: PAUSES.max * stepMs },
       given('tasks'),
-      fake('wallClock', { returns: NOW }),
+      fake('wallClock', { until: MONTH_MS, returns: NOW }, { returns: NOW + MONTH_MS }),
     ),
   };
 }

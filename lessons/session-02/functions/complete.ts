@@ -1,7 +1,7 @@
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import { orRarely } from '../../shared/inputs.ts';
 import { broker } from './broker.ts';
-import { amongMany, inSteps } from './broker-scenarios.ts';
+import { amongMany, inSteps, NEXT_MONTH } from './broker-scenarios.ts';
 import { requests } from './random-requests.ts';
 
 /** A worker reports another result under the same lease. The broker can take that for a repeat, or refuse it. */
@@ -20,13 +20,28 @@ const extendsAfterward = inSteps([
   [3, 'extend', 'a', 'a:1'],
 ]);
 
+/** A month later, another task is done. Then the first one's worker and its producer repeat themselves. */
+const repeatsLate = inSteps([
+  [0, 'enqueue', 'a', 1],
+  [1, 'lease', 'w1'],
+  [2, 'complete', 'a', 'a:1', 'done'],
+  [NEXT_MONTH, 'enqueue', 'b', 2],
+  [NEXT_MONTH + 1, 'lease', 'w2'],
+  [NEXT_MONTH + 2, 'complete', 'b', 'b:1', 'done'],
+  [NEXT_MONTH + 3, 'complete', 'a', 'a:1', 'done'],
+  [NEXT_MONTH + 4, 'enqueue', 'a', 1],
+]);
+
 export const complete: FunctionDescription = {
   ...broker,
   id: 'complete',
   exercise: 'settle',
   promise: '`complete` accepts a result only from the worker that holds the task, and puts up with repeats',
   chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
-  scenarios: orRarely([reportsTwice, extendsAfterward], requests(['enqueue', 'lease', 'complete'])),
+  scenarios: orRarely(
+    [reportsTwice, extendsAfterward, repeatsLate],
+    requests(['enqueue', 'lease', 'complete']),
+  ),
   largest: amongMany(['enqueue', 'lease', 'complete']),
   rules: {
     ...broker.rules,

@@ -1,6 +1,15 @@
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import { orRarely } from '../../shared/inputs.ts';
 import { broker } from './broker.ts';
+import { inSteps, NEXT_MONTH } from './broker-scenarios.ts';
 import { requests } from './random-requests.ts';
+
+/** The other task gives a broker the occasion to clean up. */
+const repeatsLate = inSteps([
+  [0, 'enqueue', 'a', 1],
+  [NEXT_MONTH, 'enqueue', 'b', 2],
+  [NEXT_MONTH + 1, 'enqueue', 'a', 1],
+]);
 
 export const enqueue: FunctionDescription = {
   ...broker,
@@ -8,5 +17,5 @@ export const enqueue: FunctionDescription = {
   exercise: 'enqueue',
   promise: '`enqueue` adds each task once, and returns when it is on disk',
   chapter: 'fundamentals/03-queue-system.md#one-task-for-one-id',
-  scenarios: requests(['enqueue']),
+  scenarios: orRarely([repeatsLate], requests(['enqueue'])),
 };

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import { afterSilence, casts } from '../../chat/connections.ts';
-import { marked, mostly } from '../../shared/inputs.ts';
+import { marked, mostly, withLongPause } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';
 import { moves, ofMoves, scenarioOf } from './moves.ts';
 
@@ -23,7 +23,7 @@ export const join: FunctionDescription = {
   file: 'chat/rooms',
   promise: '`join` adds a connection, and says whether the user is new in the room',
   chapter: 'real-time/09-pub-sub.md#who-is-in-the-room',
-  scenarios: mostly(usual, lookalikes),
+  scenarios: mostly(withLongPause(usual), lookalikes),
   largest: scenarioOf(
     CROWD,
     Object.keys(CROWD.windows).map((_, window) => ['join', window, 0]),

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import { afterSilence, casts } from '../../chat/connections.ts';
+import { withLongPause } from '../../shared/inputs.ts';
 import { moves, ofMoves, possible, scenarioOf } from './moves.ts';
 
 export const leave: FunctionDescription = {
@@ -9,8 +10,12 @@ export const leave: FunctionDescription = {
   file: 'chat/rooms',
   promise: '`leave` removes a connection, and says whether the user has left the room',
   chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',
-  scenarios: afterSilence(
-    fc.tuple(casts, moves('join', 'join', 'leave')).map(([cast, moves]) => scenarioOf(cast, possible(moves))),
+  scenarios: withLongPause(
+    afterSilence(
+      fc
+        .tuple(casts, moves('join', 'join', 'leave'))
+        .map(([cast, moves]) => scenarioOf(cast, possible(moves))),
+    ),
   ),
   ...ofMoves,
 };

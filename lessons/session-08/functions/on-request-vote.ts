@@ -1,7 +1,15 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import { alsoInNewTerm, laterTerms, type RaftNode, raftCall, raftView } from '../../consensus/raft-nodes.ts';
-import { int, mostly } from '../../shared/inputs.ts';
+import {
+  alsoInNewTerm,
+  laterTerms,
+  newcomer,
+  type RaftNode,
+  raftCall,
+  raftCalls,
+  raftView,
+} from '../../consensus/raft-nodes.ts';
+import { int, MONTH_MS, mostly } from '../../shared/inputs.ts';
 import { file, hintForPersist, message, voter } from './election.ts';
 
 /** A candidate asks for a vote. Its log can be ahead of the voter's, or behind it. */
@@ -32,6 +40,14 @@ const requests = fc
     return raftCall('election', 'onRequestVote', node, request);
   });
 
+/** A node gets a candidate's request, and a month later, still in that term, a rival's. */
+const lateRival = newcomer.map((node) => {
+  const end = { lastLogIndex: node.log.length, lastLogTerm: node.log.at(-1)?.term ?? 0 };
+  const both = [0, 1].map((peer) => [message(node, { peer, isOver: false }, end)]);
+  const { given = {}, calls } = raftCalls('election', 'onRequestVote', node, both);
+  return { given, calls: [calls[0]!, { ...calls[1]!, at: MONTH_MS }] };
+});
+
 export const onRequestVote: FunctionDescription = {
   id: 'onRequestVote',
   exercise: 'request-vote',
@@ -39,8 +55,19 @@ export const onRequestVote: FunctionDescription = {
   promise: '`onRequestVote` votes once per term, and only for a candidate whose log is up to date',
   chapter: 'consensus/13-raft-leader-election.md#who-may-not-lead',
   parameters: ['node', 'message'],
-  scenarios: alsoInNewTerm(requests),
+  scenarios: mostly(alsoInNewTerm(requests), lateRival),
+  rules: {
+    'remembers its vote': ({ calls }) =>
+      calls.length > 1 &&
+      calls.every(({ returned }) => returned?.voteGranted) && {
+        expected:
+          'a node should refuse a second candidate in the same term, no matter how much later it asks',
+        seen: 'yours votes for both',
+        hint: '#second-vote',
+      },
+  },
   view: (outcome, scenario) => {
+    if (scenario.given) return undefined;
     const view = raftView(outcome, scenario);
     const [node, { from, term }] = scenario.calls[0]!.args as [RaftNode, { from: string; term: number }];
     // A node can reset its timer when a candidate asks again, but it doesn't have to.

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import type { Scenario } from '../../../src/verify/functions/scenario.ts';
-import { int, mostly } from '../../shared/inputs.ts';
+import { int, MONTH_MS, mostly } from '../../shared/inputs.ts';
 import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 
 /** A client's request numbers go up, with gaps and repeats. A client that uses the time as its number skips many. */
@@ -70,11 +70,17 @@ export const apply: FunctionDescription = {
     .tuple(
       fc.array(fc.tuple(command, fc.option(request, { freq: 5 })), { minLength: 1, maxLength: 8 }),
       firstRequest,
-      fc.boolean(),
+      // When the clients repeat their last requests, if at all.
+      fc.constantFrom(undefined, undefined, 0, MONTH_MS),
     )
-    .map(([drawn, first, areRepeated]) => {
+    .map(([drawn, first, at]) => {
       const commands = oneCommandEach(drawn);
-      return applications(areRepeated ? [...commands, ...lastOfEach(commands)] : commands, first);
+      const scenario = applications(
+        at === undefined ? commands : [...commands, ...lastOfEach(commands)],
+        first,
+      );
+      if (at) scenario.calls[commands.length]!.at = at;
+      return scenario;
     }),
   largest: applications(retryAfterCrowd, 0),
   rules: {
@@ -99,6 +105,8 @@ export const apply: FunctionDescription = {
     const command = commands[Number(index)];
     if (!command) return undefined;
     if (!('clientId' in command)) return '#no-request-number';
+    // The example is as simple as it can be, so it has a pause only if that matters.
+    if (calls.slice(0, Number(index) + 1).some(({ at }) => at)) return '#forgotten-in-time';
     if (expected.calls[Number(index)]!.returned.result === 'stale_request') return '#stale-request';
     const { clientId, requestId = 0 } = command;
     const earlier = commands.slice(0, Number(index)).filter((each) => each?.requestId !== undefined);

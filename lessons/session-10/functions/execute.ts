@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription, HintFor } from '../../../src/verify/functions/function-check.ts';
 import { type CallResults, float, type Scenario } from '../../../src/verify/functions/scenario.ts';
-import { lookalikes } from '../../shared/inputs.ts';
+import { lookalikes, withLongPause } from '../../shared/inputs.ts';
 import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 
 /** Values that differ only deep inside. */
@@ -75,7 +75,7 @@ export const execute: FunctionDescription = {
   promise: '`execute` changes a key only if the command fits what it holds',
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   parameters: ['command'],
-  scenarios: commands.map((all) => executions(all as { key: string }[])),
+  scenarios: withLongPause(commands.map((all) => executions(all as { key: string }[]))),
   largest: executions(muchToKeep),
   view: (outcome, scenario) => viewOfMachine(outcome, deletions(outcome, scenario)),
   hintFor,
