@@ -22,8 +22,10 @@ class Term {
   leader: string | undefined;
   /** When the leader first acted as one, epoch ms. */
   ledAt: number | undefined;
-  /** The candidate that each voter voted for. */
-  readonly votes = new Map<string, string>();
+  /** When it sent that message, epoch ms. */
+  claimedAt: number | undefined;
+  /** Each vote that has reached its candidate, and when it did, epoch ms. */
+  readonly votes: { voter: string; candidate: string; at: number }[] = [];
   /** The entries that the leader sent, by index, and when it first did, epoch ms. */
   readonly entries = new Map<number, { entry: Position; at: number }>();
   /** Each index that the leader reported as committed, and when it first did, epoch ms. Oldest first. */
@@ -54,7 +56,9 @@ export async function expectFigure3(
     if (!terms.has(number)) terms.set(number, new Term());
     return terms.get(number)!;
   };
-  for (const { body, response: returned, sentAt, respondedAt } of await trial.wire.messages({ path })) {
+  for (const { body, response: returned, sentAt, respondedAt, returnedAt } of await trial.wire.messages({
+    path,
+  })) {
     const message = parseJson(body);
     const response = parseJson(returned);
     if (!message) {
@@ -85,7 +89,8 @@ export async function expectFigure3(
         },
         (before) => `${voter} votes for both ${before} and ${from} in term ${number}, so both could win`,
       );
-      term.votes.set(voter, from);
+      const arrivedAt = voter === from ? sentAt : returnedAt;
+      if (arrivedAt !== null) term.votes.push({ voter, candidate: from, at: arrivedAt });
     }
     if (!['AppendEntries', 'Replicate', 'Heartbeat'].includes(type)) continue;
     settled.once(
@@ -100,6 +105,7 @@ export async function expectFigure3(
     );
     term.leader = from;
     term.ledAt ??= at;
+    term.claimedAt ??= sentAt;
     const commitIndex = data.leaderCommit ?? data.commitIndex;
     if (!term.commits.has(commitIndex)) term.commits.set(commitIndex, at);
     let previous = { index: data.prevLogIndex ?? data.prevIndex, term: data.prevLogTerm ?? data.prevTerm };
@@ -169,12 +175,13 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
   const isMajority = (nodes: readonly unknown[]) => nodes.length > size / 2;
   /** The highest index that any majority has confirmed so far. */
   let safe = FIRST_ENTRIES;
-  for (const [place, [number, { leader, ledAt, votes, confirmed, commits }]] of terms.entries()) {
+  for (const [place, [number, { leader, ledAt, claimedAt, votes, confirmed, commits }]] of terms.entries()) {
     if (!leader) continue;
-    const voters = [...votes].filter(([, candidate]) => candidate === leader).map(([voter]) => voter);
+    const inTime = votes.filter(({ candidate, at }) => candidate === leader && at <= claimedAt!);
+    const voters = [...new Set(inTime.map(({ voter }) => voter))];
     trial.expect(place < UNSEEN_TERMS || isMajority(voters), () => ({
       expected: `${leader}, which leads in term ${number}, was elected by more than half of ${size} nodes`,
-      seen: `it got the votes of ${voters.join(' and ') || 'no node'}`,
+      seen: `by then, it had the votes of ${voters.join(' and ') || 'no node'}`,
       damage: `${leader} leads in term ${number} with only ${voters.length} of ${size} votes`,
       about: { nodes: [leader], fields: { type: 'RequestVote', term: number } },
       at: ledAt,
