@@ -1,6 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
-import { NODES } from '../../consensus/nodes.ts';
+import { NODES, SIZES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, underNemesis } from '../../consensus/settings.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 import { Elections } from '../elections.ts';
@@ -21,7 +21,7 @@ export const check: Check = {
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
-  deepSizes: [3, 4, 5, 7, 5, 2, 6],
+  deepSizes: SIZES,
   settings: underNemesis,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);

@@ -1,9 +1,10 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { Scenario } from '../../../src/verify/functions/scenario.ts';
 import {
   alsoInNewTerm,
+  largeNode,
   laterTerms,
-  newcomer,
   type RaftNode,
   raftCall,
   raftCalls,
@@ -41,12 +42,14 @@ const requests = fc
   });
 
 /** A node gets a candidate's request, and a month later, still in that term, a rival's. */
-const lateRival = newcomer.map((node) => {
-  const end = { lastLogIndex: node.log.length, lastLogTerm: node.log.at(-1)?.term ?? 0 };
+function lateRival(): Scenario {
+  const node = { ...largeNode('follower', 0), votedFor: null, leader: null };
+  const end = { lastLogIndex: 0, lastLogTerm: 0 };
   const both = [0, 1].map((peer) => [message(node, { peer, isOver: false }, end)]);
-  const { given = {}, calls } = raftCalls('election', 'onRequestVote', node, both);
-  return { given, calls: [calls[0]!, { ...calls[1]!, at: MONTH_MS }] };
-});
+  const scenario = raftCalls('election', 'onRequestVote', node, both);
+  scenario.calls[1]!.at = MONTH_MS;
+  return scenario;
+}
 
 export const onRequestVote: FunctionDescription = {
   id: 'onRequestVote',
@@ -55,7 +58,8 @@ export const onRequestVote: FunctionDescription = {
   promise: '`onRequestVote` votes once per term, and only for a candidate whose log is up to date',
   chapter: 'consensus/13-raft-leader-election.md#who-may-not-lead',
   parameters: ['node', 'message'],
-  scenarios: mostly(alsoInNewTerm(requests), lateRival),
+  scenarios: alsoInNewTerm(requests),
+  largest: lateRival(),
   rules: {
     'remembers its vote': ({ calls }) =>
       calls.length > 1 &&
