@@ -37,7 +37,7 @@ export class Elections {
 
   /** Cuts every link for a long time. Each node must still be trying to reach the others at the end of it. */
   async expectAllKeepTrying(): Promise<void> {
-    const trial = this.#trial;
+    const trial: Trial = this.#trial;
     await this.#isolateAll();
     await trial.elapse(ALONE_MS);
     const before = (await trial.wire.messages()).at(-1)?.seq ?? 0;
@@ -61,7 +61,8 @@ export class Elections {
 
   /** Plays a leader of the past, who left each node with another log. Session 8's own leaders write nothing. */
   async leaveLogsBehind(): Promise<void> {
-    const [trial, cluster] = [this.#trial, this.#cluster];
+    const trial: Trial = this.#trial;
+    const cluster = this.#cluster;
     const dice = { random: () => trial.random('logs') };
     await this.#isolateAll();
     const before = await this.#statuses();
@@ -83,7 +84,7 @@ export class Elections {
 
   /** Does the work, and meanwhile keeps asking all nodes which leader they follow. */
   async watch(work: () => Promise<void>): Promise<void> {
-    const trial = this.#trial;
+    const trial: Trial = this.#trial;
     if (!trial.isDeep) return work();
     for (const { id, currentTerm, lastLogIndex: index, lastLogTerm: term } of await this.#statuses()) {
       this.#ends.set(id, { index, term });
@@ -127,7 +128,7 @@ export class Elections {
 
   /** Judges what was watched: the votes that were granted, and the leaders that were named. */
   async expectFair(): Promise<void> {
-    const trial = this.#trial;
+    const trial: Trial = this.#trial;
     const all = (await trial.wire.messages({ path: '/raft' })).map((message) => {
       return { message, request: parseJson(message.body), response: parseJson(message.response) };
     });
