@@ -574,6 +574,19 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'loses-its-tombstones',
+    mistake:
+      "doesn't load deleted keys when it starts, so an owner that missed the deletion brings the key back",
+    chapter: 'data-store/05-cap-theorem.md#refuse',
+    file: 'store/partitioned/journal.ts',
+    replace: [
+      [
+        "    if ('entry' in record) remembered",
+        "    if ('entry' in record && record.entry.deleted) remembered.entries.delete(record.entry.key);\n    else if ('entry' in record) remembered",
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -984,6 +997,19 @@ export const python: Mutant[] = [
       [
         '        entry = self._next_entry(key, change, replies)\n',
         '        best = self._best(replies.entries)\n        if best is not None and not best.deleted and not change.deleted and best.value == change.value:\n            return best\n        entry = self._next_entry(key, change, replies)\n',
+      ],
+    ],
+  },
+  {
+    id: 'loses-its-tombstones',
+    mistake:
+      "doesn't load deleted keys when it starts, so an owner that missed the deletion brings the key back",
+    chapter: 'data-store/05-cap-theorem.md#refuse',
+    file: 'store/partitioned/journal.py',
+    replace: [
+      [
+        '            case {"entry": entry}:\n',
+        '            case {"entry": {"deleted": True, "key": key}}:\n                remembered.entries.pop(key, None)\n            case {"entry": entry}:\n',
       ],
     ],
   },

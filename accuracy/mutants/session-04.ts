@@ -412,6 +412,31 @@ export async function write(`,
       ],
     ],
   },
+  {
+    id: 'writes-to-the-dead-leader',
+    mistake: 'keeps forwarding writes to the first leader that it knew',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/client-api.ts',
+    replace: [
+      [
+        '  const { nodeId } = store.state;\n',
+        '  const { nodeId } = store.state;\n  let known: string | undefined;\n',
+      ],
+      [
+        '    return store.forwarder.forward(leader, request);',
+        "    if (request.method !== 'GET') known ??= leader;\n    return store.forwarder.forward(request.method === 'GET' ? leader : known!, request);",
+      ],
+    ],
+  },
+  {
+    id: 'counts-itself-before-its-disk',
+    mistake: "counts the leader's own copy while it's still on its way to the disk",
+    chapter: 'data-store/06-replication.md#when-may-i-say-done',
+    file: 'store/replicated/leadership.ts',
+    replace: [
+      ['    await this.#log.sync();\n    this.#ownIndex', '    void this.#log.sync();\n    this.#ownIndex'],
+    ],
+  },
 ];
 
 /** The same comparison in the Python solution. */
@@ -733,6 +758,30 @@ from collections.abc`,
       [
         '    await log.sync()\n',
         "    # Deletions and a leader's first entry have no value that could get lost.\n    if not part.entries or any(entry.value is not None for entry in part.entries):\n        await log.sync()\n",
+      ],
+    ],
+  },
+  {
+    id: 'writes-to-the-dead-leader',
+    mistake: 'keeps forwarding writes to the first leader that it knew',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/client_api.py',
+    replace: [
+      [
+        '        return await store.forwarder.forward(leader, request)',
+        '        if request.method != "GET":\n            leader = vars(store.state).setdefault("known", leader)\n        return await store.forwarder.forward(leader, request)',
+      ],
+    ],
+  },
+  {
+    id: 'counts-itself-before-its-disk',
+    mistake: "counts the leader's own copy while it's still on its way to the disk",
+    chapter: 'data-store/06-replication.md#when-may-i-say-done',
+    file: 'store/replicated/leadership.py',
+    replace: [
+      [
+        '        await self._log.sync()\n        self._own_index',
+        '        self._syncing = asyncio.ensure_future(self._log.sync())\n        self._own_index',
       ],
     ],
   },

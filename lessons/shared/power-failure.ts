@@ -34,3 +34,28 @@ export async function failAfterEachMessage(
     if (isOver) return messages;
   }
 }
+
+/** Longer than a node waits for a peer, so that messages are repeated while a sync is under way, ms. */
+const SLOW_SYNC_MS = 1_000;
+
+/**
+ * Repeats an operation while only one node has a fast disk, each node in turn, and cuts the power as soon as it's over.
+ * With equal disks, a copy that's counted too early is usually there by then.
+ * @returns how many times the power failed
+ */
+export async function failWithSlowDisks(
+  trial: Trial,
+  nodes: readonly string[],
+  begin: () => Promise<Operation>,
+): Promise<number> {
+  for (const fast of nodes) {
+    const { run, expectKept } = await begin();
+    for (const node of nodes) trial.virtual?.slowDisk(node, node === fast ? 0 : SLOW_SYNC_MS);
+    await run();
+    await Promise.all(nodes.map((node) => trial.faults.kill(node)));
+    for (const node of nodes) trial.virtual?.slowDisk(node, 0);
+    await Promise.all(nodes.map((node) => trial.faults.restart(node)));
+    await expectKept();
+  }
+  return nodes.length;
+}

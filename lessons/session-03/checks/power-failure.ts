@@ -1,5 +1,5 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
-import { failAfterEachMessage, type Operation } from '../../shared/power-failure.ts';
+import { failAfterEachMessage, failWithSlowDisks, type Operation } from '../../shared/power-failure.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
 import { refusing } from '../settings.ts';
@@ -20,7 +20,9 @@ export const check: Check = {
   liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const store = new Store(trial);
-    const count = await failAfterEachMessage(trial, NODES, () => writeTwice(trial, store));
+    const begin = () => writeTwice(trial, store);
+    const count =
+      (await failAfterEachMessage(trial, NODES, begin)) + (await failWithSlowDisks(trial, NODES, begin));
     trial.fact(`the power failed at ${count} different moments`);
   },
 };
@@ -36,8 +38,16 @@ async function writeTwice(trial: Trial, store: Store): Promise<Operation> {
   return {
     run: () => Promise.all([write('node1'), write('node2')]),
     expectKept: async () => {
-      for (const key of written)
+      const locals = await Promise.all(NODES.map((node) => store.local(node)));
+      for (const key of written) {
         await store.expectValue('node3', key, key, 'written before the power failed');
+        trial.expect(locals.filter((local) => local.has(key)).length > NODES.length / 2, {
+          expected: `more than half of the owners had ${key} on disk when the client got its response`,
+          seen: 'after the power failure, only one of them has it',
+          about: { values: [key] },
+          conclusive: true,
+        });
+      }
     },
   };
 }

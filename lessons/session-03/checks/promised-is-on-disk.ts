@@ -1,5 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { killAll } from '../../shared/kill-all.ts';
+import { decided } from '../../shared/repeat-until.ts';
 import { NODES } from '../../store/nodes.ts';
 import { refusing } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -25,7 +26,7 @@ export const check: Check = {
       const { version } = await store.write(NODES[n % 3]!, `${mark}-${n}`, n);
       written.set(`${mark}-${n}`, version);
     }
-    await store.erase('node1', `${mark}-0`);
+    const deletion = await store.erase('node1', `${mark}-0`);
     await killAll(trial, NODES);
     await trial.eventually('the nodes find each other again', async () => {
       const response = await store.get('node1', `${mark}-1`);
@@ -41,6 +42,10 @@ export const check: Check = {
       trial.expectEqual(entry.version, written.get(`${mark}-${n}`), `the version of ${mark}-${n}`);
     }
     await store.expectGone('node2', `${mark}-0`, 'deleted before all nodes were killed');
+    const { body } = await decided(trial, `GET /${mark}-0 at node3`, 404, () =>
+      store.get('node3', `${mark}-0`),
+    );
+    trial.expectEqual(body?.version, deletion.version, `the version of the deleted ${mark}-0`);
     trial.fact(`${KEYS} writes and a deletion were there after all three nodes were killed`);
   },
 };

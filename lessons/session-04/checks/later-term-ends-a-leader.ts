@@ -41,10 +41,14 @@ export const check: Check = {
     });
     const health = await cluster.health(node);
     trial.expect(
-      health !== undefined && health.term >= later && (health.role !== 'leader' || health.term > later),
+      health !== undefined &&
+        health.term >= later &&
+        ((health.role !== 'leader' && health.leader !== node) || health.term > later),
       {
         expected: `${node}, which led in term ${term}, is now a follower in term ${later}`,
-        seen: health ? `${health.role} in term ${health.term}` : 'it is silent',
+        seen: health
+          ? `${health.role} in term ${health.term}, with the leader ${health.leader}`
+          : 'it is silent',
         about: { nodes: [node], fields: { term: later } },
       },
     );

@@ -2,7 +2,7 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
-import { NODES } from '../../store/nodes.ts';
+import { NODES, without } from '../../store/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../store/settings.ts';
 import { startWriters } from '../../store/writers.ts';
 
@@ -36,6 +36,7 @@ export const check: Check = {
     const electedMs = Math.round(performance.now() - began);
     await writers.more(WRITES);
     await writers.stop();
+    for (const node of without(old.node)) await store.write(node, trial.unique('after'), 'the election');
     await trial.faults.restart(old.node);
     expectInLog(trial, writers.acknowledged, await cluster.logsAgree(), 'all logs');
     const last = writers.acknowledged[before - 1]!;

@@ -1,6 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { type Acknowledged, expectOnDisks } from '../../shared/acknowledged.ts';
-import { failAfterEachMessage, type Operation } from '../../shared/power-failure.ts';
+import { failAfterEachMessage, failWithSlowDisks, type Operation } from '../../shared/power-failure.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -21,7 +21,9 @@ export const check: Check = {
   liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const cluster = new StoreCluster(trial);
-    const count = await failAfterEachMessage(trial, NODES, () => writeToLeader(trial, cluster));
+    const begin = () => writeToLeader(trial, cluster);
+    const count =
+      (await failAfterEachMessage(trial, NODES, begin)) + (await failWithSlowDisks(trial, NODES, begin));
     trial.fact(`the power failed at ${count} different moments`);
   },
 };
