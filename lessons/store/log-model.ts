@@ -5,7 +5,7 @@ import { expectFigure3 } from '../shared/figure-3.ts';
 import { killAll } from '../shared/kill-all.ts';
 import { Nemesis } from '../shared/nemesis.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
-import { LEVELS, type Level, type RequestOptions } from './key-values.ts';
+import { LEVELS, type RequestOptions } from './key-values.ts';
 import { ELECTION_MAX_MS } from './settings.ts';
 import { type Served, StoreModel, told } from './store-model.ts';
 
@@ -84,7 +84,7 @@ export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: bo
   const cluster = new StoreCluster(trial, trial.services);
   const { nodes } = cluster;
   const model = new LogModel(trial);
-  const levels: RequestOptions[] = hasLevels ? LEVELS.map((level: Level) => ({ level })) : [{}];
+  const levels: RequestOptions[] = hasLevels ? LEVELS.map((level) => ({ level })) : [{}];
   const options = (dice: Dice, isRead: boolean): RequestOptions => {
     if (isRead) return oneOf(dice, levels);
     return hasLevels && trial.turnsOn('writes with any ack')
@@ -98,8 +98,8 @@ export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: bo
   );
   const nemesis = new Nemesis(trial, nodes, { ownPath: '/_rpc' });
   await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
-  await nemesis.expectProgress('a write and a read succeed', async (node) => {
-    for (const what of [{ writes: node }, ...levels]) {
+  await nemesis.expectProgress('reads and writes succeed', async (node) => {
+    for (const what of [...levels, { writes: trial.unique('after') }]) {
       if (!(await model.send({ node, key: 'progress', client: -1, ...what }, trial.patience(PROMPT_MS))))
         return false;
     }

@@ -1,5 +1,5 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
-import { oneOf } from '../../shared/dice.ts';
+import { oneOf, shuffled } from '../../shared/dice.ts';
 import { killAll } from '../../shared/kill-all.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -12,7 +12,7 @@ const PAUSE_MS = 150;
 const FAULT_MS = 600;
 const SKEWS_MS = [-5_000, -150, 0, 150, 5_000];
 /** Several, because a node serves some keys itself, and forwards the others to different owners. */
-const PROGRESS_KEYS = ['apple', 'banana', 'cherry'];
+const PROGRESS_KEYS = 3;
 
 /** Owners don't wait long for each other, and compare rarely, because that takes many messages. */
 const quick = { REPLICA_TIMEOUT_MS: '250', RECONCILE_MS: '1000' } as const;
@@ -49,11 +49,13 @@ export const check: Check = {
     }
     const model = new RingModel(trial, { mode, replicas, skews });
     const clients = model.startClients(CLIENTS, trial.turnsOn('busy clients') ? 30 : PAUSE_MS);
+    if (trial.turnsOn('lost copies', 3)) await loseCopies(trial);
     const nemesis = new Nemesis(trial, nodes, { ownPath: '/_replica' });
     await nemesis.rage(FAULTS, FAULT_MS);
     const others = Math.min(replicas, nodes.length) - 1;
     const healthy = nodes.length - (mode === 'ap' ? others : Math.floor(others / 2));
-    await nemesis.expectProgress('writes and reads succeed', (node) => isServing(trial, model, node), {
+    const keys = ['apple', ...model.keys].slice(-PROGRESS_KEYS);
+    await nemesis.expectProgress('reads and writes succeed', (node) => isServing(trial, model, node, keys), {
       healthy,
     });
     await clients.stop();
@@ -71,9 +73,25 @@ export const check: Check = {
   },
 };
 
-async function isServing(trial: Trial, model: RingModel, node: string): Promise<boolean> {
-  for (const key of PROGRESS_KEYS) {
-    for (const what of [{ writes: node }, {}]) {
+/** Until the network heals, a majority of the nodes respond, but never get a value that the first client writes. */
+async function loseCopies(trial: Trial): Promise<void> {
+  const nodes = trial.services;
+  for (const to of shuffled(trial, nodes).slice(0, Math.floor(nodes.length / 2) + 1)) {
+    for (const from of nodes.filter((node) => node !== to))
+      await trial.wire.trap({ from, to, contains: '"v1.', action: 'lose-request', times: 0 });
+  }
+  await trial.elapse(FAULTS * FAULT_MS);
+}
+
+/** Reads before it writes, because an owner that has just come back is still behind. */
+async function isServing(
+  trial: Trial,
+  model: RingModel,
+  node: string,
+  keys: readonly string[],
+): Promise<boolean> {
+  for (const key of keys) {
+    for (const what of [{}, { writes: trial.unique('after') }]) {
       if (!(await model.send({ node, key, ...what }, trial.patience(5_000)))) return false;
     }
   }
