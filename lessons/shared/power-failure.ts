@@ -13,12 +13,14 @@ export interface Operation {
  * second, and so on, until it's over before the power fails. Every message is a promise, even one between two nodes. If
  * it's made an instant before the disk has confirmed the write, that's noticed here.
  * @param begin prepares the operation
+ * @param most the last moment to try, if each repetition can have more messages than the one before
  * @returns how many times the power failed
  */
 export async function failAfterEachMessage(
   trial: Trial,
   nodes: readonly string[],
   begin: () => Promise<Operation>,
+  most = Infinity,
 ): Promise<number> {
   for (let messages = 1; ; messages++) {
     const { run, expectKept } = await begin();
@@ -31,7 +33,7 @@ export async function failAfterEachMessage(
     await over;
     await Promise.all(nodes.map((node) => trial.faults.restart(node)));
     await expectKept();
-    if (isOver) return messages;
+    if (isOver || messages === most) return messages;
   }
 }
 

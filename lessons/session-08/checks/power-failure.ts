@@ -4,6 +4,9 @@ import { NODES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
 import { failAfterEachMessage } from '../../shared/power-failure.ts';
 
+/** More messages than an election takes. A leader that already replicates its log may never run out of them. */
+const MOMENTS = 30;
+
 export const check: Check = {
   id: 'power-failure',
   promise: 'At whatever moment of an election the power fails, every node still knows its term and its vote',
@@ -20,10 +23,15 @@ export const check: Check = {
   liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
-    const count = await failAfterEachMessage(trial, NODES, async () => ({
-      run: () => trial.elapse(ELECTION_MAX_MS),
-      expectKept: async () => void (await Promise.all(NODES.map((node) => cluster.status(node)))),
-    }));
+    const count = await failAfterEachMessage(
+      trial,
+      NODES,
+      async () => ({
+        run: () => trial.elapse(ELECTION_MAX_MS),
+        expectKept: async () => void (await Promise.all(NODES.map((node) => cluster.status(node)))),
+      }),
+      MOMENTS,
+    );
     await cluster.expectFigure3();
     trial.fact(`the power failed at ${count} different moments`);
   },
