@@ -47,11 +47,8 @@ interface Listed {
 async function loadListed(session: number, lessons: string): Promise<Listed[]> {
   await loadLesson(session, lessons);
   const folder = join(lessons, sessionFolder(session), 'checks');
-  const { order: given } = await importFrom<{ order?: Record<string, string> }>(folder, ORDER);
-  if (!given) throw new Error(`${join(folder, ORDER)}${moduleExtension} doesn't export "order"`);
-  const order = Array.isArray(given)
-    ? Object.fromEntries(given.map((id) => [id, 'every-node.md#start']))
-    : given;
+  const { order } = await importFrom<{ order?: Record<string, string> }>(folder, ORDER);
+  if (!order) throw new Error(`${join(folder, ORDER)}${moduleExtension} doesn't export "order"`);
   const [ids, present] = [Object.keys(order), await checkFiles(folder)];
   const unlisted = present.filter((id) => !ids.includes(id));
   const missing = ids.filter((id) => !present.includes(id));
