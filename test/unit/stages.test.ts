@@ -41,7 +41,10 @@ test('promises, failures, and nudges never name our code, which not every learne
   const literal = String.raw`(?:'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|\x60[^\n]*\x60)`;
   // A pair of hints is a list of two texts, each on its own line.
   const nudge = String.raw`\[\n\s*(${literal}),\n\s*${literal},\n\s*\]`;
-  const shown = new RegExp(String.raw`${nudge}|\b(?:promise|expected|seen|damage|hints):\s*\[?(${literal})`, 'g');
+  const shown = new RegExp(
+    String.raw`${nudge}|\b(?:promise|expected|seen|damage|hints):\s*\[?(${literal})`,
+    'g',
+  );
   const sources = await textsIn('lessons', /^(?!.*(functions|experiments|predictions|lesson\.ts)).*\.ts$/);
   const texts = sources.flatMap(([file, source]) =>
     [...source.matchAll(shown)].map(

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { withCode } from '../../../accuracy/solution.ts';
 import { parseJson } from '../../../lessons/shared/parse-json.ts';
-import { availableSessions, sessionFolder } from '../../../src/course/lessons/sessions.ts';
+import { availableSessions, loadLesson, sessionFolder } from '../../../src/course/lessons/sessions.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import type { WireMessage } from '../../../src/stack/wire/protocol.ts';
 import type { Check } from '../../../src/verify/check.ts';
@@ -44,37 +44,47 @@ function isLike(example: any, real: any, field = ''): boolean {
 }
 
 /** Whether a line of an exchange, without its speaker, describes this request, its response, or this frame. */
-function describes(line: string, { method, path, body, status, response }: WireMessage): boolean {
+function describes(
+  line: string,
+  { method, path, body, status, response }: WireMessage,
+  isStore: boolean,
+): boolean {
+  // In the store, a path is a key, unless it begins with an underscore.
+  const routeOf = (text: string) =>
+    isStore && !/^\/(_|health)/.test(text) ? '/:key' : text.split(/(?!^)[/?]/)[0];
   const [, verb, where, code, json] = /^(?:([A-Z]+) (\/[^/? ]*)\S*|(\d{3}))?\s*(.*)$/.exec(line)!;
   const has = (text: string | null) => !json || isLike(JSON.parse(json), parseJson(text ?? undefined));
   if (code) return status === Number(code) && has(response);
-  return (!verb || (verb === method && path.split(/(?!^)[/?]/)[0] === where)) && has(body);
+  return (!verb || (verb === method && routeOf(path) === routeOf(where!))) && has(body);
 }
 
 /** Whether a check sent a request that only nodes send, or responded for a node that isn't running. */
 function playsPeer({ services }: Check, { requests, recording }: JobResult): boolean {
   return (
-    requests!.some(({ path }) => /^\/(message|lease|raft)\b|^\/_/.test(path)) ||
-    recording!.messages.some(({ to, status }) => status !== null && !services.includes(to))
+    requests!.some(({ method, path }) => /^(POST \/(message|lease|raft|_))/.test(`${method} ${path}`)) ||
+    recording!.messages.some(({ to, outcome }) => outcome === 'responded' && !services.includes(to))
   );
 }
 
 test.each(sessions)(
   'session %i: our solution passes every stage, as the examples show it',
   async (session) => {
-    const results = await runOf(session);
+    const [results, { system }] = [await runOf(session), await loadLesson(session)];
     const failed = results.filter(([, { verdict }]) => verdict !== 'pass');
     expect(
       failed.map(([{ id }, { failure, problem }]) => [id, failure?.expected, failure?.seen, problem]),
     ).toEqual([]);
     const messages = results.flatMap(([, { requests, recording }]) => [...requests!, ...recording!.messages]);
     const untrue = (await loadStages(session)).flatMap(({ chapter, stage }) => {
-      const lines = stage!.example.join('\n').replace(/\n +/g, ' ').split('\n');
-      const said = lines.map((line) => line.replace(/^\w+: +/, '')).filter((line) => /^[^(]/.test(line));
+      const lines = stage!.example
+        .join('\n')
+        .replace(/\n +(?![ (])/g, ' ')
+        .split('\n');
+      const said = lines.map((line) => line.replace(/^\w*:? +/, '')).filter((line) => /^[^(]/.test(line));
       // The handshake of a WebSocket isn't recorded, and each session has its own path that leads nowhere.
       const recorded = said.filter((line) => !/^(101\b|GET \/ws\b|GET \/nothing)/.test(line));
       return recorded.flatMap((line) =>
-        messages.some((it) => describes(line, it)) ? [] : `${chapter}: ${line}`,
+        messages.some((it) => describes(line, it, system === 'store')) ? [] : `${chapter}: ${line}`,
       );
     });
     expect([...new Set(untrue)]).toEqual([]);
