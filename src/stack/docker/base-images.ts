@@ -98,7 +98,9 @@ async function ensureBaseImage(
 /** Pulls an image if the engine doesn't have it. @throws UserError `docker-pull` */
 export async function requireImage(engine: Engine, name: string, report: Report): Promise<void> {
   const refusal = (await hasImage(engine, name)) ? undefined : await pull(engine, name, report);
-  if (refusal) throw new UserError(refusal, { code: 'docker-pull', fix: `docker pull ${name}` });
+  if (!refusal) return;
+  const fix = `Run docker pull ${name} on a network that can reach a registry, or use --runtime process`;
+  throw new UserError(refusal, { code: 'docker-pull', fix });
 }
 
 export async function hasImage(engine: Engine, name: string): Promise<boolean> {
