@@ -77,6 +77,7 @@ export function conclude(
     acts,
     notJudged,
     needLive: needLive.map(({ id }) => id),
+    notSimulated: virtual?.acts.length === 0 ? virtual.notJudged[0]?.why : virtual?.results.find(isLiveOnly)?.problem!.why,
     ...(virtual?.comparison && { comparison: virtual.comparison }),
   };
 }
@@ -103,7 +104,7 @@ function excused({ id, promise, liveCannotShow }: Property & Partial<Check>, liv
     id,
     promise,
     reason: 'not-live',
-    why: `Your program can't be simulated, and live nodes can't show ${what}.`,
+    why: `Live nodes can't show ${what}.`,
   };
 }
 

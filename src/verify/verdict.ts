@@ -171,6 +171,8 @@ export interface VerifyResult {
   notJudged: NotJudged[];
   /** The ids of promises that were kept in virtual time, but also need live nodes, which didn't run. */
   needLive: string[];
+  /** Why the code can't be simulated, if it can't. */
+  notSimulated?: string | undefined;
   /** Set if a program that's built from scratch has kept all promises in virtual time. */
   comparison?: Comparison;
 }

@@ -118,11 +118,10 @@ async function inVirtualTime(
   });
   if (target.fromScratch && plan.whole && worst.verdict === 'pass') {
     checklist.step('comparing with our solution');
-    const session = { lesson: target.lesson, composeFile: composeFile(packagePath(), target.lesson) };
     const { signal } = verifying.context;
     const comparison = await compare(
       (job) => threads.workers.judge(job, signal),
-      (job) => unlessAborted(threads.reference.judge(job, session), signal),
+      (job) => unlessAborted(threads.reference.judge(job, target), signal),
     );
     if (comparison) worst.result.comparison = comparison;
   }

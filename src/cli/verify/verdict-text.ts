@@ -229,6 +229,8 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   const title = isPart ? `${words} (${seconds(result.ms)}).` : `${words} in ${seconds(result.ms)}.`;
   const color = result.passed || !(whole || isPart) ? paint.green : paint;
   const lines = [color.bold(paragraph('', title, options.width))];
+  const limits = `${result.notSimulated} Live nodes can't show power failures, or the rarest timing.`;
+  if (result.notSimulated) lines.push(paint.dim(paragraph('', limits, options.width)));
   if (result.comparison) lines.push(paragraph('', numberToBeat(result.comparison), options.width));
   lines.push(...factsSection(result, lesson, options), ...notJudgedSection(result.notJudged, options));
   if (!own || (options.hasKeys && result.passed)) return lines;

@@ -249,7 +249,7 @@ export class StackTrial implements Trial {
   }
 
   unique(prefix: string): string {
-    // Live nodes can still have data from earlier checks.
+    // A live node could keep data from earlier checks outside DATA_DIR.
     const run = this.#simulation ? '' : this.record.began.toString(36).slice(-5);
     return `${prefix}-${run}${++this.#count}`;
   }
