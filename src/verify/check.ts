@@ -360,11 +360,6 @@ export interface Check extends Property {
    */
   timeLimits?: readonly string[];
   /**
-   * Whether to restart the nodes with empty data first. By default, running nodes are reused if their
-   * services and settings match.
-   */
-  fresh?: boolean;
-  /**
    * Every promise is judged in virtual time. If it's judged on live nodes, too, this says what only they can
    * show: "real processes are killed".
    */

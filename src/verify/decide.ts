@@ -77,7 +77,10 @@ export function conclude(
     acts,
     notJudged,
     needLive: needLive.map(({ id }) => id),
-    notSimulated: virtual?.acts.length === 0 ? virtual.notJudged[0]?.why : virtual?.results.find(isLiveOnly)?.problem!.why,
+    notSimulated:
+      virtual?.acts.length === 0
+        ? virtual.notJudged[0]?.why
+        : virtual?.results.find(isLiveOnly)?.problem!.why,
     ...(virtual?.comparison && { comparison: virtual.comparison }),
   };
 }

@@ -18,8 +18,6 @@ export const check: Check = {
   live: 'a real process gets a real signal',
   services: ['broker'],
   settings: calm,
-  // Reading the large tasks of the check before this one would take longer than a restart.
-  fresh: true,
   async run(trial: Trial) {
     const queue = new Queue(trial, calm);
     const kept: string[] = [];

@@ -13,7 +13,6 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#what-may-go-wrong',
   services: [SUBJECT],
   settings: unhurried,
-  fresh: true,
   run: (trial) =>
     expectMaybeWhenReplaced(trial, (node, key, timeoutMs) =>
       node.try('POST', '/command', { key, value: 1 }, { timeoutMs }),

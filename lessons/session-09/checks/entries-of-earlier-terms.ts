@@ -19,7 +19,6 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
   services: [SUBJECT],
   settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },
-  fresh: true,
   async run(trial: Trial) {
     const peer = await RaftPeer.meet(trial);
     const [old] = peer.entries(0, [2], trial.unique('old'));

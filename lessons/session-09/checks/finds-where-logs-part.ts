@@ -16,7 +16,6 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: [SUBJECT],
   settings: campaigning,
-  fresh: true,
   async run(trial: Trial) {
     const peer = await RaftPeer.meet(trial);
     const mark = trial.unique('e');

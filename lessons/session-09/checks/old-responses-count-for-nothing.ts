@@ -22,7 +22,6 @@ export const check: Check = {
   services: [SUBJECT],
   // Leaves enough time for a message between two elections.
   settings: { ...campaigning, ELECTION_MIN_MS: '800', ELECTION_MAX_MS: '900' },
-  fresh: true,
   async run(trial: Trial) {
     const voters = await Voters.play(trial);
     const peer = await RaftPeer.meet(trial);

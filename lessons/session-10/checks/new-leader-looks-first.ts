@@ -21,7 +21,6 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   services: [SUBJECT],
   settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },
-  fresh: true,
   async run(trial: Trial) {
     const store = new KeyValues(trial);
     const peer = await RaftPeer.meet(trial);

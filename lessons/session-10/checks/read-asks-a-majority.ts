@@ -23,7 +23,6 @@ export const check: Check = {
     RPC_TIMEOUT_MS: '8000',
     REQUEST_TIMEOUT_MS: '400',
   },
-  fresh: true,
   async run(trial: Trial) {
     const store = new KeyValues(trial);
     const voters = await Voters.play(trial);

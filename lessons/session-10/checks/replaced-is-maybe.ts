@@ -14,7 +14,6 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#maybe',
   services: [SUBJECT],
   settings: unhurried,
-  fresh: true,
   run: (trial) =>
     expectMaybeWhenReplaced(trial, (node, key, timeoutMs) =>
       node.try('PUT', pathOf(key), { value: 1 }, { timeoutMs }),

@@ -18,7 +18,6 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   services: [SUBJECT],
   settings: quiet,
-  fresh: true,
   async run(trial: Trial) {
     const store = new KeyValues(trial);
     const peer = await RaftPeer.meet(trial);
