@@ -245,9 +245,11 @@ class Loop {
           where = event.runtime === 'simulated' ? 'In virtual time' : 'On live nodes';
         } else if (event.type === 'check-started') {
           const promise = inline(event.promise).replaceAll('`', '');
-          this.#update(state, {
-            busy: `${where}, ${ids.indexOf(event.id) + 1} of ${ids.length}: ${promise}`,
-          });
+          const stage = plan.checks.find(({ id }) => id === event.id)?.stage;
+          const place = stage
+            ? `stage ${stage.number} of ${stage.of}`
+            : `${ids.indexOf(event.id) + 1} of ${ids.length}`;
+          this.#update(state, { busy: `${where}, ${place}: ${promise}` });
         } else if (event.type === 'check-finished' && event.result.verdict === 'pass') {
           if (!plan.functions.some(({ id }) => id === event.result.id)) return;
           works.push(event.result);

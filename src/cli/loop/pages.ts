@@ -1,6 +1,9 @@
 /** What the loop shows, as lines. */
+import { join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
 import { loadTasks } from '../../course/derive/tasks.ts';
+import { nodeLanguages } from '../../course/lessons/languages.ts';
+import { FIRST_FILES, isEmptyProgram } from '../../course/workspace/empty-programs.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
@@ -8,7 +11,8 @@ import { sameName } from '../../verify/functions/spell.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/verdict.ts';
 import { renderChecks, renderEntries } from '../commands/list.ts';
 import type { Context } from '../context.ts';
-import { paragraph } from '../output/paragraph.ts';
+import { paragraph, unbroken } from '../output/paragraph.ts';
+import { row } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { courseEntries } from '../session/course-entries.ts';
 import { openStack, type SessionTarget } from '../session/session-target.ts';
@@ -81,6 +85,11 @@ export function verdictLines(judged: Judged, room: number, isFull: boolean, cont
     result.results.some((it) => it.id === id && it.verdict === 'pass'),
   );
   const isWriting = works.length > 0 && firstToExplain(result.results)?.toWrite;
+  const { fromScratch, workspace, lesson } = plan.target;
+  if (fromScratch && isEmptyProgram(workspace, lesson.system)) {
+    const file = join(workspace, lesson.system, FIRST_FILES[nodeLanguages(plan.target)[0]!]);
+    summary.push(row('Begin in', unbroken(shownPath(context.cwd, file)), context));
+  }
   return [
     ...(isWriting ? [worksLine(works, context), ''] : []),
     ...summary.slice(summary[0] === '' ? 1 : 0),

@@ -2,9 +2,11 @@ import { join } from 'node:path';
 import { writeSolution } from '../../course/derive/write-solution.ts';
 import { nodeLanguages } from '../../course/lessons/languages.ts';
 import { composeFile, describeIgnored, serviceNames } from '../../course/workspace/compose-folder.ts';
+import { isEmptyProgram } from '../../course/workspace/empty-programs.ts';
 import { completeWorkspace } from '../../course/workspace/scaffold.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { keepRun, RunRecorder } from '../../observe/recording/recorder.ts';
 import { eventsOf } from '../../observe/recording/simulated-run.ts';
 import type { Stack } from '../../stack/stack.ts';
@@ -21,6 +23,7 @@ import type { Reference } from '../../verify/virtual/reference.ts';
 import { unlessAborted, unlessSimulated, verifySimulated } from '../../verify/virtual/virtual-act.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
+import { shownPath } from '../output/shown-path.ts';
 import { openStack, type SessionTarget } from '../session/session-target.ts';
 import { type CheckedNodes, prepareNodes, putBack, solutionNodes } from './checked-nodes.ts';
 import { type Checklist, startChecklist } from './checklist.ts';
@@ -73,6 +76,13 @@ export async function verifyOnce(
   { threads, beforeLive = async () => true, onNodes }: OnceOptions,
 ): Promise<VerifyResult> {
   const { target, solution } = plan;
+  if (target.liveLanguage === 'other' && isEmptyProgram(target.workspace, target.lesson.system)) {
+    throw new UserError("dsc doesn't know how to start your program yet.", {
+      code: 'no-code',
+      fix: `Add your code, and change the three numbered lines in ${shownPath(context.cwd, join(target.code.typescript, 'Dockerfile'))}`,
+      exitCode: ExitCode.usage,
+    });
+  }
   const verifying = { plan, context, checklist: await startChecklist(plan, context) };
   try {
     if (solution) await writeSolution(join(target.home, 'code'), target.lesson.number);

@@ -26,10 +26,13 @@ export function programLanguage(workspace: string, system: SystemName): AnyLangu
 /** Whether the learner hasn't begun to write this system's program. */
 export function isEmptyProgram(workspace: string, system: SystemName): boolean {
   const files = Object.entries(emptyProgram(system, programLanguage(workspace, system) ?? 'other'));
-  return files.every(([name, text]) => {
+  const isOwn = (entry: string) =>
+    !entry.startsWith('.') && !files.some(([name]) => name.split('/')[0] === entry);
+  const isAsWritten = ([name, text]: [string, string]) => {
     const file = join(workspace, system, name);
     return existsSync(file) && readFileSync(file, 'utf8') === text;
-  });
+  };
+  return files.every(isAsWritten) && !readdirSync(join(workspace, system)).some(isOwn);
 }
 
 /**
@@ -51,9 +54,8 @@ export async function writeEmptyProgram(
   return Object.keys(files).map((name) => `${system}/${name}`);
 }
 
-const AS_USER = `# Creates DATA_DIR, with the right owner.
-COPY --chown=10001:10001 .keep /data/
-USER 10001:10001`;
+const DATA_DIR = `# Creates DATA_DIR, for the user that nodes run as.
+COPY --chown=10001:10001 .keep /data/`;
 
 function emptyProgram(system: SystemName, language: AnyLanguage): Record<string, string> {
   const args = system === 'workqueue' ? 'workqueue broker, workqueue worker, or workqueue producer' : system;
@@ -76,7 +78,8 @@ function emptyProgram(system: SystemName, language: AnyLanguage): Record<string,
 # Installs ws, unless the image already has it.
 RUN ["node", "-e", "try { require('ws') } catch { child_process.execSync('npm install --no-save ws@${JSON.parse(ours('solutions', 'package.json')).dependencies.ws}') }"]
 COPY . .
-${AS_USER}
+${DATA_DIR}
+USER 10001:10001
 ENTRYPOINT ["node", "main.ts"]
 `,
     }),
@@ -87,7 +90,8 @@ ENTRYPOINT ["node", "main.ts"]
 RUN ["python3", "-c", "import importlib.util, os; importlib.util.find_spec('aiohttp') or os.execvp('pip', 'pip install ${ours('python', 'solutions', 'requirements.txt').trim().replace(/\s+/g, ' ')}'.split())"]
 COPY . .
 ENV PYTHONDONTWRITEBYTECODE=1
-${AS_USER}
+${DATA_DIR}
+USER 10001:10001
 ENTRYPOINT ["python3", "-u", "-m", "main"]
 `,
     }),
@@ -107,7 +111,8 @@ RUN ["go", "build", "-o", "server", "."]
 FROM scratch
 WORKDIR /app
 COPY --from=build /app/server .
-${AS_USER}
+${DATA_DIR}
+USER 10001:10001
 ENTRYPOINT ["./server"]
 `,
     }),
@@ -120,10 +125,11 @@ ENTRYPOINT ["./server"]
 # 1. An image with your language's tools. Keep "AS build".
 FROM gcc:14 AS build
 WORKDIR /app
+${DATA_DIR}
 COPY . .
 # 2. How to build, such as ["javac", "Main.java"]. Delete it if there's nothing to build.
 RUN ["gcc", "-o", "server", "main.c"]
-${AS_USER}
+USER 10001:10001
 # 3. How to start a node, such as ["java", "Main"] or ["ruby", "main.rb"].
 ENTRYPOINT ["./server"]
 `,
