@@ -341,7 +341,7 @@ export const typescript: Mutant[] = [
   {
     id: 'inbox-newest-first',
     mistake: 'puts each message before the earlier ones',
-    chapter: 'promises/messaging.md#get-inbox',
+    chapter: 'promises/messaging.md#inbox',
     file: NODE,
     replace: [['this.#handled.push({', 'this.#handled.unshift({']],
   },

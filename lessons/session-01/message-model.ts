@@ -122,9 +122,11 @@ export class MessageModel {
     await trial.wire.trap({ from, to, contains: `"${data.mark}"`, action: 'lose-request', times: 0 });
     const isCrowd = trial.virtual && trial.turnsOn('crowds', 3);
     const deadlineMs = oneOf(this.#dice, [1, 30, 500]);
+    let attempts = 0;
     const giveUp = async () => {
       const response = await this.#messages.send(from, to, 'echo', data, deadlineMs);
       this.#messages.expectTimeout(response, deadlineMs, `${to}, which never gets it`);
+      attempts += response.body.attempts;
     };
     const other = async () => {
       await trial.elapse(20);
@@ -137,6 +139,14 @@ export class MessageModel {
       });
     };
     await Promise.all(isCrowd ? [...Array.from({ length: 50 }, giveUp), other()] : [giveUp()]);
+    await trial.elapse(FAILURE_MS);
+    const { length } = await this.#messages.attemptsOnTheWire(from, to, data.mark);
+    trial.expect(length <= attempts, {
+      expected: `${from} stops trying when it responds with a 504, after ${attempts} attempts`,
+      seen: `it made ${length}`,
+      damage: `${from} tells its client that it gave up, and keeps sending the message`,
+      about: { values: [data.mark] },
+    });
   }
 
   /** A client waits for hours, and so do the copies of its message. */

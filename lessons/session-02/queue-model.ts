@@ -11,6 +11,8 @@ const MARGIN_MS = 20;
 const NOTICE_MS = 200;
 /** Longer waits are skipped, ms. */
 const LONG_MS = 2_000;
+/** Stands for the error of a lease that ran out, which each broker puts in its own words. */
+const EXPIRED = 'that its lease ran out';
 const MAX_AT_ONCE = 3;
 const MAX_BYTES = 100_000;
 /** JSON of every type, especially values that are easily mistaken for a missing one. */
@@ -152,8 +154,16 @@ export class QueueModel {
 
   #value(): unknown {
     if (!this.#trial.isDeep) return oneOf(this.#dice, VALUES);
-    const text = padded(this.#trial, 'text', MAX_BYTES);
-    return text === 'text' ? oneOf(this.#dice, [...VALUES, ...TWINS.flat(1)]) : text;
+    return oneOf<unknown>(this.#dice, [
+      oneOf(this.#dice, VALUES),
+      oneOf(this.#dice, TWINS.flat(1)),
+      this.#text(),
+    ]);
+  }
+
+  #text(): string {
+    const isLong = this.#trial.turnsOn('large values', 3);
+    return padded(this.#trial, 'burnt'.repeat(isLong ? 500 : 1), MAX_BYTES);
   }
 
   async #postAgain(): Promise<void> {
@@ -197,7 +207,8 @@ export class QueueModel {
       ready.splice(ready.indexOf(task), 1);
       task.status = 'processing';
       task.isVoid = false;
-      const { leaseId } = response.body;
+      const { leaseId, task: given } = response.body;
+      this.#trial.expectEqual(given.payload, task.payload, `the payload given out as ${leaseId}`);
       this.#trial.expect(!task.leases.includes(leaseId), {
         expected: `each lease of ${task.id} has a new number`,
         seen: `${leaseId} was given out twice`,
@@ -230,7 +241,7 @@ export class QueueModel {
     const action = oneOf(this.#dice, ['complete', 'fail', 'extend']);
     const isRepeated = action === 'complete' && task.status === 'completed' && leaseId === task.leases.at(-1);
     const drawn = this.#value();
-    const error = padded(this.#trial, 'no', MAX_BYTES);
+    const error = this.#text();
     const result = isRepeated ? task.result : drawn;
     const from = performance.now();
     const body = { leaseId, ...(action === 'complete' ? { result } : action === 'fail' && { error }) };
@@ -277,7 +288,7 @@ export class QueueModel {
     const trial = this.#trial;
     await trial.faults.kill('broker');
     this.#expectInTime();
-    const isChanged = trial.turnsOn('changing settings');
+    const isChanged = trial.turnsOn('changing settings') && this.#unsaved.size === 0;
     if (isChanged) this.#settings = { ...this.#settings, MAX_RETRIES: String(below(this.#dice, 4)) };
     await trial.faults.restart('broker', trial.isDeep ? { settings: this.#settings } : {});
     const by = performance.now();
@@ -299,7 +310,7 @@ export class QueueModel {
     const { body } = await this.#call('GET', pathOf(task));
     if (body?.retries !== task.retries - 1) return;
     const since = { from: 0, by: performance.now() };
-    Object.assign(task, { status: 'pending', retries: body.retries, since, isVoid: true });
+    Object.assign(task, { status: 'pending', retries: body.retries, error: undefined, since, isVoid: true });
   }
 
   async #expectAll(when: string): Promise<void> {
@@ -329,8 +340,14 @@ export class QueueModel {
         about,
         damage,
       );
+      const isOwn = typeof body.error === 'string' && !body.error.startsWith('burnt');
       if (error && status !== 'completed' && retries > 0)
-        this.#trial.expectEqual(body.error, error, `the error of ${id} ${when}`, about);
+        this.#trial.expectEqual(
+          isOwn && error === EXPIRED ? error : body.error,
+          error,
+          `the error of ${id} ${when}`,
+          about,
+        );
       this.#unsaved.delete(task);
     }
   }
@@ -391,7 +408,7 @@ export class QueueModel {
       delete task.ends;
       if (task.status !== 'processing') continue;
       this.#countRetry(task);
-      delete task.error;
+      task.error = EXPIRED;
       task.since = { from: ends.from, by: ends.by + MARGIN_MS };
       this.#unsaved.add(task);
     }
