@@ -213,9 +213,12 @@ export class Nemesis {
     if (await slowDown(this.#trial, [node])) this.#slowDisks.add(node);
   }
 
+  #speedUp(node: string): void {
+    if (this.#slowDisks.delete(node)) this.#trial.virtual?.slowDisk(node, 0);
+  }
+
   async #heal(): Promise<void> {
-    for (const node of this.#slowDisks) this.#trial.virtual?.slowDisk(node, 0);
-    this.#slowDisks.clear();
+    for (const node of this.#slowDisks) this.#speedUp(node);
     await this.#trial.faults.heal();
   }
 
@@ -229,6 +232,7 @@ export class Nemesis {
   async #restart(nodes: readonly string[] = [...this.#dead]): Promise<void> {
     const dead = nodes.filter((node) => this.#dead.delete(node));
     const restart = async (node: string) => {
+      this.#speedUp(node);
       await this.#trial.faults.restart(node);
       await this.#options.onRestart?.(node);
     };

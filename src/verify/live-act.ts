@@ -54,9 +54,9 @@ async function runBadDays(check: Check, run: Run): Promise<Judgment> {
   const began = performance.now();
   const seeds = { first: deepSeed(run.seed), count: run.fromScratch ? BAD_DAYS : 1 };
   const { worst } = await trySeeds(seeds, (seed) => runCheck(check, { ...run, seed }));
-  const limits =
-    'only virtual time has other cluster sizes, slow disks, long silences, and lost unsynced writes';
-  return { ...worst, facts: [...worst.facts, limits], ms: performance.now() - began };
+  const days = seeds.count === 1 ? 'a bad day' : `${seeds.count} bad days`;
+  const fact = `${days} on live nodes, where dsc can't vary the cluster's size, slow down disks, or skip time`;
+  return { ...worst, facts: [fact, ...worst.facts], ms: performance.now() - began };
 }
 
 /** The result if the code doesn't even build. It's the first check that fails, like when a node exits at once. */

@@ -142,3 +142,24 @@ test('on a rough day, a crash leaves any part of what was appended since the las
   }
   expect([...left].sort()).toEqual([4, 5, 6, 7, 8]);
 });
+
+test("skipping time makes the nodes' timers fire once and in order, and keeps those of dsc as far away", async () => {
+  const world = new World(1);
+  const [dsc, node] = [start(world, 'dsc'), start(world, 'node1')];
+  const seen: string[] = [];
+  const note = (name: string) => () => seen.push(`${name} ${world.scheduler.now}`);
+  node.after(2_000, note('later'));
+  node.after(20, note('second'));
+  node.after(10, note('first'));
+  dsc.after(15, note('timeout'));
+  dsc.after(5, () => world.scheduler.skip(1_000));
+  await run(world);
+  expect(seen).toEqual(['first 1005', 'second 1005', 'timeout 1015', 'later 2000']);
+});
+
+test("a slow disk delays only its own node's syncs", async () => {
+  const { disk } = new World(1);
+  disk.slowMs.set('node1', 300);
+  const longest = (node: string) => Math.max(...Array.from({ length: 20 }, () => disk.syncMs(node)));
+  expect([longest('node1') > 150, longest('node2') <= 3]).toEqual([true, true]);
+});

@@ -26,7 +26,7 @@ export const check: Check = {
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);
     if (trial.turnsOn('nodes with different settings', 3)) {
-      const settings = { ...trial.settings, MAX_ENTRIES_PER_APPEND: '64' };
+      const settings = { ...trial.settings, MAX_ENTRIES_PER_APPEND: '10' };
       for (const node of cluster.nodes.filter((_, n) => n % 2 === 0))
         await trial.faults.restart(node, { settings });
     }

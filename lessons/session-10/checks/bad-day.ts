@@ -17,7 +17,8 @@ const KEYS = 2;
 const PAUSE_MS = 80;
 /** More than a table with room for 1,024 holds. */
 const CROWD = 1_050;
-const AT_ONCE = 50;
+/** Few enough for a node that syncs each entry by itself, on a slow disk. */
+const AT_ONCE = 3;
 
 export const check: Check = {
   id: 'bad-day',
@@ -58,7 +59,7 @@ export const check: Check = {
     const operations = models.reduce((sum, { size }) => sum + size, await others.expectLinearizable());
     await cluster.logsAgree();
     await cluster.expectFigure3();
-    if (trial.turnsOn('crowds', 8)) await letCrowdIn(trial, cluster);
+    if (trial.turnsOn('crowds', 12)) await letCrowdIn(trial, cluster);
     await silence(trial);
     for (const model of models) await model.expectAll(nodes);
     trial.fact(`${nodes.length} nodes went through ${FAULTS} faults and ${operations} operations`);
@@ -74,8 +75,6 @@ async function writeAndRead(trial: Trial, node: string): Promise<boolean> {
 
 /** Each of many new clients writes a new key. A node that makes room for them forgets something that it needs. */
 async function letCrowdIn(trial: Trial, cluster: RaftCluster): Promise<void> {
-  const settings = { ...trial.settings, MAX_ENTRIES_PER_APPEND: String(AT_ONCE) };
-  await Promise.all(cluster.nodes.map((node) => trial.faults.restart(node, { settings })));
   const { node } = await cluster.leader();
   const store = new KeyValues(trial);
   const write = (client: string) => store.write(node, client, 1, { numbered: { client, request: 1 } });

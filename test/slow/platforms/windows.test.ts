@@ -83,9 +83,9 @@ test("on Windows, Python's functions and live nodes are judged, and the report s
   await writeSolution(course, SESSION);
   const functions = (await loadFunctions(SESSION, 'python')).map(({ id }) => id);
   const judged = [...functions, 'torn-record', 'stops-politely'];
-  const result = json(await dsc(...VERIFY, '--only', [...judged, 'bad-day'].join())) as VerifyResult;
+  const result = json(await dsc(...VERIFY, '--only', [...judged, 'power-failure'].join())) as VerifyResult;
   expect(result.results.map(({ id, verdict }) => [id, verdict])).toEqual(judged.map((id) => [id, 'pass']));
-  expect(result.notJudged).toMatchObject([{ id: 'bad-day', why: expect.stringContaining('Windows') }]);
+  expect(result.notJudged).toMatchObject([{ id: 'power-failure', why: expect.stringContaining('Windows') }]);
 
   await replaceIn(
     join(course, 'python/workqueue/broker.py'),

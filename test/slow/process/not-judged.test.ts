@@ -12,7 +12,7 @@ import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { smallStack, verifyAll } from '../../support/verify-one.ts';
 
-const VERIFY = ['verify', '1', '--runtime', 'process', '--only', 'backoffMs,adds-up,bad-day'];
+const VERIFY = ['verify', '1', '--runtime', 'process', '--only', 'backoffMs,adds-up'];
 
 async function solvedCourse(): Promise<string> {
   const course = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
@@ -20,15 +20,14 @@ async function solvedCourse(): Promise<string> {
   return course;
 }
 
-test("a line that can't be simulated makes the run inconclusive, and live nodes judge what they can", async () => {
+test("if a line can't be simulated, live nodes judge what they can, even a bad day", async () => {
   const course = await solvedCourse();
   const unsimulated = "$& process.getBuiltinModule('dgram').createSocket('udp4').close();";
   await replaceIn(join(course, 'typescript/messaging/node.ts'), "case 'add':", unsimulated);
-  const { stdout, exitCode } = await dsc(VERIFY, course);
-  expect(exitCode).toBe(ExitCode.inconclusive);
-  expect(stdout).toMatch(/Not judged\s+bad-day: node\d uses dgram\.createSocket \(messaging\/node\.ts:\d+/);
-  expect(stdout).toMatch(/Again +dsc verify 1 --runtime process --only backoffMs,adds-up,bad-day/);
-  expect(stdout).toContain('2 kept, 1 not judged');
+  const { stdout, exitCode } = await dsc(VERIFY.with(-1, 'adds-up,bad-day'), course);
+  expect(exitCode).toBe(ExitCode.ok);
+  expect(stdout).toMatch(/node\d uses dgram\.createSocket \(messaging\/node\.ts:\d+/);
+  expect(stdout).toContain("a bad day on live nodes, where dsc can't");
 });
 
 test("such a line at the top of a file doesn't make its functions vanish", async () => {
@@ -39,10 +38,7 @@ test("such a line at the top of a file doesn't make its functions vanish", async
   const { verdict, notJudged } = json(await dsc([...VERIFY, '--json'], course));
   expect(verdict).toBe('inconclusive');
   const named = { reason: 'code', why: expect.stringContaining('messaging/retry.ts:1') };
-  expect(notJudged).toMatchObject([
-    { id: 'backoffMs', ...named },
-    { id: 'bad-day', ...named },
-  ]);
+  expect(notJudged).toMatchObject([{ id: 'backoffMs', ...named }]);
 });
 
 test("a renamed function isn't judged, and dsc list says so, too", async () => {
@@ -80,7 +76,7 @@ test("a starter gets its first function to write, in the chapter's order, and no
 
 test('--live says what it leaves out', async () => {
   const { stdout } = await dsc([...VERIFY, '--live'], await solvedCourse());
-  expect(stdout).toMatch(/1 of 3 promises kept.*Not judged\s+backoffMs, bad-day: --live/s);
+  expect(stdout).toMatch(/1 of 2 promises kept.*Not judged\s+backoffMs: --live/s);
 });
 
 test("a check that this system can't do isn't kept, and the next one still runs", async () => {
