@@ -388,6 +388,30 @@ export const typescript: Mutant[] = [
     ],
   },
   {
+    id: 'no-versions',
+    mistake: 'returns no versions',
+    chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
+    file: API,
+    replace: [
+      [
+        '    const body = exists ? { key, value, version } : { key, version };\n',
+        '    void version;\n    const body = exists ? { key, value } : { key };\n',
+      ],
+    ],
+  },
+  {
+    id: 'deletes-without-a-word',
+    mistake: 'responds to a delete without a body',
+    chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
+    file: 'consensus/kv-api.ts',
+    replace: [
+      [
+        "    return change(request, { op: 'delete', key: parseKey(request.params.key ?? '') });",
+        "    const key = parseKey(request.params.key ?? '');\n    const answer = await change(request, { op: 'delete', key });\n    return answer.status === 200 ? { ...answer, body: undefined } : answer;",
+      ],
+    ],
+  },
+  {
     id: 'lease-read',
     mistake: 'responds to reads if a majority has responded to anything since the last election timeout',
     file: 'consensus/reads.ts',

@@ -64,28 +64,6 @@ export const typescript: Variant[] = [
     ],
   },
   {
-    id: 'no-versions',
-    style: 'returns no versions, and responds to a write without the value',
-    file: API,
-    replace: [
-      [
-        '    const body = exists ? { key, value, version } : { key, version };\n',
-        '    void version;\n    const body = exists ? { key, value } : { key };\n',
-      ],
-    ],
-  },
-  {
-    id: 'deletes-without-a-word',
-    style: 'responds to a delete without a body',
-    file: 'consensus/kv-api.ts',
-    replace: [
-      [
-        "    return change(request, { op: 'delete', key: parseKey(request.params.key ?? '') });",
-        "    const key = parseKey(request.params.key ?? '');\n    const answer = await change(request, { op: 'delete', key });\n    return answer.status === 200 ? { ...answer, body: undefined } : answer;",
-      ],
-    ],
-  },
-  {
     id: 'one-round-for-many',
     style: 'collects reads that arrive during a round, and confirms them together in the next one',
     file: 'consensus/reads.ts',

@@ -19,16 +19,29 @@ test('deep seeds take turns with a feature, other seeds have none, and shrinking
   const pairs = [0, 2, 4].map((n) => Promise.all([n, n + 1].map((n) => has(DEEP + n, ['combined faults']))));
   expect((await Promise.all(pairs)).map((pair) => pair.filter(Boolean).length)).toEqual([1, 1, 1]);
   expect(await Promise.all([has(DEEP), has(DEEP + 1)])).toEqual([false, false]);
-  expect(await Promise.all([has(0, ['combined faults']), has(1, ['combined faults'])])).toEqual([false, false]);
+  expect(await Promise.all([has(0, ['combined faults']), has(1, ['combined faults'])])).toEqual([
+    false,
+    false,
+  ]);
 });
 
 test('only a run from scratch searches deeply, shows its progress, and finds a node that waits for the dead', async () => {
   const mutant = (await mutantsOf(10)).find(({ id }) => id === 'forwards-to-a-dead-leader')!;
-  const code = await writtenSolution(10, { change: { file: mutant.file, by: (text) => alter(mutant, text) } });
+  const code = await writtenSolution(10, {
+    change: { file: mutant.file, by: (text) => alter(mutant, text) },
+  });
   const checks = (await loadChecks(10)).filter(({ id }) => id === 'bad-day');
   const progress: string[] = [];
   const onEvent = (event: VerifyEvent) => event.type === 'check-started' && progress.push(event.promise);
-  const run = { ...code, checks, workers, seed: 1, all: false, onEvent, signal: new AbortController().signal };
+  const run = {
+    ...code,
+    checks,
+    workers,
+    seed: 1,
+    all: false,
+    onEvent,
+    signal: new AbortController().signal,
+  };
   expect((await verifySimulated(run)).verdict).toBe('pass');
   expect(progress).toHaveLength(1);
   const { results } = await verifySimulated({ ...run, fromScratch: true });
