@@ -1,5 +1,6 @@
 import type { Variant } from '../alteration.ts';
 import { oneAfterTheOther } from './one-after-the-other.ts';
+import { binaryFiles, writesWhileItSends } from './other-disks.ts';
 import { preVote, preVoteAsAFlag, preVoteInPython } from './other-elections.ts';
 
 const REPLICATION = 'consensus/replication.ts';
@@ -12,6 +13,8 @@ const REFUSE = `  if (termAt(node.log, prevLogIndex) !== prevLogTerm) {
 export const typescript: Variant[] = [
   preVote,
   preVoteAsAFlag,
+  writesWhileItSends,
+  binaryFiles,
   {
     id: 'no-hints',
     style: 'refuses without a hint, and goes back one entry at a time',
