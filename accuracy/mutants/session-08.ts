@@ -432,6 +432,15 @@ export const typescript: Mutant[] = [
     ],
   },
   {
+    id: 'only-asks-for-pre-votes',
+    mistake: 'asks for pre-votes in onElectionTimeout, and never holds the election',
+    file: ELECTION,
+    replace: [
+      ['  node.currentTerm += 1;\n  node.votedFor = node.id;\n', ''],
+      ["type: 'RequestVote', term: node.currentTerm,", "type: 'PreVote', term: node.currentTerm + 1,"],
+    ],
+  },
+  {
     id: 'votes-expire',
     mistake: "takes its vote back if the candidate hasn't won after a minute",
     file: 'consensus/election.ts',
