@@ -10,7 +10,7 @@ import type { BuildCache } from './build-cache.ts';
  * Languages of fenced blocks that authors write by hand. Code from the solutions is included with `{{#code}}`
  * instead.
  */
-const PLAIN = ['text', 'json', 'yaml', 'bash', 'console', 'dockerfile', 'http'];
+const PLAIN = ['text', 'json', 'yaml', 'bash', 'console', 'dockerfile', 'http', 'exchange'];
 const FRAGMENT = /^(typescript|python),fragment$/;
 
 export interface PageSource {

@@ -24,6 +24,7 @@ test('a node that responds incorrectly or listens elsewhere is reported before i
   expect(ill.healthCheck).toEqual({
     request: `GET ${stack.url('node1')}/health`,
     came: '500 {"error":"boom"}',
+    responded: true,
   });
   const { port } = new URL(stack.url('node2'));
   expect(lost.healthCheck!.came).toBe('connection refused');
