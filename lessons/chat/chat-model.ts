@@ -46,7 +46,7 @@ export class ChatModel {
     const trial = this.#trial;
     const [openedAt, mayBreak] = [Date.now(), this.#isStormy];
     const path = `/ws?userId=${encodeURIComponent(user)}`;
-    const name = `${user.replace(/\W/g, '')}/${this.#opening.length + 1}`;
+    const name = `${user.replace(/\P{L}/gu, '')}/${this.#opening.length + 1}`;
     const opening = trial[mayBreak ? 'tryConnect' : 'connect'](server, path, name).then((socket) => {
       if (!socket) return undefined;
       const window = Object.assign(new Window(trial, user, socket, openedAt, this.keepsMessages), {

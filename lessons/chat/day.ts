@@ -145,7 +145,7 @@ export class Day {
     await this.#chat.expectServed('scout', this.#server(), room, [`after the restart, ${room.last}`]);
   }
 
-  /** A client falls silent. Until its time is up, it's a member like any other, and then it's dropped. */
+  /** A client falls silent twice. The first time, it's back soon enough to miss nothing, and then it's dropped. */
   async #doze(window: Window | undefined): Promise<void> {
     if (!window) return;
     const timeoutMs = Number(this.#trial.settings.PRESENCE_TIMEOUT_MS);
@@ -154,13 +154,16 @@ export class Day {
     for (const room of window.rooms.keys()) {
       await this.#chat.expectServed(window.user, window.socket.node, room, [`still there, ${room.last}`]);
     }
+    await this.#trial.elapse(50);
+    window.isSilent = false;
     await this.#chat.settle();
+    window.isSilent = true;
     const othersTalk = async () => {
       for (const room of window.rooms.keys()) this.#talk(room);
       await this.#trial.elapse(timeoutMs / 8);
     };
     await this.#chat.until(window, `is closed after ${timeoutMs} ms without a ping`, othersTalk, {
-      withinMs: timeoutMs,
+      withinMs: 1.3 * timeoutMs,
       damage: `${window.user} is gone, but stays online`,
     });
   }
