@@ -6,16 +6,23 @@ import type { Draft, RoomRecord } from './room-record.ts';
 const LATEST = 50;
 const RESPONSES = { join: 'joined', leave: 'left', message: 'ack' } as const;
 
-type Request = { room: RoomRecord } & (
-  | { type: 'join'; after?: number | undefined }
-  | { type: 'leave' }
-  | { type: 'message'; draft: Draft }
-);
+interface Request {
+  type: keyof typeof RESPONSES;
+  room: RoomRecord;
+  /** For a join. */
+  after?: number | undefined;
+  /** For a message. */
+  draft?: Draft;
+  /** Whether it can succeed. That's known once the joins and leaves before it have their responses. */
+  isAllowed?: boolean;
+}
 
 /** What a window knows about a room that it's in. */
 interface Membership {
   /** The number of the last message that it has. */
   has: number;
+  /** Whether the next message can be an earlier one, which was on its way and in no history. */
+  isNew: boolean;
   online: Set<string>;
 }
 
@@ -65,10 +72,10 @@ export class Window {
   }
 
   send(request: Request): void {
-    const { room, draft, ...rest } = request as Request & { draft?: Draft };
+    const { type, room, after, draft } = request;
     const text = draft && { content: draft.content, clientMessageId: draft.clientMessageId };
     this.pending.push(request);
-    this.socket.send({ ...rest, roomId: room.id, ...text });
+    this.socket.send({ type, roomId: room.id, after, ...text });
   }
 
   ping(): void {
@@ -101,6 +108,8 @@ export class Window {
       else if (isOwn && body.status === 'online') this.#welcomed.add(roomId);
     } else if (body.type === 'presence') note(membership.online, body);
     else {
+      if (membership.isNew && sequenceNumber <= membership.has) membership.has = sequenceNumber - 1;
+      membership.isNew = false;
       const next = ++membership.has;
       const damage = `${this.user} gets message ${sequenceNumber} of ${roomId} when message ${next} is next`;
       this.#expect(sequenceNumber === next, body, `gets message ${next} of ${roomId} next`, damage);
@@ -109,22 +118,29 @@ export class Window {
   }
 
   #onResponse(body: any): void {
-    const request = this.pending.shift();
-    this.#expect(request !== undefined, body, 'gets one response for each request, and no others');
-    const { room, type } = request;
-    const isAllowed = type === 'join' || this.rooms.has(room);
-    // Whether a room ever works again is judged when the faults are over.
-    const isUnavailable = this.#keepsMessages && type !== 'leave' && body?.code === 'room_unavailable';
-    const isRight = isAllowed ? body?.type === RESPONSES[type] || isUnavailable : body?.code === 'not_joined';
-    const response = isAllowed ? RESPONSES[type] : 'not_joined';
-    this.#expect(isRight, body, `gets "${response}" next, for its ${type} in ${room.id}`);
-    const [field, value] =
-      type === 'message' ? ['clientMessageId', request.draft.clientMessageId] : ['roomId', room.id];
-    this.#expect(body[field] === value, body, `gets a response with the ${field} "${value}" next`);
+    // An ack may be late, so the responses to the messages before the next join or leave can come in any order.
+    const end = this.pending.findIndex(({ type }) => type !== 'message');
+    const due = this.pending.slice(0, end < 0 ? undefined : end + 1);
+    for (const each of due) each.isAllowed ??= each.type === 'join' || this.rooms.has(each.room);
+    const request = due.find((each) => this.#isResponse(body, each));
+    const wanted = due.map(({ type, room, isAllowed, draft }) =>
+      [isAllowed ? RESPONSES[type] : 'error not_joined', draft?.clientMessageId, `with the roomId ${room.id}`].filter(Boolean).join(' '));
+    const expected = due.length > 0 ? `gets its next response: ${wanted[0]}` : 'gets one response for each request, and no others';
+    this.#expect(request !== undefined, body, expected);
+    this.pending.splice(this.pending.indexOf(request), 1);
+    const { room, type, draft, after } = request;
     if (body.type === 'error') this.#early = type === 'join' ? undefined : this.#early;
-    else if (type === 'message') room.acknowledge(request.draft, body.message, this.who);
+    else if (draft) room.acknowledge(draft, body.message, this.who);
     else if (type === 'leave') this.rooms.delete(room);
-    else this.#onJoined(room, request.after, body);
+    else this.#onJoined(room, after, body);
+  }
+
+  #isResponse(body: any, { type, room, draft, isAllowed }: Request): boolean {
+    if ((body?.message?.roomId ?? body?.roomId) !== room.id) return false;
+    if ((body.clientMessageId || undefined) !== draft?.clientMessageId) return false;
+    if (!isAllowed) return body.code === 'not_joined';
+    // Whether a room ever works again is judged when the faults are over.
+    return body.type === RESPONSES[type] || (this.#keepsMessages && type !== 'leave' && body.code === 'room_unavailable');
   }
 
   #onJoined(room: RoomRecord, after: number | undefined, body: any): void {
@@ -139,7 +155,8 @@ export class Window {
     this.#expect(numbers.join() === wanted.join(), body, `gets ${runs(wanted)} as the history`, damage);
     const online = new Set(this.#welcomed.delete(room.id) || this.rooms.has(room) ? [this.user] : []);
     for (const each of presence) note(online, each);
-    this.rooms.set(room, { has: Math.max(last, after ?? 0), online });
+    const before = this.#keepsMessages ? undefined : this.rooms.get(room);
+    this.rooms.set(room, { has: Math.max(last, after ?? 0), isNew: !this.#keepsMessages, ...before, online });
   }
 
   #expect(condition: boolean, frame: any, expected: string, damage?: string): asserts condition {
