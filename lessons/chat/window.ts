@@ -124,8 +124,14 @@ export class Window {
     for (const each of due) each.isAllowed ??= each.type === 'join' || this.rooms.has(each.room);
     const request = due.find((each) => this.#isResponse(body, each));
     const wanted = due.map(({ type, room, isAllowed, draft }) =>
-      [isAllowed ? RESPONSES[type] : 'error not_joined', draft?.clientMessageId, `with the roomId ${room.id}`].filter(Boolean).join(' '));
-    const expected = due.length > 0 ? `gets its next response: ${wanted[0]}` : 'gets one response for each request, and no others';
+      [isAllowed ? RESPONSES[type] : 'error not_joined', draft?.clientMessageId, `with the roomId ${room.id}`]
+        .filter(Boolean)
+        .join(' '),
+    );
+    const expected =
+      due.length > 0
+        ? `gets its next response: ${wanted[0]}`
+        : 'gets one response for each request, and no others';
     this.#expect(request !== undefined, body, expected);
     this.pending.splice(this.pending.indexOf(request), 1);
     const { room, type, draft, after } = request;
@@ -140,7 +146,10 @@ export class Window {
     if ((body.clientMessageId || undefined) !== draft?.clientMessageId) return false;
     if (!isAllowed) return body.code === 'not_joined';
     // Whether a room ever works again is judged when the faults are over.
-    return body.type === RESPONSES[type] || (this.#keepsMessages && type !== 'leave' && body.code === 'room_unavailable');
+    return (
+      body.type === RESPONSES[type] ||
+      (this.#keepsMessages && type !== 'leave' && body.code === 'room_unavailable')
+    );
   }
 
   #onJoined(room: RoomRecord, after: number | undefined, body: any): void {
