@@ -80,7 +80,7 @@ export function conclude(
     notSimulated:
       virtual?.acts.length === 0
         ? virtual.notJudged[0]?.why
-        : virtual?.results.find(isLiveOnly)?.problem!.why,
+        : virtual?.results.find(isLiveOnly)?.problem?.why,
     ...(virtual?.comparison && { comparison: virtual.comparison }),
   };
 }
