@@ -54,6 +54,7 @@ export async function readCommandLine({ entrypoint, command }: Service, build: B
   const last = (await readBuildStages(build)).at(-1)!;
   const words = entrypoint ?? inJsonForm(last.entrypoint, build, 'ENTRYPOINT ["node", "main.ts"]');
   const inside = `${last.workdir ?? ''}/`.replace('//', '/');
+  if (inside === '/') return [...words, ...command];
   return [...words, ...command].map((word) => (word.startsWith(inside) ? word.replace(inside, './') : word));
 }
 
