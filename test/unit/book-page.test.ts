@@ -151,10 +151,4 @@ describe('a transcript', () => {
     expect(mask(first)).toBe(mask(second));
     expect(mask(first)).not.toBe(mask(first.replace('504', '200')));
   });
-
-  test('may report another number of elections in Python, but not of faults', () => {
-    const typescript = '4 nodes went through 10 faults and 9 terms';
-    expect(mask(typescript)).toBe(mask(typescript.replace('9 terms', '7 terms')));
-    expect(mask(typescript)).not.toBe(mask(typescript.replace('10 faults', '11 faults')));
-  });
 });

@@ -39,11 +39,9 @@ export const check: Check = {
       await nemesis.end();
       if (trial.turnsOn('long partitions', 3)) await elections.expectAllKeepTrying();
     });
-    const { node, term } = await cluster.leader();
+    await cluster.leader();
     await cluster.expectFigure3();
     await elections.expectFair();
-    trial.fact(
-      `${cluster.nodes.length} nodes went through ${FAULTS} faults, and then ${node} led in term ${term}`,
-    );
+    trial.fact(`${cluster.nodes.length} nodes went through ${FAULTS} faults, and then agreed on a leader`);
   },
 };

@@ -86,7 +86,6 @@ const VARIES: readonly [RegExp, string][] = [
   [/\b1\d{12}(\.\d+)?\b/g, '<time>'],
   [/("uptimeMs": ?)\d+(\.\d+)?/g, '$1<ms>'],
   [/\b\d+(\.\d+)? (ms|s)\b/g, '<duration>'],
-  [/\b\d+ terms\b/g, '<terms>'],
   [/(?<=, X-Session-Token: )\d+/g, '<index>'],
   [/(127\.0\.0\.1|localhost):\d+/g, '$1:<port>'],
 ];
