@@ -11,8 +11,6 @@ export const order = {
   'what-was-missed': 'chat.md#copy',
   'two-servers-one-room': 'chat.md#deliver',
   renews: 'chat.md#renew',
-  'one-order': 'chat.md#deliver',
-  'promised-is-on-disk': 'chat.md#durability',
   'one-message-for-one-id': 'chat.md#one-id',
   'overtaken-deliveries': 'chat.md#gaps',
   'cut-apart': 'chat.md#unavailable',

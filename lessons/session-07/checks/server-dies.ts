@@ -17,8 +17,6 @@ export const check: Check = {
   live: 'a real server is killed, and its disk is real',
   services: SERVERS,
   settings: calm,
-  stands:
-    'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(trial: Trial) {
     const chat = new ChatModel(trial, true);
     const room = chat.addRoom(ROOM_OF.chat1);
