@@ -78,7 +78,6 @@ export class ChatModel {
   close(window: Window, how: (socket: Window['socket']) => void = (socket) => socket.close()): void {
     window.read();
     this.windows = this.windows.filter((each) => each !== window);
-    window.socket.resumeReading();
     how(window.socket);
   }
 
