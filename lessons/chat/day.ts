@@ -1,5 +1,5 @@
 import type { Trial } from '../../src/verify/check.ts';
-import { below, type Dice, oneOf } from '../shared/dice.ts';
+import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, silence } from '../shared/swarm.ts';
 import type { ChatModel } from './chat-model.ts';
 import type { RoomRecord } from './room-record.ts';
@@ -84,7 +84,7 @@ export class Day {
 
   /** Whether this step takes place. If so, it gets its own random numbers. */
   #begins(step: string): boolean {
-    this.#dice = { random: () => this.#trial.random(step) };
+    this.#dice = streamOf(this.#trial, step);
     return !this.#trial.leavesOut(step);
   }
 

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeResponse, Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
-import { below, type Dice, oneOf } from '../shared/dice.ts';
+import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { UNDECIDED } from '../shared/repeat-until.ts';
 import { padded, timeoutOf } from '../shared/swarm.ts';
 import { headersOf, KeyValues, type Numbered, pathOf } from './key-values.ts';
@@ -65,7 +65,7 @@ export class StoreModel {
     const name = trial.unique('k');
     this.#trial = trial;
     this.#name = name;
-    this.#dice = { random: () => trial.random(name) };
+    this.#dice = streamOf(trial, name);
     const endings = trial.turnsOn('keys that look alike') ? oneOf(this.#dice, ALIKE_KEYS) : ['x', 'y'];
     this.#keys = endings.map((ending) => `${name}${ending}`);
   }

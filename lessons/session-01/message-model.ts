@@ -1,5 +1,5 @@
 import type { PuppetResponse, Trial } from '../../src/verify/check.ts';
-import { below, type Dice, oneOf } from '../shared/dice.ts';
+import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
 import { type Envelope, Messages } from './messages.ts';
 import { brisk, NODES } from './settings.ts';
@@ -35,7 +35,7 @@ export class MessageModel {
   async step(name: string): Promise<void> {
     const trial: Trial = this.#trial;
     if (trial.leavesOut(name)) return;
-    this.#dice = { random: () => trial.random(name) };
+    this.#dice = streamOf(trial, name);
     const from = oneOf(this.#dice, NODES);
     const to = oneOf(
       this.#dice,

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeResponse, Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
-import { below, type Dice, oneOf } from '../shared/dice.ts';
+import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
 import { CLOCK_GRAIN_MS, type Task } from './queue.ts';
 
@@ -85,7 +85,7 @@ export class QueueModel {
   async step(name: string): Promise<void> {
     const trial = this.#trial;
     if (trial.leavesOut(name)) return;
-    this.#dice = { random: () => trial.random(name) };
+    this.#dice = streamOf(trial, name);
     const known = this.#tasks.length > 0;
     const steps = [
       () => this.#post(),

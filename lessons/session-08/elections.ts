@@ -4,7 +4,7 @@ import type { Trial } from '../../src/verify/check.ts';
 import type { RaftCluster } from '../consensus/cluster.ts';
 import { ELECTION_MAX_MS } from '../consensus/settings.ts';
 import type { Health } from '../shared/cluster.ts';
-import { oneOf } from '../shared/dice.ts';
+import { oneOf, streamOf } from '../shared/dice.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { Position } from '../shared/position.ts';
 
@@ -63,7 +63,7 @@ export class Elections {
   async leaveLogsBehind(): Promise<void> {
     const trial: Trial = this.#trial;
     const cluster = this.#cluster;
-    const dice = { random: () => trial.random('logs') };
+    const dice = streamOf(trial, 'logs');
     await this.#isolateAll();
     const before = await this.#statuses();
     const term = Math.max(...before.map(({ currentTerm }) => currentTerm)) + oneOf(dice, SKIPS);

@@ -3,6 +3,11 @@ import type { Trial } from '../../src/verify/check.ts';
 /** Where random numbers come from: a trial, or one of its streams. */
 export type Dice = Pick<Trial, 'random'>;
 
+/** A stream of random numbers that doesn't change what else the seed decides. */
+export function streamOf(trial: Trial, name: string): Dice {
+  return { random: () => trial.random(name) };
+}
+
 /** A random whole number from 0 up to, but not including, `end`. */
 export function below(dice: Dice, end: number): number {
   return Math.floor(dice.random() * end);

@@ -1,5 +1,5 @@
 import type { Trial } from '../../src/verify/check.ts';
-import { below, type Dice, oneOf, shuffled } from './dice.ts';
+import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
 import { silence, slowDown } from './swarm.ts';
 
 /** What can happen to individual requests between two nodes. */
@@ -21,8 +21,6 @@ export interface NemesisOptions {
    * requests, because HTTP never sends those twice.
    */
   ownPath?: string;
-  /** Whether long silences are among the faults. Default: true. */
-  silences?: boolean;
   /** The node that all others send their requests to, if they have no links between them. */
   hub?: string;
 }
@@ -110,7 +108,7 @@ export class Nemesis {
   #kinds(): Kind[] {
     const trial = this.#trial;
     const { faults, wire } = trial;
-    const { ownPath = '/', silences = true } = this.#options;
+    const { ownPath = '/' } = this.#options;
     const times = () => 1 + below(this.#dice, MAX_MISHAPS);
     const ofNodes: Kind[] = [
       [() => this.#kill(this.#node()), 'crashes'],
@@ -130,15 +128,13 @@ export class Nemesis {
       [() => wire.trap({ ...this.#ends(), path: ownPath, action: 'duplicate', times: times() }), 'bad links'],
     ];
     const kinds = [...ofNodes, ...(this.#nodes.length > 1 ? ofLinks : [[() => this.#heal()] satisfies Kind])];
-    if (!trial.isDeep) return kinds;
-    if (trial.virtual) kinds.push([() => this.#slowDown(this.#node())]);
-    if (trial.virtual && silences) kinds.push([() => silence(trial), 'long silences']);
-    return kinds;
+    if (!trial.isDeep || !trial.virtual) return kinds;
+    return [...kinds, [() => this.#slowDown(this.#node())], [() => silence(trial), 'long silences']];
   }
 
   /** Whether this step takes place. If so, it gets its own random numbers. */
   #begins(step: string): boolean {
-    this.#dice = { random: () => this.#trial.random(step) };
+    this.#dice = streamOf(this.#trial, step);
     return !this.#trial.leavesOut(step);
   }
 

@@ -1,6 +1,6 @@
 /** What deep seeds can turn on in any system's bad day. With other seeds, none of this changes anything. */
 import type { Trial } from '../../src/verify/check.ts';
-import { below, type Dice, oneOf } from './dice.ts';
+import { below, oneOf, streamOf } from './dice.ts';
 
 /** Each is longer than a popular time for forgetting something: a minute, ten, an hour, and a day. */
 const SILENCES_MS = [2, 15, 120, 2_880].map((minutes) => minutes * 60_000);
@@ -10,11 +10,6 @@ const SLOW_SHARES = [0.02, 0.05, 0.1];
 const HANGS_UP_MS = 30;
 /** Characters that take several bytes, that JSON escapes, or that some languages treat as the end of a line. */
 const AWKWARD = 'größe "日本語" \\ 🙂\n\u2028';
-
-/** A stream of random numbers that doesn't change what else the seed decides. */
-function streamOf(trial: Trial, name: string): Dice {
-  return { random: () => trial.random(name) };
-}
 
 /** How long a client waits for its next response, ms. Some hang up while the node is still working. */
 export function timeoutOf(trial: Trial, usualMs: number): number {

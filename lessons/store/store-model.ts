@@ -1,7 +1,7 @@
 import type { NodeResponse, Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
-import { below, type Dice, oneOf } from '../shared/dice.ts';
+import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, timeoutOf } from '../shared/swarm.ts';
 import { pathOf, type RequestOptions } from './key-values.ts';
 
@@ -62,7 +62,7 @@ export abstract class StoreModel {
   ): RunningClients {
     const { trial } = this;
     const request = async (client: number, n: number) => {
-      const dice = { random: () => trial.random(`client ${client}`) };
+      const dice = streamOf(trial, `client ${client}`);
       const anyNode = () => oneOf(dice, trial.services);
       const latest = Math.floor(this.operations.length / REQUESTS_PER_KEY);
       const key = `key-${String(below(dice, 8) > 0 ? latest + below(dice, 2) : below(dice, latest + 1)).padStart(3, '0')}`;
