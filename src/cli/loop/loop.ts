@@ -300,6 +300,7 @@ class Loop {
     const [{ number }, title] = [this.#target.lesson, titleOf(this.#target)];
     const place = [judged && placeOf(judged), step?.place].flatMap((part) => (part ? `, ${part}` : []));
     const { failure, stage } = (judged && firstToExplain(judged.result.results)) ?? {};
+    const endsWithVerdict = stage ? failure?.isMissing : failure && !failure.account && !failure.notStarted;
     const body = (room: number) => {
       if (page && page.lines.length > 0) return page.lines;
       if (page && !error) return [];
@@ -319,11 +320,7 @@ class Loop {
     return {
       title: `Session ${number}${place.join('')} · ${title}`,
       body,
-      fromEnd:
-        !page &&
-        Boolean(
-          step || (failure && !failure.account && (!failure.notStarted || (stage && failure.isMissing))),
-        ),
+      fromEnd: !page && Boolean(step || endsWithVerdict),
       busy,
       keys: [...this.#keys().map(([name, does]): [string, string] => [name, does]), ['q', 'quit']],
     };

@@ -12,14 +12,14 @@ import { expectedAndSeen, withStory } from './broken-promise.ts';
 const STORY_LINES = 8;
 
 /**
- * What to build, an example from the contract, and what dsc saw. If it's a bug, what led to it comes first, so that
- * the stage is on the screen when the report ends.
- * @param footer the last rows, for a bug
+ * What to build, an example from the contract, and what dsc saw. For a bug, what led to it comes first, so that the
+ * stage is on the screen when the report ends. A screen that scrolls begins with the stage instead.
+ * @param footer the last rows, for a bug; undefined on a screen that scrolls
  * @param room how many lines it should take; Infinity if there's no limit
  */
 export function stageText(
   { promise, chapter, hints: [nudge], failure, stage }: CheckResult & { failure: Failure; stage: Stage },
-  footer: readonly string[],
+  footer: readonly string[] | undefined,
   room: number,
   page: StartFailuresPage,
 ): string[] {
@@ -46,13 +46,15 @@ export function stageText(
     ...hint,
     row('Read', unbroken(`${readCommand(chapter)} --terminal`), page),
     ...help,
-    ...(isMissing ? [] : footer),
+    ...(isMissing ? [] : (footer ?? [])),
   ];
   const hint = nudge && !isMissing && !comesFirst ? [row('Hint', inline(nudge, paint), page)] : [];
   const fits = (lines: string[], spare = 0) => heightOf(lines, width) + spare <= room && lines;
-  const shown = fits(card([''], hint), isMissing ? 0 : STORY_LINES) || fits(card([], hint)) || card([], []);
+  const spare = isMissing || !footer ? 0 : STORY_LINES;
+  const shown = fits(card([''], hint), spare) || fits(card([], hint)) || card([], []);
   if (isMissing) return [...block('Your program printed', output, page), '', ...shown].slice(1);
-  return notStarted
-    ? [...startFailures(notStarted, page), '', ...shown]
-    : withStory(shown, failure, room, page);
+  if (notStarted) return [...startFailures(notStarted, page), '', ...shown];
+  return footer
+    ? withStory(shown, failure, room, page)
+    : [...shown, '', ...withStory([], failure, Infinity, page)];
 }

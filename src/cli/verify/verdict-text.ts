@@ -101,7 +101,7 @@ export function verifySummary(result: VerifyResult, lesson: Lesson, options: Sum
 function stageLines(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
   const { hasKeys, height, run, verbose } = options;
   const replay = run && !check.failure!.notStarted ? options.paint.dim(' (or dsc replay)') : '';
-  const footer = hasKeys ? [] : [row('Again', sameRun(check, result, options) + replay, options)];
+  const footer = hasKeys ? undefined : [row('Again', sameRun(check, result, options) + replay, options)];
   const { isMissing: _, ...asBug } = check.failure!;
   const failure = verbose && !asBug.notStarted ? asBug : check.failure!;
   return stageText(
