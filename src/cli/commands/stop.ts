@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { forgetServer } from '../../book/server/served-book.ts';
-import { requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
+import { findServer, forgetServer } from '../../book/server/served-book.ts';
+import { findWorkspace, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode } from '../../machine/user-error.ts';
@@ -19,10 +19,12 @@ import { findContainers, findTarget, openStack } from '../session/session-target
 export async function run(options: OptionsOf<'stop'>, context: Context): Promise<ExitCode> {
   const progress = await ProgressLine.create(context, options.json);
   try {
+    const workspace = await findWorkspace(context.cwd);
+    const book = workspace && (await findServer(workspace));
     const stopped = options.all ? await stopAll(progress) : await stopHere(context, progress);
     progress.stop();
     if (options.json) context.print(JSON.stringify({ stopped }));
-    else if (stopped.length === 0) context.print('Nothing was running.');
+    else if (stopped.length === 0) context.print(book ? 'Stopped the book. No nodes were running.' : 'Nothing was running.');
     else
       context.say(
         options.all ? `Stopped ${stopped.join(', ')}.` : 'Stopped your nodes. Your files are still there.',
