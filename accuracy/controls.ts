@@ -2,8 +2,10 @@
  * Verifies the controls: whole systems that were written from the contract alone. If one fails a check, either the
  * check or the contract is probably wrong.
  *   node accuracy/controls.ts [--session n] [--only check] [--seed n] [--runtime simulated|process]
- * Exits with 1 if a check doesn't pass.
+ * The one in Go needs Go 1.22 or later, and always runs live. Exits with 1 if a check doesn't pass.
  */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { RuntimeName } from '../src/stack/runtime.ts';
 import { sideBySide } from './batch.ts';
@@ -21,10 +23,11 @@ const { values: args } = parseArgs({
 const chosen = CONTROLS.filter(({ session }) => !args.session || session === Number(args.session));
 let failed = 0;
 await sideBySide(chosen, async ({ id, session, code }) => {
+  const isCompiled = existsSync(join(code, 'go.mod'));
   const { results, ms } = await verifySolution({
     session,
     languages: ['typescript'],
-    runtime: args.runtime as RuntimeName,
+    runtime: args.runtime === 'simulated' && isCompiled ? 'process' : (args.runtime as RuntimeName),
     code,
     fromScratch: true,
     only: args.only,

@@ -17,6 +17,7 @@ const SESSIONS = {
   'replicated-store': [4, 5],
   chat: [7],
   consensus: [8, 9, 10],
+  'elections-in-go': [8],
 };
 
 export const CONTROLS: readonly Control[] = Object.entries(SESSIONS).flatMap(([id, sessions]) =>
