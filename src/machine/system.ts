@@ -1,5 +1,5 @@
 import { copyFileSync, existsSync, realpathSync } from 'node:fs';
-import { basename, extname, resolve } from 'node:path';
+import { basename, delimiter, extname, resolve } from 'node:path';
 
 /* Which operating system this is. Other folders ask what it can do instead. */
 export const isWindows = process.platform === 'win32';
@@ -30,15 +30,24 @@ export function inheritedEnvironment(): NodeJS.ProcessEnv {
 }
 
 /**
- * What to start for the first word of a command line in this folder. Windows starts only files that end in `.exe`.
- * Some compilers add that on their own, and for the others, this makes a copy.
+ * What to start for the first word of a command line in this folder. On Windows, a program ends in `.exe`, or `.cmd` or `.bat` for a script.
+ * Some compilers add `.exe` on their own, and for the others, this makes a copy.
  */
 export function nameAsProgram(word: string, folder: string): string {
   if (!word.includes('/')) return word;
   const path = resolve(folder, word);
   if (!isWindows || extname(path) !== '') return path;
+  const script = [`${path}.cmd`, `${path}.bat`].find(existsSync);
+  if (script) return script;
   if (existsSync(path) && !existsSync(`${path}.exe`)) copyFileSync(path, `${path}.exe`);
   return `${path}.exe`;
+}
+
+/** Whether a program that has failed doesn't even exist. Windows leaves those to its shell, so there's no ENOENT. */
+export function isUnknownToShell(word: string): boolean {
+  if (!isWindows || word.includes('/')) return false;
+  const paths = (process.env.PATH ?? '').split(delimiter).map((folder) => resolve(folder, word));
+  return !paths.some((path) => ['', '.exe', '.cmd', '.bat'].some((end) => existsSync(path + end)));
 }
 
 /** A path as the course writes it on every system. */

@@ -1,6 +1,6 @@
 /** A Dockerfile says how to build and start a node, in a container, as a local process, and in the simulation. */
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Build, Service } from './model.ts';
 
@@ -16,6 +16,7 @@ export interface BuildStage {
   env: string[];
   /** The RUN lines after `COPY . .`, or else after the last COPY. They work on the code, while earlier ones install things. */
   steps: string[];
+  copies: string[];
 }
 
 /**
@@ -41,7 +42,8 @@ export async function readBuildStages({ context, dockerfile }: Omit<Build, 'args
     const copy = COPIES_ALL.test(part) ? COPIES_ALL : /^\s*(?:COPY|ADD)\s/im;
     const [, ...afterCopy] = part.split(copy);
     const [workdir, entrypoint] = [all('WORKDIR').at(-1), all('ENTRYPOINT').at(-1)];
-    return { image, name, workdir, entrypoint, env: all('ENV'), steps: all('RUN', afterCopy.at(-1) ?? '') };
+    const steps = all('RUN', afterCopy.at(-1) ?? '');
+    return { image, name, workdir, entrypoint, env: all('ENV'), steps, copies: all('COPY') };
   });
 }
 
@@ -59,22 +61,49 @@ export async function readCommandLine({ entrypoint, command }: Service, build: B
 }
 
 /**
- * How to build the code without Docker. Only the stage named `build` counts, because other RUN lines were never meant
- * for the learner's own machine. Variables that describe the image, such as paths, are left out.
- * @returns no steps if the code runs as it is
- * @throws UserError if a step isn't in JSON form
+ * The stage that builds the code: the one named `build`, or else the last with steps before the final one. The final
+ * stage's RUN lines were never meant for the learner's own machine.
+ * @returns undefined if the code runs as it is
  */
-export async function readBuildSteps(
-  build: Build,
-): Promise<{ steps: string[][]; env: Record<string, string> }> {
-  const { steps = [], env = [] } = (await readBuildStages(build)).find(({ name }) => name === 'build') ?? {};
+export function buildStageOf(stages: readonly BuildStage[]): BuildStage | undefined {
+  const working = stages.filter(({ steps }) => steps.length > 0);
+  return working.find(({ name }) => name === 'build') ?? working.findLast((each) => each !== stages.at(-1));
+}
+
+/**
+ * How to build the code without Docker. Variables that describe the image, such as paths, are left out.
+ * @returns no steps if the code runs as it is; `copies` are the final stage's `COPY --from` lines, relative to WORKDIR
+ * @throws UserError if a step isn't in JSON form, or if it's unclear whether it builds the code
+ */
+export async function readBuildSteps(build: Build) {
+  const stages = await readBuildStages(build);
+  const [stage, last] = [buildStageOf(stages), stages.at(-1)!];
+  if (!stage && last.steps.length > 0 && !/^\W*(node|python)/.test(last.entrypoint ?? '')) {
+    throw new UserError(`dsc can't tell whether this line builds your program: RUN ${last.steps[0]}`, {
+      code: 'dockerfile-stage',
+      why: "Without Docker, it runs only a build stage's lines on your machine.",
+      fix: 'If it does, add "AS build" to the FROM line. If not, move it above the COPY lines.',
+      exitCode: ExitCode.usage,
+    });
+  }
+  const { steps = [], env = [], workdir = '/' } = stage ?? {};
+  const inside = (path: string, folder = '/') => posix.relative(folder, posix.resolve('/', folder, path));
+  const copies = last.copies.flatMap((line) => {
+    const paths = line.split(/[\s,"[\]]+/).filter((word) => /^[^-]/.test(word));
+    const target = paths.pop() ?? '';
+    const to = inside(target, last.workdir) + (target.endsWith('/') ? '/' : '');
+    if (!line.includes('--from=') || to.startsWith('..')) return [];
+    const sources = paths.map((path) => inside(posix.join('/', path), workdir));
+    return sources.filter((from) => from !== '' && !from.startsWith('..')).map((from) => ({ from, to }));
+  });
   const pairs = [...env.join(' ').matchAll(/(\w+)=(?:"([^"]*)"|(\S*))/g)].map(([, name, a, b]) => [
     name,
     a ?? b,
   ]);
   return {
     steps: steps.map((step) => inJsonForm(step, build, 'RUN ["go", "build", "-o", "server", "."]')),
-    env: Object.fromEntries(pairs.filter(([, value]) => !/^\/|\$/.test(value!))),
+    env: Object.fromEntries(pairs.filter(([, value]) => !/^\/|\$/.test(value!))) as Record<string, string>,
+    copies,
   };
 }
 

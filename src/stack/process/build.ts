@@ -1,13 +1,11 @@
-import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { cp, readdir, realpath, stat, utimes, writeFile } from 'node:fs/promises';
+import { cp, glob, readdir, realpath, stat, utimes, writeFile } from 'node:fs/promises';
 import { basename, join, relative, sep } from 'node:path';
-import { promisify } from 'node:util';
 import { removeFolder } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
-import { nameAsProgram } from '../../machine/system.ts';
+import { isUnknownToShell, nameAsProgram } from '../../machine/system.ts';
 import { UserError } from '../../machine/user-error.ts';
-import { codeVersion, isLeftOut } from '../code-version.ts';
+import { codeVersion, isSource } from '../code-version.ts';
 import { readBuildSteps } from '../compose/dockerfile.ts';
 import type { Build } from '../compose/model.ts';
 import type { Report } from '../runtime.ts';
@@ -30,7 +28,7 @@ export async function buildCode(
   report: Report,
   signal?: AbortSignal,
 ): Promise<string> {
-  const { steps, env } = await readBuildSteps(build);
+  const { steps, env, copies } = await readBuildSteps(build);
   if (steps.length === 0) return build.context;
   const builds = join(await realpath(home), 'build', relative(home, build.context).replace(/\W+/g, '_'));
   const folder = join(builds, (await codeVersion(build.context)).slice(0, 12));
@@ -39,24 +37,34 @@ export async function buildCode(
     await removeOlder(builds);
     await removeFolder(folder);
     const source = await realpath(build.context);
-    const filter = (path: string) => !isLeftOut(basename(path), relative(source, path));
-    await cp(source, folder, { recursive: true, filter });
+    // Only what the version covers, so nothing that was compiled by hand. Tools like make need the files' times.
+    const filter = (path: string) => isSource(relative(source, path)) && existsSync(path);
+    await cp(source, folder, { recursive: true, dereference: true, preserveTimestamps: true, filter });
+    const { execa } = await import('execa');
     for (const [program = '', ...args] of steps) {
       const command = [program, ...args].join(' ');
       report(`building your program (${command})`);
-      const options = {
+      const { failed, code, all, shortMessage } = await execa(nameAsProgram(program, folder), args, {
         cwd: folder,
-        env: { ...process.env, ...env },
-        signal,
-        maxBuffer: 2 ** 26,
-        windowsHide: true,
-      };
-      await promisify(execFile)(nameAsProgram(program, folder), args, options).catch((error) => {
-        signal?.throwIfAborted();
-        if (error.code === 'ENOENT') throw notInstalled(program);
-        const printed = `${error.stdout}${error.stderr}`.replaceAll(folder + sep, '');
-        throw didNotBuild(command, printed.trim() === '' ? error.message : printed);
+        env,
+        stdin: 'ignore',
+        all: true,
+        reject: false,
+        killDescendants: true,
+        killSignal: 'SIGKILL',
+        ...(signal && { cancelSignal: signal }),
       });
+      signal?.throwIfAborted();
+      if (code === 'ENOENT' || (failed && isUnknownToShell(program))) throw notInstalled(program);
+      if (failed) throw didNotBuild(command, all?.trim() ? all.replaceAll(folder + sep, '') : shortMessage!);
+    }
+    for (const { from, to } of copies) {
+      for await (const found of glob([from, `${from}.exe`], { cwd: folder })) {
+        const made = join(folder, found);
+        const isInto = (await stat(made)).isFile() && /(^|\/)\.?$/.test(to);
+        const place = join(folder, to, isInto ? basename(made) : '');
+        if (relative(made, place) !== '') await cp(made, place, { recursive: true });
+      }
     }
     await writeFile(join(folder, DONE), '');
   };

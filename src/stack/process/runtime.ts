@@ -338,7 +338,7 @@ export class ProcessRuntime implements Runtime {
     const folder = await realpath(await this.#folders.get(key)!);
     const program = await this.#executable(word, folder, report);
     if (!isAbsolute(program) || existsSync(program)) return { command: [program, ...args], folder };
-    const fix = `In ${key}, a RUN line has to make it, after "FROM ... AS build" and "COPY . .".`;
+    const fix = `In ${key}, a RUN line has to make it, after "FROM ... AS build" and "COPY . .", and it has to stay inside WORKDIR.`;
     throw new NodeDidNotStart([{ node: service.name, what: `runs ${word}, but there's no such file`, fix }]);
   }
 

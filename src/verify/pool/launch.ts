@@ -5,7 +5,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { codeVariable, composeFile, serviceNames } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { readBuildStages, readCommandLine } from '../../stack/compose/dockerfile.ts';
+import { buildStageOf, readBuildStages, readCommandLine } from '../../stack/compose/dockerfile.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
 import { LIVE_ONLY, type NodeProgram } from './jobs.ts';
 
@@ -46,9 +46,7 @@ export async function readLaunch(source: Code): Promise<Omit<NodeProgram, 'progr
     const { build, name } = own;
     if (!build || relative(build.context, code[language]) !== '')
       throw liveOnly(`${name} comes from ${build?.context ?? own.image}`);
-    const stages = await readBuildStages(build);
-    if (stages.some(({ name, steps }) => name === 'build' && steps.length > 0))
-      throw liveOnly('Your program is compiled');
+    if (buildStageOf(await readBuildStages(build))) throw liveOnly('Your program is compiled');
     const line = await readCommandLine(own, build).catch(() => {
       throw liveOnly("The ENTRYPOINT isn't in JSON form");
     });

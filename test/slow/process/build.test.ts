@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
@@ -62,12 +62,33 @@ test("a missing compiler is the machine's fault", async () => {
   await expect((await compiled({ Dockerfile })).create()).rejects.toMatchObject(error);
 });
 
-test("RUN lines outside the stage named build never run on the learner's machine", async () => {
-  const { create, builds } = await compiled({
-    Dockerfile: COMPILED_PROGRAM.Dockerfile.replace(' AS build', ''),
-  });
-  await create();
+test("the final stage's RUN lines never run on the learner's machine, and what they would build isn't taken as it is", async () => {
+  const Dockerfile = 'FROM a\nCOPY . .\nRUN ["node", "compile.cjs"]\nENTRYPOINT ["./server"]';
+  const { create, builds } = await compiled({ Dockerfile, server: 'built by hand' });
+  await expect(create()).rejects.toMatchObject({ code: 'dockerfile-stage' });
   expect(await builds()).toBe(0);
+});
+
+test('a build stage can have any name, and the final stage can move what it made', async () => {
+  const Dockerfile = COMPILED_PROGRAM.Dockerfile.replace(/\bbuild\b/g, 'builder')
+    .replace('server.cjs .', 'server.* bin/\nCOPY --from=builder /app/server.cjs .')
+    .replace('"server.cjs"', '"bin/server.cjs"');
+  const { create, home } = await compiled({ Dockerfile, 'bin/server.cjs': 'stale', 'server.exe': 'stale' });
+  const stack = await create();
+  await stack.run(['node1']);
+  expect(await stack.health('node1', 20_000)).toMatchObject({ source: 'one' });
+  expect((await readdir(join(home, 'build'), { recursive: true })).join()).not.toContain('.exe');
+});
+
+test('hidden files, numbered ones, and those in linked folders are part of a build', async () => {
+  const { code, create, builds } = await compiled();
+  await symlink(await temporaryFolder(), join(code, 'shared'), 'junction');
+  const stack = await create();
+  for (const name of ['.flags', '001', 'shared/more.txt']) {
+    await writeFile(join(code, name), '');
+    await stack.prepare(() => {});
+  }
+  expect(await builds()).toBe(4);
 });
 
 test("an interrupted build ends, and doesn't count as done", async () => {
