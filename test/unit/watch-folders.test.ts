@@ -150,8 +150,18 @@ test('from scratch, a folder that comes later is watched for sources in any lang
   const watching = await watchFolders([folder], { changed, polls: () => {} }, true);
   onTestFinished(() => watching.close());
   for (const name of ['data', 'target']) await mkdir(join(folder, name), { recursive: true });
-  const sources = ['main.go', 'go.mod', 'Makefile', 'data/disk.rs'].map((name) => join(folder, name));
-  for (const name of ['4913', 'main.go~', 'debug.log', 'Main.class', 'target/made.rs'])
+  const sources = ['main.go', 'go.mod', 'Makefile', 'package.json', 'data/disk.rs'].map((name) =>
+    join(folder, name),
+  );
+  for (const name of [
+    '4913',
+    'main.go~',
+    'debug.log',
+    'Main.class',
+    'target/made.rs',
+    'state.json',
+    'data/wal',
+  ])
     await writeFile(join(folder, name), '');
   for (const file of sources) await writeFile(file, '');
   await until(() => sources.every((file) => seen.has(file)), { ...WITHIN, what: 'the sources' });

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path';
+import { isEmptyProgram } from '../../course/workspace/empty-programs.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
@@ -64,7 +65,8 @@ export class Judge {
     const { signal } = context;
     const plan = await this.plan(context.cwd);
     const { target } = plan;
-    if (occasion === 'arrived') this.#stuckAt = undefined;
+    const isReset = this.#stuckAt && isEmptyProgram(target.workspace, target.lesson.system);
+    if (occasion === 'arrived' || isReset) this.#stuckAt = undefined;
     plan.functions = this.#edits.latestFirst(plan.functions, target);
     plan.display = displayFor(plan);
     const file = stateFolder(target.workspace, 'last-pass.json');

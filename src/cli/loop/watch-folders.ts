@@ -1,4 +1,4 @@
-import { relative, sep } from 'node:path';
+import { basename, relative, sep } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
 import { isRemote } from '../../machine/files/files.ts';
 import { isSource } from '../../stack/code-version.ts';
@@ -17,6 +17,11 @@ const SOURCE = /(\.([cm]?[jt]s|py|json|toml|txt)|Dockerfile)$/;
 
 /** Folders that programs write to: packages, compiled code, a node's data. */
 const IGNORED = new Set(['node_modules', '__pycache__', 'data']);
+
+/** What a node might write next to its code, such as `state.json`, `wal`, or `log.node1`. That must not start a run. */
+const NODES_FILE =
+  /^[^A-Z.][^.]*$|\.(\w*json\w*|txt|csv|dat|data|db|sqlite|bin|wal|state|snap|snapshot|pickle|pkl|pid|lock|new|old|\w*\d)(-\w+)?$/;
+const MANIFEST = /^(package|tsconfig|deno|composer|requirements|CMakeLists)\./;
 
 export interface FolderListener {
   /** Called with the absolute paths of the changed files whenever some were saved, added, or removed. */
@@ -59,7 +64,10 @@ export async function watchFolders(
       });
       watcher.on('ready', resolve);
       watcher.on('all', (event, file) => {
-        if (event.endsWith('Dir') || !(anyLanguage || SOURCE.test(file))) return;
+        const name = basename(file);
+        const isOwn =
+          anyLanguage && (!NODES_FILE.test(name) || MANIFEST.test(name) || folders.includes(file));
+        if (event.endsWith('Dir') || !(anyLanguage ? isOwn : SOURCE.test(name))) return;
         changes.add(file);
         settle();
       });
@@ -88,10 +96,9 @@ export async function watchFolders(
 function isIgnored(folders: readonly string[], path: string, anyLanguage: boolean): boolean {
   const folder = folders.find((each) => path.startsWith(`${each}${sep}`));
   if (folder === undefined) return false;
-  if (anyLanguage) return !isSource(relative(folder, path));
-  return relative(folder, path)
-    .split(sep)
-    .some((name) => name.startsWith('.') || IGNORED.has(name));
+  const inside = relative(folder, path);
+  const isSkipped = (name: string) => name.startsWith('.') || (!anyLanguage && IGNORED.has(name));
+  return inside.split(sep).some(isSkipped) || (anyLanguage && !isSource(inside));
 }
 
 function reason({ code, message }: NodeJS.ErrnoException): string {
