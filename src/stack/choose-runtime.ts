@@ -1,5 +1,5 @@
 import { UserError } from '../machine/user-error.ts';
-import { readBuildStages } from './compose/dockerfile.ts';
+import { type BuildStage, buildStageOf, readBuildStages } from './compose/dockerfile.ts';
 import type { Report, Runtime, RuntimeName } from './runtime.ts';
 
 /** A runtime that works on this machine, and how to create it for a project. */
@@ -22,7 +22,7 @@ export interface RuntimeWishes {
   report: Report;
 }
 
-/** @throws UserError if Docker was requested but can't be used */
+/** @throws UserError if Docker was requested but can't be used, or if it's running but lacks an image that the learner's program needs */
 export async function chooseRuntime(wishes: RuntimeWishes): Promise<RuntimeChoice> {
   if (wishes.requested === 'process') return processes(wishes, 'you chose it');
   const { findEngine } = await import('./docker/engine.ts');
@@ -37,9 +37,11 @@ export async function chooseRuntime(wishes: RuntimeWishes): Promise<RuntimeChoic
     }
     return processes(wishes, `no Docker engine is responding (${engine.why})`);
   }
+  const read = (context: string) => readBuildStages({ context, dockerfile: 'Dockerfile' }).catch(() => []);
+  const dockerfiles = await Promise.all(wishes.folders.map(read));
   try {
     const { ensureBaseImages } = await import('./docker/base-images.ts');
-    const images = await ensureBaseImages(engine, await neededImages(wishes.folders), wishes.report);
+    const images = await ensureBaseImages(engine, neededImages(dockerfiles.flat()), wishes.report);
     const { DockerRuntime } = await import('./docker/runtime.ts');
     return {
       name: 'docker',
@@ -49,6 +51,8 @@ export async function chooseRuntime(wishes: RuntimeWishes): Promise<RuntimeChoic
     };
   } catch (error) {
     if (wishes.requested === 'docker' || !(error instanceof UserError)) throw error;
+    // With Docker running, nobody expects a Dockerfile's lines to run on their own machine.
+    if (error.code === 'docker-pull' || dockerfiles.some(buildStageOf)) throw error;
     return processes(wishes, `${error.message} ${error.why ?? ''}`.trim());
   }
 }
@@ -86,9 +90,7 @@ async function processes(wishes: RuntimeWishes, because: string): Promise<Runtim
 }
 
 /** What the Dockerfiles start from; see `ensureBaseImages`. The wire always runs on Node. */
-async function neededImages(folders: readonly string[]): Promise<string[]> {
-  const read = (context: string) => readBuildStages({ context, dockerfile: 'Dockerfile' }).catch(() => []);
-  const stages = (await Promise.all(folders.map(read))).flat();
+function neededImages(stages: readonly BuildStage[]): string[] {
   const images = stages.flatMap(({ image }) => {
     const [, language] = /^\$\{?(NODE|PYTHON|GO)_IMAGE\}?$/.exec(image) ?? [];
     const isNamed = !/^(scratch)?$|\$/.test(image) && !stages.some(({ name }) => name === image);

@@ -99,7 +99,7 @@ async function ensureBaseImage(
 export async function requireImage(engine: Engine, name: string, report: Report): Promise<void> {
   const refusal = (await hasImage(engine, name)) ? undefined : await pull(engine, name, report);
   if (!refusal) return;
-  const fix = `Run docker pull ${name} on a network that can reach a registry, or use --runtime process`;
+  const fix = `Check the image's name. Run docker pull ${name} on a network that can reach a registry, or use --runtime process`;
   throw new UserError(refusal, { code: 'docker-pull', fix });
 }
 

@@ -163,7 +163,7 @@ function buildFailed(what: string, error: string, output: string): UserError {
   return new UserError(`The image for ${what} couldn't be built.`, {
     code: 'build-failed',
     why: [error.trim(), ...last].join('\n'),
-    fix: 'Correct the Dockerfile, or restore the original with dsc reset.',
+    fix: 'Correct the Dockerfile. For guided code, you can also delete it, and dsc start puts the original back.',
     exitCode: ExitCode.environment,
   });
 }

@@ -69,13 +69,14 @@ const A_WEEK = 7 * 24 * 3600;
 
 /**
  * Removes shared images that are more than a week old, except the newest version of each and those that a
- * container uses.
+ * container uses. Build stages are only a cache, so they all go.
  * @param now epoch seconds
  */
 export async function removeOldImages(engine: Engine, now = Date.now() / 1000): Promise<void> {
   for (const name of Object.keys(SHARED_IMAGES) as (keyof typeof SHARED_IMAGES)[]) {
-    const [, ...earlier] = await versionsOf(engine, name);
-    const tags = earlier.flatMap(({ created, tags }) => (now - created > A_WEEK ? tags : []));
+    const isOld = ({ created }: ListedImage, index: number) =>
+      name === 'dsc-build' || (index > 0 && now - created > A_WEEK);
+    const tags = (await versionsOf(engine, name)).filter(isOld).flatMap(({ tags }) => tags);
     await removeImages(engine, tags);
   }
 }
