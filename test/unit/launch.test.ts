@@ -2,10 +2,13 @@ import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Language } from '../../src/course/lessons/languages.ts';
+import { programLanguage } from '../../src/course/workspace/empty-programs.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
 import { type Code, readLaunch } from '../../src/verify/pool/launch.ts';
 import { Workers } from '../../src/verify/pool/workers.ts';
 import { verifySimulated } from '../../src/verify/virtual/virtual-act.ts';
+import { writeTree } from '../support/course-fixture.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writtenSolution } from '../support/virtual-time.ts';
 
 /** Our solution for session 1, with another end of its Dockerfile, and other lines for node2 in its Compose file. */
@@ -61,4 +64,14 @@ test.each<[Language, string, string]>([
   await rename(file('main'), file('mine'));
   await writeFile(file('main'), 'this is no program');
   expect((await simulate(source)).verdict).toBe('pass');
+});
+
+test.each([
+  ['python', '"python3", "server.py"', 'main.ts'],
+  ['typescript', '"node", "server.ts"', 'go.mod'],
+  ['go', '"./server"', 'go.mod'],
+])("a program is in %s if that's what its ENTRYPOINT starts", async (language, words, beside) => {
+  const folder = await temporaryFolder();
+  await writeTree(join(folder, 'store'), { Dockerfile: `ENTRYPOINT [${words}]`, [beside]: '' });
+  expect(programLanguage(folder, 'store')).toBe(language);
 });

@@ -97,11 +97,12 @@ async function programLines(started: Started, { width }: Page): Promise<string[]
   const sessions = (await loadLessons()).filter(({ system }) => system === lesson.system);
   const numbers = new Intl.ListFormat('en').format(sessions.map(({ number }) => String(number)));
   const first = FIRST_FILES[nodeLanguages(started)[0]!];
-  const about = written.created.includes(`${lesson.system}/${first}`)
+  const isNew = written.created.includes(`${lesson.system}/${first}`);
+  const about = isNew
     ? "The whole program. It's empty, so no nodes are running yet."
     : 'Your program, as you left it.';
   const carried = sessions.length > 1 ? ` It goes with you through sessions ${numbers}.` : '';
-  return [`  ${join(here, lesson.system, first)}`, paragraph('    ', about + carried, width)];
+  return [`  ${join(here, lesson.system, isNew ? first : '')}`, paragraph('    ', about + carried, width)];
 }
 
 /** If the learner changed the language, says which files are new, and what's in them. */

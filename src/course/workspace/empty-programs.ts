@@ -7,7 +7,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import type { AnyLanguage } from '../lessons/languages.ts';
 import type { SystemName } from '../lessons/lesson.ts';
 
-/** Where the learner begins. The first of these files that a program has shows its language. */
+/** Where the learner begins. */
 export const FIRST_FILES: Readonly<Record<AnyLanguage, string>> = {
   go: 'main.go',
   python: 'main.py',
@@ -15,10 +15,21 @@ export const FIRST_FILES: Readonly<Record<AnyLanguage, string>> = {
   other: 'Dockerfile',
 };
 
-/** @returns undefined if there's no program for this system yet */
+/**
+ * The language of what the ENTRYPOINT starts, or if that doesn't show, of the first of `FIRST_FILES` that's there.
+ * @returns undefined if there's no program for this system yet
+ */
 export function programLanguage(workspace: string, system: SystemName): AnyLanguage | undefined {
   const has = (file: string) => existsSync(join(workspace, system, file));
   if (!has('.')) return undefined;
+  const dockerfile = has('Dockerfile') ? readFileSync(join(workspace, system, 'Dockerfile'), 'utf8') : '';
+  const starts =
+    dockerfile
+      .replace(/\\\r?\n/g, '')
+      .match(/^\s*ENTRYPOINT\s.*/gim)
+      ?.at(-1) ?? '';
+  if (/"node".*\.ts"/.test(starts)) return 'typescript';
+  if (/"python[\d.]*"/.test(starts)) return 'python';
   const languages = Object.keys(FIRST_FILES) as AnyLanguage[];
   return has('go.mod') ? 'go' : (languages.find((language) => has(FIRST_FILES[language])) ?? 'other');
 }
