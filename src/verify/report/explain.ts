@@ -7,7 +7,7 @@ import { Protocol } from '../../systems/protocol.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
 import type { Broken } from '../check.ts';
 import type { Run } from '../run.ts';
-import type { ClientMessage } from '../trial/check-record.ts';
+import type { CheckRecord, ClientMessage } from '../trial/check-record.ts';
 import { spellSettings } from '../trial/recorded-faults.ts';
 import type { StackTrial } from '../trial/trial.ts';
 import type { Failure, PromiseBroken } from '../verdict.ts';
@@ -58,7 +58,7 @@ export async function explain(
     ...(damage && { damage }),
     ...(how.hints && { hints: how.hints }),
     evidence: [...trouble, ...(how.evidence ?? [])],
-    ...(trouble.length === 0 && looksMissing(record.messages) && { isMissing: true }),
+    ...(trouble.length === 0 && looksMissing(record) && { isMissing: true }),
     settings: spellSettings(trial.settings),
     timeline: buildTimeline({
       began: record.began,
@@ -78,9 +78,18 @@ export async function explain(
   };
 }
 
-/** Whether a node doesn't know the check's last request, or didn't get past the first one, without crashing on it. */
-function looksMissing(requests: readonly ClientMessage[]): boolean {
-  const { status, response } = requests.at(-1) ?? {};
+/**
+ * Whether a node doesn't know the check's last request, or didn't get past the first one, without crashing on it. After
+ * a fault, or on a route that has worked before, the same response is a bug.
+ */
+export function looksMissing({ messages: requests, events }: CheckRecord): boolean {
+  const last = requests.at(-1);
+  if (!last || events.some(({ kind }) => kind === 'fault')) return false;
+  // A segment with a digit is an id.
+  const routeOf = ({ method, path }: ClientMessage) => method + path.replace(/\?.*|[^/?]*\d[^/?]*/g, '');
+  const hasWorked = (each: ClientMessage) => (each.status ?? 400) < 400 && routeOf(each) === routeOf(last);
+  if (requests.slice(0, -1).some(hasWorked)) return false;
+  const { status, response } = last;
   if (requests.length === 1 && (status ?? 0) < 500) return true;
   // A system's own 404, such as `no_such_key`, comes from code that exists.
   return (
