@@ -361,7 +361,7 @@ export interface Check extends Property {
   timeLimits?: readonly string[];
   /**
    * Every promise is judged in virtual time. If it's judged on live nodes, too, this says what only they can
-   * show: "real processes are killed".
+   * show: "real processes are killed". In a guided run, it may get the nodes and the data of another such check.
    */
   live?: string;
   /**

@@ -18,17 +18,21 @@ const BAD_DAYS = 3;
 
 /**
  * Runs the checks, in order, against the live nodes. Each starts with new nodes and empty
- * data. Each check's randomness depends only on the seed and its own id, so with `--only`, a check
+ * data, except as `canFollow` allows. Each check's randomness depends only on the seed and its own id, so with `--only`, a check
  * does exactly what it did in the full run. Checks that need virtual time are left out.
  * @returns the verdicts with their evidence
  */
 export async function verifyLive(options: RunOptions & { stack: Stack }): Promise<VerifyResult> {
   const patience = new MeasuredPatience();
+  let before: Check | undefined;
   const judge: Judge<Check> = {
     runtime: options.stack.runtimeName,
     patience,
-    async judge(check) {
-      const run = { ...options, patience };
+    async judge(check, earlier) {
+      const last = earlier.at(-1);
+      const passed = last?.verdict === 'pass' && last.id === before?.id ? before : undefined;
+      const run = { ...options, patience, keepsNodes: !options.fromScratch && canFollow(passed, check) };
+      before = check;
       const judgment = await (check.deepSeeds ? runBadDays(check, run) : runCheck(check, run));
       const { verdict, problem } = judgment;
       if (verdict === 'pass' && check.liveCannotShow)
@@ -49,10 +53,18 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
   }
 }
 
-/** Runs a check with one deep seed after another, until one doesn't pass. */
+/** Whether a check can use another's nodes, which saves every guided pass some seconds. `live` checks edit no files. */
+function canFollow(before: Check | undefined, check: Check): boolean {
+  const nodesOf = ({ services, settings }: Check) => JSON.stringify([services, settings]);
+  return Boolean(before?.live && check.live) && nodesOf(before!) === nodesOf(check);
+}
+
+/** From scratch, runs a check with one deep seed after another, until one doesn't pass. Guided code gets an ordinary day. */
 async function runBadDays(check: Check, run: Run): Promise<Judgment> {
   const began = performance.now();
-  const seeds = { first: deepSeed(run.seed), count: run.fromScratch ? BAD_DAYS : 1 };
+  const seeds = run.fromScratch
+    ? { first: deepSeed(run.seed), count: BAD_DAYS }
+    : { first: run.seed, count: 1 };
   const { worst } = await trySeeds(seeds, (seed) => runCheck(check, { ...run, seed }));
   const days = seeds.count === 1 ? 'a bad day' : `${seeds.count} bad days`;
   const fact = `${days} on live nodes, where dsc can't vary the cluster's size, slow down disks, or skip time`;
@@ -78,7 +90,7 @@ async function runCheck(check: Check, run: Run): Promise<Judgment> {
   const began = performance.now();
   for (let attempt = 1; ; attempt++) {
     run.patience.measure();
-    const outcome = await attemptCheck(check, run);
+    const outcome = await attemptCheck(check, attempt === 1 ? run : { ...run, keepsNodes: false });
     const isOpen = outcome.verdict === 'inconclusive' || outcome.problem?.code === PORT_TAKEN;
     if (isOpen && attempt < MAX_ATTEMPTS) continue;
     return { ms: performance.now() - began, attempts: attempt, ...outcome };

@@ -45,6 +45,8 @@ export interface RunOptions extends Languages {
 export interface Run extends RunOptions {
   stack: Stack;
   patience: Patience;
+  /** Whether the check goes on with the nodes and the data of the one before. */
+  keepsNodes?: boolean;
   /** What only virtual time can do. */
   simulation?: Simulation;
   /** Called after each attempt, with what the check's own clients sent and got. */

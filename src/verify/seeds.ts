@@ -3,9 +3,12 @@ import type { Verdict } from './verdict.ts';
 /** Seeds from this one on are deep: they can turn on more than a guided run has time for. See `Trial.turnsOn`. */
 export const DEEP = 1_000_000;
 
-/** The deep seed with which a run with this seed begins its deeper search. */
+/** More than any check's `deepSeeds`, so that runs with neighboring seeds share no bad days. */
+const STRIDE = 31;
+
+/** The deep seed with which a run with this seed begins its deeper search. Seed 1 has the first turn, and 0 the last. */
 export function deepSeed(seed: number): number {
-  return seed < DEEP ? seed + DEEP : seed;
+  return seed < DEEP ? DEEP + 1 + STRIDE * ((seed || DEEP) - 1) : seed;
 }
 
 export interface Seeds {

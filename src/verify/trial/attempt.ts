@@ -16,8 +16,8 @@ const DEADLINE_MS = 60_000;
 export type AttemptResult = Pick<CheckResult, 'verdict' | 'facts' | 'failure' | 'problem'>;
 
 /**
- * Runs a check once, on a stack of live or simulated nodes, and undoes what it did to them. The nodes start with empty
- * data, so nothing that an earlier check left behind can affect it.
+ * Runs a check once, on a stack of live or simulated nodes, and undoes what it did to them. Unless the run `keepsNodes`,
+ * they start with empty data, so nothing that an earlier check left behind can affect it.
  */
 export async function attemptCheck(check: Check, run: Run): Promise<AttemptResult> {
   const { stack, patience, seed, simulation, signal } = run;
@@ -55,10 +55,13 @@ export async function attemptCheck(check: Check, run: Run): Promise<AttemptResul
   }
 }
 
-async function play(trial: StackTrial, { signal, simulation, onEvent }: Run): Promise<AttemptResult> {
+async function play(
+  trial: StackTrial,
+  { signal, simulation, onEvent, keepsNodes }: Run,
+): Promise<AttemptResult> {
   // What the learner broke by hand isn't the code's fault.
   await trial.stack.faults.heal();
-  await trial.begin(signal);
+  await trial.begin(!keepsNodes, signal);
   if (!simulation) onEvent({ type: 'nodes-ready', services: trial.services });
   await trial.check.run(trial);
   await expectNoNodeDied(trial);

@@ -93,12 +93,12 @@ export class StackTrial implements Trial {
   /**
    * Starts the nodes with empty data. Their output is kept from the start, but the wire's messages only once they're running.
    */
-  async begin(signal: AbortSignal): Promise<void> {
+  async begin(fresh: boolean, signal: AbortSignal): Promise<void> {
     const marks = this.services.map(async (service) => {
       this.#outputs.set(service, await this.stack.outputFromNow(service));
     });
     await Promise.all(marks);
-    await this.stack.run(this.services, this.settings, { fresh: true, signal });
+    await this.stack.run(this.services, this.settings, { fresh, signal });
     this.begunAt = Date.now();
     this.#movesBefore = this.stack.placement.moved.length;
     await this.wire.begin();

@@ -11,7 +11,7 @@ import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 import { type Code, prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 import { judgeInOrder, type VerifyEvent } from '../run.ts';
-import { DEEP, deepSeed } from '../seeds.ts';
+import { DEEP } from '../seeds.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import type { Simulation } from './bad-days.ts';
 import { copyWithOurVersions } from './patched-copy.ts';
@@ -128,7 +128,7 @@ function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], seed: num
     others.flatMap((each) => ((each.chapter === chapter) === isNear ? { id: each.id, seed } : []));
   const daysFrom = (first: number, length: number) =>
     Array.from({ length }, (_, day) => ({ id: checks.at(-1)!.id, seed: first + day }));
-  const days = [...daysFrom(seed, BAD_DAYS), ...daysFrom(deepSeed(seed + BAD_DAYS), DEEP_DAYS)];
+  const days = [...daysFrom(seed, BAD_DAYS), ...daysFrom(DEEP + ((seed + BAD_DAYS) % DEEP), DEEP_DAYS)];
   return [...once(true), ...days.slice(0, 2), ...once(false), ...days.slice(2)];
 }
 
