@@ -1,3 +1,5 @@
+import type { Trial } from '../../src/verify/check.ts';
+
 export const ELECTION_MIN_MS = 300;
 /** As short as possible, but on a busy machine, a late heartbeat must not start an election. */
 export const ELECTION_MAX_MS = 600;
@@ -26,3 +28,10 @@ export const campaigning = {
 
 /** For bad days: few heartbeats and small messages, so that faults have more time to do damage. */
 export const underNemesis = { ...electing, HEARTBEAT_MS: '100', MAX_ENTRIES_PER_APPEND: '3' } as const;
+/** Raft depends on how these relate to each other, so on a busy machine, they all grow together. */
+export const TIME_LIMITS = Object.keys(electing);
+
+/** The longest election timeout that the nodes really have, ms. */
+export function electionMaxOf(trial: Trial): number {
+  return Number(trial.settings.ELECTION_MAX_MS);
+}

@@ -2,7 +2,7 @@
 import { isPreVote } from '../../src/systems/replicated-log.ts';
 import type { Trial } from '../../src/verify/check.ts';
 import type { RaftCluster } from '../consensus/cluster.ts';
-import { ELECTION_MAX_MS } from '../consensus/settings.ts';
+import { ELECTION_MAX_MS, electionMaxOf } from '../consensus/settings.ts';
 import type { Health } from '../shared/cluster.ts';
 import { oneOf, streamOf } from '../shared/dice.ts';
 import { parseJson } from '../shared/parse-json.ts';
@@ -10,9 +10,10 @@ import type { Position } from '../shared/position.ts';
 
 /** How often each node is asked which leader it follows, ms. */
 const ASK_EVERY_MS = 150;
-/** How long all nodes are alone, and how long a leader has to last, ms. */
+/** How long all nodes are alone, ms. */
 const ALONE_MS = 10 * ELECTION_MAX_MS;
-const LASTS_MS = 3 * ELECTION_MAX_MS;
+/** For how many election timeouts a leader has to last. */
+const LASTS = 3;
 const LASTING_WITHIN_MS = 20_000;
 /** How many terms to skip: enough for elections that are under way, or more than fit into 32 bits. */
 const SKIPS = [20, 90, 3_000_000_000];
@@ -43,7 +44,7 @@ export class Elections {
     const before = (await trial.wire.messages()).at(-1)?.seq ?? 0;
     let silent: readonly string[] = [];
     await trial.eventually(
-      `each node asks for votes again within ${ELECTION_MAX_MS} ms, no matter how long it has been alone`,
+      `each node asks for votes again within ${electionMaxOf(trial)} ms, no matter how long it has been alone`,
       async () => {
         const later = (await trial.wire.messages()).filter(({ seq }) => seq > before);
         silent = this.#cluster.nodes.filter((node) => !later.some(({ from }) => from === node));
@@ -92,7 +93,7 @@ export class Elections {
     }
     let isOver = false;
     const ask = async (node: string) => {
-      for (; !isOver; await trial.elapse(ASK_EVERY_MS)) {
+      for (; !isOver; await trial.elapse(trial.patience(ASK_EVERY_MS))) {
         const { response } = await trial.node(node).try('GET', '/health');
         if (response?.body?.leader) this.#said.push({ ...response.body, at: Date.now() });
       }
@@ -108,11 +109,12 @@ export class Elections {
   async expectLastingLeader(among: readonly string[]): Promise<void> {
     const names = new Intl.ListFormat('en').format(among);
     const ended: number[] = [];
+    const lastsMs = LASTS * electionMaxOf(this.#trial);
     await this.#trial.eventually(
-      `${names}, a majority whose links all work, keep their leader for ${LASTS_MS} ms`,
+      `${names}, a majority whose links all work, keep their leader for ${lastsMs} ms`,
       async () => {
         const { node, term } = await this.#cluster.leader({ among });
-        await this.#trial.elapse(LASTS_MS);
+        await this.#trial.elapse(lastsMs);
         const health = await this.#cluster.health(node);
         ended.push(term);
         return health?.role === 'leader' && health.term === term;

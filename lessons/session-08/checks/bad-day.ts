@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES, SIZES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, underNemesis } from '../../consensus/settings.ts';
+import { electionMaxOf, TIME_LIMITS, underNemesis } from '../../consensus/settings.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 import { Elections } from '../elections.ts';
 
@@ -23,6 +23,7 @@ export const check: Check = {
   sizes: [3, 4, 5, 7],
   deepSizes: SIZES,
   settings: underNemesis,
+  timeLimits: TIME_LIMITS,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);
     const nemesis = new Nemesis(trial, cluster.nodes, { onRestart: (node) => cluster.status(node) });
@@ -30,7 +31,7 @@ export const check: Check = {
     if (trial.turnsOn('lonely starts', 3)) await elections.expectAllKeepTrying();
     if (trial.turnsOn('different logs')) await elections.leaveLogsBehind();
     await elections.watch(async () => {
-      await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+      await nemesis.rage(FAULTS, 1.5 * electionMaxOf(trial));
       await nemesis.expectProgress('a leader lasts', async (node, healthy) => {
         // That's a promise of all healthy nodes together, so once is enough.
         if (node === healthy[0]) await elections.expectLastingLeader(healthy);

@@ -2,7 +2,7 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES, SIZES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, underNemesis } from '../../consensus/settings.ts';
+import { electionMaxOf, TIME_LIMITS, underNemesis } from '../../consensus/settings.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 
 const FAULTS = 10;
@@ -23,6 +23,7 @@ export const check: Check = {
   sizes: [3, 4, 5, 7],
   deepSizes: SIZES,
   settings: underNemesis,
+  timeLimits: TIME_LIMITS,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);
     if (trial.turnsOn('nodes with different settings', 3)) {
@@ -35,7 +36,7 @@ export const check: Check = {
       onRestart: (node) => cluster.status(node),
       ownPath: '/raft',
     });
-    await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+    await nemesis.rage(FAULTS, 1.5 * electionMaxOf(trial));
     await nemesis.expectProgress('a command succeeds (or is redirected, and then succeeds)', async (node) => {
       if (!(await clients.sendVia(node))) return false;
       await cluster.applied(clients.acknowledged.at(-1)!.index, [node]);

@@ -2,7 +2,7 @@ import type { Check, Trial } from '../../../src/verify/check.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES, SIZES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, underNemesis } from '../../consensus/settings.ts';
+import { electionMaxOf, TIME_LIMITS, underNemesis } from '../../consensus/settings.ts';
 import { StoreModel } from '../../consensus/store-model.ts';
 import { everyKindOfRequest } from '../../consensus/workload.ts';
 import { startClients } from '../../shared/clients.ts';
@@ -36,6 +36,7 @@ export const check: Check = {
   sizes: [3, 4, 5, 7],
   deepSizes: SIZES,
   settings: underNemesis,
+  timeLimits: TIME_LIMITS,
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial, trial.services);
     const { nodes } = cluster;
@@ -51,7 +52,7 @@ export const check: Check = {
       onRestart: (node) => cluster.status(node),
       ownPath: '/raft',
     });
-    await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+    await nemesis.rage(FAULTS, 1.5 * electionMaxOf(trial));
     await nemesis.expectProgress('a write and a read succeed', (node) => writeAndRead(trial, node));
     await nemesis.end();
     await Promise.all([owners.more(CLIENTS), others.more(CLIENTS)]);
