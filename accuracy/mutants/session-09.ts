@@ -494,6 +494,13 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'raft-body-limit-from-store',
+    mistake:
+      "POST /raft keeps the store's body limit of 8 MiB, although batches are limited only by their number of entries.",
+    file: 'consensus/node.ts',
+    replace: [['256 * 1024 * 1024', '8 * 1024 * 1024']],
+  },
 ];
 
 const PY_REPLICATION = 'consensus/replication.py';
@@ -729,6 +736,18 @@ export const python: Mutant[] = [
       [
         '    if node.state != "leader" or message.term != node.current_term:\n',
         '    if node.state == "follower" or message.term != node.current_term:\n',
+      ],
+    ],
+  },
+  {
+    id: 'commit-index-can-fall',
+    mistake:
+      "The follower takes figure 2 literally: if leaderCommit is higher than its commitIndex, it sets commitIndex to the lower of leaderCommit and the message's last index, even if that's a step back.",
+    file: 'consensus/replication.py',
+    replace: [
+      [
+        '    node.commit_index = max(node.commit_index, min(data.leader_commit, match_index))',
+        '    if data.leader_commit > node.commit_index:\n        node.commit_index = min(data.leader_commit, match_index)',
       ],
     ],
   },

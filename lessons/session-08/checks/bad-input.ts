@@ -17,6 +17,9 @@ const BAD_REQUESTS: BadRequest[] = [
 const WRONG_VOTES = [
   { term: 'soon' },
   { term: undefined },
+  { term: -1 },
+  { from: 'stranger' },
+  { to: 'stranger' },
   { data: null },
   { data: {} },
   { data: { lastLogIndex: 0, lastLogTerm: 'x' } },
@@ -27,7 +30,7 @@ export const check: Check = {
   id: 'bad-input',
   promise: 'A node refuses bad input and keeps running',
   hints: [
-    'Which status tells the client that the bug is on its side?',
+    'Does the node check every field before it acts? A missing field is different from 0.',
     'The provided code checks all messages, and refuses bad ones with a status that fits. Any other error in your code becomes a 500.',
   ],
   chapter: 'fundamentals/02-message-passing.md#bad-input',

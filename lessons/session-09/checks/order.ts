@@ -7,6 +7,7 @@ export const order = {
   'conflicts-are-cut': 'consensus.md#conflicts',
   'taken-is-on-disk': 'consensus.md#conflicts',
   'commits-what-it-has': 'consensus.md#follower-commit',
+  'follows-any-leader': 'consensus.md#follower-commit',
   'sends-its-entry': 'consensus.md#first-entry',
   'begins-with-its-own-entry': 'consensus.md#leader-commit',
   'finds-where-logs-part': 'consensus.md#going-back',

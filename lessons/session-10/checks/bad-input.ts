@@ -29,7 +29,7 @@ export const check: Check = {
   promise:
     'The store takes any key and value, refuses bad input without changing anything, and keeps running',
   hints: [
-    'Which status tells the client that the bug is on its side?',
+    'Does the node check the key, the body, and the headers before it acts? And can a key be any string?',
     'The provided code checks all requests, and refuses bad ones with a status that fits. Any other error in your code becomes a 500.',
   ],
   chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',
