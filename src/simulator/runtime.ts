@@ -120,6 +120,26 @@ export class SimulatedRuntime implements Runtime {
     const env = { ...environment, HOST: host, PORT: String(port), DATA_DIR: dataOf(name) };
     const [least, most] = START_MS;
     node.after(least + node.random() * (most - least), () => node.run(command, env));
+    if (this.#world.disk.interrupts.delete(name))
+      this.#interrupt(node, () => this.start(_model, service, placement));
+  }
+
+  /** Cuts the power during one of the syncs that a node makes before it listens, if it makes any. */
+  #interrupt(node: SimulatedNode, startAgain: () => Promise<void>): void {
+    const { disk, network } = this.#world;
+    node.onEnd(() => disk.onSync.delete(node.name));
+    disk.onSync.set(node.name, (isBlocking) => {
+      if (network.portsOf(node).length > 0 || node.random() < 0.5) return;
+      disk.onSync.delete(node.name);
+      const putBack = isBlocking ? disk.remember(dataOf(node.name)) : undefined;
+      node.after(0, () => {
+        node.print('(dsc cut the power in the middle of a sync, and starts this node again)');
+        node.end(null, 'SIGKILL');
+        putBack?.();
+        disk.crash(dataOf(node.name));
+        void startAgain();
+      });
+    });
   }
 
   toldToListen({ name }: SimulatedService, placement: Placement): ListenAddress {

@@ -304,6 +304,8 @@ export interface VirtualFaults {
   skip(ms: number): void;
   /** Each of the node's syncs takes up to this many ms longer, even after a restart or `heal`. 0 undoes it. */
   slowDisk(node: string, ms: number): void;
+  /** If the node syncs while it next starts, the power may fail right then. It starts again by itself. */
+  interruptStart(node: string): void;
 }
 
 /** What a trial can do only in virtual time. */

@@ -35,12 +35,18 @@ export function fetchOf(network: Network, process: SimulatedProcess): typeof fet
     };
     signal.addEventListener('abort', abort);
     exchange.send(Number(port || 80));
-    return responseOf(await promise.finally(() => signal.removeEventListener('abort', abort)));
+    return responseOf(await promise.finally(() => signal.removeEventListener('abort', abort)), signal);
   };
 }
 
-function responseOf({ status, statusText, headers, body }: WholeResponse): Response {
-  const response = new Response(WITHOUT_BODY.includes(status) ? null : new Uint8Array(body), {
+function responseOf(
+  { status, statusText, headers, body, isStalled }: WholeResponse,
+  signal: AbortSignal,
+): Response {
+  const start = (stream: ReadableStreamDefaultController) =>
+    signal.addEventListener('abort', () => stream.error(signal.reason));
+  const content = isStalled ? new ReadableStream({ start }) : new Uint8Array(body);
+  const response = new Response(WITHOUT_BODY.includes(status) ? null : content, {
     status,
     statusText,
   });

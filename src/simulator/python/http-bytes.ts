@@ -23,17 +23,17 @@ export function requestText({ method, url, headers, body }: WholeRequest): strin
 }
 
 /** A response as HTTP/1.1 sends it, one character for each byte. */
-export function responseText({ status, statusText, headers, body }: WholeResponse): string {
-  return messageText(`HTTP/1.1 ${status} ${statusText}`, headers, body);
+export function responseText({ status, statusText, headers, body, isStalled }: WholeResponse): string {
+  return messageText(`HTTP/1.1 ${status} ${statusText}`, headers, body, body.length + (isStalled ? 1 : 0));
 }
 
-function messageText(first: string, headers: string[], body: Buffer): string {
+function messageText(first: string, headers: string[], body: Buffer, length = body.length): string {
   let head = `${first}\r\n`;
   for (let index = 0; index < headers.length; index += 2) {
     const name = headers[index]!;
     if (index === 0 || !OF_CONNECTION.has(name.toLowerCase())) head += `${name}: ${headers[index + 1]}\r\n`;
   }
-  return `${head}Content-Length: ${body.length}\r\n\r\n${body.toString('latin1')}`;
+  return `${head}Content-Length: ${length}\r\n\r\n${body.toString('latin1')}`;
 }
 
 /**

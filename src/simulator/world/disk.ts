@@ -30,6 +30,10 @@ export class Disk {
   readonly files = new Map<string, StoredFile>();
   /** By node: up to how much longer each of its syncs takes, ms. */
   readonly slowMs = new Map<string, number>();
+  /** The nodes whose next start a power failure may interrupt. */
+  readonly interrupts = new Set<string>();
+  /** By node: called when it asks for a sync. `isBlocking` means that its code goes on before any event can run. */
+  readonly onSync = new Map<string, (isBlocking: boolean) => void>();
   readonly #random: () => number;
   readonly #slowness: number;
   readonly #tears: boolean;
@@ -46,7 +50,8 @@ export class Disk {
   }
 
   /** How long a node's next sync takes, ms. */
-  syncMs(node: string): number {
+  syncMs(node: string, isBlocking = false): number {
+    this.onSync.get(node)?.(isBlocking);
     const [least, most] = SYNC_MS;
     const share = this.#random();
     return this.#slowness * (least + share * (most - least)) + share * (this.slowMs.get(node) ?? 0);
@@ -66,6 +71,19 @@ export class Disk {
     for (const path of this.below(folder).keys()) this.files.delete(`${folder}/${path}`);
   }
 
+  /** @returns a function that puts the files back as they are now */
+  remember(folder: string): () => void {
+    const copies = [...this.below(folder)].map(([path, { content, synced }]) => ({
+      path,
+      content: Buffer.from(content),
+      synced,
+    }));
+    return () => {
+      this.wipe(folder);
+      for (const { path, ...file } of copies) this.files.set(`${folder}/${path}`, file);
+    };
+  }
+
   /** Simulates a power failure: data that wasn't synced is lost, at least in part. */
   crash(folder: string): void {
     for (const file of this.below(folder).values()) file.content = this.#survivorOf(file);
@@ -73,8 +91,11 @@ export class Disk {
 
   #survivorOf({ content, synced }: StoredFile): Buffer {
     const isAppended = content.length > synced.length && content.subarray(0, synced.length).equals(synced);
-    if (!this.#tears || !isAppended || this.#random() < 0.5) return synced;
-    const length = synced.length + Math.floor(this.#random() * (content.length - synced.length));
+    const isTruncated = content.length < synced.length;
+    if (!this.#tears || !(isAppended || isTruncated) || this.#random() < 0.5) return synced;
+    let same = isAppended ? synced.length : 0;
+    while (same < content.length && content[same] === synced[same]) same++;
+    const length = same + Math.floor(this.#random() * (content.length - same));
     return content.subarray(0, length);
   }
 }

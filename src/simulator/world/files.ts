@@ -58,7 +58,7 @@ export function filesOf(
     };
     fs[`${name}Sync`] = (...args: unknown[]) => {
       // A line for a debug file mustn't change what a function does.
-      if (waitsForDisk(name)) process.scheduler.now += disk.syncMs(process.name);
+      if (waitsForDisk(name)) process.scheduler.now += disk.syncMs(process.name, true);
       return run(...args);
     };
   }

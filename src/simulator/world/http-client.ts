@@ -79,7 +79,11 @@ export class ClientRequest extends OutgoingMessage {
     this.setTimeout(0);
     this.socket.closed();
     const response = this.#response;
-    if (response && !response.readableEnded) response.destroy(error ?? undefined);
+    if (response && !response.complete) {
+      response.emit('aborted');
+      const aborted = Object.assign(new Error('aborted'), { code: 'ECONNRESET' });
+      response.destroy(response.listenerCount('error') > 0 ? aborted : undefined);
+    } else if (response && !response.readableEnded) response.destroy(error ?? undefined);
     // Giving up before the response is an error, as in Node.
     const early = response ? undefined : Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
     done(error ?? early);
@@ -101,10 +105,10 @@ export class ClientRequest extends OutgoingMessage {
     this.socket.emit('connect');
   }
 
-  #responded({ status, statusText, headers, body }: WholeResponse): void {
+  #responded({ status, statusText, headers, body, isStalled }: WholeResponse): void {
     if (this.destroyed) return;
-    this.setTimeout(0);
-    const response = new IncomingMessage(this.socket, headers, body);
+    if (!isStalled) this.setTimeout(0);
+    const response = new IncomingMessage(this.socket, headers, body, isStalled);
     response.statusCode = status;
     response.statusMessage = statusText;
     this.#response = response;

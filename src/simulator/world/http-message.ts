@@ -1,6 +1,9 @@
 import { EventEmitter } from 'events';
 import { Readable, Writable } from 'stream';
 
+/** A long body arrives in pieces of this size, which can end in the middle of a character. */
+const PIECE_BYTES = 65_536;
+
 /** An HTTP message's connection, with only the features that programs need. */
 export class HttpConnection extends EventEmitter {
   readonly remoteAddress = '127.0.0.1';
@@ -74,23 +77,32 @@ export class IncomingMessage extends Readable {
   url?: string;
   statusCode?: number;
   statusMessage?: string;
+  #unread: Buffer | undefined;
 
-  constructor(socket: HttpConnection, headers: string[], body: Buffer) {
+  /** @param isStalled whether the body never ends */
+  constructor(socket: HttpConnection, headers: string[], body: Buffer, isStalled = false) {
     super();
     this.socket = socket;
     this.rawHeaders = headers;
     for (let index = 0; index < headers.length; index += 2)
       this.#addHeader(headers[index]!, headers[index + 1]!);
-    if (body.length > 0) this.push(body);
-    this.push(null);
-    this.complete = true;
+    this.complete = !isStalled;
+    this.#unread = body;
+    this._read();
   }
 
   get connection(): HttpConnection {
     return this.socket;
   }
 
-  override _read(): void {}
+  override _read(): void {
+    const unread = this.#unread;
+    if (!unread) return;
+    this.#unread = unread.length > PIECE_BYTES ? unread.subarray(PIECE_BYTES) : undefined;
+    const isLast = !this.#unread;
+    if (unread.length > 0) this.push(unread.subarray(0, PIECE_BYTES));
+    if (isLast && this.complete) this.push(null);
+  }
 
   setTimeout(): this {
     return this;

@@ -46,6 +46,7 @@ export class ServerResponse extends OutgoingMessage {
       statusText: this.statusMessage,
       headers: this.rawHeaders(),
       body: isBodiless ? Buffer.alloc(0) : body,
+      isStalled: !isBodiless && Number(this.getHeader('content-length')) > body.length,
     });
   }
 }

@@ -19,6 +19,8 @@ export interface WholeResponse {
   /** Alternating names and values. */
   headers: string[];
   body: Buffer;
+  /** Whether the body is shorter than its Content-Length, so that the client waits for the rest forever. */
+  isStalled?: boolean;
 }
 
 /** A request that has arrived at a server. */

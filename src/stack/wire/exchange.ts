@@ -128,7 +128,16 @@ export class Exchange {
     if (action === 'hold-response') await this.#hold('response held');
     await this.#travel(effect, this.#draws.response, 'response delayed', to, from);
     if (faults.isCut(to, from)) return this.#lose('response', 'cut');
+    if (action === 'stall-response' && response.body.length > 0) return this.#stall(response);
+    if (action === 'stall-response') this.#notCaught();
     this.#sendToCaller(response);
+  }
+
+  #stall({ status, statusText, headers, body }: WholeResponse): void {
+    this.#caught();
+    this.#lose('response', 'stalled halfway');
+    this.#response.writeHead(status, statusText, [...headers, 'Connection', 'keep-alive']);
+    this.#response.end(body.subarray(0, body.length >> 1));
   }
 
   #sendToCaller(response: WholeResponse): void {
@@ -160,10 +169,10 @@ export class Exchange {
     await this.#network.pauses.delay(ms, from, to);
   }
 
-  /** Loses the request or the response, so that the caller gets nothing. */
-  #lose(what: 'request' | 'response', how: 'cut' | 'lost'): void {
+  /** Loses the request or the response, so that the caller waits in vain. */
+  #lose(what: 'request' | 'response', how: 'cut' | 'lost' | 'stalled halfway'): void {
     if (how === 'cut') this.#message.faults.push(what === 'request' ? 'cut' : 'response cut');
-    else this.#message.faults.push(`${what} lost`);
+    else this.#message.faults.push(`${what} ${how}`);
     this.#message.outcome = what === 'request' ? 'request-lost' : 'response-lost';
     this.#notCaught();
     const { from, to } = this.#message;

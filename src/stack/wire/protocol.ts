@@ -54,6 +54,8 @@ export interface Trap {
   action:
     | 'lose-request'
     | 'lose-response'
+    /** The caller gets the headers and half of the body, and then nothing more. */
+    | 'stall-response'
     /** Delivers the request twice, at the same time on two connections. The caller gets the response to the first copy. */
     | 'duplicate'
     /** Holds the message until it's released. */

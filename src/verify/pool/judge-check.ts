@@ -45,6 +45,7 @@ export async function judgeCheck(
       world.scheduler.skip(ms);
     },
     slowDisk: (node, ms) => world.disk.slowMs.set(node, ms),
+    interruptStart: (node) => world.disk.interrupts.add(node),
   };
   const attempt = (stack: Stack) => {
     const run = {

@@ -55,5 +55,9 @@ export function recordedVirtualFaults(faults: VirtualFaults, record: CheckRecord
       record.fault(`${node}'s disk ${ms > 0 ? `takes up to ${Math.round(ms)} ms` : 'is fast again'}`, node);
       faults.slowDisk(node, ms);
     },
+    interruptStart(node) {
+      record.fault(`the power can fail again while ${node} starts`, node);
+      faults.interruptStart(node);
+    },
   };
 }

@@ -54,12 +54,19 @@ export class Readable extends Stream {
 
   async *[Symbol.asyncIterator](): AsyncGenerator<unknown> {
     if (this.destroyed) throw new Error('Premature close');
-    yield* this.#chunks;
+    yield* this.#content();
     this.#end();
   }
 
+  /** Pushes more content, if there is any. */
+  _read(): void {}
+
+  *#content(): Generator<unknown> {
+    for (; this.#chunks.length > 0; this._read()) yield this.#chunks.shift();
+  }
+
   #flow(): void {
-    for (const chunk of this.#chunks) if (!this.destroyed) this.emit('data', chunk);
+    for (const chunk of this.#content()) if (!this.destroyed) this.emit('data', chunk);
     queueMicrotask(() => this.#end());
   }
 
