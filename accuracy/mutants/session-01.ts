@@ -629,6 +629,29 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'reply-decoded-chunk-by-chunk',
+    mistake: 'decodes each piece of a response on its own, even if it ends in the middle of a character',
+    file: 'shared/rpc-client.ts',
+    replace: [
+      [
+        '        const chunks: Buffer[] = [];\n        for await (const chunk of response as AsyncIterable<Buffer>) chunks.push(chunk);\n        const text = Buffer.concat(chunks).toString();\n',
+        "        let text = '';\n        for await (const chunk of response as AsyncIterable<Buffer>) text += chunk.toString();\n",
+      ],
+    ],
+  },
+  {
+    id: 'timeout-ends-at-headers',
+    mistake: "stops the attempt's timer when the headers arrive, so the body has no time limit",
+    file: 'shared/rpc-client.ts',
+    replace: [
+      [
+        "    request.on('response', async (response) => {\n",
+        "    request.on('response', async (response) => {\n      clearTimeout(timer);\n",
+      ],
+      ['        clearTimeout(timer);\n        resolve(answer);', '        resolve(answer);'],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -1065,6 +1088,21 @@ export const python: Mutant[] = [
       ['        if known is not None:\n            return await asyncio.shield(known)\n', ''],
       ['reply = asyncio.create_task(', 'reply = known or asyncio.create_task('],
       ['self._replies.pop(message.id, None)', 'del self._replies[message.id]'],
+    ],
+  },
+  {
+    id: 'shared-session-default-pool',
+    mistake: 'shares a pool of 100 connections among all peers',
+    file: 'shared/rpc_client.py',
+    replace: [
+      [
+        'async def _exchange(url',
+        '_session: aiohttp.ClientSession | None = None\n\n\ndef _shared_session() -> aiohttp.ClientSession:\n    global _session\n    if _session is None:\n        _session = aiohttp.ClientSession(connector=aiohttp.TCPConnector(force_close=True))\n    return _session\n\n\nasync def _exchange(url',
+      ],
+      [
+        '            aiohttp.ClientSession(timeout=timeout) as session,\n            session.post(URL(url, encoded=True), data=data, headers=headers) as response,',
+        '            _shared_session().post(URL(url, encoded=True), data=data, headers=headers, timeout=timeout) as response,',
+      ],
     ],
   },
 ];

@@ -914,6 +914,21 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'compacts-journal-in-place',
+    mistake: 'compacts the journal at startup by emptying it and writing it again',
+    file: 'workqueue/journal.ts',
+    replace: [
+      [
+        'import { Storage } from',
+        "import { truncate } from 'node:fs/promises';\nimport { join } from 'node:path';\nimport { Storage } from",
+      ],
+      [
+        '    return { journal: new Journal(storage), entries: replay(records as JournalRecord[], nowMs()) };',
+        '    const entries = replay(records as JournalRecord[], nowMs());\n    if (records.length === entries.size) return { journal: new Journal(storage), entries };\n    // Keep the file from growing forever: only the last line for a task counts.\n    await storage.close();\n    await truncate(join(dataDir, FILE), 0);\n    const journal = new Journal((await Storage.open(dataDir, FILE)).storage);\n    for (const entry of entries.values()) journal.append(entry);\n    await journal.sync();\n    return { journal, entries };',
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -1503,5 +1518,11 @@ export const python: Mutant[] = [
         '        known = self._tasks.get(id)\n        if self._wall_clock() - vars(self).setdefault("first_seen", {}).setdefault(id, self._wall_clock()) > 86_400_000:\n            known = None\n',
       ],
     ],
+  },
+  {
+    id: 'worker-leaves-slash-unescaped',
+    mistake: "doesn't percent-encode a slash in a task's id",
+    file: 'workqueue/worker.py',
+    replace: [["quote(task.id, safe='')", 'quote(task.id)']],
   },
 ];

@@ -7,6 +7,8 @@ import { brisk, NODES } from './settings.ts';
 const MAX_BYTES = 200_000;
 /** How long a failed attempt and its pause can take, ms. */
 const FAILURE_MS = Number(brisk.ATTEMPT_TIMEOUT_MS) + Number(brisk.BACKOFF_MAX_MS);
+/** More than the connection pools of popular HTTP clients allow. */
+const CROWD = 130;
 const HOUR_MS = 3_600_000;
 /** Ways to make a new id that's easily mistaken for an old one. */
 const TWINS = [(id: string) => `${id} `, (id: string) => `x${id}`, (id: string) => id.toUpperCase()];
@@ -85,6 +87,7 @@ export class MessageModel {
     const action = oneOf(this.#dice, [
       'lose-request',
       'lose-response',
+      'stall-response',
       'reset',
       'puppet',
       'duplicate',
@@ -120,8 +123,8 @@ export class MessageModel {
     const trial: Trial = this.#trial;
     const data = { mark: trial.unique('mark') };
     await trial.wire.trap({ from, to, contains: `"${data.mark}"`, action: 'lose-request', times: 0 });
-    const isCrowd = trial.virtual && trial.turnsOn('crowds', 3);
-    const deadlineMs = oneOf(this.#dice, [1, 30, 500]);
+    const isCrowd = trial.virtual && below(this.#dice, 4) === 0;
+    const deadlineMs = isCrowd ? Number(brisk.ATTEMPT_TIMEOUT_MS) : oneOf(this.#dice, [1, 30, 500]);
     let attempts = 0;
     const giveUp = async () => {
       const response = await this.#messages.send(from, to, 'echo', data, deadlineMs);
@@ -131,14 +134,14 @@ export class MessageModel {
     const other = async () => {
       await trial.elapse(20);
       const third = NODES.find((node) => node !== from && node !== to)!;
-      const { status } = await this.#messages.send(from, third, 'echo', 1, FAILURE_MS / 2);
+      const { status } = await this.#messages.send(from, third, 'echo', 1, FAILURE_MS / 3);
       trial.expect(status === 200, {
         expected: `${from}'s message to ${third} doesn't wait for its many messages to the silent ${to}`,
         seen: `it got a ${status}`,
         damage: `${to} is silent, and so ${from} can't reach ${third} either`,
       });
     };
-    await Promise.all(isCrowd ? [...Array.from({ length: 50 }, giveUp), other()] : [giveUp()]);
+    await Promise.all(isCrowd ? [...Array.from({ length: CROWD }, giveUp), other()] : [giveUp()]);
     await trial.elapse(FAILURE_MS);
     const { length } = await this.#messages.attemptsOnTheWire(from, to, data.mark);
     trial.expect(length <= attempts, {
@@ -201,7 +204,9 @@ export class MessageModel {
 
   /** An echo of this looks like an error. The mark comes first, where the wire's record has room for it. */
   #content() {
-    const [mark, text] = [this.#trial.unique('mark'), padded(this.#trial, 'hi', MAX_BYTES)];
+    const isLong = below(this.#dice, 8) === 0;
+    const mark = this.#trial.unique('mark');
+    const text = padded(this.#trial, isLong ? '日本語'.repeat(20_000) : 'hi', MAX_BYTES);
     const data = {
       mark,
       error: 'none',

@@ -3,7 +3,8 @@ import type { NodeResponse, Trial } from '../../src/verify/check.ts';
 import { brief } from '../shared/brief.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
-import { CLOCK_GRAIN_MS, type Task } from './queue.ts';
+import { tooBusy } from '../shared/too-busy.ts';
+import { CLOCK_GRAIN_MS, ODD_ID, type Task } from './queue.ts';
 
 /** How much earlier or later something can happen by the broker's clock than by dsc's, ms. */
 const MARGIN_MS = 20;
@@ -14,6 +15,8 @@ const LONG_MS = 2_000;
 /** Stands for the error of a lease that ran out, which each broker puts in its own words. */
 const EXPIRED = 'that its lease ran out';
 const MAX_AT_ONCE = 3;
+/** A day that has to start over more often than this proves too little. */
+const MAX_FRESH_STARTS = 4;
 const MAX_BYTES = 100_000;
 /** JSON of every type, especially values that are easily mistaken for a missing one. */
 const VALUES = [0, '', false, null, [], 'soup', { dish: 'pasta', plates: [1, 2] }] as const;
@@ -68,6 +71,7 @@ export class QueueModel {
   #tasks: Expected[] = [];
   /** How long the last response took, ms. */
   #lastMs = 0;
+  #freshStarts = 0;
   /** Tasks whose leases ran out. That needn't be on disk until a response has shown it. */
   readonly #unsaved = new Set<Expected>();
 
@@ -107,8 +111,9 @@ export class QueueModel {
 
   /** Expects the broker's tasks to match the model, and a worker to get every one that's left to do. */
   async finish(): Promise<void> {
-    await this.#attempt(() => this.#expectAll('at the end'));
+    await this.#expectAll('at the end');
     if (!this.#trial.isDeep) return;
+    this.#freshStarts = MAX_FRESH_STARTS; // There's no time left to start over.
     await this.#attempt(async () => {
       const { LEASE_MS, BACKOFF_MAX_MS } = this.#settings;
       await this.#pass(Number(LEASE_MS) + Number(BACKOFF_MAX_MS));
@@ -123,6 +128,11 @@ export class QueueModel {
       await step();
     } catch (error) {
       if (!(error instanceof Overtaken)) throw error;
+      if (++this.#freshStarts > MAX_FRESH_STARTS)
+        tooBusy(
+          this.#trial,
+          "The broker's responses took so long that dsc couldn't tell which leases had run out.",
+        );
       await this.#trial.faults.restart('broker', { wipe: true, settings: this.#settings });
       this.#tasks = [];
       this.#unsaved.clear();
@@ -130,7 +140,7 @@ export class QueueModel {
   }
 
   async #post(): Promise<void> {
-    const id = this.#trial.unique(this.#trial.turnsOn('odd ids') ? 'a:b/c é?%' : 'task');
+    const id = this.#trial.unique(this.#trial.turnsOn('odd ids') ? ODD_ID : 'task');
     const payload = this.#value();
     const from = performance.now();
     const send = () => this.#broker.try('POST', '/task', { id, data: payload });
@@ -172,7 +182,7 @@ export class QueueModel {
     const data =
       twins?.find((value) => value !== task.payload) ?? oneOf(this.#dice, [task.payload, this.#value()]);
     const isSame = isDeepStrictEqual(data, task.payload);
-    await this.#expect('POST', '/task', { id: task.id, data }, isSame ? 200 : 409);
+    await this.#expect([], '/task', { id: task.id, data }, isSame ? 200 : 409);
   }
 
   /** @param count how many workers ask at the same time */
@@ -180,7 +190,9 @@ export class QueueModel {
     await this.#untilCertain();
     const requestedAt = performance.now();
     const workers = Array.from({ length: count }, (_, n) => `w${n + 1}`);
-    const responses = await Promise.all(workers.map((worker) => this.#call('POST', '/lease', { worker })));
+    const responses = await Promise.all(
+      workers.map((worker) => this.#call(this.#tasks, '/lease', { worker })),
+    );
     const now = performance.now();
     const ready = this.#tasks.filter(({ status, ends }) => status === 'pending' && !ends);
     for (const response of responses) {
@@ -248,7 +260,7 @@ export class QueueModel {
     const status = isHolder || isRepeated ? 200 : 409;
     const path = `${pathOf(task)}/${action}`;
     if (action === 'complete') await this.#hangUp(path, body);
-    await this.#expect('POST', path, body, status);
+    await this.#expect([task], path, body, status);
     if (!isHolder) return;
     const now = { from, by: performance.now() };
     if (action === 'extend') task.ends = this.#endOfLease(now);
@@ -275,7 +287,7 @@ export class QueueModel {
     const task = this.#tasks.find(({ status }) => status === 'failed');
     if (!task) return;
     const from = performance.now();
-    await this.#expect('POST', `${pathOf(task)}/retry`, undefined, 200);
+    await this.#expect([], `${pathOf(task)}/retry`, undefined, 200);
     Object.assign(task, { status: 'pending', retries: 0, since: { from, by: performance.now() } });
     this.#unsaved.delete(task);
   }
@@ -287,9 +299,10 @@ export class QueueModel {
   async #crash(): Promise<void> {
     const trial = this.#trial;
     await trial.faults.kill('broker');
-    this.#expectInTime();
+    if (this.#tasks.some(isDue)) throw new Overtaken();
     const isChanged = trial.turnsOn('changing settings') && this.#unsaved.size === 0;
     if (isChanged) this.#settings = { ...this.#settings, MAX_RETRIES: String(below(this.#dice, 4)) };
+    if (trial.turnsOn('crashes during recovery')) trial.virtual?.interruptStart('broker');
     await trial.faults.restart('broker', trial.isDeep ? { settings: this.#settings } : {});
     const by = performance.now();
     for (const task of this.#tasks) {
@@ -307,7 +320,7 @@ export class QueueModel {
 
   /** The broker may forget in a crash that a lease ran out if it hadn't told anyone yet. */
   async #adopt(task: Expected): Promise<void> {
-    const { body } = await this.#call('GET', pathOf(task));
+    const { body } = await this.#read(task);
     if (body?.retries !== task.retries - 1) return;
     const since = { from: 0, by: performance.now() };
     Object.assign(task, { status: 'pending', retries: body.retries, error: undefined, since, isVoid: true });
@@ -315,10 +328,8 @@ export class QueueModel {
 
   async #expectAll(when: string): Promise<void> {
     for (const task of this.#tasks) {
-      // Asking for the previous task took time.
-      await this.#untilCertain();
+      const response = await this.#read(task);
       const { id, payload, status, retries, result, error } = task;
-      const response = await this.#call('GET', pathOf(task));
       const lost = response.status === 404 ? `${id} was accepted, and then lost` : undefined;
       this.#trial.expectStatus(response, 200, `GET /task/${id} ${when}`, lost);
       const { body } = response;
@@ -352,26 +363,30 @@ export class QueueModel {
     }
   }
 
-  async #expect(method: string, path: string, body: unknown, status: number): Promise<void> {
-    const response = await this.#call(method, path, body);
+  async #expect(about: Expected[], path: string, body: unknown, status: number): Promise<void> {
+    const response = await this.#call(about, path, body);
     const wrong =
       path === '/task'
         ? 'other data for a task that it has'
-        : `${method} ${path} from a worker that no longer holds the task`;
+        : `POST ${path} from a worker that no longer holds the task`;
     const damage = status === 409 && response.status === 200 ? `the broker accepts ${wrong}` : undefined;
-    this.#trial.expectStatus(response, status, `${method} ${path} with ${brief(body)}`, damage);
+    this.#trial.expectStatus(response, status, `POST ${path} with ${brief(body)}`, damage);
   }
 
-  async #call(method: string, path: string, body?: unknown): Promise<NodeResponse> {
-    const response = await this.#broker.call(method, path, body);
+  /** Posts a request whose response depends on these tasks. A 404 or a 5xx is wrong however late it is. */
+  async #call(about: Expected[], path: string, body?: unknown): Promise<NodeResponse> {
+    const response = await this.#broker.call('POST', path, body);
     this.#lastMs = response.ms;
-    this.#expectInTime();
+    if (about.some(isDue) && response.status !== 404 && response.status < 500) throw new Overtaken();
     return response;
   }
 
-  #expectInTime(): void {
-    const now = performance.now() + CLOCK_GRAIN_MS;
-    if (this.#tasks.some(({ ends }) => ends && ends.from < now)) throw new Overtaken();
+  /** Reads a task at a time when the model knows its state. */
+  async #read(task: Expected): Promise<NodeResponse> {
+    await this.#untilCertain();
+    const response = await this.#broker.call('GET', pathOf(task));
+    this.#lastMs = response.ms;
+    return response.status === 200 && isDue(task) ? this.#read(task) : response;
   }
 
   async #pass(ms: number): Promise<void> {
@@ -422,6 +437,11 @@ export class QueueModel {
   get #broker() {
     return this.#trial.node('broker');
   }
+}
+
+/** Whether the task's lease or pause may have ended by now. */
+function isDue({ ends }: Expected): boolean {
+  return ends !== undefined && ends.from < performance.now() + CLOCK_GRAIN_MS;
 }
 
 function pathOf({ id }: Expected): string {

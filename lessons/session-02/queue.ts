@@ -26,6 +26,8 @@ export interface Grant {
 
 /** Both clocks count whole milliseconds, so a span can look this much shorter than it was, ms. */
 export const CLOCK_GRAIN_MS = 4;
+/** Begins an id that has to be percent-encoded in a path. */
+export const ODD_ID = 'a:b/c é?%';
 const STATUSES = ['pending', 'processing', 'completed', 'failed'];
 
 /**

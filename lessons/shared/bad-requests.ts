@@ -31,11 +31,60 @@ export async function expectRefused(
   return response;
 }
 
-/** Posts this body with more than 1 MiB of `data`. The node must refuse it, but it may hang up instead of reading on. */
-export async function expectTooLarge(trial: Trial, node: string, path: string, body = {}): Promise<void> {
+/** Sends a body of more than 1 MiB. The node must refuse it, but it may hang up instead of reading on. */
+export async function expectTooLarge(
+  trial: Trial,
+  node: string,
+  path: string,
+  body = {},
+  method = 'POST',
+): Promise<void> {
   const raw = JSON.stringify({ ...body, data: 'x'.repeat(1024 * 1024) });
-  const { response } = await trial.node(node).try('POST', path, undefined, { raw });
-  if (!response) return;
-  trial.expectStatus(response, 413, `POST ${path} with more than 1 MiB`);
-  trial.expectEqual(response.body?.error, 'too_large', 'the error');
+  const client = trial.node(node);
+  const { response, silence } = await client.try(method, path, undefined, { raw });
+  if (silence?.kind === 'broken') return;
+  // If it's silent again, `call` knows whether to blame the node or the machine.
+  const refusal = response ?? (await client.call(method, path, undefined, { raw }));
+  trial.expectStatus(refusal, 413, `${method} ${path} with more than 1 MiB`);
+  trial.expectEqual(refusal.body?.error, 'too_large', 'the error');
+}
+
+/** Expects a 404 for an unknown path, and a 405 for a DELETE of this one, which supports GET. */
+export async function expectRoutes(trial: Trial, node: string, path: string): Promise<void> {
+  await expectExplained(trial, node, ['GET', '/nowhere', undefined, 404, 'not_found']);
+  const { headers } = await expectExplained(trial, node, [
+    'DELETE',
+    path,
+    undefined,
+    405,
+    'method_not_allowed',
+  ]);
+  trial.expect(/\bGET\b/.test(headers.allow ?? ''), {
+    expected: 'a 405 has an Allow header that names GET',
+    seen: `Allow: ${headers.allow ?? '(none)'}`,
+  });
+}
+
+/** Expects each of these paths to refuse a POST whose body isn't a JSON object. */
+export async function expectObjectsOnly(trial: Trial, node: string, paths: string[]): Promise<void> {
+  for (const path of paths) {
+    for (const body of ['{"data":', 'hello', undefined])
+      await expectExplained(trial, node, ['POST', path, body, 400, 'bad_json']);
+    await expectExplained(trial, node, ['POST', path, [1], 400, 'bad_request']);
+  }
+}
+
+/** Like `expectRefused`, and the response must have a message, which names this field. */
+export async function expectExplained(
+  trial: Trial,
+  node: string,
+  request: BadRequest,
+  field = '',
+): Promise<NodeResponse> {
+  const response = await expectRefused(trial, node, request);
+  trial.expect(typeof response.body?.message === 'string' && response.body.message.includes(field), {
+    expected: `the message says what's wrong${field && ` and names the field "${field}"`}`,
+    seen: JSON.stringify(response.body),
+  });
+  return response;
 }

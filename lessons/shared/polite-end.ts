@@ -13,6 +13,13 @@ export async function expectPoliteEnd(trial: Trial, node: string): Promise<numbe
     expected: `after a SIGTERM, ${node} exits by itself with code 0`,
     seen: exitCode === null ? withoutCode : `exit code ${exitCode}`,
     about: { nodes: [node] },
+    ...(exitCode === null &&
+      ms < WITHIN_MS && {
+        hints: [
+          'By default, SIGTERM ends a process at once. Where does your program catch that signal?',
+          'The provided main installs a handler for SIGTERM. Does your code remove it, or send the signal again?',
+        ],
+      }),
   });
   trial.expect(ms <= WITHIN_MS + trial.slackMs, {
     expected: `after a SIGTERM, ${node} exits within ${WITHIN_MS / 1000} s`,

@@ -1,19 +1,11 @@
-import type { Check, NodeResponse, Trial } from '../../../src/verify/check.ts';
-import { type BadRequest, expectRefused, expectTooLarge } from '../../shared/bad-requests.ts';
+import type { Check, Trial } from '../../../src/verify/check.ts';
+import { expectExplained } from '../../shared/bad-requests.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
+import { check as badBodies } from './bad-bodies.ts';
+import { check as badRoutes } from './bad-routes.ts';
 
 const envelope = { id: 'x', type: 'echo', from: 'node1', to: 'node2', data: 1 };
-
-const BAD_REQUESTS: BadRequest[] = [
-  ['POST', '/message', '{"id":', 400, 'bad_json'],
-  ['POST', '/send', 'hello', 400, 'bad_json'],
-  ['POST', '/send', undefined, 400, 'bad_json'],
-  ['POST', '/message', [envelope], 400, 'bad_request'],
-  ['POST', '/message', { ...envelope, to: 'node3' }, 400, 'wrong_node'],
-  ['GET', '/nowhere', undefined, 404, 'not_found'],
-  ['DELETE', '/inbox', undefined, 405, 'method_not_allowed'],
-];
 
 /** In each of these, one field of the body is wrong, and the response has to name it. */
 const WRONG_FIELDS: [field: string, path: string, body: object][] = [
@@ -36,20 +28,17 @@ export const check: Check = {
   async run(trial: Trial) {
     const messages = new Messages(trial);
     const before = (await messages.inbox('node2')).length;
-    for (const request of BAD_REQUESTS) {
-      const response = await expectRefused(trial, 'node2', request);
-      expectReason(trial, response);
-      const allow = response.headers.allow ?? '(none)';
-      trial.expect(response.status !== 405 || allow.includes('GET'), {
-        expected: 'a 405 has an Allow header that names GET',
-        seen: `Allow: ${allow}`,
-      });
-    }
-    for (const [field, path, body] of WRONG_FIELDS) {
-      const response = await expectRefused(trial, 'node2', ['POST', path, body, 400, 'bad_request']);
-      expectReason(trial, response, field);
-    }
-    await expectTooLarge(trial, 'node2', '/message', envelope);
+    await badRoutes.run(trial);
+    await badBodies.run(trial);
+    for (const [field, path, body] of WRONG_FIELDS)
+      await expectExplained(trial, 'node2', ['POST', path, body, 400, 'bad_request'], field);
+    await expectExplained(trial, 'node2', [
+      'POST',
+      '/message',
+      { ...envelope, to: 'node3' },
+      400,
+      'wrong_node',
+    ]);
     const typed = await trial.node('node2').call('POST', '/message', undefined, {
       raw: JSON.stringify({ ...envelope, id: trial.unique('form') }),
       headers: { 'content-type': 'application/x-www-form-urlencoded' },
@@ -57,13 +46,6 @@ export const check: Check = {
     trial.expectStatus(typed, 200, 'POST /message with JSON that claims to be a form, as curl -d sends it');
     const after = (await messages.inbox('node2')).length;
     trial.expectEqual(after, before + 1, 'the number of messages in the inbox');
-    trial.fact(`${BAD_REQUESTS.length + WRONG_FIELDS.length + 1} bad requests, and node2 kept running`);
+    trial.fact('node2 refused bad paths, bodies, and fields, and kept running');
   },
 };
-
-function expectReason(trial: Trial, { body }: NodeResponse, field = ''): void {
-  trial.expect(typeof body?.message === 'string' && body.message.includes(field), {
-    expected: `the message says what's wrong${field && ` and names the field "${field}"`}`,
-    seen: JSON.stringify(body),
-  });
-}

@@ -156,5 +156,6 @@ function row(pauses: number[], index: number): string {
 }
 
 function list(pauses: number[]): string {
-  return pauses.map((ms) => Math.round(ms)).join(', ');
+  const shown = pauses.slice(0, ENOUGH_PAUSES).map((ms) => Math.round(ms));
+  return shown.join(', ') + (pauses.length > shown.length ? ', ...' : '');
 }

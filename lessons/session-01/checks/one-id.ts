@@ -6,9 +6,9 @@ const LOST = 2;
 
 export const check: Check = {
   id: 'one-id',
-  promise: 'All attempts of one send have the same id, and no two sends share one',
+  promise: 'A lost request is sent again with the same id, and no two sends share one',
   hints: [
-    "The receiver can recognize a copy only by something that's the same in both. Where do you create it?",
+    'The first attempts get no response. Does your node try again, and does every attempt have the same id?',
     'Look at sendWithRetry: create the message once, before the loop, and send that same message in every attempt.',
   ],
   chapter: 'fundamentals/02-message-passing.md#one-id-for-all-attempts',

@@ -20,6 +20,8 @@ export const order = {
   'no-pointless-pause': 'messaging.md#backoff',
   'many-losses': 'messaging.md#retry',
   'failures-are-not-remembered': 'messaging.md#refusals',
+  'bad-routes': 'messaging.md#bad-routes',
+  'bad-bodies': 'messaging.md#bad-bodies',
   'bad-input': 'messaging.md#bad-input',
   'stops-politely': 'every-node.md#stopping',
   'bad-day': 'messaging.md#bad-day',

@@ -6,7 +6,7 @@ export const check: Check = {
   id: 'paused-peer',
   promise: 'A message to a peer that is silent for a while is sent again, and counts once',
   hints: [
-    "Silence isn't a response. What does your code do when an attempt has run out of time?",
+    'The sender tries again, so the peer wakes up to several copies. How does it know that it has handled one of them?',
     'Look at sendWithRetry: catch NoAnswer, pause, and try again with the same message. And receive must recognize the copies.',
   ],
   chapter: 'fundamentals/02-message-passing.md#retry-with-backoff',

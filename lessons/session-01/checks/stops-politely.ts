@@ -10,7 +10,7 @@ export const check: Check = {
   id: 'stops-politely',
   promise: 'After a SIGTERM, a node finishes the work in progress and exits within 2 s with code 0',
   hints: [
-    'Something keeps the process alive, or ended it the hard way. What is still running after the signal?',
+    "What does a node have to finish after the signal, and what doesn't it have to wait for?",
     'The provided main calls stop(). Is there a timer, a loop, or an endless retry in your code that nothing stops?',
   ],
   chapter: 'fundamentals/02-message-passing.md#stopping-politely',

@@ -30,11 +30,12 @@ export const check: Check = {
   stands: 'It finds bugs that no other check looks for.',
   services: ['broker'],
   settings,
+  timeLimits: ['LEASE_MS', 'BACKOFF_BASE_MS', 'BACKOFF_MAX_MS'],
   async run(trial: Trial) {
     const isPatient = trial.virtual && trial.turnsOn('slow disks');
     if (isPatient) await trial.faults.restart('broker', { settings: patient });
     if (isPatient) await slowDown(trial, ['broker']);
-    const queue = new QueueModel(trial, isPatient ? patient : settings);
+    const queue = new QueueModel(trial, isPatient ? patient : { ...settings, ...trial.settings });
     const steps = trial.virtual ? STEPS : STEPS / 2;
     for (let step = 1; step <= steps; step++) await queue.step(`step ${step}`);
     await queue.finish();

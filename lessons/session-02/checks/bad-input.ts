@@ -1,21 +1,17 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
-import { type BadRequest, expectRefused, expectTooLarge } from '../../shared/bad-requests.ts';
+import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
 import { brief } from '../../shared/brief.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
+import { check as badBodies } from './bad-bodies.ts';
+import { check as badRoutes } from './bad-routes.ts';
 
 const BAD_REQUESTS: BadRequest[] = [
-  ['POST', '/task', '{"data":', 400, 'bad_json'],
-  ['POST', '/task', Buffer.from('{"data":"\xff"}', 'latin1'), 400, 'bad_json'],
-  ['POST', '/lease', 'worker1', 400, 'bad_json'],
-  ['POST', '/task', [1], 400, 'bad_request'],
   ['POST', '/task', {}, 400, 'bad_request'],
   ['POST', '/task', { id: 7, data: 1 }, 400, 'bad_request'],
   ['POST', '/lease', {}, 400, 'bad_request'],
   ['POST', '/lease', { worker: 'w', waitMs: 'long' }, 400, 'bad_request'],
-  ['GET', '/nowhere', undefined, 404, 'not_found'],
   ['GET', '/task/unknown', undefined, 404, 'not_found'],
-  ['DELETE', '/stats', undefined, 405, 'method_not_allowed'],
 ];
 
 export const check: Check = {
@@ -34,17 +30,12 @@ export const check: Check = {
     await queue.expectLease('w1', `${id} is waiting`);
     const noLease: BadRequest = ['POST', `/task/${id}/complete`, { result: 1 }, 400, 'bad_request'];
     const before = await queue.stats();
-    for (const request of [...BAD_REQUESTS, noLease]) {
-      const { status, headers } = await expectRefused(trial, 'broker', request);
-      trial.expect(status !== 405 || /\bGET\b/.test(headers.allow ?? ''), {
-        expected: 'a 405 has an Allow header that names GET',
-        seen: `Allow: ${headers.allow}`,
-      });
-    }
-    await expectTooLarge(trial, 'broker', '/task');
+    await badRoutes.run(trial);
+    await badBodies.run(trial);
+    for (const request of [...BAD_REQUESTS, noLease]) await expectRefused(trial, 'broker', request);
     trial.expectEqual(await queue.stats(), before, 'GET /stats after nothing but bad input');
     await survivesDeepNesting(trial, queue);
-    trial.fact(`${BAD_REQUESTS.length + 3} bad requests, and the broker kept running`);
+    trial.fact('the broker refused bad paths, bodies, and fields, and kept running');
   },
 };
 

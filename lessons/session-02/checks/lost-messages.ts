@@ -15,7 +15,7 @@ export const check: Check = {
   promise:
     'When responses get lost and messages arrive twice, each task still exists only once and gets done',
   hints: [
-    'The broker did what it was asked to do, but its response got lost. What does the sender do then, and what does the broker see?',
+    'The broker did what it was asked to do, but its response got lost. How long does the sender wait, and what does the broker see next?',
     'Look at enqueue for an id it already knows, and at complete for a lease that already completed the task. Both should return 200 again.',
   ],
   chapter: 'fundamentals/03-queue-system.md#one-task-for-one-id',
@@ -38,10 +38,17 @@ export const check: Check = {
     await trial.faults.restart('producer');
     const ids = Array.from({ length: TASKS }, () => trial.unique('task'));
     await inParallel(ids, 4, async (id) => void (await queue.add({ op: 'sleep', ms: 20 }, id)));
-    await trial.eventually('messages from the workers and the producer pass through the wire', async () => {
+    const goOn = async () => {
       const caught = await Promise.all(traps.map((one) => one.caught()));
       return caught.flat().length >= 4 && caught.slice(-2).flat().length === 2;
-    });
+    };
+    await trial.eventually(
+      'the workers and the producer send a request again if its response is lost',
+      goOn,
+      {
+        seen: () => 'they fell silent, as they do if a request has no timeout',
+      },
+    );
     // A client that's waiting for a lost response notices that the connection is broken.
     await trial.faults.heal();
     const made = await producerTasks(trial, earlier);

@@ -1,6 +1,6 @@
 import type { Trial } from '../../../src/verify/check.ts';
 import { step } from '../../shared/stages.ts';
-import { Queue } from '../queue.ts';
+import { ODD_ID, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
 
 export const check = step({
@@ -10,8 +10,8 @@ export const check = step({
   settings: calm,
   async run(trial: Trial) {
     const queue = new Queue(trial, calm);
-    for (const dish of ['soup', 'pasta']) {
-      const { id } = await queue.add(dish);
+    for (const dish of ['soup', ODD_ID]) {
+      const { id } = await queue.add(dish, trial.unique(dish));
       const done = await queue.expectCompleted(`worker1 completes ${id}`, [id]);
       trial.expectEqual(done.get(id)?.result, dish, `the result of ${id}`);
     }

@@ -4,7 +4,7 @@ import { Nemesis } from '../../shared/nemesis.ts';
 import { step } from '../../shared/stages.ts';
 import { padded } from '../../shared/swarm.ts';
 import { startLoad } from '../load.ts';
-import { Queue } from '../queue.ts';
+import { ODD_ID, Queue } from '../queue.ts';
 import { WORKERS, working } from '../settings.ts';
 
 export const check = step({
@@ -23,6 +23,9 @@ export const check = step({
       ms: below(trial, 100),
       text: padded(trial, id, 20_000),
     });
+    if (trial.turnsOn('responses that stall'))
+      for (const from of WORKERS)
+        await trial.wire.trap({ from, to: 'broker', action: 'stall-response', times: 2 });
     const load = startLoad(trial, queue.broker, 1, makeData, 150);
     const nemesis = new Nemesis(trial, trial.services, { hub: 'broker' });
     await nemesis.rage(12, 500);
@@ -32,7 +35,7 @@ export const check = step({
     for (const worker of WORKERS) {
       await nemesis.end();
       for (const other of WORKERS) if (other !== worker) await trial.faults.pause(other);
-      ids.push((await queue.add(worker)).id);
+      ids.push((await queue.add(worker, trial.unique(ODD_ID))).id);
       await queue.expectCompleted(`${worker}, the only worker that's awake, completes all tasks`, ids);
     }
     const tasks = await queue.expectKept(ids, 'in the end');

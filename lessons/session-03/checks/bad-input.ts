@@ -1,5 +1,5 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
-import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
+import { type BadRequest, expectRefused, expectTooLarge } from '../../shared/bad-requests.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -28,9 +28,7 @@ export const check: Check = {
     const store = new Store(trial);
     for (const node of NODES) {
       for (const request of BAD_REQUESTS) await expectRefused(trial, node, request);
-      const large = JSON.stringify({ value: 'x'.repeat(1024 * 1024 + 1) });
-      const { response } = await trial.node(node).try('PUT', '/bad', undefined, { raw: large });
-      if (response) trial.expectStatus(response, 413, `PUT /bad with more than 1 MiB at ${node}`);
+      await expectTooLarge(trial, node, '/bad', { value: 1 }, 'PUT');
     }
     await store.expectGone('node1', 'bad', 'it got nothing but bad input');
     const key = trial.unique('after');

@@ -1,0 +1,14 @@
+import { expectObjectsOnly, expectTooLarge } from '../../shared/bad-requests.ts';
+import { step } from '../../shared/stages.ts';
+import { brisk } from '../settings.ts';
+
+export const check = step({
+  id: 'bad-bodies',
+  promise: "A node refuses a body that's too large, or isn't a JSON object",
+  services: ['node2'],
+  settings: brisk,
+  async run(trial) {
+    await expectObjectsOnly(trial, 'node2', ['/message', '/send']);
+    await expectTooLarge(trial, 'node2', '/message', { id: 'x', type: 'echo', from: 'node1', to: 'node2' });
+  },
+});

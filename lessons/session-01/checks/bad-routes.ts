@@ -1,0 +1,11 @@
+import { expectRoutes } from '../../shared/bad-requests.ts';
+import { step } from '../../shared/stages.ts';
+import { brisk } from '../settings.ts';
+
+export const check = step({
+  id: 'bad-routes',
+  promise: 'A node refuses unknown paths and methods',
+  services: ['node2'],
+  settings: brisk,
+  run: (trial) => expectRoutes(trial, 'node2', '/inbox'),
+});
