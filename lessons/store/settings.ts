@@ -21,4 +21,7 @@ export const longBelief = {
 } as const;
 
 /** For bad days: few heartbeats, so that faults have more time to do damage. */
-export const underNemesis = { ...electing, HEARTBEAT_MS: '130' } as const;
+export const underNemesis = {
+  settings: { ...electing, HEARTBEAT_MS: '130' },
+  timeLimits: ['ELECTION_MIN_MS', 'ELECTION_MAX_MS', 'RPC_TIMEOUT_MS', 'REQUEST_TIMEOUT_MS'],
+} as const;

@@ -18,6 +18,6 @@ export const check: Check = {
   services: NODES,
   sizes: [3, 4, 5, 7],
   deepSizes: [2, 3, 3, 4, 5, 6],
-  settings: underNemesis,
+  ...underNemesis,
   run: (trial) => surviveBadDay(trial, { hasLevels: false }),
 };

@@ -1,5 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { expectEventually } from '../../store/expect-eventually.ts';
 import { StorePeer } from '../../store/peer.ts';
 import { SessionClient } from '../../store/session-client.ts';
 
@@ -20,25 +21,17 @@ export const check: Check = {
     const mark = trial.unique('e');
     const [one, two] = peer.entries(end.index, [term, term], mark);
     const eventual = { level: 'eventual' } as const;
-    const sees = async (key: string, status: number, when: string) =>
-      trial.expectStatus(
-        await client.get(SUBJECT, key, eventual),
-        status,
-        `GET of ${key} at node1, ${when},`,
-      );
+    const misses = async (key: string, when: string) =>
+      trial.expectStatus(await client.get(SUBJECT, key, eventual), 404, `GET of ${key} at node1, ${when},`);
 
     await peer.append(end, [one, two]);
-    await sees(one.key!, 404, 'when it is in the log, but not yet known to be committed');
+    await misses(one.key!, 'when it is in the log, but not yet known to be committed');
     await peer.heartbeat(term, { commitIndex: one.index });
-    await sees(one.key!, 200, 'after the leader said that it is committed');
-    await sees(two.key!, 404, 'which comes after the committed entries');
+    await expectEventually(trial, SUBJECT, one.key!, one.value);
+    await misses(two.key!, 'which comes after the committed entries');
     // Another leader has a different entry at that index, and has committed it. node1 doesn't have it yet.
     await peer.heartbeat(term + 1, { from: 'node3', commitIndex: two.index });
-    await sees(
-      two.key!,
-      404,
-      `after the leader of term ${term + 1} has committed another entry ${two.index}`,
-    );
+    await misses(two.key!, `after the leader of term ${term + 1} has committed another entry ${two.index}`);
     trial.fact(
       'one entry could be read once it was committed; another one never was committed, and never could be read',
     );

@@ -1,5 +1,6 @@
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { step } from '../../shared/stages.ts';
+import { expectEventually } from '../../store/expect-eventually.ts';
 import { expectFields } from '../../store/expect-fields.ts';
 import { StorePeer } from '../../store/peer.ts';
 
@@ -10,10 +11,10 @@ export const check = step({
   settings: quiet,
   async run(trial) {
     const peer = await StorePeer.meet(trial);
-    await peer.expectAccepted('two entries', peer.end, peer.entries(0, [peer.term, peer.term], 'color'), {
-      leaderCommit: 1,
-    });
+    const [first, second] = peer.entries(0, [peer.term, peer.term], 'color');
+    await peer.expectAccepted('two entries', peer.end, [first!, second!], { leaderCommit: 1 });
     await peer.heartbeat(peer.term, { commitIndex: 1, lastLogIndex: 2 });
+    await expectEventually(trial, SUBJECT, first!.key!, first!.value);
     await expectFields(trial, SUBJECT, 'GET /_lag', {
       lastLogIndex: 2,
       appliedIndex: 1,
