@@ -387,6 +387,26 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'quorum-omits-own-log',
+    mistake: 'leaves its own log out of a quorum read',
+    chapter: 'data-store/07-consistency.md#ask-a-majority',
+    file: 'store/replicated/quorum.ts',
+    replace: [['Math.max(this.#log.lastIndex, ...answers.values())', 'Math.max(0, ...answers.values())']],
+  },
+  {
+    id: 'reads-join-running-round',
+    mistake: 'lets a strong read use a round of heartbeats that began before it arrived',
+    chapter: 'data-store/07-consistency.md#as-if-there-were-one',
+    file: 'store/replicated/leadership.ts',
+    replace: [
+      ['  #over = false;\n', '  #over = false;\n  #round: Promise<boolean> | undefined;\n'],
+      [
+        '  async confirm(): Promise<boolean> {\n',
+        '  confirm(): Promise<boolean> {\n    this.#round ??= this.#askAll().finally(() => {\n      this.#round = undefined;\n    });\n    return this.#round;\n  }\n\n  async #askAll(): Promise<boolean> {\n',
+      ],
+    ],
+  },
 ];
 
 const READS_PY = 'store/replicated/reads.py';

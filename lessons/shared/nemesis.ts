@@ -67,6 +67,7 @@ export class Nemesis {
     }
     if (this.#nodes.length < 3 || !trial.turnsOn('combined faults')) return;
     for (const n of [1, 2]) if (this.#begins(`combined fault ${n}`)) await this.#switchMajority(pauseMs);
+    if (this.#begins('combined fault 3')) await this.#killInMidRequest(pauseMs);
   }
 
   /**
@@ -193,6 +194,19 @@ export class Nemesis {
     await Promise.all(this.#nodes.map((node) => this.#kill(node)));
     await this.#heal();
     await this.#restart([...away, ...order.slice(0, this.#majority - away.length)]);
+    await this.#trial.elapse(pauseMs);
+  }
+
+  /** The leader's messages arrive, but it dies before it hears back. Whatever it was working on is half done. */
+  async #killInMidRequest(pauseMs: number): Promise<void> {
+    const from = leaderOf(await this.#healths());
+    if (!from) return;
+    await this.end();
+    await this.#trial.elapse(pauseMs / 4);
+    for (const to of this.#nodes.filter((node) => node !== from))
+      await this.#trial.wire.trap({ from, to, action: 'lose-response', times: 0 });
+    await this.#trial.elapse(pauseMs / 4);
+    await this.#kill(from);
     await this.#trial.elapse(pauseMs);
   }
 

@@ -6,15 +6,14 @@ import { killAll } from '../shared/kill-all.ts';
 import { Nemesis } from '../shared/nemesis.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
 import { LEVELS, type RequestOptions } from './key-values.ts';
-import { ELECTION_MAX_MS } from './settings.ts';
 import { type Served, StoreModel, told } from './store-model.ts';
 
 const FAULTS = 10;
 const PAUSE_MS = 80;
 /** Less than REQUEST_TIMEOUT_MS, so a node that first waits for the missing ones is too late, ms. */
 const PROMPT_MS = 1_000;
-/** A value that just fits into a client's request, and no longer does once a node has wrapped it. */
-const LARGEST = 1024 * 1024 - 20;
+/** More writes of 1 MiB than fit into one message. */
+const BACKLOG = Array<string>(9).fill('largest');
 
 /** The store of sessions 4 and 5, in which one log orders all writes. */
 class LogModel extends StoreModel {
@@ -35,6 +34,20 @@ class LogModel extends StoreModel {
         .map((other) => other.served.version),
     );
     return committed.filter((other) => other.served.version <= index && other.served.version > 0);
+  }
+
+  /** Splits the nodes in the middle. The leader's half is no majority. */
+  async expectHalfRefused(leader: string, followers: readonly string[]): Promise<void> {
+    const { trial } = this;
+    const half = trial.services.length / 2;
+    await trial.faults.partition([[leader, ...followers.slice(half)], followers.slice(0, half)]);
+    if (await this.send({ node: leader, key: 'half', writes: 'half' }, PROMPT_MS))
+      this.fail(
+        this.served.at(-1)!,
+        `gets no 200, because only ${half} of ${2 * half} nodes can have it`,
+        'a write is acknowledged, though only half of the nodes have it',
+      );
+    await trial.faults.heal();
   }
 
   /** Expects the log to have everything that clients were told, and nothing that they didn't ask for. */
@@ -97,7 +110,7 @@ export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: bo
     options,
   );
   const nemesis = new Nemesis(trial, nodes, { ownPath: '/_rpc' });
-  await nemesis.rage(FAULTS, 1.5 * ELECTION_MAX_MS);
+  await nemesis.rage(FAULTS, 1.5 * Number(trial.settings.ELECTION_MAX_MS));
   await nemesis.expectProgress('reads and writes succeed', async (node) => {
     for (const what of [...levels, { writes: trial.unique('after') }]) {
       if (!(await model.send({ node, key: 'progress', client: -1, ...what }, trial.patience(PROMPT_MS))))
@@ -109,8 +122,10 @@ export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: bo
   await nemesis.end();
   // No new write helps the nodes that are behind.
   await cluster.logsAgree();
-  if (trial.virtual && trial.turnsOn('large values', 3))
-    await model.insist({ node: nodes[0]!, key: 'largest', writes: 'x'.repeat(LARGEST) });
+  const { node: leader } = await cluster.leader();
+  const followers = nodes.filter((node) => node !== leader);
+  await model.leaveBehind(followers[0]!, leader, BACKLOG);
+  if (nodes.length % 2 === 0) await model.expectHalfRefused(leader, followers);
   if (trial.turnsOn('power failures')) await killAll(trial, nodes);
   await model.insist({ node: nodes[0]!, key: 'last', writes: 'last', client: -1 });
   for (const [n, key] of model.keys.entries())

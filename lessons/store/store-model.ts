@@ -11,6 +11,8 @@ const MAX_VALUE_BYTES = 100_000;
 /** Clients move on to a new key after this many requests, so that the last write of many keys has to survive. */
 const REQUESTS_PER_KEY = 12;
 const BURST = 4;
+/** A value that just fits into a client's request, and no longer does once a node has wrapped it. */
+const LARGEST = 1024 * 1024 - 20;
 
 export interface Request extends RequestOptions {
   node: string;
@@ -136,6 +138,14 @@ export abstract class StoreModel {
         damage: `the faults are over, but ${request.node} doesn't serve its clients`,
       },
     );
+  }
+
+  /** Lets a node miss the largest possible writes of these keys, if this run has such things. */
+  async leaveBehind(away: string, node: string, keys: readonly string[]): Promise<void> {
+    if (!this.trial.virtual || !this.trial.turnsOn('large backlogs', 4)) return;
+    await this.trial.faults.kill(away);
+    for (const key of keys) if (!(await this.send({ node, key, writes: 'x'.repeat(LARGEST) }, 5_000))) break;
+    await this.trial.faults.restart(away);
   }
 
   /** Call this at the end, because a write can be refused after another client has read it. */

@@ -49,7 +49,7 @@ async function expectUpToDate(
   node: string,
   { key, value, version }: Entry,
 ): Promise<void> {
-  const expected = `${node} responds again after the network heals`;
+  const expected = `GET /${key} at ${node}, which was cut off during the write, gets a 200 after the network heals`;
   const get = () => store.get(node, key);
   const { body } = await repeatUntil(trial, expected, get, ({ status }) => status === 200, {
     withinMs: 5_000,

@@ -10,7 +10,7 @@ export const check: Check = {
   id: 'any-key',
   promise: "Any name of 1 to 256 bytes can be a key, unless it's reserved",
   hints: [
-    'A key arrives percent-encoded in the path. Should you hash it in that form?',
+    'A key arrives percent-encoded in the path. Should you hash it in that form? And which names are reserved?',
     'ownersOf gets the decoded key. hash takes its UTF-8 bytes, in both languages.',
   ],
   chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',

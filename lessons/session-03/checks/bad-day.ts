@@ -13,9 +13,11 @@ const FAULT_MS = 600;
 const SKEWS_MS = [-5_000, -150, 0, 150, 5_000];
 /** Several, because a node serves some keys itself, and forwards the others to different owners. */
 const PROGRESS_KEYS = 3;
+/** More writes of 1 MiB than fit into a message of the provided nodes. */
+const BACKLOG = 5;
 
 /** Owners don't wait long for each other, and compare rarely, because that takes many messages. */
-const quick = { REPLICA_TIMEOUT_MS: '250', RECONCILE_MS: '1000' } as const;
+const quick = { REPLICA_TIMEOUT_MS: '250', RECONCILE_MS: '1000', RING_TIMEOUT_MS: '2000' } as const;
 
 export const check: Check = {
   id: 'bad-day',
@@ -32,7 +34,7 @@ export const check: Check = {
   sizes: [3, 4, 5, 7],
   deepSizes: [2, 3, 3, 4, 5, 6],
   settings: { ...refusing, ...quick },
-  timeLimits: ['REPLICA_TIMEOUT_MS'],
+  timeLimits: ['REPLICA_TIMEOUT_MS', 'RING_TIMEOUT_MS'],
   async run(trial: Trial) {
     const nodes = trial.services;
     const mode =
@@ -61,11 +63,16 @@ export const check: Check = {
     await clients.stop();
     await nemesis.end();
     for (const node of nodes) await model.insist({ node, key: 'last', writes: node });
+    const large = Array.from({ length: 20 * BACKLOG }, (_, n) => `large-${n}`);
+    const missed = large.filter((key) => model.ownersOf(key).includes(nodes[0]!)).slice(0, BACKLOG);
+    await model.leaveBehind(nodes[0]!, nodes[1]!, missed);
     await model.expectSettled();
     if (trial.turnsOn('changes of the ring')) {
       await model.changeRing(nodes.slice(1));
       await killAll(trial, nodes);
       await model.expectSettled();
+      await abandonChange(trial, nodes[0]!, nodes.slice(1));
+      for (const node of nodes) await model.insist({ node, key: 'last', writes: node });
     }
     trial.fact(
       `${nodes.length} nodes in mode ${mode} went through ${FAULTS} faults, and served ${model.size} requests`,
@@ -81,6 +88,17 @@ async function loseCopies(trial: Trial): Promise<void> {
       await trial.wire.trap({ from, to, contains: '"v1.', action: 'lose-request', times: 0 });
   }
   await trial.elapse(FAULTS * FAULT_MS);
+}
+
+/** A node dies in the first round of a change. The nodes on the ring stay the same, so no key's owners depend on it. */
+async function abandonChange(trial: Trial, node: string, nodes: readonly string[]): Promise<void> {
+  await trial.faults.delay(FAULT_MS, node);
+  const changing = trial.node(node).try('PUT', '/_ring', { nodes });
+  await trial.elapse(1.5 * FAULT_MS);
+  await trial.faults.kill(node);
+  await changing;
+  await trial.faults.heal();
+  await trial.faults.restart(node);
 }
 
 /** Reads before it writes, because an owner that has just come back is still behind. */

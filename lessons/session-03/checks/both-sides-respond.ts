@@ -6,7 +6,7 @@ import { Store } from '../store.ts';
 export const check: Check = {
   id: 'both-sides-respond',
   promise:
-    'MODE=ap: during a cut, both sides accept writes, and once the network heals, all owners agree on the later one',
+    'MODE=ap: during a cut, both sides accept writes, and once the network heals, the later one wins, and the other is listed as a conflict',
   hints: [
     'Two users wrote the same key on the two sides of the cut, and both were told "done". Which value wins, and what happens to the other one?',
     'In mode ap, one owner is enough, and merge chooses the larger timestamp on every node. The provided code lists the write that lost as a conflict.',

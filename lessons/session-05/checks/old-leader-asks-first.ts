@@ -5,6 +5,8 @@ import { SessionClient } from '../../store/session-client.ts';
 import { longBelief } from '../../store/settings.ts';
 
 const ROUNDS = 3;
+/** Enough for a read to arrive, and for its heartbeats to leave, ms. */
+const MOMENT_MS = 30;
 
 export const check: Check = {
   id: 'old-leader-asks-first',
@@ -20,6 +22,7 @@ export const check: Check = {
     const cluster = new StoreCluster(trial);
     const client = new SessionClient(trial);
     const strong = { level: 'strong' } as const;
+    await expectOwnRound(trial, client, (await cluster.leader()).node);
     let believed = 0;
     for (let round = 1; round <= ROUNDS && believed === 0; round++) {
       const old = await cluster.leader();
@@ -44,3 +47,23 @@ export const check: Check = {
     );
   },
 };
+
+/** Responses to heartbeats that left before a read arrived say nothing about who leads now. */
+async function expectOwnRound(trial: Trial, client: SessionClient, from: string): Promise<void> {
+  const key = trial.unique('late');
+  await client.write(from, key, 'old');
+  const traps = await Promise.all(
+    without(from).map((to) => trial.wire.trap({ from, to, action: 'hold-response', times: 0 })),
+  );
+  const read = () => trial.node(from).try('GET', `/${key}?consistency=strong`);
+  const first = read();
+  await trial.elapse(MOMENT_MS);
+  for (const to of without(from)) await trial.faults.cut(from, to);
+  const second = read();
+  await trial.elapse(MOMENT_MS);
+  await Promise.all(traps.map((trap) => trap.release()));
+  const [, { response }] = await Promise.all([first, second]);
+  const what = `a strong read at ${from}, whose heartbeats have reached nobody since the read arrived,`;
+  if (response) trial.expectStatus(response, [503, 504], what);
+  await trial.faults.heal();
+}

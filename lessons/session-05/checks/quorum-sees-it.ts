@@ -39,6 +39,13 @@ export const check: Check = {
     await Promise.all(traps.map((trap) => trap.remove()));
     await cluster.leader();
     for (const node of NODES) await client.expectValue(node, key, 'new', 'heartbeats arrive again', quorum);
+    // Now only one follower gets the entry, and it can ask only the other one.
+    const { node: next } = await cluster.leader();
+    const [near, far] = without(next) as [string, string];
+    await trial.faults.cut(next, far);
+    await client.write(next, key, 'newer');
+    await trial.faults.partition([[next], [near, far]]);
+    await client.expectValueOrNothing(near, key, 'newer', `${near} has it, but ${far} doesn't`, quorum);
     trial.fact(
       `without a heartbeat, ${followers.join(' and ')} returned ${responses.map(({ status }) => status).join(' and ')}`,
     );

@@ -1,0 +1,18 @@
+import { step } from '../../shared/stages.ts';
+import { NODES } from '../../store/nodes.ts';
+import { ring } from '../settings.ts';
+import { Store } from '../store.ts';
+
+export const check = step({
+  id: 'hands-over-keys',
+  promise: 'Before the ring changes, the new owners get their keys',
+  services: NODES,
+  settings: ring,
+  async run(trial) {
+    const store = new Store(trial);
+    const keys = ['apple', 'banana', 'color'];
+    for (const key of keys) await store.write('node1', key, key);
+    await store.changeRing('node1', ['node3']);
+    for (const key of keys) await store.expectHeld(['node3'], key, key);
+  },
+});
