@@ -37,8 +37,9 @@ class LogModel extends StoreModel {
   }
 
   /** Splits the nodes in the middle. The leader's half is no majority. */
-  async expectHalfRefused(leader: string, followers: readonly string[]): Promise<void> {
+  async expectHalfRefused(leader: string): Promise<void> {
     const { trial } = this;
+    const followers = trial.services.filter((node) => node !== leader);
     const half = trial.services.length / 2;
     await trial.faults.partition([[leader, ...followers.slice(half)], followers.slice(0, half)]);
     if (await this.send({ node: leader, key: 'half', writes: 'half' }, PROMPT_MS))
@@ -122,10 +123,7 @@ export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: bo
   await nemesis.end();
   // No new write helps the nodes that are behind.
   await cluster.logsAgree();
-  const { node: leader } = await cluster.leader();
-  const followers = nodes.filter((node) => node !== leader);
-  await model.leaveBehind(followers[0]!, leader, BACKLOG);
-  if (nodes.length % 2 === 0) await model.expectHalfRefused(leader, followers);
+  if (nodes.length % 2 === 0) await model.expectHalfRefused((await cluster.leader()).node);
   if (trial.turnsOn('power failures')) await killAll(trial, nodes);
   await model.insist({ node: nodes[0]!, key: 'last', writes: 'last', client: -1 });
   for (const [n, key] of model.keys.entries())
@@ -138,5 +136,9 @@ export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: bo
   model.expectNothingRefused();
   model.expectLog(await cluster.logsAgree());
   await expectFigure3(trial, '/_rpc');
+  const { node: leader } = await cluster.leader();
+  const away = nodes.find((node) => node !== leader)!;
+  const has = async ({ served }: Served) => (await cluster.log(away, served.version)).length > 0;
+  await model.expectCatchUp(away, leader, BACKLOG, has);
   trial.fact(`${nodes.length} nodes went through ${FAULTS} faults, and served ${model.size} requests`);
 }

@@ -140,12 +140,33 @@ export abstract class StoreModel {
     );
   }
 
-  /** Lets a node miss the largest possible writes of these keys, if this run has such things. */
-  async leaveBehind(away: string, node: string, keys: readonly string[]): Promise<void> {
-    if (!this.trial.virtual || !this.trial.turnsOn('large backlogs', 4)) return;
-    await this.trial.faults.kill(away);
+  /**
+   * Lets a node miss the largest possible writes of these keys, if this run has such things, and waits until it has them.
+   * Do this last, because it makes every later look at the nodes' data slow.
+   */
+  async expectCatchUp(
+    away: string,
+    node: string,
+    keys: readonly string[],
+    has: (write: Served) => Promise<boolean>,
+  ): Promise<void> {
+    const { trial } = this;
+    if (!trial.virtual || !trial.turnsOn('large backlogs', 4)) return;
+    const before = this.served.length;
+    await trial.faults.kill(away);
     for (const key of keys) if (!(await this.send({ node, key, writes: 'x'.repeat(LARGEST) }, 5_000))) break;
-    await this.trial.faults.restart(away);
+    await trial.faults.restart(away);
+    const missed = this.served.slice(before);
+    for (const write of missed)
+      await trial.eventually(
+        `${away} gets the ${missed.length} writes of 1 MiB that it missed`,
+        () => has(write),
+        {
+          seen: () => `it doesn't have version ${write.served.version} of ${write.key}`,
+          damage: `${away} never catches up`,
+          about: { nodes: [away], values: [write.key] },
+        },
+      );
   }
 
   /** Call this at the end, because a write can be refused after another client has read it. */

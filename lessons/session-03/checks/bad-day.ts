@@ -5,6 +5,7 @@ import { Nemesis } from '../../shared/nemesis.ts';
 import { NODES } from '../../store/nodes.ts';
 import { RingModel } from '../ring-model.ts';
 import { refusing } from '../settings.ts';
+import { Store } from '../store.ts';
 
 const FAULTS = 10;
 const CLIENTS = 2;
@@ -63,9 +64,6 @@ export const check: Check = {
     await clients.stop();
     await nemesis.end();
     for (const node of nodes) await model.insist({ node, key: 'last', writes: node });
-    const large = Array.from({ length: 20 * BACKLOG }, (_, n) => `large-${n}`);
-    const missed = large.filter((key) => model.ownersOf(key).includes(nodes[0]!)).slice(0, BACKLOG);
-    await model.leaveBehind(nodes[0]!, nodes[1]!, missed);
     await model.expectSettled();
     if (trial.turnsOn('changes of the ring')) {
       await model.changeRing(nodes.slice(1));
@@ -74,6 +72,12 @@ export const check: Check = {
       await abandonChange(trial, nodes[0]!, nodes.slice(1));
       for (const node of nodes) await model.insist({ node, key: 'last', writes: node });
     }
+    const away = nodes[1]!;
+    const large = Array.from({ length: 20 * BACKLOG }, (_, n) => `large-${n}`);
+    const missed = large.filter((key) => model.ownersOf(key).includes(away)).slice(0, BACKLOG);
+    await model.expectCatchUp(away, nodes[0]!, missed, async ({ key }) =>
+      (await new Store(trial).local(away)).has(key),
+    );
     trial.fact(
       `${nodes.length} nodes in mode ${mode} went through ${FAULTS} faults, and served ${model.size} requests`,
     );
