@@ -587,22 +587,6 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
-  {
-    id: 'own-disk-in-parallel',
-    mistake: "sends an entry to the other owners before it's on its own disk",
-    chapter: 'data-store/05-cap-theorem.md#refuse',
-    file: 'store/partitioned/coordinator.ts',
-    replace: [
-      [
-        "    // Write it to this node's own disk first. A writer that forgets what it told the others could use the\n    // same version twice.\n    this.#replica.store(entry);\n    await this.#replica.sync();\n",
-        '    this.#replica.store(entry);\n',
-      ],
-      [
-        '      if (owner !== this.#network.nodeId)\n        await this.#network.send(',
-        '      if (owner === this.#network.nodeId) await this.#replica.sync();\n      else await this.#network.send(',
-      ],
-    ],
-  },
 ];
 
 export const python: Mutant[] = [

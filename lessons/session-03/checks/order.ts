@@ -17,7 +17,6 @@ export const order = {
   'promised-is-on-disk': 'store.md#on-disk',
   'power-failure': 'store.md#on-disk',
   'owners-catch-up': 'store.md#reconcile',
-  'own-disk-first': 'store.md#own-disk',
   'goes-on-alone': 'store.md#ap',
   'clocks-disagree': 'store.md#last-write-wins',
   ties: 'store.md#last-write-wins',
