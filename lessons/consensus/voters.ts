@@ -10,6 +10,7 @@ import { without } from './nodes.ts';
 
 const CANDIDATE_WITHIN_MS = 4_000;
 const LEADS_WITHIN_MS = 5_000;
+const HEARTBEATS = 4;
 /** How much later the second half of the peers responds to a pre-vote, ms. */
 const SECOND_HALF_MS = 20;
 
@@ -103,6 +104,25 @@ export class Voters {
         withinMs: LEADS_WITHIN_MS,
         seen: () => (seen ? `it is ${seen.state} in term ${seen.currentTerm}` : 'it is silent'),
         about: { nodes: [SUBJECT], fields: { type: 'RequestVote' } },
+      },
+    );
+  }
+
+  /** Waits until node1 leads, and has sent a few heartbeats to each of the others. */
+  async expectHeartbeats(): Promise<void> {
+    await this.leads();
+    let counts: number[] = [];
+    await this.#trial.eventually(
+      `${SUBJECT} sends each of the others ${HEARTBEATS} messages while it leads`,
+      async () => {
+        const { currentTerm } = await this.status();
+        const sent = this.appends.filter(({ message }) => message.term === currentTerm);
+        counts = this.names.map((name) => sent.filter(({ message }) => message.to === name).length);
+        return counts.every((count) => count >= HEARTBEATS);
+      },
+      {
+        seen: () => this.names.map((name, n) => `${name} got ${counts[n]}`).join(', '),
+        about: { nodes: [SUBJECT] },
       },
     );
   }

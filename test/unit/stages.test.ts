@@ -27,7 +27,7 @@ test.each(await availableSessions())(
 test("a stage's second hint is from the contract, even if the failure brings its own", async () => {
   const stage = (await loadStages(8)).find(({ id }) => id === 'counts-the-votes')!;
   const hints = helpWith(stage, { hints: ['Who voted?', 'Look at onRequestVoteResponse.'] }, ['typescript']);
-  expect(hints).toEqual(['Who voted?', expect.stringContaining('A new leader sends a heartbeat')]);
+  expect(hints).toEqual(['Who voted?', expect.stringContaining('A candidate becomes the leader')]);
 });
 
 test('promises, failures, and nudges never name our code, which not every learner has', async () => {

@@ -9,7 +9,6 @@ import { BEGINNING } from '../../shared/position.ts';
 /** How many terms to skip, so that no node gets there through elections of its own. */
 const AHEAD = 10_000;
 const HEARD_WITHIN_MS = 3_000;
-const HEARTBEATS = 4;
 /** This many long pauses without a single short one can't be chance. */
 const LONG_PAUSES = 6;
 const PAUSES_WITHIN_MS = 15_000;
@@ -27,8 +26,7 @@ export const check: Check = {
   async run(trial: Trial) {
     const voters = await Voters.play(trial);
     const peer = await RaftPeer.meet(trial);
-    await voters.leads();
-    await sendsHeartbeats(trial, voters);
+    await voters.expectHeartbeats();
     for (const name of voters.names) await isInTime(trial, voters, name);
 
     // node1 hears of a later term in the response to a heartbeat.
@@ -52,23 +50,6 @@ export const check: Check = {
     trial.fact(`it led in terms ${one} and ${two}, each time until it heard of a later one`);
   },
 };
-
-async function sendsHeartbeats(trial: Trial, voters: Voters): Promise<void> {
-  let counts: number[] = [];
-  await trial.eventually(
-    `${SUBJECT} sends each of the others ${HEARTBEATS} messages while it leads`,
-    async () => {
-      const { currentTerm } = await voters.status();
-      const sent = voters.appends.filter(({ message }) => message.term === currentTerm);
-      counts = voters.names.map((name) => sent.filter(({ message }) => message.to === name).length);
-      return counts.every((count) => count >= HEARTBEATS);
-    },
-    {
-      seen: () => voters.names.map((name, n) => `${name} got ${counts[n]}`).join(', '),
-      about: { nodes: [SUBJECT] },
-    },
-  );
-}
 
 /**
  * Expects heartbeats to come in time. A single short pause shows that they can. If there are many long pauses
