@@ -532,6 +532,17 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'user-id-decoded-twice',
+    mistake: 'decodes the userId again, although URLSearchParams has already done that',
+    file: 'chat/client-sockets.ts',
+    replace: [
+      [
+        "new URLSearchParams(search).get('userId') ?? ''",
+        "decodeURIComponent(new URLSearchParams(search).get('userId') ?? '')",
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -868,6 +879,17 @@ from chat.connection import Connection
             del self._members[room_id]
         return is_gone
 `,
+      ],
+    ],
+  },
+  {
+    id: 'last-seen-of-first-connection',
+    mistake: "takes a user's lastSeen from their first connection, not from the one with the latest ping",
+    file: 'chat/presence.py',
+    replace: [
+      [
+        '            known = users.get(presence.user_id)\n            if known is None or presence.last_seen > known.last_seen:\n                users[presence.user_id] = presence\n',
+        '            users.setdefault(presence.user_id, presence)\n',
       ],
     ],
   },

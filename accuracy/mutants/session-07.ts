@@ -777,6 +777,17 @@ ${SEQUENCING}`,
       ],
     ],
   },
+  {
+    id: 'renewal-stops-at-first-failure',
+    mistake: "renews subscriptions one after another, and stops at the first room that's unavailable",
+    file: 'chat/topics.ts',
+    replace: [
+      [
+        '    await Promise.all(wanted.map(([, copy]) => orUnavailable(copy.refresh()).catch(ignoreUnavailable)));',
+        '    try {\n      for (const [, copy] of wanted) await orUnavailable(copy.refresh());\n    } catch (error) {\n      ignoreUnavailable(error);\n    }',
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [

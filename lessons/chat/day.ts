@@ -1,5 +1,5 @@
 import type { Trial } from '../../src/verify/check.ts';
-import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
+import { below, type Dice, oneOf, shuffled, streamOf } from '../shared/dice.ts';
 import { padded, silence } from '../shared/swarm.ts';
 import type { ChatModel } from './chat-model.ts';
 import type { RoomRecord } from './room-record.ts';
@@ -13,15 +13,18 @@ const USUAL = {
 };
 /** Names that look alike, or mean something to a program, and ids that differ only at the end. */
 const UNUSUAL = {
-  users: ['constructor', 'ü', 'b\0ü'],
+  users: ['constructor', 'ü%41', 'b\0ü%41'],
   rooms: ['lunch?', 'lunch!', 'lunch!\0b', '__proto__'],
   id: 'm'.repeat(70),
   margin: ' \n',
 };
 const MAX_WINDOWS = 7;
 const CROWD = 110;
+/** Enough rooms for each server to number some. */
+const MANY_ROOMS = 10;
 const LONG_HISTORY = 1_050;
 const MAX_CONTENT_BYTES = 60_000;
+const RESEND_MS = 2_000;
 const HOUR_MS = 3_600_000;
 
 /** What a chat's users do on a bad day. The seed decides, and the model judges. */
@@ -68,6 +71,7 @@ export class Day {
       [keepsMessages && trial.turnsOn('wrong clocks'), 'clock 1', () => this.#crash(HOUR_MS)],
       [keepsMessages && trial.turnsOn('wrong clocks'), 'clock 2', () => this.#crash(-HOUR_MS)],
       [keepsMessages && trial.turnsOn('disks that stall'), 'stall', () => this.#crash(0, 3_000)],
+      [trial.services.length > 2, 'outage', () => this.#outage()],
       [trial.turnsOn('silent clients'), 'doze', () => this.#doze(this.#window())],
       [trial.turnsOn('crowds', 5), 'crowd', () => this.#crowd()],
       [trial.turnsOn('clients that stop reading', 4), 'flood', () => this.#flood()],
@@ -145,6 +149,26 @@ export class Day {
     await this.#chat.expectServed('scout', this.#server(), room, [`after the restart, ${room.last}`]);
   }
 
+  /** One server stays away, and another one restarts. A client of a third only listens, in rooms of them all. */
+  async #outage(): Promise<void> {
+    const chat = this.#chat;
+    const [here, gone, back] = shuffled(this.#dice, this.#trial.services) as [string, string, string];
+    const rooms = Array.from({ length: MANY_ROOMS }, (_, n) => chat.addRoom(`nook-${n + 1}`));
+    const listener = (await chat.enter('listener', here, rooms[0]!))!;
+    for (const room of rooms.slice(1)) listener.send({ type: 'join', room });
+    await chat.settle();
+    await chat.storm(async () => {
+      await this.#trial.faults.kill(gone);
+      await chat.restart(back, 0);
+      for (const room of [...listener.rooms.keys()].filter(({ sequencer }) => sequencer === back)) {
+        await chat.expectServed('scout', back, room, [`without ${gone}`]);
+        await chat.expectUpToDate(listener, room);
+      }
+      await chat.restart(gone, 0);
+    });
+    chat.close(listener);
+  }
+
   /** A client falls silent twice. The first time, it's back soon enough to miss nothing, and then it's dropped. */
   async #doze(window: Window | undefined): Promise<void> {
     if (!window) return;
@@ -197,7 +221,15 @@ export class Day {
         damage: "one client stops reading, and the server's memory fills up with its messages",
       });
       const draft = this.#chat.say(speaker, room, 'z'.repeat(MAX_CONTENT_BYTES));
-      const isOver = () => room.last > last || !reader.rooms.get(room)!.online.has('hog');
+      let sentAt = Date.now();
+      const isOver = () => {
+        // The response may have been room_unavailable, which a client that doesn't read never finds out.
+        if (this.#chat.keepsMessages && Date.now() - sentAt > this.#trial.patience(RESEND_MS)) {
+          this.#chat.say(speaker, room, draft);
+          sentAt = Date.now();
+        }
+        return room.last > last || !reader.rooms.get(room)!.online.has('hog');
+      };
       await this.#chat.until(reader, `gets ${draft.clientMessageId} from ${speaker.user}`, isOver);
     }
     for (const window of [hog, reader]) this.#chat.close(window, (socket) => socket.cut());

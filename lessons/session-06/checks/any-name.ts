@@ -5,9 +5,11 @@ import { calm } from '../../chat/settings.ts';
 
 /** 128 bytes. */
 const LONGEST = 'ü'.repeat(64);
+/** Decoding this once too often changes it, or fails. */
+const ESCAPED = 'a%20b+100%';
 /** Names with a special meaning in programs, paths, or web pages. */
-const ROOMS = ['__proto__', 'constructor', 'a/b?c#d', 'ü 日本 👩', '<b>bold</b>', ' ', LONGEST];
-const USERS = ['__proto__', 'Ü&日=本', '<script>alert(1)</script>', LONGEST];
+const ROOMS = ['__proto__', 'constructor', 'a/b?c#d', ESCAPED, 'ü 日本 👩', '<b>bold</b>', ' ', LONGEST];
+const USERS = ['__proto__', 'Ü&日=本', ESCAPED, '<script>alert(1)</script>', LONGEST];
 
 export const check: Check = {
   id: 'any-name',
@@ -29,13 +31,12 @@ export const check: Check = {
     const content = ` \t"Quoted" \\ <i>tag</i>\n\t\u0000 ü日本👩 ${trial.unique('said')} \n`;
     for (const room of ROOMS) {
       const { sequenceNumber } = await first.join(room);
-      await second.join(room);
+      for (const client of clients.slice(1)) await client.join(room);
       const posted = await first.say(room, content);
       trial.expectEqual(posted.sequenceNumber, sequenceNumber + 1, `the next number in the room ${room}`);
       const [heard] = (await second.upTo(room, posted.sequenceNumber)).slice(-1);
       trial.expectEqual(heard, posted, `the message that ${second.user} gets in the room ${room}`);
-      const users = [first.user, second.user];
-      expectOnline(trial, await presenceOf(trial, 'chat1', room), users, `the presence in the room ${room}`);
+      expectOnline(trial, await presenceOf(trial, 'chat1', room), USERS, `the presence in the room ${room}`);
     }
     for (const query of ['', '?userId=', `?userId=${encodeURIComponent(`${LONGEST}x`)}`]) {
       const socket = await trial.connect('chat1', `/ws${query}`, 'nobody');

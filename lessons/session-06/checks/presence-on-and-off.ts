@@ -3,6 +3,8 @@ import { ChatClient } from '../../chat/client.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
 import { calm } from '../../chat/settings.ts';
 
+const PAUSE_MS = 50;
+
 export const check: Check = {
   id: 'presence-on-and-off',
   promise: 'A user is online in a room until their last connection to it is gone',
@@ -17,11 +19,11 @@ export const check: Check = {
   async run(trial: Trial) {
     const room = trial.unique('den');
     const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
-    const first = await ChatClient.connect(trial, 'chat1', 'bob');
+    const first = await ChatClient.connect(trial, 'chat1', 'bob', { silent: true });
     const { presence } = await first.join(room);
     expectOnline(trial, presence, ['alice'], `the presence that bob gets when he joins ${room}`, ['bob']);
     await alice.sees('bob', room, 'online', 'he joined');
-    const second = await ChatClient.enter(trial, 'chat1', 'bob', room, { name: "bob's tab 2" });
+    const second = await ChatClient.enter(trial, 'chat1', 'bob', room, { name: "bob's tab 2", silent: true });
     await second.say(room, 'two of me');
     // Both windows show the message.
     for (const window of [first, second]) await window.upTo(room, 1);
@@ -32,6 +34,22 @@ export const check: Check = {
       ['alice', 'bob'],
       `with bob there twice, ${path}`,
     );
+    let before = 0;
+    for (const window of [first, second, first]) {
+      await trial.elapse(PAUSE_MS);
+      await window.ping();
+      const all: any[] = [await presenceOf(trial, 'chat1', room)].flat();
+      const lastSeen = all.find((each) => each?.userId === 'bob')?.lastSeen;
+      trial.expect(lastSeen > before + PAUSE_MS / 2, {
+        expected: `bob's lastSeen is the time of his latest ping, which came from ${window.who}`,
+        seen: `it was ${before} before that ping, and is ${lastSeen} after it`,
+        hints: [
+          'bob has two connections. Which one does the list look at, and does a ping change it?',
+          "Note the time of each connection's last ping. For a user, the list shows the latest of those.",
+        ],
+      });
+      before = lastSeen;
+    }
     first.socket.close();
     await trial.eventually("the connection that bob's first window closed is gone", () => first.socket.ended);
     // By the time alice gets the next message, the server has noticed that the first connection is closed. If
