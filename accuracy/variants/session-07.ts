@@ -130,12 +130,12 @@ export const typescript: Variant[] = [
   {
     id: 'joins-from-its-copy',
     style:
-      "lets clients join a room whose sequencer can't be reached if it has more of the room's messages than they do",
+      "lets clients join a room whose sequencer can't be reached if it has any of the room's messages, even fewer than they do",
     file: 'chat/topics.ts',
     replace: [
       [
         '    await orUnavailable(copy.refresh());\n',
-        '    await orUnavailable(copy.refresh()).catch((error) => {\n      if (copy.log.lastNumber <= (after ?? 0)) throw error;\n    });\n',
+        '    await orUnavailable(copy.refresh()).catch((error) => {\n      if (copy.log.lastNumber === 0) throw error;\n    });\n',
       ],
     ],
   },

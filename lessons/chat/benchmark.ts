@@ -1,7 +1,7 @@
 import type { Benchmark, ClientSocket } from '../../src/verify/check.ts';
+import { ROOM_OF } from './servers.ts';
 
-/** chat1 numbers its messages. */
-const ROOM = 'garden';
+const ROOM = ROOM_OF.chat1;
 const HEARD_WITHIN_MS = 200;
 const LOOK_EVERY_MS = 5;
 

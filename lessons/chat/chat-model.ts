@@ -22,7 +22,7 @@ export class ChatModel {
   readonly #clocks: Clock[];
   readonly #opening: Promise<unknown>[] = [];
   #isStormy = false;
-  /** No more than this many bytes of messages can be waiting for any client. */
+  /** No more than this many bytes of messages can be waiting for any client, since all were up to date. */
   #bytes = 0;
 
   constructor(trial: Trial, keepsMessages: boolean) {
@@ -58,7 +58,8 @@ export class ChatModel {
       this.windows.push(window);
       return window;
     });
-    this.#opening.push(opening.catch(() => {}));
+    this.#opening.push(opening);
+    opening.catch(() => {}); // If the caller doesn't wait, `settle` throws it.
     return opening;
   }
 
@@ -83,11 +84,11 @@ export class ChatModel {
 
   /** Runs faults, during which connections can break. All servers must be running again afterward. */
   async storm(faults: () => Promise<unknown>): Promise<void> {
+    await Promise.all(this.#opening);
     this.#isStormy = true;
     for (const window of this.windows) window.mayBreak = true;
     await faults();
     this.#isStormy = false;
-    await Promise.all(this.#opening);
   }
 
   /** Kills a server and starts it again, with its clock this far off. Only in a storm. */
@@ -141,15 +142,18 @@ export class ChatModel {
     );
   }
 
-  /** Expects a new window to get into a room, and to get acks for these messages, if it tries long enough. */
+  /**
+   * Expects a new window to get into a room, and to get acks for these messages, if it tries long enough.
+   * @returns false if its connection didn't open or didn't last, which a storm allows
+   */
   async expectServed(
     user: string,
     server: string,
     room: RoomRecord,
     drafts: (string | Draft)[],
-  ): Promise<void> {
+  ): Promise<boolean> {
     const window = await this.enter(user, server, room, this.keepsMessages ? 0 : undefined);
-    if (!window) return;
+    if (!window) return false;
     const isDone = () => {
       if (window.pending.length > 0) return false;
       drafts = drafts.filter((draft) => typeof draft === 'string' || draft.number === undefined);
@@ -161,17 +165,21 @@ export class ChatModel {
       seen: () => `its ${window.rooms.has(room) ? "messages don't get through" : "join doesn't succeed"}`,
       damage: `${room.id} doesn't work at ${server}, although nothing is in the way`,
     });
+    const hasLasted = this.windows.includes(window);
     this.close(window);
+    return hasLasted;
   }
 
   /** Without faults, everybody soon has every response and every message, and knows who is there. */
   async settle(): Promise<void> {
+    await Promise.all(this.#opening);
     for (const window of this.windows) window.ping();
     for (const window of this.windows) await this.answered(window);
     for (const window of this.windows) {
       window.mayBreak &&= window.isSilent;
-      for (const room of window.rooms.keys()) await this.#expectUpToDate(window, room);
+      for (const room of window.rooms.keys()) await this.expectUpToDate(window, room);
     }
+    this.#bytes = 0;
   }
 
   /** Repeats what was never acknowledged, and expects each server to say the same over HTTP as in frames. */
@@ -188,7 +196,8 @@ export class ChatModel {
       for (const server of trial.services) await this.#expectOverHttp(server, room);
   }
 
-  async #expectUpToDate(window: Window, room: RoomRecord): Promise<void> {
+  /** Expects a window to get all of a room's messages, and to learn who is there. */
+  async expectUpToDate(window: Window, room: RoomRecord): Promise<void> {
     const known = () => window.rooms.get(room)!;
     const about = { nodes: [window.socket.name], values: [room.id] };
     await this.until(

@@ -15,9 +15,6 @@ const HEARTBEAT_TIMEOUT = 4001;
 /** How long a client waits before it tries an unavailable room again, ms. */
 const RETRY_MS = 200;
 
-/** How long a client waits for the response to a join that may fail, ms. */
-const JOIN_WITHIN_MS = 3_000;
-
 export interface Joined {
   roomId: string;
   sequenceNumber: number;
@@ -117,22 +114,6 @@ export class ChatClient {
     for (const message of messages) readMessage(this.#trial, message, `what ${this.who} gets as history`);
     this.expectInOrder(roomId);
     return joined;
-  }
-
-  /** Joins a room. @returns false if the server or the room can't be reached right now */
-  async tryJoin(roomId: string, after: number): Promise<boolean> {
-    const from = this.socket.frames.length;
-    this.#views.asked(roomId, after);
-    this.socket.send({ type: 'join', roomId, after });
-    const until = performance.now() + this.#trial.patience(JOIN_WITHIN_MS);
-    while (!this.socket.ended && performance.now() < until) {
-      const frames = this.socket.frames.slice(from);
-      if (frames.some(({ body }) => body?.type === 'joined' && body.roomId === roomId)) return true;
-      if (frames.some(({ body }) => body?.type === 'error')) break;
-      await this.#trial.elapse(5);
-    }
-    this.socket.cut();
-    return false;
   }
 
   /** Leaves and waits for `left`. */

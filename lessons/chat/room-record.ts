@@ -103,8 +103,8 @@ export class RoomRecord {
     const { sentAt } = drafts[0]!;
     const fits = ({ skewMs, until }: Clock) =>
       until >= sentAt && timestamp - skewMs > sentAt - DRIFT_MS && timestamp - skewMs < Date.now() + DRIFT_MS;
-    if (!this.#clocks.some(fits)) {
-      const seen = `it's ${Math.round((timestamp - sentAt) / 1000)} s from dsc's clock, and no server has that skew`;
+    if (!this.#clocks.some((clock) => clock.server === (this.sequencer ?? clock.server) && fits(clock))) {
+      const seen = `it's ${Math.round((timestamp - sentAt) / 1000)} s from dsc's clock, which isn't the sequencer's skew`;
       this.#broken(message, `the timestamp of ${what} is its sequencer's time plus CLOCK_SKEW_MS`, seen);
     }
   }

@@ -21,8 +21,8 @@ interface Request {
 interface Membership {
   /** The number of the last message that it has. */
   has: number;
-  /** Whether the next message can be an earlier one, which was on its way and in no history. */
-  isNew: boolean;
+  /** The first live message can be as early as this: it was on its way, or the server's copy was behind. */
+  earliest: number;
   online: Set<string>;
 }
 
@@ -108,8 +108,9 @@ export class Window {
       else if (isOwn && body.status === 'online') this.#welcomed.add(roomId);
     } else if (body.type === 'presence') note(membership.online, body);
     else {
-      if (membership.isNew && sequenceNumber <= membership.has) membership.has = sequenceNumber - 1;
-      membership.isNew = false;
+      if (sequenceNumber >= membership.earliest)
+        membership.has = Math.min(membership.has, sequenceNumber - 1);
+      membership.earliest = Infinity;
       const next = ++membership.has;
       const damage = `${this.user} gets message ${sequenceNumber} of ${roomId} when message ${next} is next`;
       this.#expect(sequenceNumber === next, body, `gets message ${next} of ${roomId} next`, damage);
@@ -165,7 +166,8 @@ export class Window {
     const online = new Set(this.#welcomed.delete(room.id) || this.rooms.has(room) ? [this.user] : []);
     for (const each of presence) note(online, each);
     const before = this.#keepsMessages ? undefined : this.rooms.get(room);
-    this.rooms.set(room, { has: Math.max(last, after ?? 0), isNew: !this.#keepsMessages, ...before, online });
+    const earliest = this.#keepsMessages ? last + 1 : 1;
+    this.rooms.set(room, { has: Math.max(last, after ?? 0), earliest, ...before, online });
   }
 
   #expect(condition: boolean, frame: any, expected: string, damage?: string): asserts condition {

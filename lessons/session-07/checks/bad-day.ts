@@ -23,6 +23,7 @@ export const check: Check = {
   services: SERVERS,
   deepSizes: [2, 3, 2, 4, 1],
   settings: watchful,
+  timeLimits: ['PUBLISH_TIMEOUT_MS'],
   async run(trial: Trial) {
     const chat = new ChatModel(trial, true);
     const day = new Day(trial, chat);
@@ -33,7 +34,8 @@ export const check: Check = {
       await Promise.all([nemesis.rage(FAULTS, FAULT_EVERY_MS), day.bustle(120, 250)]);
       await nemesis.expectProgress('a room works', async (server, healthy) => {
         for (const room of chat.rooms.filter(({ sequencer = '' }) => healthy.includes(sequencer)))
-          await chat.expectServed('scout', server, room, [`at ${server}, ${room.drafts.length}`]);
+          if (!(await chat.expectServed('scout', server, room, [`at ${server}, ${room.drafts.length}`])))
+            return false;
         return true;
       });
       await nemesis.end();

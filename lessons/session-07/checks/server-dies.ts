@@ -20,10 +20,12 @@ export const check: Check = {
   async run(trial: Trial) {
     const chat = new ChatModel(trial, true);
     const room = chat.addRoom(ROOM_OF.chat1);
+    let isKilling = false;
     const talk = async () => {
-      for (let round = 0; round < ROUNDS; round++) {
+      for (let round = 0; round < ROUNDS || isKilling; round++) {
         chat.look();
-        for (const window of chat.windows) chat.say(window, room, `message ${room.drafts.length + 1}`);
+        for (const window of chat.windows)
+          if (window.pending.length < ROUNDS) chat.say(window, room, `message ${room.drafts.length + 1}`);
         await trial.elapse(5);
       }
     };
@@ -31,7 +33,9 @@ export const check: Check = {
     await chat.settle();
     await talk();
     await chat.storm(async () => {
-      await Promise.all([talk(), trial.elapse(20).then(() => trial.faults.kill('chat1'))]);
+      isKilling = true;
+      const killed = trial.elapse(20).then(() => trial.faults.kill('chat1'));
+      await Promise.all([talk(), killed.finally(() => (isKilling = false))]);
       await trial.faults.restart('chat1');
     });
     await chat.enter('cem', 'chat1', room, 0);
