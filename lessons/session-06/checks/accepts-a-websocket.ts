@@ -1,5 +1,5 @@
 import type { Trial } from '../../../src/verify/check.ts';
-import { calm } from '../../chat/settings.ts';
+import { calm } from '../../chat/heartbeats.ts';
 import { step } from '../../shared/stages.ts';
 
 export const check = step({

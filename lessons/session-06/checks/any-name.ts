@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient, expectClosed } from '../../chat/client.ts';
+import { calm } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
-import { calm } from '../../chat/settings.ts';
 
 /** 128 bytes. */
 const LONGEST = 'ü'.repeat(64);

@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatModel } from '../../chat/chat-model.ts';
 import { Day } from '../../chat/day.ts';
-import { watchful } from '../../chat/settings.ts';
+import { watchful } from '../../chat/heartbeats.ts';
 import { slowDown } from '../../shared/swarm.ts';
 
 const ROUNDS = 10;

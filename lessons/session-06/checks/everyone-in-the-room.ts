@@ -1,6 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/settings.ts';
+import { calm } from '../../chat/heartbeats.ts';
 
 const NAMES = ['alice', 'bob', 'carol'];
 const ROUNDS = 4;
@@ -22,7 +22,7 @@ export const check: Check = {
     for (const name of NAMES) {
       const client = await ChatClient.connect(trial, 'chat1', name);
       const { sequenceNumber } = await client.join(room);
-      trial.expectEqual(sequenceNumber, 0, `the sequenceNumber of ${room}, which has no messages yet,`);
+      trial.expectEqual(sequenceNumber, 0, `the sequenceNumber of ${room} before its first message`);
       clients.push(client);
     }
     // A client that joins twice is still in the room once.

@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient } from '../../chat/client.ts';
+import { attentive } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
-import { attentive } from '../../chat/settings.ts';
 
 const TIMEOUT_MS = Number(attentive.PRESENCE_TIMEOUT_MS);
 

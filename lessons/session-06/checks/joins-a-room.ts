@@ -1,6 +1,6 @@
 import type { Trial } from '../../../src/verify/check.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/settings.ts';
+import { calm } from '../../chat/heartbeats.ts';
 import { step } from '../../shared/stages.ts';
 
 export const check = step({

@@ -1,7 +1,8 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient } from '../../chat/client.ts';
+import { calm } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
-import { calm } from '../../chat/settings.ts';
+import { brief } from '../../shared/brief.ts';
 
 const ROUNDS = 10;
 const AT_ONCE = 12;
@@ -25,6 +26,15 @@ export const check: Check = {
       await client.join(room);
       await client.join(hall);
     }
+    const health = (await trial.node('chat1').call('GET', '/health')).body;
+    trial.expect(Number.isInteger(health?.connections), {
+      expected: '/health has "connections", the number of connected clients',
+      seen: brief(health),
+      hints: [
+        'What does your response to GET /health contain?',
+        'Count the open WebSockets, and add that to it.',
+      ],
+    });
     for (let round = 0; round < ROUNDS; round++) {
       const names = Array.from({ length: AT_ONCE }, (_, n) => `guest${round}-${n}`);
       const guests = await Promise.all(names.map((name) => ChatClient.connect(trial, 'chat1', name)));

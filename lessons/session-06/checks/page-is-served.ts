@@ -1,6 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
+import { calm } from '../../chat/heartbeats.ts';
 import { expectPage } from '../../chat/page.ts';
-import { calm } from '../../chat/settings.ts';
 
 export const check: Check = {
   id: 'page-is-served',

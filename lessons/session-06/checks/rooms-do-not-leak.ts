@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient } from '../../chat/client.ts';
+import { calm } from '../../chat/heartbeats.ts';
 import { listedRoom } from '../../chat/presence.ts';
-import { calm } from '../../chat/settings.ts';
 import { brief } from '../../shared/brief.ts';
 
 const ROUNDS = 6;

@@ -1,7 +1,7 @@
 import type { Trial } from '../../../src/verify/check.ts';
 import { ChatClient } from '../../chat/client.ts';
+import { calm } from '../../chat/heartbeats.ts';
 import { expectOnline } from '../../chat/presence.ts';
-import { calm } from '../../chat/settings.ts';
 import { step } from '../../shared/stages.ts';
 
 export const check = step({

@@ -1,6 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { BEAT_MS, ChatClient } from '../../chat/client.ts';
-import { attentive } from '../../chat/settings.ts';
+import { attentive } from '../../chat/heartbeats.ts';
 
 const TIMEOUT_MS = Number(attentive.PRESENCE_TIMEOUT_MS);
 /** On a busy machine, a server may give up on a healthy client, but not three times in a row. */

@@ -1,6 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/settings.ts';
+import { calm } from '../../chat/heartbeats.ts';
 
 /** Enough that the server sends to some of them after the slow reader, whatever order it uses. */
 const LISTENERS = ['carol', 'dave', 'erin', 'frank', 'grace', 'heidi'];

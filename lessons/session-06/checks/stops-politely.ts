@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/check.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectGoodbye } from '../../chat/goodbye.ts';
-import { calm } from '../../chat/settings.ts';
+import { calm } from '../../chat/heartbeats.ts';
 
 export const check: Check = {
   id: 'stops-politely',
