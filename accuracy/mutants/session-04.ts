@@ -437,6 +437,13 @@ export async function write(`,
       ['    await this.#log.sync();\n    this.#ownIndex', '    void this.#log.sync();\n    this.#ownIndex'],
     ],
   },
+  {
+    id: 'median-commits-with-half',
+    mistake: 'commits what exactly half of the nodes have',
+    chapter: 'data-store/06-replication.md#when-may-i-say-done',
+    file: WRITE,
+    replace: [['Math.floor(stored.length / 2)', 'Math.floor((stored.length - 1) / 2)']],
+  },
 ];
 
 /** The same comparison in the Python solution. */
