@@ -31,10 +31,9 @@ async function folderWith(code: string, more: object = {}): Promise<string> {
 }
 
 /** Runs a simulated node for a second. @returns what it prints */
-async function simulate(folder: string): Promise<string> {
-  const world = new World(1);
+async function simulate(folder: string, world = new World(1)): Promise<string> {
   const node = new NodeProcess(world, 'node1', compile(await buildProgram(folder, 'app')), []);
-  node.after(0, () => node.run([], {}));
+  node.after(0, () => node.run([], { DATA_DIR: '/data/node1' }));
   await drive(world, new Promise<void>((resolve) => world.scheduler.after(1_000, undefined, resolve)));
   return node.output.join('\n');
 }
@@ -120,9 +119,44 @@ test.each([
     `${FS} const { env } = process; try { process.loadEnvFile(); } catch (e) { env.A = e.code; } fs.writeFileSync('.env', 'A=1\\nB=2'); process.loadEnvFile(); console.log(env.A, env.B);`,
     'ENOENT 2',
   ],
+  [`${FS} console.log(fs.readdirSync(process.env.DATA_DIR));`, '[]'],
   ['undeclared = 1;', expect.stringMatching(/^ReferenceError: undeclared is not defined/)],
 ])('a simulated node does what a real one would: %s', async (code, printed) => {
   expect(await simulate(await folderWith(code))).toEqual(printed);
+});
+
+const OPEN = 'const file = await fs.promises.open(path,';
+const STREAM = 'await new Promise((done) => fs.createWriteStream(path,';
+
+test.each([
+  ["fs.writeFileSync(path + '~', 'ab', { flush: true }); fs.renameSync(path + '~', path);", 'ab'],
+  ["await fs.promises.writeFile(path, ['a', 'b'], { flush: true });", 'ab'],
+  ["await new Promise((done) => fs.appendFile(path, 'ab', { flush: true }, done));", 'oldab'],
+  ["fs.appendFileSync(path, 'ab', { flag: 'as' });", 'oldab'],
+  ["fs.writeSync(fs.openSync(path, 'rs+'), Buffer.from('ab'), null, null, 1);", 'oab'],
+  ["fs.writevSync(fs.openSync(path, O_WRONLY | O_APPEND | O_DSYNC), [Buffer.from('ab')]);", 'oldab'],
+  [`${OPEN} O_WRONLY | O_CREAT | O_SYNC); await file.write(Buffer.from('ab'), { offset: 1 });`, 'bld'],
+  [`${OPEN} O_WRONLY | O_TRUNC); await file.writeFile('ab'); fs.fsyncSync(file.fd);`, 'ab'],
+  [`${OPEN} 'a'); await fs.promises.appendFile(file, 'ab'); await file.datasync();`, 'oldab'],
+  [`${OPEN} 'rs+'); await file.write('ab', fs.fstatSync(file.fd).size);`, 'oldab'],
+  [`${STREAM} { flush: true }).end('ab').on('close', done));`, 'ab'],
+  [`${STREAM} { flags: 'as' }).write('ab', done));`, 'oldab'],
+  [
+    "fs.writeFileSync('/data/new/a', 'ab', { flush: true }); fs.renameSync('/data/new', '/data/node1');",
+    'ab',
+  ],
+  ["fs.writeFileSync('/data/node1//./a', 'ab', { flush: true });", 'ab'],
+  ["fs.writeFileSync(path, 'ab', { flush: false });", 'old'],
+  [`${OPEN} O_WRONLY | O_APPEND); await file.write('ab');`, 'old'],
+  [`${STREAM} { flags: 'a' }).end('ab').on('close', done));`, 'old'],
+])('a write survives a crash only if it has waited for the disk: %s', async (code, survivor) => {
+  const world = new World(1);
+  world.disk.write('/data/node1/a', Buffer.from('old'));
+  const folder = await folderWith(`${FS} const path = '/data/node1/a', began = performance.now();
+    const { O_WRONLY, O_CREAT, O_TRUNC, O_APPEND, O_SYNC, O_DSYNC } = fs.constants;
+    ${code} console.log(performance.now() - began > 0.3);`);
+  expect(await simulate(folder, world)).toBe(`${survivor !== 'old'}`);
+  expect(`${world.disk.files.get('/data/node1/a')!.synced}`).toBe(survivor);
 });
 
 test('modules can import each other after a top-level await', async () => {

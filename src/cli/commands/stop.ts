@@ -24,7 +24,8 @@ export async function run(options: OptionsOf<'stop'>, context: Context): Promise
     const stopped = options.all ? await stopAll(progress) : await stopHere(context, progress);
     progress.stop();
     if (options.json) context.print(JSON.stringify({ stopped }));
-    else if (stopped.length === 0) context.print(book ? 'Stopped the book. No nodes were running.' : 'Nothing was running.');
+    else if (stopped.length === 0)
+      context.print(book ? 'Stopped the book. No nodes were running.' : 'Nothing was running.');
     else
       context.say(
         options.all ? `Stopped ${stopped.join(', ')}.` : 'Stopped your nodes. Your files are still there.',

@@ -1,10 +1,12 @@
 /** What programs use for debugging and housekeeping. Our own solutions need none of it, so pages do without. */
 import { Console } from 'node:console';
+import { constants } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, resolve } from 'node:path';
 import { Readable, Writable } from 'node:stream';
 import { parseArgs, parseEnv } from 'node:util';
 import type { BuiltIns } from '../world/built-ins.ts';
+import { FLAGS } from '../world/open-file.ts';
 import { notSimulated, type ProgramProcess } from '../world/program-process.ts';
 import { membersOf } from './boundary.ts';
 
@@ -156,6 +158,7 @@ export function smallModulesOf(node: Node, moduleOf: ModuleOf): BuiltIns['module
     return Object.assign(log, { enabled });
   };
   return {
+    constants: FLAGS,
     module: { createRequire: () => require, enableCompileCache: () => ({}), flushCompileCache: () => {} },
     path: { resolve: (...parts: string[]) => resolve(node.folder, ...parts) },
     tty: { isatty: () => false },
@@ -202,10 +205,11 @@ export function moreFilesOf(
         ? node.leave('fs.readdir with options')
         : list(path, ...rest);
   // A debug file never gets to the real disk, so learners see its lines with the node's other output.
+  const isData = (path: unknown) =>
+    typeof (Object(path).fd ?? path) === 'number' ||
+    resolve(`${path}`).startsWith(resolve(`${moduleOf('process').env.DATA_DIR}`));
   const show = (path: unknown, data: string | Uint8Array) => {
-    const { env, stdout } = moduleOf('process');
-    const isData = typeof path === 'number' || resolve(`${path}`).startsWith(resolve(`${env.DATA_DIR}`));
-    if (!isData && !OUTPUTS.includes(path)) stdout.write(data);
+    if (!isData(path) && !OUTPUTS.includes(path)) moduleOf('process').stdout.write(data);
   };
   const showing =
     (append: Operations[string]) =>
@@ -213,28 +217,38 @@ export function moreFilesOf(
       show(path, data);
       return append(path, data, ...rest);
     };
-  const createWriteStream = (path: unknown, { flags = 'w', fd = undefined } = {}) => {
-    const file = fd ?? (OUTPUTS.includes(path) ? path : fs.openSync!(path, flags));
-    const write = (data: Buffer, _encoding: string, done: () => void) => {
-      show(fd ?? path, data);
-      more.writeSync(file, data as never);
-      done();
-    };
-    const stream = new Writable({ write });
+  const createWriteStream = (path: unknown, { flags = 'w', fd, flush, start, encoding }: any = {}) => {
+    if (start !== undefined) node.leave('fs.createWriteStream with a start');
+    const file = fd?.fd ?? fd ?? (OUTPUTS.includes(path) ? path : fs.openSync!(path, flags));
+    const stream = new Writable({
+      defaultEncoding: encoding,
+      writev: (pieces, done) => {
+        const data = Buffer.concat(pieces.map(({ chunk }) => chunk));
+        own.bytesWritten += data.length;
+        if (isData(fd ?? path) && !OUTPUTS.includes(file)) return fs.write!(file, data, done);
+        show(fd ?? path, data);
+        more.writeSync(file, data as never);
+        done();
+      },
+      destroy: (error, done) => (flush ? fs.fsync!(file, () => done(error)) : done(error)),
+    });
+    const close = (done = () => {}) => void (stream.closed ? done() : stream.end().once('close', done));
+    const own = Object.assign(stream, { path, fd: file, bytesWritten: 0, close });
     process.nextTick(() => {
       stream.emit('open', file);
       stream.emit('ready');
     });
-    return Object.assign(stream, { path, fd: file, close: (done?: () => void) => stream.end(done) });
+    return own;
   };
   const createReadStream = (path: unknown, options: any = {}) => {
     const {
       encoding,
+      fd,
       start,
       end = Number.POSITIVE_INFINITY,
     } = typeof options === 'string' ? { encoding: options } : options;
     const content = async function* () {
-      yield (await promises.readFile!(path)).subarray(start, end + 1);
+      yield (await promises.readFile!(fd ?? path)).subarray(start, end + 1);
     };
     return Readable.from(content(), { objectMode: false, encoding });
   };
@@ -249,6 +263,8 @@ export function moreFilesOf(
     readdirSync: namesOnly(fs.readdirSync!),
     statSync: (path: unknown, { throwIfNoEntry = true } = {}) =>
       throwIfNoEntry || fs.existsSync!(path) ? only('fs.Stats', fs.statSync!(path)) : undefined,
+    fstatSync: (fd: number) => only('fs.Stats', fs.fstatSync!(fd)),
+    constants: { ...constants, ...FLAGS },
     createWriteStream,
     createReadStream,
     get promises() {
@@ -260,7 +276,20 @@ export function moreFilesOf(
     'fs/promises': {
       ...promises,
       appendFile: showing(promises.appendFile!),
-      open: async (...args: unknown[]) => only('FileHandle', await promises.open!(...args)),
+      constants: more.constants,
+      writeFile: (path: unknown, data: any, options: unknown) =>
+        data?.[Symbol.asyncIterator]
+          ? node.leave('writeFile with a stream')
+          : promises.writeFile!(path, data, options),
+      open: async (...args: unknown[]) => {
+        const { fd, ...handle } = await promises.open!(...args);
+        return only('FileHandle', {
+          ...handle,
+          fd,
+          stat: async () => only('fs.Stats', await handle.stat()),
+          createWriteStream: (options?: object) => createWriteStream(null, { ...options, fd }),
+        });
+      },
       stat: async (path: unknown) => only('fs.Stats', await promises.stat!(path)),
       readdir: namesOnly(promises.readdir!),
     },

@@ -103,6 +103,8 @@ export class NodeProcess extends ProgramProcess {
     };
     const loaded = new Map<string, unknown>();
     const moduleOf = (name: string) => loaded.get(name) ?? loaded.set(name, load(name)).get(name);
+    // A live node's folder exists, too, even while it's empty.
+    (modules.fs!.mkdirSync as (path: unknown) => void)(Object(common.env).DATA_DIR ?? '/data');
     const own = processOf(this, common, moduleOf);
     Object.assign(modules, smallModulesOf(this, moduleOf), moreFilesOf(this, modules, moduleOf));
     globals.process = bounded('process', own);

@@ -1,6 +1,6 @@
 import type { Disk } from './disk.ts';
 import { systemError } from './network.ts';
-import { newFile, OpenFile } from './open-file.ts';
+import { lettersOf, newFile, OpenFile } from './open-file.ts';
 import type { SimulatedProcess } from './process.ts';
 
 /** How long an operation takes if it doesn't wait for the disk, ms. */
@@ -15,7 +15,8 @@ export interface OutsideFiles {
 }
 
 type Data = string | Uint8Array;
-type Encoding = BufferEncoding | { encoding?: BufferEncoding | null; flag?: string } | null | undefined;
+type Options = { encoding?: BufferEncoding | null; flag?: string | number; flush?: boolean };
+type Encoding = BufferEncoding | Options | null | undefined;
 type Operation = (...args: any[]) => unknown;
 
 /**
@@ -28,12 +29,17 @@ export function filesOf(
   outside: OutsideFiles,
   more?: typeof housekeepingOf,
 ) {
-  const operations = operationsOf(disk, outside, more);
-  const waitsForDisk = (name: string) => name.endsWith('sync');
+  const { operations, descriptors } = operationsOf(disk, outside, more);
+  const waitsForDisk = (name: string, [file, , options]: any[]) =>
+    name.endsWith('sync') ||
+    (/^(write|append)/.test(name) &&
+      (options?.flush ||
+        lettersOf(options?.flag ?? '').includes('s') ||
+        descriptors.get(file?.fd ?? file)?.syncs));
   const later = (name: string, run: Operation) => {
     return (...args: unknown[]) =>
       new Promise<unknown>((resolve, reject) => {
-        process.after(waitsForDisk(name) ? disk.syncMs(process.name) : QUICK_MS, () => {
+        process.after(waitsForDisk(name, args) ? disk.syncMs(process.name) : QUICK_MS, () => {
           try {
             resolve(run(...args));
           } catch (error) {
@@ -42,28 +48,52 @@ export function filesOf(
         });
       });
   };
-  const handleOf = (file: OpenFile) => {
-    const methods = Object.entries(handleOperations(file)).map(([name, run]) => [name, later(name, run)]);
-    return Object.assign(Object.fromEntries(methods), {
+  const handleOf = (fd: number) => {
+    const methods = [
+      'readFile',
+      'appendFile',
+      'writeFile',
+      'close',
+      'truncate',
+      'stat',
+      'sync',
+      'datasync',
+    ].map((name) => [name, (promises[`f${name}`] ?? promises[name])!.bind(null, fd)]);
+    return {
+      ...Object.fromEntries(methods),
+      fd,
+      write: async (buffer: Data, ...rest: unknown[]) => ({
+        bytesWritten: await promises.write!(fd, buffer, ...rest),
+        buffer,
+      }),
+      writev: async (buffers: Data[], at?: number) => ({
+        bytesWritten: await promises.writev!(fd, buffers, at),
+        buffers,
+      }),
+      read: async (target: any, ...rest: unknown[]) => {
+        const [buffer = Buffer.alloc(16_384), ...range] =
+          target?.length >= 0 ? [target, ...rest] : [target?.buffer, target];
+        return { bytesRead: await promises.read!(fd, buffer, ...range), buffer };
+      },
       [Symbol.asyncDispose]: async () => {},
-    });
+    };
   };
   const promises: Record<string, Operation> = {};
   const fs: Record<string, unknown> = { promises };
   for (const [name, run] of Object.entries<Operation>(operations)) {
     promises[name] = later(name, run);
     fs[name] = (...args: unknown[]) => {
-      const callback = args.pop() as (error: unknown, result?: unknown) => void;
-      later(name, run)(...args).then((result) => callback(null, result), callback);
+      const callback = args.pop() as (error: unknown, ...results: unknown[]) => void;
+      later(name, run)(...args).then((result) => callback(null, result, args[1]), callback);
     };
     fs[`${name}Sync`] = (...args: unknown[]) => {
       // A line for a debug file mustn't change what a function does.
-      if (waitsForDisk(name)) process.scheduler.now += disk.syncMs(process.name, true);
+      if (waitsForDisk(name, args)) process.scheduler.now += disk.syncMs(process.name, true);
       return run(...args);
     };
   }
   const open = promises.open!;
-  promises.open = async (...args) => handleOf(operations.fileOf((await open(...args)) as number));
+  promises.open = async (...args) => handleOf((await open(...args)) as number);
   const { access } = operations;
   fs.existsSync = (path: unknown) => {
     try {
@@ -76,47 +106,22 @@ export function filesOf(
   return { fs, promises };
 }
 
-/** What a `FileHandle` can do. */
-function handleOperations(file: OpenFile): Record<string, Operation> {
-  return {
-    readFile: (options?: Encoding) => decoded(file.rest(), options),
-    appendFile: (data: Data, options?: Encoding) => void file.write(bytesOf(data, options)),
-    writeFile: (data: Data, options?: Encoding) => void file.write(bytesOf(data, options)),
-    write: (data: Data, ...rest: any[]) => ({ bytesWritten: writeTo(file, data, rest), buffer: data }),
-    read: (target: any, ...rest: any[]) => {
-      const {
-        buffer = Buffer.alloc(16_384),
-        offset,
-        length,
-        position,
-      } = ArrayBuffer.isView(target)
-        ? { buffer: target as Uint8Array, offset: rest[0], length: rest[1], position: rest[2] }
-        : Object(target);
-      return { bytesRead: file.read(buffer, offset ?? 0, length ?? buffer.length, position), buffer };
-    },
-    truncate: (length?: number) => file.truncate(length),
-    stat: () => statOf(file.file.content.length, false),
-    sync: () => file.sync(),
-    datasync: () => file.sync(),
-    close: () => {},
-  };
-}
-
-/** The operations on paths and file descriptors. The last function is for `FileHandle`s. */
+/** The operations on paths and file descriptors. */
 function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof housekeepingOf) {
   const descriptors = new Map<number, OpenFile>();
   /** Folders that might still be empty. */
   const folders = new Set<string>();
   const isFolder = (path: string) =>
     folders.has(path) ||
-    [...files.keys()].some((other) => other.startsWith(`${path}/`)) ||
+    [...files.keys(), ...folders].some((other) => other.startsWith(`${path}/`)) ||
     outside.list(path) !== undefined;
   const contentOf = (path: string) => files.get(path)?.content ?? outside.read(path);
-  const open = (given: unknown, flags = 'r') => {
+  const open = (given: unknown, mode: string | number = 'r') => {
+    const flags = lettersOf(mode);
     const path = pathOf(given);
     let file = files.get(path);
     if (file && flags.includes('x')) throw systemError('EEXIST', 'open', ` ${path}`);
-    if (!file && flags.startsWith('r')) {
+    if (!file && flags.includes('r')) {
       const content = outside.read(path);
       // A folder can be opened, too, but only to be synced.
       if (content === undefined && !isFolder(path)) throw missing('open', path);
@@ -125,7 +130,7 @@ function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof hous
       file = newFile();
       files.set(path, file);
     }
-    if (flags.startsWith('w')) file.content = Buffer.alloc(0);
+    if (flags.includes('w')) file.content = Buffer.alloc(0);
     const descriptor = 3 + descriptors.size;
     descriptors.set(descriptor, new OpenFile(file, flags));
     return descriptor;
@@ -135,31 +140,32 @@ function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof hous
     if (!file) throw systemError('EBADF', 'read');
     return file;
   };
-  return {
+  /** @param given a path, a descriptor, or a `FileHandle` */
+  const opened = (given: any, flag: string | number) =>
+    fileOf(typeof given === 'number' ? given : (given.fd ?? open(given, flag)));
+  const writing = (flag: string) => (given: unknown, data: Data, options?: Encoding) => {
+    const file = opened(given, (options as Options)?.flag ?? flag);
+    file.write(bytesOf(data, options));
+    if ((options as Options)?.flush) file.sync();
+  };
+  const operations = {
     ...more?.({ files, outside, folders, isFolder, contentOf }),
     open,
     close: (_descriptor: number) => {},
-    read: (descriptor: number, ...rest: any[]) => fileOf(descriptor).read(...(rest as [Uint8Array])),
+    read: (descriptor: number, target: Uint8Array, ...rest: any[]) =>
+      fileOf(descriptor).read(target, ...rangeOf(target, rest)),
     write: (descriptor: number, data: Data, ...rest: any[]) => writeTo(fileOf(descriptor), data, rest),
+    writev: (descriptor: number, pieces: Uint8Array[], at?: number) =>
+      fileOf(descriptor).write(Buffer.concat(pieces), at),
     fsync: (descriptor: number) => fileOf(descriptor).sync(),
     fdatasync: (descriptor: number) => fileOf(descriptor).sync(),
+    fstat: (descriptor: number) => statOf(fileOf(descriptor).file.content.length, false),
     ftruncate: (descriptor: number, length?: number) => fileOf(descriptor).truncate(length),
     mkdir: (path: unknown) => void folders.add(pathOf(path)),
-    readFile: (given: unknown, options?: Encoding) => {
-      if (typeof given === 'number') return decoded(fileOf(given).rest(), options);
-      const content = contentOf(pathOf(given));
-      if (!content) throw missing('open', pathOf(given));
-      return decoded(Buffer.from(content), options);
-    },
-    writeFile: (given: unknown, data: Data, options?: Encoding) => {
-      const flags = (typeof options === 'object' && options?.flag) || 'w';
-      const file = typeof given === 'number' ? fileOf(given) : fileOf(open(given, flags));
-      file.write(bytesOf(data, options));
-    },
-    appendFile: (given: unknown, data: Data, options?: Encoding) => {
-      const file = typeof given === 'number' ? fileOf(given) : fileOf(open(given, 'a'));
-      file.write(bytesOf(data, options));
-    },
+    readFile: (given: unknown, options?: Encoding) =>
+      decoded(opened(given, (options as Options)?.flag ?? 'r').rest(), options),
+    writeFile: writing('w'),
+    appendFile: writing('a'),
     truncate: (path: unknown, length?: number) => fileOf(open(path, 'r+')).truncate(length),
     access: (given: unknown) => {
       const path = pathOf(given);
@@ -171,8 +177,8 @@ function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof hous
       if (!content && !isFolder(path)) throw missing('stat', path);
       return statOf(content?.length ?? 0, !content);
     },
-    fileOf,
   };
+  return { operations, descriptors };
 }
 
 interface Tree extends Pick<Disk, 'files'> {
@@ -192,15 +198,19 @@ export function housekeepingOf({
 }: Tree): Record<string, Operation> {
   return {
     rename: (from: unknown, to: unknown) => {
-      const file = files.get(pathOf(from));
-      if (!file) throw missing('rename', pathOf(from));
-      files.delete(pathOf(from));
-      files.set(pathOf(to), file);
+      const [old, path] = [pathOf(from), pathOf(to)];
+      const moved = [...files].filter(([other]) => `${other}/`.startsWith(`${old}/`));
+      if (folders.delete(old)) folders.add(path);
+      else if (moved.length === 0) throw missing('rename', old);
+      for (const [other, file] of moved) {
+        files.delete(other);
+        files.set(path + other.slice(old.length), file);
+      }
     },
     copyFile: (from: unknown, to: unknown) => {
       const content = contentOf(pathOf(from));
       if (!content) throw missing('copyfile', pathOf(from));
-      files.set(pathOf(to), { ...newFile(), content });
+      files.set(pathOf(to), { ...newFile(), content: Buffer.from(content) });
     },
     unlink: (path: unknown) => {
       if (!files.delete(pathOf(path))) throw missing('unlink', pathOf(path));
@@ -228,9 +238,20 @@ function missing(syscall: string, path: string): Error {
   return systemError('ENOENT', syscall, `: no such file or directory '${path}'`);
 }
 
+/** Reads the arguments `(offset, length, position)`, which can also be one object. Each can be null. */
+function rangeOf(bytes: Uint8Array, [first, ...rest]: any[]): [number, number, number | null] {
+  const { offset, length, position } =
+    first && typeof first === 'object' ? first : { offset: first, length: rest[0], position: rest[1] };
+  return [
+    offset ?? 0,
+    length ?? bytes.length - (offset ?? 0),
+    (position ?? -1) < 0 ? null : Number(position),
+  ];
+}
+
 function writeTo(file: OpenFile, data: Data, rest: any[]): number {
   if (typeof data === 'string') return file.write(Buffer.from(data, rest[1]), rest[0]);
-  const [offset = 0, length = data.length - offset, position] = rest;
+  const [offset, length, position] = rangeOf(data, rest);
   return file.write(data.subarray(offset, offset + length), position);
 }
 
@@ -247,7 +268,7 @@ function pathOf(given: unknown): string {
     .replaceAll('\\', '/')
     .replace(/^\/(?=[a-z]:)/i, '')
     .replace(/^[a-z]:(?=\/data\/)/i, '')
-    .replace(/(?<=.)\/+$/, '');
+    .replace(/(?<=.)\/\.?(?=\/|$)/g, '');
 }
 
 function statOf(size: number, isFolder: boolean) {
@@ -264,5 +285,7 @@ function decoded(content: Buffer, options: Encoding): Buffer | string {
 }
 
 function bytesOf(data: Data, options: Encoding): Uint8Array {
-  return typeof data === 'string' ? Buffer.from(data, encodingOf(options)) : data;
+  if (typeof data === 'string') return Buffer.from(data, encodingOf(options));
+  if (data.buffer) return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
+  return Buffer.concat([...(data as Iterable<any>)].map((piece) => bytesOf(piece, options)));
 }
