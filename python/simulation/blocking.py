@@ -72,7 +72,6 @@ class BlockingCalls:
         os.fsync = self._sync_file
         if hasattr(os, "fdatasync"):
             os.fdatasync = self._sync_file
-        os.sync = lambda: None
         threading.Lock = type("Lock", (_Lock,), {"_guard": self._guard})  # type: ignore[assignment]
 
     def run(self, job: Job, code: Callable[[], Any]) -> Any:

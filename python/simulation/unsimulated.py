@@ -27,6 +27,11 @@ AUDITED = {
     "sqlite3.connect": "an SQLite database",
     "mmap.__new__": "a file mapped into memory",
 }
+# Ways to reach the disk that the simulation can't see: flags of `os.open`, macOS's F_FULLFSYNC and F_BARRIERFSYNC,
+# and the databases in C behind `dbm` and `shelve`.
+SYNC_FLAGS = getattr(os, "O_SYNC", 0) | getattr(os, "O_DSYNC", 0)
+SYNC_COMMANDS = (51, 85)
+DATABASES = ("_dbm", "_gdbm")
 # The events that change files, and how many of their first arguments are paths.
 CHANGES = {"os.remove": 1, "os.rmdir": 1, "os.truncate": 1, "shutil.rmtree": 1, "os.rename": 2, "os.link": 2}
 
@@ -36,7 +41,7 @@ HARMLESS = {
     "time": "clock_getres|get_clock_info|mktime|strptime",
     "os": """W[A-Z]+|access|chdir|f?ch(mod|own)|close|(process_)?cpu_count|device_encoding|dup|fspath|[fl]?stat
         |f?statvfs|f?truncate|[gs]et_(blocking|inheritable)|get_terminal_size|getcwdb?|gete?[gu]id|getlogin|isatty
-        |link|(list|scan|mk|rm)dir|listxattr|lseek|open|pipe|p?read(v|into|link)?|pwritev?|writev|putenv|unsetenv
+        |link|(list|scan|mk|rm)dir|listxattr|lseek|open|pipe|p?read(v|into|link)?|pwrite|writev|putenv|unsetenv
         |register_at_fork|remove|rename|replace|sched_getaffinity|sendfile|copy_file_range|strerror|sysconf|umask
         |uname|unlink|utime""",
     "socket": "close|dup|[gs]etdefaulttimeout|gethostname|get(proto|serv)by.*|hton.|ntoh.|inet_.*|CMSG_.*",
@@ -110,6 +115,12 @@ class Guard:
             return
         if event in AUDITED:
             self.report(AUDITED[event])
+        elif event == "open" and args[2] & SYNC_FLAGS:
+            self.report("a file opened with O_SYNC or O_DSYNC")
+        elif event == "fcntl.fcntl" and args[1] in SYNC_COMMANDS:
+            self.report("F_FULLFSYNC")
+        elif event == "import" and args[0] in DATABASES:
+            self.report("a dbm database")
         elif event in ("tempfile.mkstemp", "tempfile.mkdtemp"):
             self.own_paths.append(os.path.abspath(os.fsdecode(args[0])))
         elif event == "open" and (path := self.outside(args[0])):

@@ -33,6 +33,14 @@ test.each(['time.sleep(0.01)', 'await asyncio.to_thread(time.sleep, 0.01)'])(
 
 test.each([
   { what: 'a thread', code: '__import__("threading").Thread(target=print).start()' },
+  { what: 'a dbm database', code: '__import__("_gdbm")' },
+  ...(process.platform === 'win32'
+    ? []
+    : [
+        { what: 'a file opened with O_SYNC or O_DSYNC', code: 'import os; os.open(os.devnull, os.O_DSYNC)' },
+        { what: 'os.sync', code: '__import__("os").sync()' },
+        { what: 'F_FULLFSYNC', code: '__import__("fcntl").fcntl(1, 51)' },
+      ]),
   { what: 'a child process', code: '__import__("subprocess").run(["true"])' },
   {
     what: 'a socket of its own',
