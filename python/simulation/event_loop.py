@@ -206,6 +206,12 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
     def remove_signal_handler(self, sig: int) -> bool:
         return self._signal_handlers.pop(int(sig), None) is not None
 
+    async def sendfile(self, transport: Any, file: Any, offset: int = 0, count: Any = None, **_: Any) -> int:
+        file.seek(offset)
+        content = file.read(count)
+        transport.write(content)
+        return len(content)
+
     async def _connect(self, port: Any) -> tuple[int, int, int]:
         """Returns the connection's number, its port, and how many bytes it can send for now."""
         number = next(self._numbers)

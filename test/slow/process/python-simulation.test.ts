@@ -31,6 +31,22 @@ test.each(['time.sleep(0.01)', 'await asyncio.to_thread(time.sleep, 0.01)'])(
   },
 );
 
+test('aiohttp can serve a file', async () => {
+  const code = [
+    'from aiohttp import ClientSession, web',
+    'app = web.Application()',
+    'app.router.add_static("/", __import__("os").path.dirname(__file__))',
+    'runner = web.AppRunner(app)',
+    'await runner.setup()',
+    'port = __import__("random").randrange(20_000, 60_000)',
+    'await web.TCPSite(runner, "127.0.0.1", port).start()',
+    'client = ClientSession()',
+    'assert "add_static" in await (await client.get(f"http://127.0.0.1:{port}/retry.py")).text()',
+    'await client.close()',
+  ];
+  expect(await judgeWith(code.join('; '))).toMatchObject({ verdict: 'pass' });
+});
+
 test.each([
   { what: 'a thread', code: '__import__("threading").Thread(target=print).start()' },
   { what: 'a dbm database', code: '__import__("_gdbm")' },
