@@ -1,4 +1,6 @@
+import { rmSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { DataFolder } from '../../src/simulator/python/data-folder.ts';
 import { clocksOf } from '../../src/simulator/world/clock.ts';
 import { filesOf, housekeepingOf } from '../../src/simulator/world/files.ts';
 import { httpOf } from '../../src/simulator/world/http.ts';
@@ -6,6 +8,7 @@ import type { ServerResponse } from '../../src/simulator/world/http-server.ts';
 import { SimulatedProcess } from '../../src/simulator/world/process.ts';
 import { timersOf } from '../../src/simulator/world/timers.ts';
 import { World } from '../../src/simulator/world/world.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const NO_FILES = { read: () => undefined, list: () => undefined };
 
@@ -95,6 +98,16 @@ test('a crash leaves what was synced, even after a rename', async () => {
   fs.appendFileSync('/data/node1/log', ' again');
   expect(fs.readFileSync('/data/node1/log', 'utf8')).toBe('safe again');
   expect(fs.existsSync('/data/node1/log.new')).toBe(false);
+});
+
+test("a new file of a Python node doesn't inherit what a deleted one had synced", async () => {
+  const { disk } = new World(1);
+  disk.write('/data/node1/old', Buffer.from('old'));
+  const data = new DataFolder(disk, '/data/node1', await temporaryFolder());
+  rmSync(`${data.path}/old`);
+  writeFileSync(`${data.path}/new`, 'new');
+  data.close();
+  expect(disk.files.get('/data/node1/new')!.synced).toHaveLength(0);
 });
 
 test('a request fails when the server is killed, or when nothing listens', async () => {

@@ -1,4 +1,14 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Disk } from '../world/disk.ts';
 
@@ -25,13 +35,16 @@ export class DataFolder {
    */
   constructor(disk: Disk, name: string, parent: string) {
     this.path = mkdtempSync(join(parent, 'data-'));
+    mkdirSync(`${this.path}-kept`);
     this.#disk = disk;
     this.#name = name;
     for (const [file, { content, synced }] of disk.below(name)) {
       const real = join(this.path, file);
       mkdirSync(dirname(real), { recursive: true });
       writeFileSync(real, content);
-      this.#synced.set(statSync(real).ino, synced);
+      const { ino } = statSync(real);
+      this.#keep(real, ino);
+      this.#synced.set(ino, synced);
     }
   }
 
@@ -43,6 +56,7 @@ export class DataFolder {
   sync(inode: number, size: number): () => void {
     for (const [path, each] of this.#files()) {
       if (each !== inode) continue;
+      this.#keep(path, inode);
       const content = readFileSync(path).subarray(0, size);
       return () => this.#synced.set(inode, content);
     }
@@ -60,7 +74,13 @@ export class DataFolder {
         synced,
       });
     }
-    rmSync(this.path, { recursive: true, force: true });
+    for (const path of [this.path, `${this.path}-kept`]) rmSync(path, { recursive: true, force: true });
+  }
+
+  /** Keeps the inode in use. If a new file got it, a crash would fill that file with a deleted one's content. */
+  #keep(path: string, inode: number): void {
+    const link = join(`${this.path}-kept`, `${inode}`);
+    if (!existsSync(link)) linkSync(path, link);
   }
 
   *#files(folder = this.path): Iterable<[path: string, inode: number]> {
