@@ -159,6 +159,38 @@ test.each([
   expect(`${world.disk.files.get('/data/node1/a')!.synced}`).toBe(survivor);
 });
 
+const SERVER = `import http from 'node:http'; import net from 'node:net';
+  const say = (what) => () => console.log(what, Math.round(performance.now() / 100)), url = 'http://a:81';
+  let handle = () => {};
+  const server = http.createServer((request, response) => handle(request, response)).listen(81);`;
+const REDIRECT = `handle = (request, response) => request.url === '/b'
+  ? request.pipe(response) : response.writeHead(307, { location: '/b' }).end();`;
+
+test.each([
+  ["http.get(url, { agent: new http.Agent({ timeout: 200 }) }).on('timeout', say('late'));", 'late 2'],
+  ["http.get(url).on('socket', (socket) => socket.setTimeout(200, say('late')));", 'late 2'],
+  ["server.setTimeout(300); http.get(url).on('error', say('cut'));", 'cut 3'],
+  [
+    "handle = (_, response) => response.setTimeout(300, () => response.end()); http.get(url, say('ok'));",
+    'ok 3',
+  ],
+  [
+    "net.createServer((far) => setTimeout(() => far.write('a'), 200)).listen(82); net.connect(82).setTimeout(300, say('idle'));",
+    'idle 5',
+  ],
+  [
+    `${REDIRECT} const r = await fetch(url, { method: 'PUT', body: 'x' }); console.log(r.url, await r.text());`,
+    'http://a:81/b x',
+  ],
+  [`${REDIRECT} console.log((await fetch(url, { redirect: 'manual' })).status);`, '307'],
+  [
+    `${REDIRECT} const agent = new http.Agent({ maxSockets: 1 }); http.get(url, { agent }, () => http.get(url, { agent }, say('ok')));`,
+    'ok 0',
+  ],
+])('an option of a connection has its effect: %s', async (code, printed) => {
+  expect(await simulate(await folderWith(`${SERVER} ${code}`))).toBe(printed);
+});
+
 test('modules can import each other after a top-level await', async () => {
   const code =
     "import './helper.ts'; import { twice } from './other.ts'; export const n = 4; console.log(twice());";
@@ -196,6 +228,10 @@ test.each([
   ['process.stdin.on', "process.stdin.on('data', () => {});"],
   ['Atomics.wait without a timeout', 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);'],
   ['http.ClientRequest.addTrailers', "(await import('http')).request('http://a').addTrailers({});"],
+  [
+    "more requests at once than an agent's maxSockets",
+    "import http from 'http'; const agent = new http.Agent({ maxSockets: 1 }); for (const _ of 'ab') http.get({ agent });",
+  ],
   ['import.meta.resolve', "import.meta.resolve('tiny');"],
   [expect.stringContaining("can't load"), "if (process.env.NEVER) await import('not-installed');"],
 ])('%s leaves the simulation, and names the line', async (what, code) => {

@@ -171,6 +171,22 @@ export function smallModulesOf(node: Node, moduleOf: ModuleOf): BuiltIns['module
   };
 }
 
+/** The simulated `http`. Its requests never wait for a connection, so one that would have to leaves the simulation. */
+export function moreHttpOf(node: Node, http: Operations): Operations {
+  const open = new Set<{ agent: unknown; origin: unknown }>();
+  const request = (...args: any[]) => {
+    const sent = http.request!(...args);
+    const agent = args.find((arg) => arg?.agent)?.agent;
+    if (!Number.isFinite(agent?.maxSockets)) return sent;
+    const own = { agent, origin: sent.getHeader('host') };
+    const before = [...open].filter((other) => other.agent === agent && other.origin === own.origin);
+    if (before.length >= agent.maxSockets) node.leave("more requests at once than an agent's maxSockets");
+    open.add(own);
+    return sent.prependOnceListener('response', () => open.delete(own)).once('close', () => open.delete(own));
+  };
+  return { ...http, request, get: (...args) => request(...args).end() };
+}
+
 const OUTPUTS: unknown[] = [1, 2, '/dev/stdout', '/dev/stderr'];
 const INPUTS: unknown[] = [0, '/dev/stdin'];
 

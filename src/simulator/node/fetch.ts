@@ -4,10 +4,12 @@ import type { SimulatedProcess } from '../world/process.ts';
 
 /** Responses with these statuses can't have a body. */
 const WITHOUT_BODY = [204, 205, 304];
+const REDIRECTS = [301, 302, 303, 307, 308];
+const MAX_REDIRECTS = 20;
 
-/** The `fetch` of a process. Each request has a connection of its own, and redirects aren't followed. */
+/** The `fetch` of a process. Each request has a connection of its own. */
 export function fetchOf(network: Network, process: SimulatedProcess): typeof fetch {
-  return async (input, init) => {
+  const send = async (input: string | URL | Request, init?: RequestInit, hops = 0): Promise<Response> => {
     const request = new Request(input, init);
     // The request's own signal stops following this one once the request has been garbage collected.
     const signal = init?.signal ?? request.signal;
@@ -35,8 +37,21 @@ export function fetchOf(network: Network, process: SimulatedProcess): typeof fet
     };
     signal.addEventListener('abort', abort);
     exchange.send(Number(port || 80));
-    return responseOf(await promise.finally(() => signal.removeEventListener('abort', abort)), signal);
+    const whole = await promise.finally(() => signal.removeEventListener('abort', abort));
+    const response = responseOf(whole, signal);
+    const location = REDIRECTS.includes(whole.status) && response.headers.get('location');
+    if (!location || request.redirect === 'manual')
+      return Object.defineProperties(response, {
+        url: { value: request.url },
+        redirected: { value: hops > 0 },
+      });
+    if (request.redirect === 'error' || hops === MAX_REDIRECTS)
+      throw new TypeError('fetch failed', { cause: new Error('unexpected redirect') });
+    const becomesGet = whole.status === 303 || (whole.status < 303 && method === 'POST');
+    const again = becomesGet ? {} : { method, headers: request.headers, body: request.body && body };
+    return send(new URL(location, request.url), { ...again, signal }, hops + 1);
   };
+  return (input, init) => send(input, init);
 }
 
 function responseOf(

@@ -19,7 +19,15 @@ import { Socket } from '../world/socket.ts';
 import type { Place, Unsimulated, World } from '../world/world.ts';
 import { completeClass, HARMLESS_MODULES, withinBounds } from './boundary.ts';
 import { nodeBuiltInsOf } from './built-ins.ts';
-import { atomicsOf, consoleOf, moreFilesOf, performanceOf, processOf, smallModulesOf } from './everyday.ts';
+import {
+  atomicsOf,
+  consoleOf,
+  moreFilesOf,
+  moreHttpOf,
+  performanceOf,
+  processOf,
+  smallModulesOf,
+} from './everyday.ts';
 import { runningNode } from './host.ts';
 import type { Program } from './program.ts';
 import { currentPlace, mapStackTraces } from './stack-traces.ts';
@@ -107,6 +115,7 @@ export class NodeProcess extends ProgramProcess {
     (modules.fs!.mkdirSync as (path: unknown) => void)(Object(common.env).DATA_DIR ?? '/data');
     const own = processOf(this, common, moduleOf);
     Object.assign(modules, smallModulesOf(this, moduleOf), moreFilesOf(this, modules, moduleOf));
+    modules.http = moreHttpOf(this, modules.http as never);
     globals.process = bounded('process', own);
     globals.performance = bounded('performance', performanceOf(globals.performance as Performance));
     globals.Atomics = bounded('Atomics', atomicsOf(this));

@@ -2,7 +2,6 @@ import { DirectRequest } from './exchange.ts';
 import { HttpConnection, IncomingMessage, OutgoingMessage } from './http-message.ts';
 import type { Network, WholeResponse } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
-import type { Scheduled } from './scheduler.ts';
 import { abortError } from './timers.ts';
 
 export interface RequestOptions {
@@ -14,6 +13,7 @@ export interface RequestOptions {
   headers?: unknown;
   signal?: AbortSignal;
   timeout?: number;
+  agent?: unknown;
 }
 
 /** A request that a process sends, like `http.ClientRequest`. Each has a connection of its own. */
@@ -30,7 +30,6 @@ export class ClientRequest extends OutgoingMessage {
   readonly #port: number;
   #exchange: DirectRequest | undefined;
   #response: IncomingMessage | undefined;
-  #idle: Scheduled | undefined;
 
   constructor(
     network: Network,
@@ -45,11 +44,15 @@ export class ClientRequest extends OutgoingMessage {
     this.path = options.path ?? '/';
     this.host = options.hostname ?? options.host ?? 'localhost';
     this.#port = Number(options.port || 80);
-    this.socket = new HttpConnection((error) => this.destroy(error));
+    this.socket = new HttpConnection(process, (error) => this.destroy(error));
+    this.socket.on('timeout', () => {
+      this.emit('timeout');
+      this.#response?.emit('timeout');
+    });
     this.takeHeaders(options.headers);
     if (!this.hasHeader('host')) this.setHeader('Host', `${this.host}:${this.#port}`);
     if (onResponse) this.once('response', onResponse);
-    if (options.timeout) this.setTimeout(options.timeout);
+    this.setTimeout(options.timeout ?? Object(options.agent).options?.timeout ?? 0);
     const { signal } = options;
     if (!signal) return;
     const abort = () => this.destroy(abortError(signal));
@@ -63,20 +66,12 @@ export class ClientRequest extends OutgoingMessage {
     this.destroy();
   }
 
-  override setTimeout(ms: number, onTimeout?: () => void): this {
-    if (onTimeout) this.once('timeout', onTimeout);
-    if (this.#idle) this.#idle.run = undefined;
-    this.#idle = ms > 0 ? this.#process.after(ms, () => this.emit('timeout')) : undefined;
-    return this;
-  }
-
   setNoDelay(): void {}
 
   setSocketKeepAlive(): void {}
 
   override _destroy(error: Error | null, done: (error?: Error | null) => void): void {
     this.#exchange?.abandon();
-    this.setTimeout(0);
     this.socket.closed();
     const response = this.#response;
     if (response && !response.complete) {

@@ -1,5 +1,7 @@
 import { EventEmitter } from 'events';
 import { Readable, Writable } from 'stream';
+import type { SimulatedProcess } from './process.ts';
+import type { Scheduled } from './scheduler.ts';
 
 /** A long body arrives in pieces of this size, which can end in the middle of a character. */
 const PIECE_BYTES = 65_536;
@@ -9,11 +11,14 @@ export class HttpConnection extends EventEmitter {
   readonly remoteAddress = '127.0.0.1';
   readonly localAddress = '127.0.0.1';
   destroyed = false;
+  #idle: Scheduled | undefined;
+  readonly #process: SimulatedProcess;
   readonly #onDestroy: (error?: Error) => void;
 
   /** @param onDestroy called when the program closes the connection */
-  constructor(onDestroy: (error?: Error) => void) {
+  constructor(process: SimulatedProcess, onDestroy: (error?: Error) => void) {
     super();
+    this.#process = process;
     this.#onDestroy = onDestroy;
   }
 
@@ -35,10 +40,15 @@ export class HttpConnection extends EventEmitter {
   closed(): void {
     if (this.destroyed) return;
     this.destroyed = true;
+    this.setTimeout(0);
     this.emit('close', false);
   }
 
-  setTimeout(): this {
+  /** Emits 'timeout' after this many ms. 0 turns that off. */
+  setTimeout(ms: number, onTimeout?: () => void): this {
+    if (onTimeout) this.once('timeout', onTimeout);
+    if (this.#idle) this.#idle.run = undefined;
+    this.#idle = ms > 0 && !this.destroyed ? this.#process.after(ms, () => this.emit('timeout')) : undefined;
     return this;
   }
 
@@ -104,7 +114,9 @@ export class IncomingMessage extends Readable {
     if (isLast && this.complete) this.push(null);
   }
 
-  setTimeout(): this {
+  setTimeout(ms: number, onTimeout?: () => void): this {
+    if (onTimeout) this.once('timeout', onTimeout);
+    this.socket.setTimeout(ms);
     return this;
   }
 
@@ -176,7 +188,9 @@ export abstract class OutgoingMessage extends Writable {
     this.headersSent = true;
   }
 
-  setTimeout(_ms?: number, _onTimeout?: () => void): this {
+  setTimeout(ms: number, onTimeout?: () => void): this {
+    if (onTimeout) this.once('timeout', onTimeout);
+    this.socket?.setTimeout(ms);
     return this;
   }
 

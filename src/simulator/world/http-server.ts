@@ -53,6 +53,8 @@ export class ServerResponse extends OutgoingMessage {
 
 /** Serves HTTP, like `http.Server`. */
 export class HttpServer extends Server {
+  /** How long a client waits for a response before its connection times out, ms. 0 means forever. */
+  timeout = 0;
   readonly #serveBytes: ((socket: Socket, server: HttpServer) => void) | undefined;
 
   /** @param serveBytes speaks HTTP with clients that send bytes. Without it, such clients are turned away. */
@@ -75,10 +77,14 @@ export class HttpServer extends Server {
 
   override serve(arrived: ArrivedRequest): void {
     const { method, url, headers, body } = arrived.request;
-    const connection = new HttpConnection(() => arrived.breakOff());
+    const connection = new HttpConnection(this.process, () => arrived.breakOff());
     const request = new IncomingMessage(connection, headers, body);
     const response = new ServerResponse(arrived, request);
     Object.assign(request, { method, url });
+    connection.setTimeout(this.timeout).on('timeout', () => {
+      const heard = [response, this].filter((each) => each.emit('timeout', connection));
+      if (heard.length === 0) connection.destroy();
+    });
     this.track(connection);
     const over = () => {
       this.untrack(connection);
@@ -93,7 +99,9 @@ export class HttpServer extends Server {
     this.emit('request', request, response);
   }
 
-  setTimeout(): this {
+  setTimeout(ms: number, onTimeout?: () => void): this {
+    this.timeout = ms;
+    if (onTimeout) this.on('timeout', onTimeout);
     return this;
   }
 

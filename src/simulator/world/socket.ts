@@ -26,6 +26,7 @@ export class Socket extends Duplex {
   /** Tells the writer that it can continue. */
   #unblock: Done | undefined;
   #idle: Scheduled | undefined;
+  #idleMs = 0;
   readonly #forget: () => void;
 
   constructor(network: Network, process: SimulatedProcess, options: DuplexOptions = {}) {
@@ -40,6 +41,7 @@ export class Socket extends Duplex {
     const onConnect = rest.findLast((value) => typeof value === 'function') as (() => void) | undefined;
     if (onConnect) this.once('connect', onConnect);
     this.connecting = true;
+    this.setTimeout(Object(options).timeout ?? this.#idleMs);
     this.remotePort = port;
     this.localPort = this.#network.freePort();
     this.process.after(this.#network.latency(), () => {
@@ -67,11 +69,12 @@ export class Socket extends Duplex {
     if (this.connecting) return void this.once('connect', () => this._write(chunk, encoding, done));
     const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
     this.#unblock = done;
+    this.setTimeout(this.#idleMs);
     this.#bytesUnderWay += bytes.length;
     this.#tell((peer) => {
       this.#bytesUnderWay -= bytes.length;
       if (peer.#isGone) this.#tellBack(() => this.destroy(systemError('ECONNRESET', 'write')));
-      else peer.push(bytes);
+      else peer.setTimeout(peer.#idleMs).push(bytes);
     });
     this.#writeOn();
   }
@@ -107,8 +110,9 @@ export class Socket extends Duplex {
     else this.once('finish', () => this.destroy());
   }
 
-  /** Emits 'timeout' after this many ms. 0 turns that off. */
+  /** Emits 'timeout' after this many ms without any bytes. 0 turns that off. */
   setTimeout(ms: number, onTimeout?: () => void): this {
+    this.#idleMs = ms;
     if (this.#idle) this.#idle.run = undefined;
     if (onTimeout) this.once('timeout', onTimeout);
     this.#idle = ms > 0 ? this.process.after(ms, () => this.emit('timeout')) : undefined;
