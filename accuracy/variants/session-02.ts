@@ -298,6 +298,21 @@ export interface BrokerSettings extends`,
       ],
     ],
   },
+  {
+    id: 'compacts-at-startup',
+    style: 'compacts the journal into a new file at startup, and renames that',
+    file: 'workqueue/journal.ts',
+    replace: [
+      [
+        'import { Storage } from',
+        "import { fsyncSync, openSync, renameSync, writeFileSync } from 'node:fs';\nimport { join } from 'node:path';\nimport { Storage } from",
+      ],
+      [
+        '    return { journal: new Journal(storage), entries: replay(records as JournalRecord[], nowMs()) };',
+        "    const entries = replay(records as JournalRecord[], nowMs());\n    await storage.close();\n    const fresh = join(dataDir, 'fresh');\n    writeFileSync(fresh, '');\n    const copy = new Journal((await Storage.open(dataDir, 'fresh')).storage);\n    for (const entry of entries.values()) copy.append(entry);\n    await copy.sync();\n    renameSync(fresh, join(dataDir, FILE));\n    fsyncSync(openSync(dataDir, 'r'));\n    return { journal: copy, entries };",
+      ],
+    ],
+  },
 ];
 
 export const python: Variant[] = [
