@@ -79,9 +79,8 @@ class Host:
                 break
 
     def start(self, *args: str, env: dict[str, str] | None = None, seed: int = 1) -> Node:
-        return Node(
-            *self._fork(*self._program, {"args": args, "env": env or {}, "seed": seed, "epoch": EPOCH})
-        )
+        order = {"main": "main", "args": args, "env": env or {}, "seed": seed, "epoch": EPOCH}
+        return Node(*self._fork(*self._program, order))
 
     def call(self, module: str, name: str, reloads: bool = False) -> Any:
         """Calls a function directly, in a new process. Returns the response."""
