@@ -40,7 +40,9 @@ export async function findPage(text: string): Promise<PageEntry & { anchor: stri
   const wanted = name.toLowerCase().replace(/\.(md|html)$/, '');
   const number = parseChapterNumber(wanted);
   const found = pages.find((page) =>
-    number === undefined ? nameOf(page) === wanted || page.path === `${wanted}.md` : numberOf(page) === number,
+    number === undefined
+      ? nameOf(page) === wanted || page.path === `${wanted}.md`
+      : numberOf(page) === number,
   );
   if (found) return { ...found, anchor };
   throw new UserError(`The book has no page "${text}".`, {
