@@ -1,7 +1,7 @@
 /**
  * Verifies every mutant and says which function or check catches it.
  *   node accuracy/mutants.ts [--session n] [--lang ts|py] [--only id] [--every n]
- *     [--runtime simulated|process|docker] [--write]
+ *     [--runtime simulated|process|docker] [--by function|check] [--write]
  *   node accuracy/mutants.ts --from-scratch [--session n] [--lang ts|py] [--only id] [--every n] [--runtime ...]
  *   node accuracy/mutants.ts --show [--session n] [--lang ts|py] [--only id] [--every n] [--by function|check]
  *   node accuracy/mutants.ts --generate [--session n] [--lang ts|py] [--every n] [--write]
@@ -44,13 +44,10 @@ if (args.generate) {
   process.exit(survivors > 0 ? 1 : 0);
 }
 const catches = await readCatches();
-const chosen = await choose(mutantsOf, args);
+const catcherOf = (mutant: Of<Mutant>) => (catches.get(nameOf(mutant))?.function ? 'function' : 'check');
+const chosen = (await choose(mutantsOf, args)).filter((mutant) => !args.by || catcherOf(mutant) === args.by);
 if (args.show) {
-  const catcherOf = (mutant: Of<Mutant>) => (catches.get(nameOf(mutant))?.function ? 'function' : 'check');
-  await sideBySide(
-    chosen.filter((mutant) => !args.by || catcherOf(mutant) === args.by),
-    showFailure,
-  );
+  await sideBySide(chosen, showFailure);
   await endSimulations();
   process.exit(0);
 }
