@@ -202,11 +202,11 @@ export class MessageModel {
     return reply;
   }
 
-  /** An echo of this looks like an error. The mark comes first, where the wire's record has room for it. */
+  /** An echo of this looks like an error. The wire's record is short, so the mark begins the text, too. */
   #content() {
     const isLong = below(this.#dice, 8) === 0;
     const mark = this.#trial.unique('mark');
-    const text = padded(this.#trial, isLong ? '日本語'.repeat(20_000) : 'hi', MAX_BYTES);
+    const text = padded(this.#trial, `${mark} ${isLong ? '日本語'.repeat(20_000) : 'hi'}`, MAX_BYTES);
     const data = {
       mark,
       error: 'none',

@@ -152,8 +152,10 @@ export abstract class StoreModel {
   ): Promise<void> {
     const { trial } = this;
     if (!trial.virtual || !trial.turnsOn('large backlogs', 4)) return;
+    await this.insist({ node, key: 'largest', writes: 'x'.repeat(LARGEST) });
     const before = this.served.length;
     await trial.faults.kill(away);
+    // Without that node, there may be too few for a write.
     for (const key of keys) if (!(await this.send({ node, key, writes: 'x'.repeat(LARGEST) }, 5_000))) break;
     await trial.faults.restart(away);
     const missed = this.served.slice(before);

@@ -23,9 +23,10 @@ export const check = step({
       ms: below(trial, 100),
       text: padded(trial, id, 20_000),
     });
+    // A worker may wait half a minute for the response to /lease, so only its reports stall.
     if (trial.turnsOn('responses that stall'))
       for (const from of WORKERS)
-        await trial.wire.trap({ from, to: 'broker', action: 'stall-response', times: 2 });
+        await trial.wire.trap({ from, to: 'broker', path: '/task', action: 'stall-response', times: 2 });
     const load = startLoad(trial, queue.broker, 1, makeData, 150);
     const nemesis = new Nemesis(trial, trial.services, { hub: 'broker' });
     await nemesis.rage(12, 500);

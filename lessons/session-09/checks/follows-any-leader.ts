@@ -47,11 +47,12 @@ export const check = step({
       await peer.expectLog(model.entries, `after ${what}`);
     }
     for (let n = 0; n < LARGE_VALUES; n++) write('x'.repeat(1_000_000));
+    // Only what the follower itself has committed is sure to be in its log.
     const options = { term: term + 1, leaderCommit };
     await peer.expectAccepted(
       `${LARGE_VALUES} MB of entries`,
-      endAt(leaderCommit),
-      log.slice(leaderCommit),
+      endAt(commitIndex),
+      log.slice(commitIndex),
       options,
     );
   },
