@@ -1,4 +1,5 @@
 /** Finds out what the nodes start, because the simulation must never judge other code that lies beside it. */
+import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { type Language, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
@@ -38,7 +39,9 @@ export async function readLaunch(source: Code): Promise<Omit<NodeProgram, 'progr
   const folders = services.map((name, index) => [codeVariable(name), code[languageOf(languages, index)]]);
   const environment = { ...process.env, COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
   const model = await readCompose(ours, { environment });
-  const theirs = source.composeFile === ours ? model : await readCompose(source.composeFile, { environment });
+  // A Compose file that's missing is restored before any node starts.
+  const isOurs = source.composeFile === ours || !existsSync(source.composeFile);
+  const theirs = isOurs ? model : await readCompose(source.composeFile, { environment });
   const mains: NodeProgram['mains'] = {};
   for (const service of model.services) {
     const language = languageOf(languages, services.indexOf(service.name));
