@@ -20,8 +20,9 @@ const IGNORED = new Set(['node_modules', '__pycache__', 'data']);
 
 /** What a node might write next to its code, such as `state.json`, `wal`, or `log.node1`. That must not start a run. */
 const NODES_FILE =
-  /^[^A-Z.][^.]*$|\.(\w*json\w*|txt|csv|dat|data|db|sqlite|bin|wal|state|snap|snapshot|pickle|pkl|pid|lock|new|old|\w*\d)(-\w+)?$/;
-const MANIFEST = /^(package|tsconfig|deno|composer|requirements|CMakeLists)\./;
+  /^[^A-Z.][^.]*$|\.(\w*json\w*|txt|csv|dat|data|db|sqlite|bin|wal|state|snap|snapshot|pickle|pkl|pid|lock|new|old|(node|chat|worker)?\d+)(-\w+)?$/;
+const MANIFEST =
+  /^(package|tsconfig|deno|composer|requirements|CMakeLists)\.|^(makefile|justfile|dune|dune-project|run|build|start)$/;
 
 export interface FolderListener {
   /** Called with the absolute paths of the changed files whenever some were saved, added, or removed. */

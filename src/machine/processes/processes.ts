@@ -23,6 +23,9 @@ export function startInBackground(
   args: readonly string[],
   options: Pick<SpawnOptions, 'cwd' | 'stdio'> & { env: NodeJS.ProcessEnv },
 ): ChildProcess {
+  // Only its shell can run one of Windows' scripts.
+  if (isWindows && /\.(cmd|bat)$/i.test(program))
+    return startInBackground('cmd.exe', ['/d', '/c', program, ...args], options);
   const child = spawn(program, args, { ...options, env: stoppable(options.env), detached: true });
   child.unref();
   return child;

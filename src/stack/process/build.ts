@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { cp, glob, readdir, realpath, stat, utimes, writeFile } from 'node:fs/promises';
-import { basename, join, relative, sep } from 'node:path';
+import { cp, glob, readdir, readFile, realpath, stat, utimes, writeFile } from 'node:fs/promises';
+import { basename, extname, join, relative, sep } from 'node:path';
 import { removeFolder } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { isUnknownToShell, nameAsProgram } from '../../machine/system.ts';
@@ -38,7 +38,8 @@ export async function buildCode(
     await removeFolder(folder);
     const source = await realpath(build.context);
     // Only what the version covers, so nothing that was compiled by hand. Tools like make need the files' times.
-    const filter = (path: string) => isSource(relative(source, path)) && existsSync(path);
+    const filter = async (path: string) =>
+      isSource(relative(source, path)) && existsSync(path) && !(await isBinaryProgram(path));
     await cp(source, folder, { recursive: true, dereference: true, preserveTimestamps: true, filter });
     const { execa } = await import('execa');
     for (const [program = '', ...args] of steps) {
@@ -70,6 +71,12 @@ export async function buildCode(
   };
   await withLock(builds, 'start', work, { waitMs: WAIT_MS, ...(signal && { signal }) });
   return folder;
+}
+
+/** Whether a file begins like a compiled program of Linux (ELF) or macOS (Mach-O), whose name doesn't show that. */
+async function isBinaryProgram(path: string): Promise<boolean> {
+  if (extname(path) !== '' || !(await stat(path)).isFile()) return false;
+  return ['7f454c46', 'cffaedfe'].includes((await readFile(path)).toString('hex', 0, 4));
 }
 
 /** The error for a compiler or an interpreter that the Dockerfile names. */
