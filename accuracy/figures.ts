@@ -26,10 +26,11 @@ async function listedRow(): Promise<string[]> {
   const catches = await readCatches();
   const caught = mutants.flatMap((mutant) => catches.get(nameOf(mutant)) ?? []);
   const live = caught.filter(({ isLive }) => isLive);
+  const deep = caught.filter(({ isDeep }) => isDeep);
   return [
     '[wrong](mutants), with one plausible mistake each',
     spell(mutants.length),
-    `[${spell(caught.length)} are caught](results/mutants.json), ${spell(live.length)} of them only on live nodes`,
+    `[${spell(caught.length)} are caught](results/mutants.json), ${spell(live.length)} of them only on live nodes, and ${spell(deep.length)} only from scratch`,
     '`npm run mutants`',
   ];
 }

@@ -7,7 +7,7 @@
 import { parseArgs } from 'node:util';
 import { type Language, parseLanguages, spellLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
-import { loadChecks } from '../src/verify/load-checks.ts';
+import { loadStages } from '../src/verify/load-checks.ts';
 import { LIVE_ONLY } from '../src/verify/pool/jobs.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
@@ -73,7 +73,7 @@ async function tryOut(
   // Each solution has seeds of its own, because most of them would behave alike in the same world.
   const first = nextSeed;
   nextSeed += seeds;
-  for (const check of await loadChecks(session)) {
+  for (const check of await loadStages(session)) {
     for (let seed = first; seed < first + seeds; seed++) {
       const { verdict, failure, problem } = await workers.judge({ id: check.id, seed });
       if (problem?.code === LIVE_ONLY) return console.log(`${name}: ${problem.why}`);

@@ -99,7 +99,7 @@ test('dsc top shows the progress of dsc verify, and the replay shows the same ti
     what: 'the verdict',
   });
   expect(lines().join('\n')).toMatch(
-    /verify: \d+ checks, seed 5[\s\S]*✔ A message reaches its peer[\s\S]*✖ All attempts/,
+    /verify: \d+ checks, seed 5[\s\S]*✔ A message reaches its peer[\s\S]*✖ A lost request/,
   );
   child.kill('SIGTERM');
   expect((await child).exitCode).toBe(0);
