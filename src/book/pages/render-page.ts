@@ -33,5 +33,7 @@ export function isDiagram(piece: Piece): piece is Fence & { info: 'mermaid' } {
 
 function fenceHtml({ info, code }: Fence): string {
   const [language = ''] = info.split(',');
-  return language === 'console' ? terminalBlock(code) : codeBlock(language, code);
+  if (language === 'console') return terminalBlock(code);
+  // The contract's examples are in a notation of our own, which the highlighter would complain about.
+  return codeBlock(language === 'exchange' ? 'text' : language, code);
 }
