@@ -53,6 +53,14 @@ export const complete: FunctionDescription = {
         about: 3,
         hint: '#lease-goes-on',
       },
+    'is done for good': ({ calls }, scenario) =>
+      scenario === repeatsLate &&
+      calls[4]!.returned?.task?.id === 'a' && {
+        expected: 'complete should end the lease "a:1"',
+        seen: 'in yours, it runs out, and the completed task is given out again',
+        about: 4,
+        hint: '#lease-goes-on',
+      },
     'keeps the first result': ({ calls }, scenario) =>
       scenario === reportsTwice &&
       calls.at(-1)!.returned.at(-1).result === 'second' && {
