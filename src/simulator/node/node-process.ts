@@ -63,6 +63,17 @@ export function compile(program: Program): CompiledProgram {
   return start;
 }
 
+const OBJECT_KEYS = new Set(Reflect.ownKeys(Object.prototype));
+
+/**
+ * Programs share the thread's `Object.prototype`. One that writes to `users["__proto__"][id]` adds a field to it,
+ * which must not reach the next program, such as the learner's corrected code.
+ */
+function restoreObjectPrototype(): void {
+  for (const key of Reflect.ownKeys(Object.prototype))
+    if (!OBJECT_KEYS.has(key)) Reflect.deleteProperty(Object.prototype, key);
+}
+
 let tellLeaving = (_by: Unsimulated) => {};
 
 /** @param listener called as soon as the first program of a world leaves the simulation */
@@ -82,6 +93,7 @@ export class NodeProcess extends ProgramProcess {
   constructor(world: World, name: string, program: CompiledProgram, output: string[]) {
     super(world, name, program, output);
     this.folder = folders.get(program) ?? '.';
+    restoreObjectPrototype();
   }
 
   override after(ms: number, run: () => void): Scheduled {

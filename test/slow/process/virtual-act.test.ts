@@ -160,3 +160,12 @@ test('functions of earlier sessions are judged again, but only once everything i
   expect(await firstFailure('starter')).toMatchObject({ failure: { unwritten: expect.anything() } });
   expect(await firstFailure('snapshot')).toMatchObject({ id: 'onRequestVoteResponse' });
 });
+
+test("a field that one program adds to Object.prototype doesn't reach the next", async () => {
+  await judge(
+    ['echo-comes-back'],
+    (source) => `${source}\nsetTimeout(() => { ({}).__proto__.left = {}; }, 1);`,
+  );
+  const strict = (source: string) => `${source}\nif ('left' in {}) throw new Error('polluted');`;
+  expect((await judge(['echo-comes-back'], strict)).verdict).toBe('pass');
+});
