@@ -1,0 +1,52 @@
+/** What a page asks of the judge, and what it gets back. All of it is plain data. */
+import type { Language } from '../../course/lessons/languages.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
+import type { VerifyEvent } from '../../verify/run.ts';
+import type { CheckResult, VerifyResult } from '../../verify/verdict.ts';
+
+/** Where the reader's code seems to be. Places in verdicts begin with it: `/course/python/messaging/retry.py:12`. */
+export const COURSE = '/course';
+
+/** A reader's code for one session. */
+export interface ReadersCode {
+  session: number;
+  language: Language;
+  /** The text of every file, including the provided ones, by its path: `messaging/retry.ts`. */
+  files: Record<string, string>;
+}
+
+export type Progress =
+  | VerifyEvent
+  /** Python is being downloaded, or started if `share` is 1. */
+  | { type: 'loading'; share: number };
+
+export interface Verified {
+  /** The same as that of `dsc verify --simulated --json`. */
+  result: VerifyResult;
+  /** The run of the first check that failed, for a replay. */
+  run?: ClusterEvent[];
+}
+
+/** What a function's bug does to a cluster. */
+export interface FoundDamage {
+  /** Without a capital or a period: `node1 and node3 both lead in term 4`. */
+  sentence: string;
+  check: CheckResult;
+  run: ClusterEvent[];
+}
+
+/** Each request, with its result. */
+export interface Requests {
+  /** Loads what it takes to judge this code, such as Python. */
+  warmUp(code: ReadersCode): undefined;
+  /** @param request.first the function to judge before the others, in either language's spelling */
+  verify(request: ReadersCode & { seed: number; first?: string | undefined }): Verified;
+  /** @param request.name a failure's `culprit` @returns undefined if nothing broke */
+  damage(request: ReadersCode & { seed: number; name: string }): FoundDamage | undefined;
+}
+
+export type ToJudge =
+  | { id: number; name: keyof Requests; request: unknown }
+  | { id: number; name: 'cancel' };
+
+export type FromJudge = { id: number } & ({ progress: Progress } | { result: unknown } | { error: string });
