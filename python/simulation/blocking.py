@@ -24,7 +24,7 @@ class Job:
 
     def __init__(self) -> None:
         self.blocked_s = HANDOVER_S
-        self.synced: list[tuple[int, int]] = []
+        self.synced: list[tuple[str, int]] = []
         """Inode and size of each file that it synced."""
 
 
@@ -84,7 +84,7 @@ class BlockingCalls:
             self._job = None
             asyncio._set_running_loop(loop)
 
-    def sync(self, files: list[tuple[int, int]]) -> int:
+    def sync(self, files: list[tuple[str, int]]) -> int:
         """Has these files written to the disk. Returns the number that the result will have."""
         number = next(self._syncs)
         self._channel.do("sync", number, files)
@@ -103,7 +103,7 @@ class BlockingCalls:
 
     def _sync_file(self, fd: Any) -> None:
         status = os.fstat(fd if isinstance(fd, int) else fd.fileno())
-        synced = status.st_ino, status.st_size
+        synced = str(status.st_ino), status.st_size
         if self._job is not None:
             self._job.synced.append(synced)
         else:

@@ -2,6 +2,7 @@ import { closeSync, openSync, readFileSync, renameSync, statSync, writeFileSync,
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { DataFolder } from '../../src/simulator/python/data-folder.ts';
+import { localFiles } from '../../src/simulator/python/local-files.ts';
 import { Disk } from '../../src/simulator/world/disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -13,12 +14,12 @@ beforeEach(async () => {
   parent = await temporaryFolder();
 });
 
-const start = () => new DataFolder(disk, '/data/node1', parent);
+const start = () => new DataFolder(disk, '/data/node1', localFiles(parent));
 
 /** Syncs a file, as `os.fsync` does in a simulated program. */
 function sync(data: DataFolder, file: string): void {
-  const { ino, size } = statSync(join(data.path, file));
-  data.sync(ino, size)();
+  const { ino, size } = statSync(join(data.path, file), { bigint: true });
+  data.sync(String(ino), Number(size))();
 }
 
 /** Stops the process, and cuts the power of its machine. @returns the files that a new process finds */

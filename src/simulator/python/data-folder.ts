@@ -1,16 +1,5 @@
-import {
-  existsSync,
-  linkSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { dirname, join } from 'node:path';
 import type { Disk } from '../world/disk.ts';
+import type { PythonFiles } from './program.ts';
 
 const EMPTY = Buffer.alloc(0);
 
@@ -26,25 +15,22 @@ export class DataFolder {
   readonly path: string;
   readonly #disk: Disk;
   readonly #name: string;
+  readonly #files: PythonFiles;
   /** What the disk has confirmed, by inode. */
-  readonly #synced = new Map<number, Buffer>();
+  readonly #synced = new Map<string, Buffer>();
 
-  /**
-   * @param name the folder's name on the simulated disk
-   * @param parent where to create the real folder
-   */
-  constructor(disk: Disk, name: string, parent: string) {
-    this.path = mkdtempSync(join(parent, 'data-'));
-    mkdirSync(`${this.path}-kept`);
+  /** @param name the folder's name on the simulated disk */
+  constructor(disk: Disk, name: string, files: PythonFiles) {
+    this.path = files.createFolder();
+    this.#files = files;
     this.#disk = disk;
     this.#name = name;
     for (const [file, { content, synced }] of disk.below(name)) {
-      const real = join(this.path, file);
-      mkdirSync(dirname(real), { recursive: true });
-      writeFileSync(real, content);
-      const { ino } = statSync(real);
-      this.#keep(real, ino);
-      this.#synced.set(ino, synced);
+      const real = `${this.path}/${file}`;
+      files.write(real, content);
+      const inode = files.inodeOf(real)!;
+      files.reserveInode(this.path, real, inode);
+      this.#synced.set(inode, synced);
     }
   }
 
@@ -53,11 +39,12 @@ export class DataFolder {
    * to confirm the sync.
    * @param size the file's size when the program asked for the sync, bytes
    */
-  sync(inode: number, size: number): () => void {
-    for (const [path, each] of this.#files()) {
+  sync(inode: string, size: number): () => void {
+    for (const [path, each] of this.#walk()) {
       if (each !== inode) continue;
-      this.#keep(path, inode);
-      const content = readFileSync(path).subarray(0, size);
+      // If a new file got this inode, a crash would fill that file with a deleted one's content.
+      this.#files.reserveInode(this.path, path, inode);
+      const content = this.#files.read(path).subarray(0, size);
       return () => this.#synced.set(inode, content);
     }
     // It's a folder. File names survive a crash anyway.
@@ -67,28 +54,22 @@ export class DataFolder {
   /** Puts the files back on the simulated disk. */
   close(): void {
     this.#disk.wipe(this.#name);
-    for (const [path, inode] of this.#files()) {
+    for (const [path, inode] of this.#walk()) {
       const synced = this.#synced.get(inode) ?? EMPTY;
       this.#disk.files.set(this.#name + path.slice(this.path.length), {
-        content: readFileSync(path),
+        content: this.#files.read(path),
         synced,
       });
     }
-    for (const path of [this.path, `${this.path}-kept`]) rmSync(path, { recursive: true, force: true });
+    this.#files.removeFolder(this.path);
   }
 
-  /** Keeps the inode in use. If a new file got it, a crash would fill that file with a deleted one's content. */
-  #keep(path: string, inode: number): void {
-    const link = join(`${this.path}-kept`, `${inode}`);
-    if (!existsSync(link)) linkSync(path, link);
-  }
-
-  *#files(folder = this.path): Iterable<[path: string, inode: number]> {
-    for (const name of readdirSync(folder).sort()) {
-      const path = join(folder, name);
-      const status = statSync(path);
-      if (status.isDirectory()) yield* this.#files(path);
-      else yield [path, status.ino];
+  *#walk(folder = this.path): Iterable<[path: string, inode: string]> {
+    for (const name of this.#files.list(folder).sort()) {
+      const path = `${folder}/${name}`;
+      const inode = this.#files.inodeOf(path);
+      if (inode === undefined) yield* this.#walk(path);
+      else yield [path, inode];
     }
   }
 }

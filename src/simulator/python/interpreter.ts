@@ -7,6 +7,8 @@ import { killOnly } from '../../machine/processes/processes.ts';
 import { PYTHON_SETTINGS } from '../../machine/python.ts';
 import { threadId } from '../../machine/system.ts';
 import { EPOCH } from '../world/clock.ts';
+import { localFiles } from './local-files.ts';
+import type { NodeStart, PythonFiles, PythonHost, PythonProgram } from './program.ts';
 
 const NEWLINE = '\n'.charCodeAt(0);
 const buffer = Buffer.alloc(1024 * 1024);
@@ -19,20 +21,6 @@ const THREAD_ID = threadId();
 /** What a node of this system imports first. */
 export function firstModules(folder: string, system: string): string[] {
   return existsSync(join(folder, system, 'main.py')) ? [`${system}.main`] : [];
-}
-
-/** A learner's program whose functions can be called. */
-export interface Callable {
-  /** Starts over with freshly loaded modules. See `perform` in python/simulation/node.py. */
-  startCaller(): Caller;
-  /** Call this only when nothing uses the program anymore. */
-  close(): void;
-}
-
-export interface Caller {
-  /** Sends scenarios. @returns the response or a promise of it; undefined if the process has ended */
-  exchange(message: unknown): unknown;
-  end(hasExited: true): void;
 }
 
 /**
@@ -82,7 +70,7 @@ export class PythonChild {
 }
 
 /** Starts Python programs and nodes quickly, as copies of processes that have already loaded the modules they need. */
-export class PythonInterpreter {
+export class PythonInterpreter implements PythonHost {
   /** For pipes, and for the nodes' data. Python removes it after this process exits. */
   readonly folder = createTemporaryFolder('python');
   readonly #process: PythonChild;
@@ -107,11 +95,6 @@ export class PythonInterpreter {
     for (const file of [...both, stdin, stdout]) closeSync(file);
   }
 
-  /**
-   * Loads a learner's program, for all its nodes.
-   * @param code absolute path of the learner's folder
-   * @param system the system that runs: `store`
-   */
   load(code: string, system: string): PythonProgram {
     const folder = realpathSync(code);
     const program = { folder, modules: firstModules(folder, system) };
@@ -122,7 +105,7 @@ export class PythonInterpreter {
       child = this.fork(this.#process, { ...program, inAdvance: false });
       child.receive();
     }
-    return new PythonProgram(this, child);
+    return new ForkingProgram(this, child);
   }
 
   /** Keeps a process and this thread on one CPU. See `pin` in python/simulation/affinity.py. */
@@ -142,27 +125,19 @@ export class PythonInterpreter {
   }
 }
 
-/** A learner's program, ready to run. */
-export class PythonProgram implements Callable {
+/** A program whose nodes each have a process. */
+class ForkingProgram implements PythonProgram {
+  readonly files: PythonFiles;
   readonly #interpreter: PythonInterpreter;
   readonly #process: PythonChild;
 
   constructor(interpreter: PythonInterpreter, process: PythonChild) {
     this.#interpreter = interpreter;
     this.#process = process;
+    this.files = localFiles(interpreter.folder);
   }
 
-  /** Where nodes can keep their files. */
-  get folder(): string {
-    return this.#interpreter.folder;
-  }
-
-  /**
-   * Starts a process that runs the program. The process waits for its first message.
-   * @param start.args the command line of the module `start.main`
-   * @param start.seed determines all random numbers in the process
-   */
-  start(start: { main: string; args: string[]; env: Record<string, string>; seed: number }): PythonChild {
+  start(start: NodeStart): PythonChild {
     return this.#interpreter.fork(this.#process, { ...start, epoch: EPOCH / 1_000 });
   }
 
@@ -170,10 +145,7 @@ export class PythonProgram implements Callable {
     return this.#interpreter.fork(this.#process, { epoch: EPOCH / 1_000 });
   }
 
-  /**
-   * Runs `work` with this thread and all processes that it starts on a single CPU, where they take turns fastest.
-   * @param lane threads that work at the same time need different lanes: 0, 1, 2, and so on
-   */
+  /** Keeps this thread and all processes that it starts on a single CPU, where they take turns fastest. */
   async inLane<T>(lane: number, work: () => Promise<T>): Promise<T> {
     this.#interpreter.pin(this.#process, lane);
     try {

@@ -1,4 +1,3 @@
-import { constants } from 'node:os';
 import type { SimulatedNode } from '../runtime.ts';
 import type { ArrivedRequest, Listener } from '../world/network.ts';
 import { SimulatedProcess } from '../world/process.ts';
@@ -16,7 +15,10 @@ import {
 } from './connections.ts';
 import { DataFolder } from './data-folder.ts';
 import { requestText } from './http-bytes.ts';
-import type { PythonChild, PythonProgram } from './interpreter.ts';
+import type { Caller, PythonProgram } from './program.ts';
+
+/** The only signal that a node is told about. */
+const SIGTERM = 15;
 
 /** What a program reports at the end of its turn. */
 type Turn = [now: number, until: number | null, actions: [name: string, ...details: any[]][]];
@@ -29,7 +31,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   readonly #world: World;
   readonly #program: PythonProgram | undefined;
   readonly #main: string;
-  #child: PythonChild | undefined;
+  #child: Caller | undefined;
   readonly #connections = new Map<number, Connection>();
   /** By port: a function that stops listening there. */
   readonly #listeners = new Map<number, () => void>();
@@ -62,11 +64,11 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
 
   run(args: string[], env: Record<string, string>): void {
     const program = this.#program;
-    if (!program) {
+    if (!program?.files) {
       this.#world.unsimulated ??= { node: this.name, what: 'Python on Windows', isPlatformLimit: true };
       return;
     }
-    const data = new DataFolder(this.#world.disk, env.DATA_DIR!, program.folder);
+    const data = new DataFolder(this.#world.disk, env.DATA_DIR!, program.files);
     const seed = Math.floor(this.random() * 2 ** 32);
     const child = program.start({ main: this.#main, args, env: { ...env, DATA_DIR: data.path }, seed });
     this.#child = child;
@@ -74,7 +76,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
       child.end(this.#hasExited);
       data.close();
     });
-    this.#actions.sync = (number: number, files: [inode: number, bytes: number][]) => {
+    this.#actions.sync = (number: number, files: [inode: string, bytes: number][]) => {
       const written = files.map(([inode, bytes]) => data.sync(inode, bytes));
       const ms = files.reduce((sum) => sum + this.#world.disk.syncMs(this.name), 0);
       this.after(ms, () => {
@@ -92,7 +94,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
 
   terminate(): void {
     this.after(0, () => {
-      if (this.#child) this.#tell('signal', constants.signals.SIGTERM);
+      if (this.#child) this.#tell('signal', SIGTERM);
       else this.end(null, 'SIGTERM');
     });
   }
@@ -140,7 +142,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     },
     exit: (code: number) => {
       this.#hasExited = true;
-      if (code < 0) this.end(null, signalName(-code));
+      if (code === -SIGTERM) this.end(null, 'SIGTERM');
       else this.end(code);
     },
     unsimulated: (what: string, file: string | null, line: number | null, hasBlocked?: true) => {
@@ -202,9 +204,4 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     this.#connections.delete(number);
     return connection;
   }
-}
-
-function signalName(number: number): string {
-  const found = Object.entries(constants.signals).find(([, each]) => each === number);
-  return found?.[0] ?? `signal ${number}`;
 }

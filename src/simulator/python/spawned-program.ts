@@ -4,13 +4,17 @@ import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { packagePath } from '../../machine/package-root.ts';
 import { EPOCH } from '../world/clock.ts';
-import { type Callable, type Caller, ENVIRONMENT, firstModules } from './interpreter.ts';
+import { ENVIRONMENT, firstModules } from './interpreter.ts';
+import type { Caller, PythonProgram } from './program.ts';
 
 /**
  * A learner's functions on a system that can't fork. Starting Python takes about a second there, so callers
  * share one process, which loads the learner's modules again for each of them.
  */
-export class SpawnedProgram implements Callable {
+export class SpawnedProgram implements PythonProgram {
+  /** It can't run nodes. */
+  declare readonly files: never;
+  declare readonly start: never;
   readonly #command: [python: string, args: string[]];
   #running:
     | { child: ChildProcessByStdio<Writable, Readable, null>; lines: AsyncIterator<string> }
@@ -31,6 +35,10 @@ export class SpawnedProgram implements Callable {
       exchange: (message) => this.#exchange(message),
       end: () => this.#running?.child.stdin.write('null\n'),
     };
+  }
+
+  inLane<T>(_lane: number, work: () => Promise<T>): Promise<T> {
+    return work();
   }
 
   close(): void {

@@ -2,18 +2,16 @@
 import { flushCompileCache } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import { languageOf } from '../../course/lessons/languages.ts';
-import { canFork } from '../../machine/system.ts';
 import type { MakeNode } from '../../simulator/index.ts';
 import {
-  type Callable,
   compile,
+  localPython,
   NodeProcess,
   onLeaving,
-  PythonInterpreter,
+  type PythonHost,
   PythonProcess,
-  PythonProgram,
+  type PythonProgram,
   runningNode,
-  SpawnedProgram,
   stopClockForFiles,
 } from '../../simulator/index.ts';
 import type { Benchmark, Check, Property } from '../check.ts';
@@ -33,7 +31,7 @@ interface Ready {
   benchmark: Benchmark;
   functions: FunctionCheck[];
   /** The learner's program, if any node runs Python. */
-  python: Callable | undefined;
+  python: PythonProgram | undefined;
 }
 
 /** What the next job needs, if that isn't loaded yet. A thread that gets no job loads nothing. */
@@ -49,7 +47,7 @@ let lastJob = Promise.resolve();
 /** Whether the last job is a check, rather than a function. */
 let isCheck = false;
 
-let interpreter: PythonInterpreter | undefined;
+let interpreter: PythonHost | undefined;
 
 // An error that a node doesn't catch ends that node. dsc's own errors can only come from calls that outlive
 // their check. A function that's called directly is judged only by its results.
@@ -100,19 +98,15 @@ async function prepare(
   if (known && known.code === setup.functions?.reference.code) setup.functions.reference = known;
   const { number } = setup.lesson;
   // Python loads its packages while this thread loads the checks.
-  if (setup.python && canFork) interpreter ??= new PythonInterpreter(setup.python);
+  if (setup.python) interpreter ??= localPython(setup.python);
   const [checks, benchmark] = await Promise.all([loadStages(number), loadBenchmark(number)]);
   const functions = setup.functions ? await loadFunctions(number, setup.languages[0]!) : [];
   // Node would do this when the thread ends, but not if it's terminated.
   flushCompileCache();
-  return { setup, checks, benchmark, functions, python: loadPython(setup) };
-}
-
-function loadPython({ python, code, lesson }: Setup): Callable | undefined {
-  if (!python) return undefined;
-  return interpreter
-    ? interpreter.load(code.python, lesson.system)
-    : new SpawnedProgram(python, code.python, lesson.system);
+  const python = setup.python
+    ? interpreter!.load(setup.code.python, setup.lesson.system, new Map())
+    : undefined;
+  return { setup, checks, benchmark, functions, python };
 }
 
 async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined): Promise<JobResult> {
@@ -121,14 +115,13 @@ async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined
   // A function's inputs go to Python in batches, so there are hardly any turns to speed up.
   if (job.isFunction) return judgeFunctionJob(functions, job, setup, python, workerData);
   const whole = { ...setup, ...cluster! };
-  const forks = python instanceof PythonProgram ? python : undefined;
   const measured: Pick<JobResult, 'figures'> = {};
   const check =
     job.id === BENCHMARK
       ? measuring(benchmark, (figures) => Object.assign(measured, { figures }))
       : checks.find(isIt)!;
-  const run = () => judgeCheck(check, job, whole, nodesOf(whole, forks));
-  return { ...(await (forks ? forks.inLane(lane, run) : run())), ...measured };
+  const run = () => judgeCheck(check, job, whole, nodesOf(whole, python));
+  return { ...(await (python ? python.inLane(lane, run) : run())), ...measured };
 }
 
 function nodesOf(
