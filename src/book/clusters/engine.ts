@@ -93,6 +93,7 @@ export async function clusterScripts(sessions: readonly number[]): Promise<Map<s
   const files = new Map([
     ['figure.js', await bundle({ ...player('main.ts'), globalName: 'dscClusters', plugins })],
     ['figure.css', await bundle(player('figure.css'))],
+    ['run.css', await bundle({ entryPoints: [packagePath('src/web/editor/run.css')] })],
     // Only needed for the reader's own code, so the published book never loads it.
     ['worker.js', await bundle({ ...player('worker.ts'), globalName: 'dscWorker' })],
   ]);

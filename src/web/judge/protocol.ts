@@ -45,8 +45,6 @@ export interface Requests {
   damage(request: ReadersCode & { seed: number; name: string }): FoundDamage | undefined;
 }
 
-export type ToJudge =
-  | { id: number; name: keyof Requests; request: unknown }
-  | { id: number; name: 'cancel' };
+export type ToJudge = { id: number; name: keyof Requests; request: unknown } | { id: number; name: 'cancel' };
 
 export type FromJudge = { id: number } & ({ progress: Progress } | { result: unknown } | { error: string });

@@ -1,4 +1,5 @@
 import { ClusterModel } from '../../observe/model/cluster-model.ts';
+import { placeOfRun } from '../../observe/model/replay.ts';
 import { slowLegsAt } from '../drawing/legs.ts';
 import { ringSvg } from '../drawing/ring.ts';
 import { Announcer } from '../widgets/announcer.ts';
@@ -158,11 +159,16 @@ class Panel {
     this.#root.classList.add('ui-replay');
     this.#show(true);
     try {
-      const replay = new Replay(await this.#connection.recorded(run, check), (model, at) => {
+      const recorded = await this.#connection.recorded(run, check);
+      const replay = new Replay(recorded, (model, at) => {
         this.#model = model;
         this.#words();
         this.#spaceTime.draw(model, at + WINDOW_MS / 10, at);
       });
+      replay.body.prepend(element('p', { class: 'ui-faint' }, `Recorded in ${placeOfRun(recorded.events)}`));
+      replay.body.append(
+        element('p', {}, element('a', { href: location.pathname }, 'Back to the live cluster')),
+      );
       this.#parts.before(replay.body);
       replay.start();
     } catch (error) {

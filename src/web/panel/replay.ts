@@ -1,5 +1,5 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import { decisiveStep, placeOfRun, stepsOf } from '../../observe/model/replay.ts';
+import { decisiveStep, stepsOf } from '../../observe/model/replay.ts';
 import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import { button, element, write } from '../widgets/dom.ts';
@@ -28,7 +28,7 @@ export class Replay {
    * @param show called with the cluster as it was at a step, and the time of that step, epoch ms
    * @throws Error with a message for the reader if there's nothing to step through
    */
-  constructor(recorded: RecordedCheck, show: (model: ClusterModel, moment: number) => void) {
+  constructor(recorded: RecordedCheck, show: (model: ClusterModel, moment: number) => void = () => {}) {
     this.#recorded = recorded;
     this.#steps = stepsOf(recorded.check);
     this.#show = show;
@@ -50,7 +50,6 @@ export class Replay {
     this.body = element(
       'section',
       { onkeydown: (event) => this.#key(event) },
-      element('p', { class: 'ui-faint' }, `Recorded in ${placeOfRun(recorded.events)}`),
       element(
         'div',
         { class: 'ui-verdict', 'data-verdict': 'fail' },
@@ -62,7 +61,6 @@ export class Replay {
       steps,
       this.#words,
       element('div', { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' }, list),
-      element('p', {}, element('a', { href: location.pathname }, 'Back to the live cluster')),
       this.#tableAge,
     );
   }
@@ -110,6 +108,8 @@ export class Replay {
     const to = places[event.key];
     if (to === undefined) return;
     event.preventDefault();
+    // mdBook would turn the page.
+    event.stopPropagation();
     this.#go(to);
   }
 }

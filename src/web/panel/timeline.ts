@@ -58,7 +58,9 @@ export function timelineView(
       if (at === index) item.setAttribute('aria-current', 'step');
       else item.removeAttribute('aria-current');
     }
-    items[index]?.scrollIntoView({ block: 'nearest' });
+    // `scrollIntoView` would move the page, too, and take the nodes out of sight.
+    const [row, box] = [items[index]!.getBoundingClientRect(), list.parentElement!.getBoundingClientRect()];
+    list.parentElement!.scrollTop += (row.top + row.bottom - box.top - box.bottom) / 2;
   };
   return { list, mark };
 }
