@@ -27,13 +27,13 @@ jobs:
         id: pages
       # This also installs the project's own Node, which "npm run" uses.
       - run: npm ci
-      - run: npm run build
+      - run: npm run build:site
         env:
           # Only 404.html needs it, because it's shown at any address.
           MDBOOK_OUTPUT__HTML__SITE_URL: ${{ steps.pages.outputs.base_path }}/
       - uses: actions/upload-pages-artifact@v5
         with:
-          path: dist/book
+          path: dist/site
 
   deploy:
     needs: build

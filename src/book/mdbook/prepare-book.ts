@@ -4,6 +4,7 @@ import type { Problem } from '../../course/lessons/problem.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { MERMAID } from '../directives/diagram-syntax.ts';
 import { checkLink } from '../pages/links.ts';
+import { SITE_ONLY } from '../site-only.ts';
 import { BuildCache, hashOf } from './build-cache.ts';
 import type { BuildContext, FinishedPage } from './finish-page.ts';
 import { type Book, type PreprocessorContext, pagesOf } from './protocol.ts';
@@ -40,7 +41,7 @@ export const BUILD_CACHE = 'node_modules/.cache/dsc/book';
 const CLUSTER_SCRIPTS = 'assets/clusters';
 
 /** What pages say in place of the repository's URL. A copy that wasn't cloned from a forge leaves it like this. */
-const REPOSITORY = '<this repository>';
+export const REPOSITORY = '<this repository>';
 
 /** Mermaid's path below `src/`. mdBook copies it from there. Only pages with a diagram load it. */
 const MERMAID_SCRIPT = 'assets/mermaid.tiny.js';
@@ -55,7 +56,13 @@ export async function prepareBook(context: PreprocessorContext, book: Book): Pro
   const folder = context.config.book?.src ?? 'src';
   const problems: Problem[] = [];
   const build: BuildContext = {
-    cache: new BuildCache(packagePath(BUILD_CACHE), hashOf(MAKERS.map((path) => packagePath(path)))),
+    cache: new BuildCache(
+      packagePath(BUILD_CACHE),
+      hashOf(
+        MAKERS.map((path) => packagePath(path)),
+        SITE_ONLY.map((path) => packagePath('src', path)),
+      ),
+    ),
     sourcesHash: hashOf(SOURCES.map((path) => packagePath(path))),
     sources: once(async () => {
       const { readSources } = await import('../pages/sources.ts');

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { packagePath } from '../../machine/package-root.ts';
 import { withoutTypes } from '../../machine/without-types.ts';
+import { SITE_ONLY } from '../site-only.ts';
 
 /** The browser gets these parts of `src/` under the same relative paths, so that their imports work. */
 const FILES = /^(?:(?:web|observe\/model|systems)\/(?:[\w-]+\/)*[\w-]+|verify\/verdict)\.(?<type>ts|css)$/;
@@ -16,6 +17,7 @@ export interface BrowserFile {
  * @returns undefined if it isn't for browsers, or doesn't exist
  */
 export async function browserFile(path: string): Promise<BrowserFile | undefined> {
+  if (SITE_ONLY.some((folder) => path.startsWith(`${folder}/`))) return undefined;
   const type = FILES.exec(path)?.groups?.type;
   const content = type && (await readFile(packagePath('src', path), 'utf8').catch(() => undefined));
   if (!content) return undefined;

@@ -1,0 +1,52 @@
+/** A reader's code from the published book, as the browser stores it, and as `dsc start` gets it. */
+import { structuredPatch } from 'diff';
+import type { Language } from '../lessons/languages.ts';
+
+export interface EditedFile {
+  text: string;
+  /** The text that the reader began with. The course might have changed since. */
+  starter: string;
+}
+
+/** The name of the file that "Continue on your computer" downloads. */
+export const WORK_FILE = 'dsc-work.json';
+
+/** What's in that file. It has no verdicts, because a page can't pass a session. */
+export interface PageWork {
+  format: 'dsc-work-1';
+  /** Where the reader was. */
+  session: number;
+  language: Language;
+  /** By their paths in a course folder: `python/messaging/retry.py`. */
+  files: Record<string, EditedFile>;
+}
+
+/**
+ * The reader's text, with the changes that the course has made to its starter since: a three-way merge. Where both
+ * have changed the same lines, the reader's stay.
+ * @param current today's starter
+ */
+export function upToDate({ text, starter }: EditedFile, current: string): string {
+  if (starter === current) return text;
+  const theirs = changes(starter, text);
+  const ours = changes(starter, current).filter(
+    (our) =>
+      !theirs.some(
+        ({ from, to }) => (from < our.to && our.from < to) || (from === our.from && to === our.to),
+      ),
+  );
+  const lines = starter.split('\n');
+  const lastFirst = [...theirs, ...ours].sort((one, other) => other.from - one.from || other.to - one.to);
+  for (const { from, to, added } of lastFirst) lines.splice(from, to - from, ...added);
+  return lines.join('\n');
+}
+
+/** Each change replaces the lines from `from` up to `to`, counted from 0. */
+function changes(before: string, after: string) {
+  const { hunks } = structuredPatch('', '', `${before}\n`, `${after}\n`, '', '', { context: 0 });
+  return hunks.map(({ oldStart, oldLines, lines }) => ({
+    from: oldStart - 1,
+    to: oldStart - 1 + oldLines,
+    added: lines.filter((line) => line.startsWith('+')).map((line) => line.slice(1)),
+  }));
+}

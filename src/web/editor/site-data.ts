@@ -1,0 +1,24 @@
+/** What the site's build (`book/site/build-site.ts`) writes for the editor. */
+import type { Task } from '../../course/derive/tasks.ts';
+import type { Hints } from '../../verify/check.ts';
+
+export interface SiteTask extends Omit<Task, 'text'> {
+  /** The chapter that asks for it: `fundamentals/02-message-passing.html`. */
+  page: string;
+}
+
+export interface Site {
+  tasks: SiteTask[];
+  /** What to clone. */
+  repository: string;
+}
+
+/** A session in one language: `assets/editor/8-python.json`. */
+export interface Starter {
+  /** By path: `messaging/retry.ts`. */
+  files: Record<string, string>;
+  /** Each function's general hints, by its id. */
+  hints: Record<string, Hints>;
+  /** What only live nodes can show: `a real process gets a real signal`. */
+  live: string[];
+}
