@@ -1,6 +1,6 @@
 /** The main decision of `dsc verify`: which checks go to live nodes, and which result counts. */
 import type { Check, Property } from './check.ts';
-import { LIVE_ONLY } from './pool/jobs.ts';
+import { isLiveOnly } from './pool/jobs.ts';
 import { NOT_REACHED } from './run.ts';
 import { type CheckResult, type NotJudged, type VerifyResult, verdictOf } from './verdict.ts';
 
@@ -117,9 +117,4 @@ function entryOf(act: VerifyResult | undefined, id: string): Entry | undefined {
 
 function isKept(entry: Entry | undefined): entry is CheckResult & { verdict: 'pass' } {
   return entry !== undefined && 'verdict' in entry && entry.verdict === 'pass';
-}
-
-/** Whether the code did something that only live nodes can judge. */
-export function isLiveOnly({ problem }: Pick<CheckResult, 'problem'>): boolean {
-  return problem?.code === LIVE_ONLY;
 }

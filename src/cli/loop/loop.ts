@@ -8,6 +8,7 @@ import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
+import { TITLES } from '../../verify/report/wording.ts';
 import { type CheckResult, firstToExplain, isNextStep } from '../../verify/verdict.ts';
 import { type Hint, hintLines, takeHint } from '../commands/hint.ts';
 import { type Context, changed } from '../context.ts';
@@ -304,7 +305,7 @@ class Loop {
     const body = (room: number) => {
       if (page && page.lines.length > 0) return page.lines;
       if (page && !error) return [];
-      const story = damage && `${paint.bold("Here's what that does:")} ${inline(damage.sentence, paint)}.`;
+      const story = damage && `${paint.bold(TITLES.damage)} ${inline(damage.sentence, paint)}.`;
       const below = [
         ...(story ? ['', paragraph('', story, width)] : []),
         ...(step ? ['', paint.bold(step.title), ...step.lines(context)] : []),

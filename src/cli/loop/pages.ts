@@ -8,6 +8,7 @@ import { shellWord } from '../../machine/shell-word.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
 import { sameName } from '../../verify/functions/spell.ts';
+import { worksWords } from '../../verify/report/wording.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/verdict.ts';
 import { renderChecks, renderEntries } from '../commands/list.ts';
 import type { Context } from '../context.ts';
@@ -99,8 +100,7 @@ export function verdictLines(judged: Judged, room: number, isFull: boolean, cont
 
 /** Says that these functions are right. */
 export function worksLine(functions: readonly { id: string }[], { paint, width }: Context): string {
-  const names = new Intl.ListFormat('en').format(functions.map(({ id }) => id));
-  return paragraph(`${paint.green('✔')} `, `${names} ${functions.length === 1 ? 'works' : 'work'}.`, width);
+  return paragraph(`${paint.green('✔')} `, worksWords(functions), width);
 }
 
 /** This session's functions and checks, and all sessions. */

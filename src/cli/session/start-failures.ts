@@ -1,6 +1,7 @@
 import { codeFrame } from '../../stack/startup/code-frame.ts';
 import type { CodePlace } from '../../stack/startup/own-code.ts';
 import { foldFailures, type StartFailure } from '../../stack/startup/start-failure.ts';
+import { sameProblemWords } from '../../verify/report/wording.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 
 export interface StartFailuresPage extends Page {
@@ -29,10 +30,7 @@ export function startFailures(failures: readonly StartFailure[], page: StartFail
     if (failure.isBuild) lines.push(...printed!);
     else if (printed) lines.push(text('It printed:'), ...printed.map((line) => INDENT + INDENT + line));
     if (fix) lines.push('', paragraph('  Fix: ', fix, width));
-    if (others.length > 0) {
-      const names = new Intl.ListFormat('en').format(others);
-      lines.push('', text(`${names} ${others.length > 1 ? 'have' : 'has'} the same problem.`));
-    }
+    if (others.length > 0) lines.push('', text(sameProblemWords(others)));
     return index > 0 ? ['', ...lines] : lines;
   });
 }

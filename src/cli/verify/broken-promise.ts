@@ -1,4 +1,6 @@
 /** Lays out a check's failure. The story comes first, so that the verdict is on the screen when the report ends. */
+
+import { TITLES } from '../../verify/report/wording.ts';
 import type { Failure } from '../../verify/verdict.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
@@ -48,8 +50,8 @@ export function withStory(last: string[], failure: Failure, room: number, page: 
       ...renderTimeline({ ...timeline, earlier: 0 }, paint, width - 4).slice(0, -timeline.rows.length),
     );
   return [
-    ...section('The check started the nodes with', settings ? [settings] : [], page),
-    ...block('The nodes printed', hasPrints ? [] : shown(output), page),
+    ...section(TITLES.settings, settings ? [settings] : [], page),
+    ...block(TITLES.output, hasPrints ? [] : shown(output), page),
     ...block('Timeline', shown(drawing), page),
     ...verdict,
   ].slice(1);

@@ -1,12 +1,18 @@
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { isLiveOnly } from '../../verify/decide.ts';
+import { isLiveOnly } from '../../verify/pool/jobs.ts';
+import {
+  countWords,
+  keptTitle,
+  missingActWords,
+  survivedFacts,
+  undecidedWords,
+  unjudgedWords,
+} from '../../verify/report/wording.ts';
 import {
   type CheckResult,
   type Comparison,
   firstToExplain,
-  isNextStep,
-  keptWords,
   nudgeOf,
   standingOf,
   type ToWrite,
@@ -66,7 +72,7 @@ export function verifySummary(result: VerifyResult, lesson: Lesson, options: Sum
   const { paint, width } = options;
   const first = firstToExplain(result.results);
   if (result.verdict === 'pass') return ['', ...passed(result, lesson, options)];
-  const sum = `${count(result)} · ${seconds(result.ms)} · seed ${result.seed}`;
+  const sum = `${countWords(result)} · ${seconds(result.ms)} · seed ${result.seed}`;
   const foot = options.hasKeys ? [] : ['', paint.dim(paragraph('', sum, width))];
   if (!first || isLiveOnly(first)) return ['', ...unjudged(result, options), ...foot];
   if (first.stage && first.failure) return ['', ...stageLines(first, result, options), ...foot];
@@ -190,16 +196,12 @@ function hintRow(check: CheckResult, options: SummaryOptions): string[] {
 }
 
 function undecided(check: CheckResult, result: VerifyResult, page: SummaryOptions): string[] {
-  const what =
-    check.verdict === 'environment'
-      ? "This machine got in the way, so dsc can't tell whether your code keeps this promise."
-      : "dsc couldn't tell whether your code keeps this promise.";
   return [
     page.paint.yellow.bold(
       paragraph(`${MARKS[check.verdict]} `, inline(check.promise, page.paint), page.width),
     ),
     '',
-    paragraph('', what, page.width),
+    paragraph('', undecidedWords(check), page.width),
     row('Why', check.problem!.why, page),
     row('Next', check.problem!.next, page),
     row('Again', sameQuestion(result, page.again ?? page.command, page), page),
@@ -208,10 +210,7 @@ function undecided(check: CheckResult, result: VerifyResult, page: SummaryOption
 
 /** Nothing is broken, but the code or the platform kept some promises from being judged. */
 function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
-  const liveOnly = result.results.filter(isLiveOnly).map(({ id, problem }) => ({ id, ...problem! }));
-  const open = [...liveOnly, ...result.notJudged];
-  const title = `This run is inconclusive: dsc couldn't judge ${open.length === 1 ? 'a promise' : `${open.length} promises`}.`;
-  const steps = [...new Set(open.flatMap(({ next }) => next ?? []))];
+  const { title, open, steps } = unjudgedWords(result);
   return [
     options.paint.yellow.bold(paragraph(`${MARKS.inconclusive} `, title, options.width)),
     ...notJudgedSection(open, options),
@@ -224,7 +223,7 @@ function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
 /** Everything that was asked for was kept. That can be less than what it takes to pass the session. */
 function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
   const { paint, own, whole, next, flags } = options;
-  const words = keptWords(result).replace(/^./, (letter) => letter.toUpperCase());
+  const words = keptTitle(result);
   const isPart = result.needLive.length > 0 || result.notJudged.length > 0;
   const title = isPart ? `${words} (${seconds(result.ms)}).` : `${words} in ${seconds(result.ms)}.`;
   const color = result.passed || !(whole || isPart) ? paint.green : paint;
@@ -236,10 +235,8 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   if (!own || (options.hasKeys && result.passed)) return lines;
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
   if (!result.passed) {
-    const act = result.runtime === 'simulated' ? 'on live nodes' : 'in virtual time';
-    const missing = `To pass session ${lesson.number}, your code also has to be judged ${act}.`;
     const both = `${options.command} ${paint.dim('(virtual time, and then live nodes)')}`;
-    return [...lines, '', paragraph('', missing, options.width), row('Next', both, options)];
+    return [...lines, '', paragraph('', missingActWords(result), options.width), row('Next', both, options)];
   }
   const compare = commandLine('solution', { session: String(lesson.number), diff: true, lang: flags?.lang });
   return [...lines, '', ...(options.fromScratch ? [] : [row('Compare', compare, options)]), ...next];
@@ -257,7 +254,7 @@ function factsSection({ results }: VerifyResult, { survived }: Lesson, options: 
     return section('What this run showed', facts, options);
   }
   const { paint, width, own } = options;
-  const facts = survived.flatMap((id) => results.find((check) => check.id === id)?.facts[0] ?? []);
+  const facts = survivedFacts(results, survived);
   const title = `${paint.bold(`What ${own ? 'your' : 'the'} nodes survived`)} ${options.hasKeys ? '' : paint.dim('(--verbose shows more)')}`;
   return facts.length === 0 ? [] : ['', `  ${title}`, ...facts.map((fact) => paragraph('  · ', fact, width))];
 }
@@ -271,26 +268,4 @@ function nodesToStart({ number }: Lesson, options: SummaryOptions): string[] {
   const note = options.paint.dim("(your code isn't running now)");
   const start = commandLine('start', { session: `session-${number}`, ...options.flags });
   return [row('Nodes', `${start} ${note}`, options)];
-}
-
-/** `3 kept, 1 broken, 18 not checked yet`. The numbers add up to all promises that were asked for. */
-function count({ results, notJudged }: VerifyResult): string {
-  const words = {
-    pass: 'kept',
-    fail: 'broken',
-    inconclusive: 'inconclusive',
-    environment: 'stopped by the machine',
-    unwritten: 'waiting for your code',
-    'not-reached': 'not checked yet',
-    other: 'not judged',
-  };
-  const kinds = [
-    ...results.map((each) => (isNextStep(each) ? 'unwritten' : standingOf(each))),
-    ...notJudged.map(({ reason }) => (reason in words ? reason : 'other')),
-  ];
-  const parts = Object.entries(words).flatMap(([kind, word]) => {
-    const { length } = kinds.filter((each) => each === kind);
-    return length > 0 || kind === 'pass' ? [`${length} ${word}`] : [];
-  });
-  return parts.join(', ');
 }

@@ -1,6 +1,6 @@
 /** Lays out a function's failure, so that its sentence is still on the screen when the report ends. */
 import widthOf from 'fast-string-width';
-import { spellMs } from '../../verify/functions/spell-value.ts';
+import { storyTimes, TITLES, violationWords } from '../../verify/report/wording.ts';
 import type { Account, Fact, Failure, StoryEvent } from '../../verify/verdict.ts';
 import { type Page, paragraph, unbroken, wrap } from '../output/paragraph.ts';
 import { heightOf } from '../output/rows.ts';
@@ -16,18 +16,18 @@ const LEAST_LINES = 4;
  * @param room how many lines it may take; Infinity if there's no limit
  */
 export function wrongFunction(
-  { expected, seen }: Failure,
+  failure: Failure,
   { facts, story }: Account,
   room: number,
   page: Page & { hasKeys?: boolean },
 ): string[] {
-  const top = [page.paint.red.bold(paragraph('✖ ', `${expected}, ${seen}`, page.width))];
+  const top = [page.paint.red.bold(paragraph('✖ ', violationWords(failure), page.width))];
   const forStory = story.length === 0 ? 0 : LEAST_LINES + 1;
   top.push(...rows(facts, room - heightOf(top, page.width) - forStory, page));
   if (story.length === 0) return top;
   const left = Math.max(LEAST_LINES, room - heightOf(top, page.width) - 1);
   const whole = storyLines(story, new Set(story), new Set(story), page);
-  const title = `  ${page.paint.bold('What happened')}`;
+  const title = `  ${page.paint.bold(TITLES.story)}`;
   if (whole.length <= left) return [...top, title, ...whole];
   const how = page.hasKeys ? 'press m' : 'add "| more" to the command';
   const note = page.paint.dim(`(shortened; ${how} to see all of it)`);
@@ -80,7 +80,7 @@ function storyLines(
   whole: ReadonlySet<StoryEvent>,
   { paint, width }: Page,
 ): string[] {
-  const times = story.map(({ at }) => (story.at(-1)!.at < 1 ? '' : `${spellMs(at, ' ')}  `));
+  const times = storyTimes(story).map((time) => time && `${time}  `);
   const column = Math.max(...times.map((time) => time.length));
   const lines: string[] = [];
   let [skipped, lastTime] = [0, ''];

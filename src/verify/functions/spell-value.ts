@@ -1,5 +1,6 @@
 import type { Language } from '../../course/lessons/languages.ts';
 import { EPOCH } from '../../simulator/index.ts';
+import { spellMs } from '../report/wording.ts';
 import { isSpecial, type Special } from './scenario.ts';
 import { spellName } from './spell.ts';
 
@@ -33,8 +34,6 @@ const BRIEF = 56;
 
 /** A number that's this close to the start of virtual time was read from the clock, ms. */
 const NEAR_START_MS = 1e10;
-
-const DAY_MS = 86_400_000;
 
 /**
  * Spells a value in the learner's language.
@@ -143,13 +142,6 @@ function spellNumber(value: number): string {
   const since = value - EPOCH;
   if (Math.abs(since) < NEAR_START_MS) return `start${since < 0 ? '' : '+'}${spellMs(since)}`;
   return Object.is(value, -0) ? '-0' : String(Math.round(value * 100) / 100);
-}
-
-/** Exact, but with days apart, because nobody can read 2592000001 ms: `30days+1ms`. */
-export function spellMs(ms: number, space = ''): string {
-  const [days, rest] = [Math.floor(ms / DAY_MS), Math.round(ms % DAY_MS)];
-  if (days < 2) return `${Math.round(ms)}${space}ms`;
-  return `${days}${space}days${rest === 0 ? '' : `+${rest}${space}ms`}`;
 }
 
 const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);

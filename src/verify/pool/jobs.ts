@@ -5,7 +5,7 @@ import type { ComposeModel } from '../../stack/compose/model.ts';
 import type { Scenario } from '../functions/scenario.ts';
 import type { VerifyEvent } from '../run.ts';
 import type { AttemptResult } from '../trial/attempt.ts';
-import type { Figures } from '../verdict.ts';
+import type { CheckResult, Figures } from '../verdict.ts';
 import type { Endless } from './endless.ts';
 
 /** What a worker needs to know to judge the code. Plain data. */
@@ -129,3 +129,8 @@ export type FromWorker =
   /** Sent at once, because a program that catches the error might never let its thread finish the job. */
   | { type: 'left'; by: Unsimulated }
   | { type: 'pong' };
+
+/** Whether the code did something that only live nodes can judge. */
+export function isLiveOnly({ problem }: Pick<CheckResult, 'problem'>): boolean {
+  return problem?.code === LIVE_ONLY;
+}

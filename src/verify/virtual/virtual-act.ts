@@ -1,8 +1,7 @@
 import { UserError } from '../../machine/user-error.ts';
 import type { Check } from '../check.ts';
-import { isLiveOnly } from '../decide.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
-import { type FinishedJob, type JobResult, LIVE_ONLY, NOT_CALLABLE } from '../pool/jobs.ts';
+import { type FinishedJob, isLiveOnly, type JobResult, LIVE_ONLY, NOT_CALLABLE } from '../pool/jobs.ts';
 import { readLaunch } from '../pool/launch.ts';
 import { blameFile } from '../report/blame.ts';
 import { type Judge, judgeInOrder, NOT_REACHED } from '../run.ts';
