@@ -13,6 +13,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { FROM_SCRATCH_PAGE, loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { writeComposeEnvironment } from '../../course/workspace/compose-folder.ts';
 import { isEmptyProgram, programLanguage } from '../../course/workspace/empty-programs.ts';
+import type { BroughtWork } from '../../course/workspace/page-work.ts';
 import {
   type Progress,
   readProgress,
@@ -34,6 +35,7 @@ import { createSessionStack } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Context } from '../context.ts';
+import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
@@ -52,16 +54,28 @@ import { mayWriteFiles } from '../session/upgrade.ts';
 import { type BookBeside, nextSteps, welcome } from '../session/welcome.ts';
 import { ignoredByStart } from '../verify/learners-compose.ts';
 
+type StartOptions = OptionsOf<'start'> & { brought?: BroughtWork };
+
 /** Sets up a session's files and starts its nodes; by default, the current session's. Ctrl-C leaves nothing running. */
-export async function run(options: OptionsOf<'start'>, context: Context): Promise<ExitCode> {
+export async function run(typed: OptionsOf<'start'>, context: Context): Promise<ExitCode> {
+  const options = await withPageWork(typed, context);
   const from = resolve(context.cwd, options.dir ?? '.');
   const around = await findWorkspace(from);
   const found = options.fromScratch ? await findFromScratch(from) : around;
   const nearest = found ?? around;
   const earlier = nearest === undefined ? undefined : await readProgress(nearest);
   const fromScratch = Boolean(options.fromScratch || earlier?.fromScratch);
+  if (fromScratch && options.brought) {
+    throw new UserError("Code from the book can't go into a program from scratch.", {
+      code: 'work-from-scratch',
+      why: 'Its functions need the provided code of the guided sessions.',
+      fix: 'Run the command in your guided course folder, without --from-scratch.',
+      exitCode: ExitCode.usage,
+    });
+  }
   const lesson = await loadLesson(
-    options.session === undefined ? earlier?.session || 1 : parseSession(options.session),
+    options.brought?.session ??
+      (options.session === undefined ? earlier?.session || 1 : parseSession(options.session)),
   );
   if (found && !(await mayWriteFiles(found, options.yes, context))) return ExitCode.ok;
   const directory =
@@ -83,11 +97,33 @@ export async function run(options: OptionsOf<'start'>, context: Context): Promis
   }
 }
 
+/** In place of a session, learners can name the file that they downloaded from the published book. */
+async function withPageWork(options: OptionsOf<'start'>, { cwd }: Context): Promise<StartOptions> {
+  if (!options.session?.endsWith('.json')) return options;
+  const { readPageWork } = await import('../../course/workspace/page-work.ts');
+  const brought = await readPageWork(resolve(cwd, options.session));
+  return { ...options, lang: options.lang ?? brought.language, brought };
+}
+
+/** @returns what to tell the learner */
+async function bringIn(brought: BroughtWork, workspace: string, { cwd }: Context): Promise<string[]> {
+  const { writePageWork } = await import('../../course/workspace/page-work.ts');
+  const backup = await writePageWork(workspace, brought);
+  const { files, leftOut } = brought;
+  return [
+    `Your code from the book: ${[...files.keys()].join(', ') || 'none yet'}`,
+    ...(backup ? [`The files that it replaced are in ${shownPath(cwd, join(workspace, backup))}`] : []),
+    ...(leftOut.length > 0
+      ? [`Left out, because this dsc has no such exercises: ${leftOut.join(', ')}`]
+      : []),
+  ];
+}
+
 /** @param before the languages of the latest session */
 async function startInWorkspace(
   target: SessionTarget,
   before: readonly Language[],
-  options: OptionsOf<'start'>,
+  options: StartOptions,
   context: Context,
   progress: ProgressLine,
 ): Promise<ExitCode> {
@@ -97,6 +133,12 @@ async function startInWorkspace(
     fresh: options.fresh === true,
     liveLanguage,
   });
+  if (options.brought) {
+    progress.stop();
+    // That's said right away, because this code might keep the nodes from starting.
+    const notes = await bringIn(options.brought, workspace, context);
+    if (!options.json) context.print(...notes.map((note) => paragraph('', note, context.width)), '');
+  }
   const settings = await parseSettings(options.set ?? [], target.composeFile);
   if (languages.includes('python')) await linkPython(workspace, progress.step);
   const earlier = await openStack(home);

@@ -42,6 +42,10 @@ function addCourseCommands(add: Add) {
       'dsc start session-1 --lang py',
     )
       .addOption(languageOption())
+      .addHelpText(
+        'after',
+        '\nTo continue with code that you wrote in the book, name its file: dsc-work.json',
+      )
       .option('--from-scratch', 'write the whole program, in its own folder; --lang can also be go or other')
       .addOption(runtimeOption())
       .option('--dir <folder>', 'your course folder, or where to create it (default: ./dsc-course)')
