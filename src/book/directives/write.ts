@@ -8,7 +8,8 @@ import type { Directive, Use } from './directive.ts';
 
 /**
  * `{{#write onRequestVote one-vote-a-term}}` asks for a function of the chapter's session, with the task that's
- * also in its stub. The second word is the anchor of the heading where its explanation starts.
+ * also in its stub. The second word is the anchor of the heading where its explanation starts. A page that isn't a
+ * chapter can ask for any function.
  */
 export const write: Directive = {
   html: (use) => {
@@ -55,15 +56,17 @@ function wordsOf(argument: string): { name: string; from: string } {
 
 function taskOf({ argument, sources, chapter, report }: Use): Task | undefined {
   const { name } = wordsOf(argument);
-  const task = sources.tasks.find((each) => each.session === chapter?.session && each.name === name);
+  const task = sources.tasks.find(
+    (each) => each.name === name && (!chapter || each.session === chapter.session),
+  );
   if (!task) report(`learners don't write a function "${name}" in this page's session`);
   return task;
 }
 
-function inWords(task: Task, language: Language, { sources }: Use): string {
+function inWords(task: Task, language: Language, { sources, chapter }: Use): string {
   const { session, name, file, text } = task;
   const isFirst = sources.tasks.find((each) => each.session === session) === task;
-  const start = isFirst ? ` (\`npx dsc start session-${session}\` puts it there)` : '';
+  const start = isFirst || !chapter ? ` (\`npx dsc start session-${session}\` puts it there)` : '';
   return [
     `**Now write \`${inLanguage(name, language)}\`**`,
     inLanguage(text, language),
