@@ -37,9 +37,9 @@ export async function buildSite(folder: string, report: Report = () => {}): Prom
   };
   const lessons = await loadLessons();
   const starters = new Map<string, Starter>();
-  for (const { number } of lessons) {
+  for (const lesson of lessons) {
     for (const language of LANGUAGES)
-      starters.set(`${number}-${language}`, await starterOf(number, language));
+      starters.set(`${lesson.number}-${language}`, await starterOf(lesson, language));
   }
   for (const [name, starter] of starters) await write(`assets/editor/${name}.json`, JSON.stringify(starter));
   for (const page of (await listPages()).map(({ path }) => htmlPath(path))) {
@@ -53,10 +53,11 @@ export async function buildSite(folder: string, report: Report = () => {}): Prom
 
 const htmlPath = (place: string) => place.replace(/\.md(#.*)?$/, '.html');
 
-async function starterOf(session: number, language: Language): Promise<Starter> {
+async function starterOf({ number: session, survived }: Lesson, language: Language): Promise<Starter> {
   return {
     files: Object.fromEntries(await deriveTree(language, { session, kind: 'starter' })),
     hints: Object.fromEntries((await loadFunctions(session, language)).map(({ id, hints }) => [id, hints])),
+    survived,
     live: (await loadChecks(session)).flatMap(({ live }) => live ?? []),
   };
 }
@@ -76,12 +77,12 @@ function withEditors(html: string, page: string, starters: ReadonlyMap<string, S
       const path = exerciseFile(file, language);
       const text = starters.get(`${session}-${language}`)!.files[path]!;
       const { from, to } = functionRange(text, text, inLanguage(name, language))!;
-      return `<div class="language-pane" data-language="${language}">
-        <div class="work-head"><span>${language}/${path}</span></div>${codeBlock(language, text.slice(from, to))}</div>`;
+      return `<div class="language-pane task-preview" data-language="${language}">
+        <div class="work-head"><span>${language}/${path}</span></div>${codeBlock(language, text.slice(from, to))}
+        <div class="work-bar"><button type="button" class="work-main">Write it here</button>
+        <span role="status">It runs in this page, with nothing to install.</span></div></div>`;
     });
-    return `${task}<div class="task-preview">${panes.join('')}<div class="work-bar">
-      <button type="button" class="work-main">Write it here</button>
-      <span role="status">It runs in this page, with nothing to install.</span></div></div>`;
+    return `${task}<div class="work">${panes.join('')}</div>`;
   };
   const assets = `${'../'.repeat(page.split('/').length - 1)}assets/editor`;
   const head = `<link rel="stylesheet" href="${assets}/page.css"><script defer src="${assets}/page.js"></script>`;

@@ -1,9 +1,54 @@
+/** The editors of a page. `page.ts` loads this on first use. */
+import { element } from '../widgets/dom.ts';
 import { offerReadersCode } from './figures.ts';
-import { codeOf } from './readers-code.ts';
-import { chosenLanguage, onChange } from './storage.ts';
+import { codeOf, loadStarter } from './readers-code.ts';
+import type { Site } from './site-data.ts';
+import { chosenLanguage, hasUnsaved, keysOf, load, onChange } from './storage.ts';
+import { TaskEditor } from './task-editor.ts';
+import { JUDGE_FOLDER } from './verifier.ts';
 
-const judgeFolder = new URL(`${path_to_root}assets/judge/`, location.href);
-onChange(offerReadersCode((session) => codeOf(session, chosenLanguage()), judgeFolder).changed);
+declare const SITE: Site;
 
-/** Gives each task of the page its editor. */
-export async function open(_focused?: Element | null): Promise<void> {}
+/** By the task's id and the language. */
+const editors = new Map<string, TaskEditor>();
+
+const styles = new Promise((onload, onerror) => {
+  const href = `${path_to_root}assets/editor/editor.css`;
+  document.head.append(element('link', { rel: 'stylesheet', href, onload, onerror }));
+});
+
+const clusters = offerReadersCode((session) => codeOf(session, chosenLanguage()), JUDGE_FOLDER);
+const allCode = () =>
+  JSON.stringify([chosenLanguage(), keysOf('file').map((path) => load('file', path)!.text)]);
+let lastCode = allCode();
+onChange(() => {
+  const code = allCode();
+  if (code === lastCode) return;
+  lastCode = code;
+  clusters.changed();
+  // If the other language can't be loaded, its previews stay, and a click says why.
+  open().catch(() => {});
+});
+window.addEventListener('beforeunload', (event) => {
+  if (hasUnsaved()) event.preventDefault();
+});
+
+/**
+ * Gives each task of the page an editor in the reader's language, unless it has one.
+ * @param clicked the task that gets the focus
+ * @throws if something can't be downloaded
+ */
+export async function open(clicked?: Element | null): Promise<void> {
+  const language = chosenLanguage();
+  for (const box of document.querySelectorAll<HTMLElement>('.task')) {
+    const task = SITE.tasks.find(
+      ({ session, name }) => String(session) === box.dataset.session && name === box.dataset.function,
+    )!;
+    const [starter] = await Promise.all([loadStarter(task.session, language), styles]);
+    if (editors.has(`${box.id} ${language}`)) continue;
+    const editor = new TaskEditor(task, language, starter);
+    editors.set(`${box.id} ${language}`, editor);
+    box.querySelector(`.task-preview[data-language=${language}]`)!.replaceWith(editor.body);
+  }
+  editors.get(`${clicked?.id} ${language}`)?.focus();
+}

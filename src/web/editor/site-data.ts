@@ -19,6 +19,8 @@ export interface Starter {
   files: Record<string, string>;
   /** Each function's general hints, by its id. */
   hints: Record<string, Hints>;
+  /** The checks whose facts a pass shows. */
+  survived: string[];
   /** What only live nodes can show: `a real process gets a real signal`. */
   live: string[];
 }

@@ -1,0 +1,173 @@
+/** CodeMirror, set up for the book. */
+import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from '@codemirror/commands';
+import { typescriptLanguage } from '@codemirror/lang-javascript';
+import { pythonLanguage } from '@codemirror/lang-python';
+import { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
+import { setDiagnostics } from '@codemirror/lint';
+import {
+  EditorSelection,
+  EditorState,
+  type Extension,
+  StateEffect,
+  StateField,
+  Transaction,
+} from '@codemirror/state';
+import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { tagHighlighter, tags } from '@lezer/highlight';
+import type { Language } from '../../course/lessons/languages.ts';
+import type { Range } from './function-range.ts';
+
+/** The same classes as in the book's other code. */
+const COLORS = tagHighlighter([
+  { tag: tags.comment, class: 'hljs-comment' },
+  { tag: tags.keyword, class: 'hljs-keyword' },
+  { tag: tags.string, class: 'hljs-string' },
+  { tag: [tags.number, tags.bool, tags.null], class: 'hljs-number' },
+  { tag: tags.function(tags.definition(tags.variableName)), class: 'hljs-title' },
+]);
+
+const narrow = StateEffect.define<Range | null>();
+
+/** The part of the file that's shown, or null for all of it. The rest is only hidden, so lines keep their numbers. */
+const shown = StateField.define<Range | null>({
+  create: () => null,
+  update(range, transaction) {
+    for (const effect of transaction.effects) if (effect.is(narrow)) return effect.value;
+    // Undo can reach what's hidden, and then the reader has to see it.
+    if (!range || changesOutside(transaction, range)) return null;
+    return { from: transaction.changes.mapPos(range.from, -1), to: transaction.changes.mapPos(range.to, 1) };
+  },
+});
+
+function changesOutside({ changes }: Transaction, range: Range): boolean {
+  let isOutside = false;
+  changes.iterChangedRanges((from, to) => {
+    isOutside ||= from < range.from || to > range.to;
+  });
+  return isOutside;
+}
+
+const hideTheRest = EditorView.decorations.compute([shown], (state) => {
+  const { length } = state.doc;
+  const { from, to } = state.field(shown) ?? { from: 0, to: length };
+  const hidden = Decoration.replace({ block: true });
+  return Decoration.set([
+    ...(from > 0 ? [hidden.range(0, from - 1)] : []),
+    ...(to < length ? [hidden.range(to + 1, length)] : []),
+  ]);
+});
+
+/** Keeps edits and the selection out of what's hidden. */
+const stayInside = EditorState.transactionFilter.of((transaction) => {
+  const before = transaction.startState.field(shown);
+  const isEdit = !transaction.effects.some((effect) => effect.is(narrow));
+  if (before && isEdit && changesOutside(transaction, before)) return [];
+  const range = transaction.state.field(shown);
+  const { anchor, head, from, to } = transaction.newSelection.main;
+  if (!range || (from >= range.from && to <= range.to)) return transaction;
+  const inside = (at: number) => Math.min(Math.max(at, range.from), range.to);
+  return [transaction, { selection: EditorSelection.single(inside(anchor), inside(head)), sequential: true }];
+});
+
+/** A line that wraps goes on below, indented. */
+const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc }) => {
+  const lines = Array.from({ length: doc.lines }, (_, n) => doc.line(n + 1));
+  const indented = (text: string) =>
+    Decoration.line({ attributes: { style: `--in:${text.search(/\S|$/)}` } });
+  return Decoration.set(lines.map(({ from, text }) => indented(text).range(from)));
+});
+
+/** A file, or a part of it. */
+export class CodeView {
+  readonly body: HTMLElement;
+  readonly #view: EditorView;
+
+  /** @param onEdit gets the whole file after each of the reader's changes; without it, the code is read-only */
+  constructor(language: Language, label: string, onEdit?: (text: string) => void) {
+    const editing: Extension = [
+      history(),
+      indentOnInput(),
+      keymap.of([indentWithTab, ...historyKeymap, ...defaultKeymap.filter(({ key }) => key !== 'Mod-Enter')]),
+      EditorView.updateListener.of(({ transactions }) => {
+        if (transactions.some((it) => it.docChanged && !it.annotation(Transaction.remote)))
+          onEdit!(this.text);
+      }),
+    ];
+    this.#view = new EditorView({
+      extensions: [
+        language === 'python' ? [pythonLanguage, indentUnit.of('    ')] : typescriptLanguage,
+        [
+          syntaxHighlighting(COLORS),
+          lineNumbers(),
+          bracketMatching(),
+          EditorView.lineWrapping,
+          hangingIndent,
+        ],
+        [shown, hideTheRest, stayInside],
+        EditorView.editorAttributes.of({ class: 'hljs' }),
+        EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+        onEdit ? editing : EditorState.readOnly.of(true),
+      ],
+    });
+    this.body = this.#view.dom;
+  }
+
+  get text(): string {
+    return this.#view.state.doc.toString();
+  }
+
+  /** The part that's shown. Undefined if it's the whole file. */
+  get range(): Range | undefined {
+    return this.#view.state.field(shown) ?? undefined;
+  }
+
+  /** Shows a text, or a part of it. Only what differs is replaced, so that the cursor and the history survive. */
+  show(text: string, range?: Range): void {
+    const old = this.text;
+    const most = Math.min(old.length, text.length);
+    let [from, end] = [0, 0];
+    while (from < most && old[from] === text[from]) from++;
+    while (from + end < most && old.at(-1 - end) === text.at(-1 - end)) end++;
+    this.#view.dispatch({
+      changes: { from, to: old.length - end, insert: text.slice(from, text.length - end) },
+      effects: narrow.of(range ?? null),
+      annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
+    });
+  }
+
+  /** Replaces what's shown, as an edit that can be undone. */
+  replace(insert: string): void {
+    const changes = { from: 0, to: this.text.length, ...this.range, insert };
+    this.#view.dispatch({ changes, annotations: isolateHistory.of('full') });
+  }
+
+  /** Marks a line, counted from 1, or removes the mark. */
+  mark(mark?: { line: number; message: string }): void {
+    const marks = mark
+      ? [{ ...this.#codeOn(mark.line), severity: 'error' as const, message: mark.message }]
+      : [];
+    this.#view.dispatch(setDiagnostics(this.#view.state, marks));
+  }
+
+  /** Whether this line is in the part that's shown. */
+  has(line: number): boolean {
+    const [{ from }, { range }] = [this.#codeOn(line), this];
+    return !range || (from >= range.from && from <= range.to);
+  }
+
+  /** Puts the cursor on a line. By default, selects the stub, so that typing replaces it. */
+  focus(line?: number): void {
+    const stub =
+      this.text.split('\n').findIndex((text, n) => text.includes('not implemented: ') && this.has(n + 1)) + 1;
+    const { from, to } = this.#codeOn(line ?? stub);
+    if (line || stub)
+      this.#view.dispatch({ selection: { anchor: from, head: line ? from : to }, scrollIntoView: true });
+    this.#view.focus();
+  }
+
+  #codeOn(line: number): Range {
+    const { doc } = this.#view.state;
+    const { from, to, text } = doc.line(Math.min(Math.max(1, line), doc.lines));
+    return { from: from + text.search(/\S|$/), to };
+  }
+}

@@ -1,0 +1,195 @@
+import { inLanguage } from '../../course/derive/stub.ts';
+import type { Language } from '../../course/lessons/languages.ts';
+import { DEEP } from '../../verify/seeds.ts';
+import { type CheckResult, firstToExplain, type VerifyResult } from '../../verify/verdict.ts';
+import { JudgeClient } from '../judge/client.ts';
+import type { Progress, ReadersCode } from '../judge/protocol.ts';
+import { button, element } from '../widgets/dom.ts';
+import { codeOf, loadStarter } from './readers-code.ts';
+import type { Site, SiteTask } from './site-data.ts';
+import { load, save } from './storage.ts';
+import { damageView, headline, type Mistake, mistakeIn, verdictView, worksView } from './verdict-view.ts';
+
+declare const SITE: Site;
+
+export const JUDGE_FOLDER = new URL(`${path_to_root}assets/judge/`, location.href);
+
+const KEYS = `${/Mac|iP/.test(navigator.platform) ? 'Cmd' : 'Ctrl'}-Enter verifies. Esc and then Tab leaves the editor.`;
+
+/** A page has one judge, which works for the editor that was used last. */
+const judge = new JudgeClient(JUDGE_FOLDER);
+const warm = new Set<Language>();
+let latest: Verifier;
+let running: AbortController | undefined;
+
+/** What a verdict does to the page's editors. */
+export interface Editors {
+  mark(mistake: Mistake | undefined): void;
+  goTo(mistake: Mistake): void;
+}
+
+/** An editor's Verify button, with the progress and the verdict below it. */
+export class Verifier {
+  readonly body: HTMLElement;
+  readonly #task: SiteTask;
+  readonly #language: Language;
+  readonly #editors: Editors;
+  readonly #button = button('Verify', () => (this.#run ? this.#run.abort() : this.verify()), {
+    class: 'work-main',
+  });
+  readonly #status = element('span', { class: 'work-status' });
+  readonly #progress = element('progress', { 'aria-label': 'Progress' });
+  readonly #verdict = element('div', { class: 'work-verdict' });
+  /** Screen readers hear only a verdict's first lines, and none of the progress. */
+  readonly #spoken = element('p', { class: 'unseen', role: 'status' });
+  #run: AbortController | undefined;
+  #isOutdated = false;
+
+  constructor(task: SiteTask, language: Language, editors: Editors) {
+    this.#task = task;
+    this.#language = language;
+    this.#editors = editors;
+    const bar = element('div', { class: 'work-bar' }, this.#button, this.#status, this.#progress);
+    this.body = element('div', {}, bar, this.#spoken, this.#verdict);
+    this.#rest();
+  }
+
+  /** Loads the judge while the reader types. If that fails, `verify` tries again, and says why. */
+  async warmUp(): Promise<void> {
+    if (latest && !latest.#run) latest.#rest();
+    latest = this;
+    if (warm.has(this.#language)) return;
+    warm.add(this.#language);
+    const onProgress = (event: Progress) => event.type === 'loading' && latest.#loading(event.share);
+    await codeOf(this.#task.session, this.#language)
+      .then((code) => judge.ask('warmUp', code, { onProgress }))
+      .catch(() => {});
+    if (!latest.#run) latest.#rest();
+  }
+
+  /** The code is no longer what the verdict is about. */
+  edited(): void {
+    this.#isOutdated = true;
+    if (this.#progress.hidden) this.#rest();
+  }
+
+  /** Judges the session, beginning with this editor's function. It ends any other run in the page. */
+  async verify(): Promise<void> {
+    void this.warmUp();
+    running?.abort();
+    const run = new AbortController();
+    [running, this.#run, this.#isOutdated] = [run, run, false];
+    this.#button.textContent = 'Stop';
+    this.#editors.mark(undefined);
+    this.#verdict.replaceChildren();
+    this.#spoken.textContent = 'Verifying.';
+    this.#busy('Starting…');
+    try {
+      const code = await codeOf(this.#task.session, this.#language);
+      const result = await this.#judge(code, run.signal);
+      // The verdict stands, whatever happens to this search.
+      this.#findDamage(code, result, run.signal).catch(() => {});
+    } catch (error) {
+      if (this.#run === run)
+        this.#show(
+          headline(
+            'open',
+            run.signal.aborted ? 'Stopped before there was a verdict.' : (error as Error).message,
+          ),
+        );
+    }
+    if (this.#run !== run) return;
+    this.#run = undefined;
+    this.#button.textContent = 'Verify';
+    this.#rest();
+  }
+
+  async #judge(code: ReadersCode, signal: AbortSignal): Promise<VerifyResult> {
+    const { session, language } = code;
+    const key = `${language} ${session}`;
+    const starter = await loadStarter(session, language);
+    const working: CheckResult[] = [];
+    let ids: string[] = [];
+    const onProgress = (event: Progress) => {
+      if (event.type === 'loading') this.#loading(event.share);
+      if (event.type === 'started') ids = event.checks.map(({ id }) => id);
+      if (event.type === 'check-started') {
+        const at = ids.indexOf(event.id);
+        this.#busy(`${at + 1}/${ids.length} ${event.promise.replaceAll('`', '')}`, at / ids.length);
+      }
+      if (event.type !== 'check-finished') return;
+      const { id, verdict, failure } = event.result;
+      const task = SITE.tasks.find(
+        (each) => each.session === session && inLanguage(each.name, language) === (failure?.culprit ?? id),
+      );
+      if (task && failure) save('done', `${key} ${task.name}`, undefined);
+      if (!task || verdict !== 'pass') return;
+      save('done', `${key} ${task.name}`, true);
+      working.push(event.result);
+      this.#verdict.replaceChildren(worksView(working));
+    };
+    // A failure's seed is used until the code passes, or else a rare bug would come and go.
+    const seed = load('seed', key) ?? Math.floor(Math.random() * DEEP);
+    const verified = await judge.ask(
+      'verify',
+      { ...code, seed, first: this.#task.name },
+      { onProgress, signal },
+    );
+    const { verdict } = verified.result;
+    if (verdict === 'pass' || verdict === 'fail') {
+      save('seed', key, verdict === 'fail' ? seed : undefined);
+      save('done', key, verdict === 'pass' || undefined);
+    }
+    this.#show(verdictView(verified, { starter, working, goTo: this.#editors.goTo }));
+    if (!this.#isOutdated) this.#editors.mark(mistakeIn(verified.result));
+    return verified.result;
+  }
+
+  async #findDamage(code: ReadersCode, { results, seed }: VerifyResult, signal: AbortSignal): Promise<void> {
+    const { failure, toWrite } = firstToExplain(results) ?? {};
+    if (toWrite || !failure?.account || !failure.culprit) return;
+    const note = element('p', { class: 'work-damage' }, 'Looking for a cluster that this bug breaks…');
+    this.#verdict.append(note);
+    try {
+      const damage = await judge.ask('damage', { ...code, seed, name: failure.culprit }, { signal });
+      if (!damage) return;
+      note.after(damageView(damage));
+      this.#spoken.textContent = this.#verdict.querySelector('.work-damage p')!.textContent;
+    } finally {
+      note.remove();
+    }
+  }
+
+  #show(view: HTMLElement): void {
+    this.#verdict.replaceChildren(view);
+    const titles = [...this.#verdict.querySelectorAll<HTMLElement>('.work-title')];
+    // A promise that's read aloud would sound as if it had been kept.
+    const aloud = ({ dataset, textContent }: HTMLElement) =>
+      (dataset.kind === 'fail' ? 'Failed: ' : '') + textContent;
+    this.#spoken.textContent = titles.map(aloud).join(' ');
+    const { top, bottom } = this.#button.getBoundingClientRect();
+    const isWatching = bottom > 0 && top < window.innerHeight + 200 && latest === this && !this.#isOutdated;
+    if (isWatching) titles.at(-1)?.scrollIntoView({ block: 'nearest' });
+  }
+
+  #loading(share: number): void {
+    if (share < 1) this.#busy(`Downloading Python: ${Math.floor(share * 100)}%`, share);
+    else this.#busy('Starting Python…');
+  }
+
+  /** @param share from 0 to 1, if it's known */
+  #busy(text: string, share?: number): void {
+    this.#status.textContent = text;
+    this.#progress.hidden = false;
+    if (share === undefined) this.#progress.removeAttribute('value');
+    else this.#progress.value = share;
+  }
+
+  #rest(): void {
+    const isOutdated = this.#isOutdated && this.#verdict.hasChildNodes();
+    this.#status.replaceChildren(
+      isOutdated ? 'The code has changed since this verdict.' : element('span', { class: 'work-keys' }, KEYS),
+    );
+    this.#progress.hidden = true;
+  }
+}
