@@ -29,20 +29,25 @@ export interface PageWork {
 export function upToDate({ text, starter }: EditedFile, current: string): string {
   if (starter === current) return text;
   const theirs = changes(starter, text);
-  const ours = changes(starter, current).filter(
-    (our) =>
-      !theirs.some(
-        ({ from, to }) => (from < our.to && our.from < to) || (from === our.from && to === our.to),
-      ),
-  );
+  const ours = changes(starter, current).filter((our) => !theirs.some((their) => collide(our, their)));
   const lines = starter.split('\n');
   const lastFirst = [...theirs, ...ours].sort((one, other) => other.from - one.from || other.to - one.to);
   for (const { from, to, added } of lastFirst) lines.splice(from, to - from, ...added);
   return lines.join('\n');
 }
 
-/** Each change replaces the lines from `from` up to `to`, counted from 0. */
-function changes(before: string, after: string) {
+/** Replaces the lines from `from` up to `to`, counted from 0. */
+interface Change {
+  from: number;
+  to: number;
+  added: string[];
+}
+
+function collide(one: Change, other: Change): boolean {
+  return (one.from < other.to && other.from < one.to) || JSON.stringify(one) === JSON.stringify(other);
+}
+
+function changes(before: string, after: string): Change[] {
   const { hunks } = structuredPatch('', '', `${before}\n`, `${after}\n`, '', '', { context: 0 });
   return hunks.map(({ oldStart, oldLines, lines }) => ({
     from: oldStart - 1,
