@@ -1,40 +1,25 @@
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import type { BrowserContextOptions, Page } from 'playwright-core';
-import sirv from 'sirv';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { launchChromium } from '../../support/chromium.ts';
 import { states } from '../../support/cluster-page.ts';
 import { seriousViolations } from '../../support/live-page.ts';
-import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
+import { serveSite } from '../../support/site.ts';
 
-/** Where GitHub Pages would put the book of a repository called `dsc`. */
-const BASE = '/dsc/';
-
-let book: RenderedBook;
-let server: Server;
+let browser: Browser;
 let site = '';
 
 beforeAll(async () => {
-  book = await renderBook();
-  const files = sirv(book.folder);
-  server = createServer((request, response) => {
-    const notFound = () => void response.writeHead(404).end();
-    if (!request.url?.startsWith(BASE)) return notFound();
-    request.url = request.url.slice(BASE.length - 1);
-    files(request, response, notFound);
-  });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  site = `http://127.0.0.1:${(server.address() as AddressInfo).port}${BASE}`;
+  const served = await serveSite();
+  site = served.url;
+  browser = await launchChromium();
+  return served.close;
 });
 
-afterAll(async () => {
-  server?.close();
-  await book?.close();
-});
+afterAll(() => browser?.close());
 
 /** Opens the site's first page. Only the site can be reached. */
 async function open(options: BrowserContextOptions = {}): Promise<{ page: Page; complaints: string[] }> {
-  const context = await book.browser.newContext(options);
+  const context = await browser.newContext(options);
   const complaints: string[] = [];
   await context.route('**', (route) => {
     const url = route.request().url();
@@ -98,6 +83,7 @@ test('the page is accessible in every theme, and fits on a phone', async () => {
 test('without JavaScript, there is a picture of an election', async () => {
   const { page, complaints } = await open({ javaScriptEnabled: false });
   expect(await page.locator('.cluster-still svg').isVisible()).toBe(true);
+  expect(await page.locator('.task').innerText()).toMatch(/Now write(?!.*Write it here)/s);
   expect(await page.getByText("one of three isn't a majority").isVisible()).toBe(true);
   expect(complaints).toEqual([]);
   await page.context().close();
