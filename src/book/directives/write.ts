@@ -9,7 +9,7 @@ import type { Directive, Use } from './directive.ts';
 /**
  * `{{#write onRequestVote one-vote-a-term}}` asks for a function of the chapter's session, with the task that's
  * also in its stub. The second word is the anchor of the heading where its explanation starts. A page that isn't a
- * chapter can ask for any function.
+ * chapter can ask for any function, and add to the task in further lines.
  */
 export const write: Directive = {
   html: (use) => {
@@ -50,7 +50,7 @@ export function writesIn(pieces: readonly Piece[]): WritePiece[] {
 }
 
 function wordsOf(argument: string): { name: string; from: string } {
-  const [name = '', from = ''] = argument.split(' ');
+  const [name = '', from = ''] = argument.split(/\s+/);
   return { name, from };
 }
 
@@ -63,13 +63,13 @@ function taskOf({ argument, sources, chapter, report }: Use): Task | undefined {
   return task;
 }
 
-function inWords(task: Task, language: Language, { sources, chapter }: Use): string {
+function inWords(task: Task, language: Language, { argument, sources, chapter }: Use): string {
   const { session, name, file, text } = task;
   const isFirst = sources.tasks.find((each) => each.session === session) === task;
   const start = isFirst || !chapter ? ` (\`npx dsc start session-${session}\` puts it there)` : '';
   return [
     `**Now write \`${inLanguage(name, language)}\`**`,
-    inLanguage(text, language),
+    inLanguage([text, '', ...argument.split('\n').slice(1)].join('\n').trimEnd(), language),
     `It's in \`${language}/${exerciseFile(file, language)}\`${start}. Keep \`npx dsc\` running, and save the file to check it.`,
   ].join('\n\n');
 }
