@@ -17,7 +17,12 @@ import { pageOf } from '../panel/checks.ts';
 import { timelineView } from '../panel/timeline.ts';
 import { button, element } from '../widgets/dom.ts';
 import { showRun } from './figures.ts';
-import type { Starter } from './site-data.ts';
+import type { Site, Starter } from './site-data.ts';
+
+declare const SITE: Site;
+
+const LEFT_OVER =
+  "It's in a file that you began in an earlier session. To use our version instead, reset that whole file.";
 
 type Part = HTMLElement | undefined;
 
@@ -48,11 +53,15 @@ export function verdictView({ result, run }: Verified, context: VerdictContext):
   const { failure, toWrite, problem, promise } = first;
   const works = context.working.length > 0 ? worksView(context.working) : undefined;
   if (toWrite) {
+    const isEarlier = SITE.tasks.some(
+      ({ session, page }) => session < result.session && pageOf(toWrite.chapter).includes(page),
+    );
     const link = element('a', { href: pageOf(toWrite.chapter) }, element('code', {}, toWrite.name));
     return view(
       works,
       element('p', { class: 'work-title' }, 'To write: ', link),
       element('p', {}, toWrite.title),
+      isEarlier ? element('p', {}, LEFT_OVER) : undefined,
     );
   }
   if (!failure) {

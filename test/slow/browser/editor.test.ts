@@ -54,7 +54,7 @@ async function replaceAll(task: Locator, text: string): Promise<void> {
 async function verify(task: Locator): Promise<string> {
   await codeIn(task).press('ControlOrMeta+Enter');
   await task.getByRole('button', { name: 'Verify' }).waitFor();
-  return task.locator('.work-verdict').innerText();
+  return (await task.locator('.work-verdict').textContent())!;
 }
 
 test('a reader gets a function wrong, keeps the promises, and continues on their computer', async () => {
@@ -79,7 +79,7 @@ test('a reader gets a function wrong, keeps the promises, and continues on their
     await replaceAll(task, solution.get(path)!);
     return verify(task);
   };
-  expect(await solve(task, 'messaging/retry.ts')).toMatch(/sendWithRetry work\.\s+To write: receive/);
+  expect(await solve(task, 'messaging/retry.ts')).toMatch(/sendWithRetry work\.To write: receive/);
   expect(await page.locator('.work-done').textContent()).toContain('2 of 3');
   await task.getByRole('link', { name: 'receive' }).click();
   expect(await solve(page.locator(':target'), 'messaging/inbox.ts')).toMatch(
@@ -111,7 +111,7 @@ test('code survives two tabs, a reset, and a newer book, and goes on into the ne
   await press(task, 'Whole file');
 
   await press(task, 'Reset');
-  expect(await codeIn(task).innerText()).toContain('not implemented');
+  expect(await codeIn(task).textContent()).toContain('not implemented');
   await press(task, 'Copies');
   await press(task, 'Restore');
 
@@ -122,7 +122,7 @@ test('code survives two tabs, a reset, and a newer book, and goes on into the ne
   });
   await page.reload();
   await press(task, 'Whole file');
-  await expect.poll(() => codeIn(task).innerText()).toMatch(/other tab.*votes\.add\(from\).*newer book/s);
+  await expect.poll(() => codeIn(task).textContent()).toMatch(/other tab.*votes\.add\(from\).*newer book/s);
 
   await page.goto(`${site.url}consensus/14-log-replication.html`);
   await press(task, 'Provided code');
