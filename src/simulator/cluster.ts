@@ -1,7 +1,7 @@
+import { BareStack } from '../stack/bare-stack.ts';
 import type { ComposeModel } from '../stack/compose/model.ts';
 import { useTransport } from '../stack/http.ts';
 import { findLinks } from '../stack/links.ts';
-import { Stack } from '../stack/stack.ts';
 import { createControl } from '../stack/wire/control.ts';
 import { drive, enter, transportOf } from './node/host.ts';
 import { type MakeNode, type Recording, SimulatedRuntime } from './runtime.ts';
@@ -25,7 +25,7 @@ export class SimulatedCluster {
    * @param work gets a stack whose nodes haven't started yet. If it uses real files, call `stopClockForFiles` first.
    * @throws LeftSimulation if a node does something that isn't simulated, and whatever the work throws
    */
-  async run<T>(work: (stack: Stack) => Promise<T>): Promise<T> {
+  async run<T>(work: (stack: BareStack) => Promise<T>): Promise<T> {
     useTransport(transportOf(this.#world, enter(this.#world)));
     try {
       return await drive(this.#world, this.#createStack().then(work));
@@ -39,9 +39,9 @@ export class SimulatedCluster {
     return this.#runtime.recording();
   }
 
-  async #createStack(): Promise<Stack> {
+  async #createStack(): Promise<BareStack> {
     const placement = await this.#runtime.place(this.#model, findLinks(this.#model));
     await this.#runtime.startWire(this.#model, placement);
-    return Stack.passing(this.#model, placement, this.#runtime);
+    return new BareStack(this.#model, placement, this.#runtime);
   }
 }

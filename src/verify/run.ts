@@ -1,7 +1,7 @@
 /** A run of checks, on simulated or live nodes: what it's given, what it reports, and its loop. */
 import { type Language, type Languages, nodeLanguages } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
-import type { Stack } from '../stack/stack.ts';
+import type { BareStack } from '../stack/bare-stack.ts';
 import type { WireMessage } from '../stack/wire/protocol.ts';
 import type { NoteEvent } from '../systems/events.ts';
 import type { Check, Property, Simulation } from './check.ts';
@@ -43,7 +43,7 @@ export interface RunOptions extends Languages {
 
 /** A run on the nodes of a stack. */
 export interface Run extends RunOptions {
-  stack: Stack;
+  stack: BareStack;
   patience: Patience;
   /** Whether the check goes on with the nodes and the data of the one before. */
   keepsNodes?: boolean;

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { findTwoLeaders } from '../../lessons/shared/reigns.ts';
 import { availableSessions } from '../../src/course/lessons/sessions.ts';
+import type { NodeStatus } from '../../src/stack/bare-stack.ts';
 import type { NodeState } from '../../src/stack/runtime.ts';
-import type { NodeStatus, Stack } from '../../src/stack/stack.ts';
+import type { Stack } from '../../src/stack/stack.ts';
 import type { Evidence } from '../../src/verify/experiments/experiment.ts';
 import { LiveEvidence } from '../../src/verify/experiments/live-evidence.ts';
 import { loadExperiments } from '../../src/verify/load-checks.ts';

@@ -1,8 +1,8 @@
 import { titleOf } from '../../course/lessons/sessions.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { NodeState } from '../../stack/runtime.ts';
-import type { NodeStatus } from '../../stack/stack.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';

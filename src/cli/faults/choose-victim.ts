@@ -1,8 +1,9 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import type { NodeStatus } from '../../stack/bare-stack.ts';
 import { httpRequest } from '../../stack/http.ts';
-import type { NodeStatus, Stack } from '../../stack/stack.ts';
+import type { Stack } from '../../stack/stack.ts';
 
 /** How long to wait for an election that's under way, and how often to ask, ms. */
 const ELECTED_WITHIN_MS = 3_000;

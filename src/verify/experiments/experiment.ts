@@ -1,4 +1,4 @@
-import type { NodeStatus } from '../../stack/stack.ts';
+import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { NodeResponse } from '../check.ts';
 

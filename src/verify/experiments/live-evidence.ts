@@ -1,4 +1,5 @@
-import type { NodeStatus, Stack } from '../../stack/stack.ts';
+import type { NodeStatus } from '../../stack/bare-stack.ts';
+import type { Stack } from '../../stack/stack.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
 import type { NodeResponse } from '../check.ts';

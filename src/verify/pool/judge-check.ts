@@ -7,8 +7,8 @@ import {
   SimulatedCluster,
   World,
 } from '../../simulator/index.ts';
+import type { BareStack } from '../../stack/bare-stack.ts';
 import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
-import type { Stack } from '../../stack/stack.ts';
 import type { Check, Simulation } from '../check.ts';
 import type { VerifyEvent } from '../run.ts';
 import { DEEP } from '../seeds.ts';
@@ -47,7 +47,7 @@ export async function judgeCheck(
     slowDisk: (node, ms) => world.disk.slowMs.set(node, ms),
     interruptStart: (node) => world.disk.interrupts.add(node),
   };
-  const attempt = (stack: Stack) => {
+  const attempt = (stack: BareStack) => {
     const run = {
       ...setup,
       checks: [check],

@@ -1,4 +1,4 @@
-import type { Stack } from '../../stack/stack.ts';
+import type { BareStack } from '../../stack/bare-stack.ts';
 import type { Trap, WireMessage } from '../../stack/wire/protocol.ts';
 import type { PuppetHandler, PuppetResponse, WireView } from '../check.ts';
 
@@ -10,12 +10,12 @@ const LOOK_MS = 200;
  */
 export class CheckWire implements WireView {
   isIncomplete = false;
-  readonly #stack: Stack;
+  readonly #stack: BareStack;
   readonly #puppets: Promise<void>[] = [];
   #firstMessage = 0;
   #isOver = false;
 
-  constructor(stack: Stack) {
+  constructor(stack: BareStack) {
     this.#stack = stack;
   }
 

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
+import type { BareStack } from '../../stack/bare-stack.ts';
 import { definitionOf, faultFunctions } from '../../stack/faults/fault.ts';
-import type { Stack } from '../../stack/stack.ts';
 import type { Faults, VirtualFaults } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 
@@ -12,7 +12,7 @@ export function spellSettings(settings: Readonly<Record<string, string>>): strin
 }
 
 /** The faults that a check can inject. Each one is added to the check's record. */
-export function recordedFaults(stack: Stack, record: CheckRecord): Faults {
+export function recordedFaults(stack: BareStack, record: CheckRecord): Faults {
   const { faults } = stack;
   return {
     ...faultFunctions(async (fault) => {

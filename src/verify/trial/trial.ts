@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import type { BareStack } from '../../stack/bare-stack.ts';
 import type { Output } from '../../stack/runtime.ts';
-import type { Stack } from '../../stack/stack.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
 import type { NoteEvent } from '../../systems/events.ts';
 import type {
@@ -37,7 +37,7 @@ const MAX_EVIDENCE = 12;
 
 export interface TrialOptions {
   check: Check;
-  stack: Stack;
+  stack: BareStack;
   patience: Patience;
   /** The seed of the whole run. The trial's randomness depends only on this and the check's id. */
   seed: number;
@@ -53,7 +53,7 @@ export interface TrialOptions {
  */
 export class StackTrial implements Trial {
   readonly check: Check;
-  readonly stack: Stack;
+  readonly stack: BareStack;
   readonly services: readonly string[];
   readonly settings: Readonly<Record<string, string>>;
   readonly faults: Faults;

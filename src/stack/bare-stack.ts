@@ -1,0 +1,254 @@
+import type { ComposeModel, Service } from './compose/model.ts';
+import { unknownNode } from './faults/fault-arguments.ts';
+import { Faults, noWire } from './faults/faults.ts';
+import { type Ledger, PassingLedger } from './faults/ledger.ts';
+import { askHealth } from './health.ts';
+import { throughTheWire } from './links.ts';
+import type { LogLine, LogOptions, NodeState, Placement, Runtime, RuntimeName } from './runtime.ts';
+import { type Output, outputFromNow } from './runtime.ts';
+import { type CodeError, findCodeError } from './startup/code-error.ts';
+import type { StartingNode } from './startup/explain-failure.ts';
+import { floodOf } from './startup/flood.ts';
+import { OwnCode } from './startup/own-code.ts';
+import { waitForNodes } from './startup/wait-for-nodes.ts';
+import { WireClient } from './wire/client.ts';
+
+export interface NodeStatus {
+  name: string;
+  url: string;
+  state: NodeState;
+  /** What /health says; absent if the node doesn't respond. */
+  health?: Record<string, unknown>;
+}
+
+/** Nodes on any runtime, with the wire between them. That's all a check needs, and it leaves no records on the machine. */
+export class BareStack {
+  readonly model: ComposeModel;
+  readonly placement: Placement;
+  readonly faults: Faults;
+  protected readonly runtime: Runtime;
+  /** The settings that each node was started with. */
+  protected readonly started: Record<string, Record<string, string>> = {};
+  readonly #wire: WireClient | undefined;
+  /** What each node has printed since it started. */
+  readonly #outputs = new Map<string, Output>();
+  #overrides: Readonly<Record<string, Readonly<Record<string, string>>>> = {};
+
+  /** Doesn't start anything, not even the wire. */
+  constructor(
+    model: ComposeModel,
+    placement: Placement,
+    runtime: Runtime,
+    ledger: Ledger = new PassingLedger(),
+  ) {
+    this.model = model;
+    this.placement = placement;
+    this.runtime = runtime;
+    const { control } = placement;
+    this.#wire = control && new WireClient(control.url, control.token);
+    this.faults = new Faults(runtime, this.#wire, this.services, ledger, (node) => this.start(node));
+  }
+
+  /** The wire between the nodes. @throws UserError if the stack was started by hand and has none */
+  get wire(): WireClient {
+    return this.#wire ?? noWire();
+  }
+
+  /** Whether it was started with `docker compose`, so that there's no wire that could break its links. */
+  get isByHand(): boolean {
+    return this.#wire === undefined;
+  }
+
+  /**
+   * Whether the wire responds: false after the machine has restarted, or if the stack has no wire.
+   * @throws UserError `wire-silent` if it takes so long that dsc can't tell
+   */
+  async wireResponds(): Promise<boolean> {
+    return this.#wire !== undefined && (await this.#wire.isThere());
+  }
+
+  get services(): string[] {
+    return this.model.services.map((service) => service.name);
+  }
+
+  get runtimeName(): RuntimeName {
+    return this.runtime.name;
+  }
+
+  /** @throws UserError if there's no such service */
+  url(service: string): string {
+    const url = this.placement.nodes[service];
+    if (url) return url;
+    throw unknownNode(service, this.services);
+  }
+
+  /**
+   * Overrides variables of the Compose file in nodes that this dsc command starts from now on.
+   * @param environment by service; `{}` removes all overrides
+   */
+  override(environment: Readonly<Record<string, Readonly<Record<string, string>>>>): void {
+    this.#overrides = environment;
+  }
+
+  /**
+   * Makes exactly these services run with exactly these settings, and waits until each responds to /health. A service
+   * that already runs that way is left alone, unless `fresh` restarts all of them with empty data. With
+   * `wait: false`, this returns as soon as they have started.
+   * @throws NodeDidNotStart if a node exits or doesn't respond
+   */
+  async run(
+    services: readonly string[],
+    settings: Readonly<Record<string, string>> = {},
+    options: { fresh?: boolean; wait?: boolean; signal?: AbortSignal } = {},
+  ): Promise<void> {
+    const states = await this.runtime.states();
+    const needsStart = (name: string) =>
+      options.fresh ||
+      states[name]?.status !== 'running' ||
+      JSON.stringify(this.started[name]) !== JSON.stringify(settings);
+    const changing = this.services.map(async (name) => {
+      const wanted = services.includes(name);
+      if (wanted && !needsStart(name)) return;
+      await this.runtime.kill(name);
+      if (options.fresh) await this.runtime.wipeData(name);
+      if (wanted) await this.#start(name, settings);
+      else delete this.started[name];
+    });
+    // Wait for all of them even if one fails: a node that's still starting would escape the cleanup.
+    await Promise.allSettled(changing);
+    await Promise.all(changing);
+    await this.save();
+    if (options.wait !== false) await this.#ready(services, options.signal);
+  }
+
+  /** Starts or restarts a service, with its previous settings unless new ones are given. */
+  async start(name: string, settings?: Readonly<Record<string, string>>): Promise<void> {
+    this.url(name);
+    await this.#start(name, settings ?? this.started[name] ?? {});
+    await this.save();
+    await this.#ready([name]);
+  }
+
+  /**
+   * Kills the node if it's running, and starts it again; `wipe` empties its DATA_DIR in between. Waits until the node
+   * responds.
+   */
+  async restart(
+    name: string,
+    options: { wipe?: boolean; settings?: Record<string, string> } = {},
+  ): Promise<void> {
+    this.url(name);
+    await this.runtime.kill(name);
+    if (options.wipe) await this.runtime.wipeData(name);
+    await this.start(name, options.settings);
+  }
+
+  /** Sends SIGTERM, and SIGKILL after `graceMs`. */
+  terminate(name: string, graceMs: number): Promise<{ exitCode: number | null; ms: number }> {
+    return this.runtime.terminate(name, graceMs);
+  }
+
+  state(name: string): Promise<NodeState> {
+    return this.runtime.state(name);
+  }
+
+  /** Whether the node is down, and another program is listening at its address. */
+  async hasLostPort(_name: string): Promise<boolean> {
+    return false;
+  }
+
+  /** What /health returns; undefined if no correct response arrives in time. */
+  async health(name: string, timeoutMs = 500): Promise<Record<string, unknown> | undefined> {
+    const { CLUSTER_ID } = this.#service(name).environment;
+    const health = await askHealth(this.url(name), timeoutMs, CLUSTER_ID);
+    return health.ok ? health.says : undefined;
+  }
+
+  /** The current status of every node. */
+  async status(): Promise<NodeStatus[]> {
+    const states = await this.runtime.states();
+    return Promise.all(
+      this.services.map(async (name) => {
+        const state = states[name] ?? { status: 'absent' };
+        const health = state.status === 'running' ? await this.health(name) : undefined;
+        return { name, url: this.url(name), state, ...(health && { health }) };
+      }),
+    );
+  }
+
+  logs(name: string, options: LogOptions = {}): AsyncIterable<LogLine> {
+    this.url(name);
+    return this.runtime.logs(name, options);
+  }
+
+  /** What a node prints from now on, across restarts. */
+  outputFromNow(name: string): Promise<Output> {
+    return outputFromNow(this.runtime, name);
+  }
+
+  /** How fast a node is flooding its log; undefined if it isn't. Takes a moment to measure. */
+  flood(name: string): Promise<string | undefined> {
+    return floodOf(this.runtime, name);
+  }
+
+  /** The error in a node's own code that the node reported in these lines. */
+  async codeError(name: string, lines: readonly string[]): Promise<CodeError | undefined> {
+    const { build } = this.#service(name);
+    return build && findCodeError(lines, await OwnCode.of(build));
+  }
+
+  readData(name: string): Promise<Map<string, Buffer>> {
+    return this.runtime.readData(name);
+  }
+
+  writeData(name: string, path: string, content: Buffer): Promise<void> {
+    return this.runtime.writeData(name, path, content);
+  }
+
+  protected async beforeStart(_service: Service): Promise<void> {}
+
+  /** Called after nodes have been started or stopped. */
+  protected async save(): Promise<void> {}
+
+  async #start(name: string, settings: Readonly<Record<string, string>>): Promise<void> {
+    const definition = this.#definition(this.#service(name), settings);
+    this.#outputs.set(name, await this.outputFromNow(name));
+    await this.beforeStart(definition);
+    await this.runtime.start(this.model, definition, this.placement);
+    this.started[name] = { ...settings };
+    await this.faults.forget(name);
+  }
+
+  #service(name: string): Service {
+    const service = this.model.services.find((candidate) => candidate.name === name)!;
+    return { ...service, environment: { ...service.environment, ...this.#overrides[name] } };
+  }
+
+  #definition(service: Service, settings: Readonly<Record<string, string>>): Service {
+    const wired = throughTheWire(service, this.placement.links);
+    return { ...wired, environment: { ...wired.environment, ...settings } };
+  }
+
+  #ready(names: readonly string[], signal?: AbortSignal): Promise<void> {
+    const moveIfPortIsLost = async (name: string) => {
+      const isLost = await this.hasLostPort(name);
+      if (isLost) {
+        await this.#start(name, this.started[name] ?? {});
+        await this.save();
+      }
+      return isLost;
+    };
+    return waitForNodes(names, { node: (name) => this.#starting(name), moveIfPortIsLost }, signal);
+  }
+
+  async #starting(name: string): Promise<StartingNode> {
+    const service = this.#service(name);
+    return {
+      runtime: this.runtime,
+      service,
+      url: this.url(name),
+      configured: this.runtime.toldToListen(service, this.placement),
+      output: this.#outputs.get(name) ?? (await this.outputFromNow(name)),
+    };
+  }
+}
