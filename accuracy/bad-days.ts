@@ -8,6 +8,7 @@
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
+import { LOCAL } from '../src/verify/local/platform.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import { deepSeed } from '../src/verify/seeds.ts';
 import { type Simulation, simulate } from '../src/verify/virtual/bad-days.ts';
@@ -24,7 +25,7 @@ const { values: args } = parseArgs({
   },
 });
 const isMutants = args.kind === 'mutants';
-const workers = new Workers();
+const workers = new Workers(LOCAL);
 const chosen = await solutionsToTry();
 let broken = 0;
 for (const { name, session, alteration } of chosen) {

@@ -5,6 +5,7 @@ import type { Check, Property } from '../src/verify/check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { verifyLive } from '../src/verify/live-act.ts';
 import { loadChecks, loadStages } from '../src/verify/load-checks.ts';
+import { LOCAL } from '../src/verify/local/platform.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import type { RunOptions, VerifyEvent } from '../src/verify/run.ts';
 import type { VerifyResult } from '../src/verify/verdict.ts';
@@ -64,7 +65,7 @@ export function verifySolution(options: VerifySolutionOptions): Promise<VerifyRe
     if (runtime === 'simulated') {
       const hasFunctions = options.code === undefined && options.functions !== false && !fromScratch;
       const functions = hasFunctions ? (await loadFunctions(session, languages[0]!)).filter(isWanted) : [];
-      const reference = options.explains ? new Reference() : undefined;
+      const reference = options.explains ? new Reference(LOCAL) : undefined;
       return simulate({
         ...run,
         functions,
@@ -96,7 +97,7 @@ const idle: Workers[] = [];
 
 /** Runs a simulation on a single thread, because others run at the same time. */
 async function simulate(options: Omit<SimulatedOptions, 'workers'>): Promise<VerifyResult> {
-  const workers = idle.pop() ?? new Workers(1);
+  const workers = idle.pop() ?? new Workers(LOCAL, 1);
   threads.add(workers);
   try {
     return await verifySimulated({ ...options, workers });

@@ -8,6 +8,7 @@ import { parseArgs } from 'node:util';
 import { type Language, parseLanguages, spellLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { loadStages } from '../src/verify/load-checks.ts';
+import { LOCAL } from '../src/verify/local/platform.ts';
 import { LIVE_ONLY } from '../src/verify/pool/jobs.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
@@ -35,9 +36,9 @@ const wanted = all.filter(({ id }) => !args.only || id === args.only);
 const counts = { runs: 0, inPython: 0, wrong: 0 };
 let nextSeed = Number(args.seed);
 await sideBySide(shareOf(wanted, Number(args.every)), async (solution) => {
-  const workers = new Workers(1);
+  const workers = new Workers(LOCAL, 1);
   await withCode(solution, async (code) => {
-    workers.setUp(await prepare(code));
+    workers.setUp(await prepare(code, LOCAL));
     await tryOut(solution, workers);
   }).finally(() => workers.close());
 });

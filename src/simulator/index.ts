@@ -64,7 +64,6 @@ export { compile, NodeProcess, onLeaving } from './node/node-process.ts';
 export { buildProgram, type Program } from './node/program.ts';
 export { standStill } from './node/real-work.ts';
 export { placeOfError } from './node/stack-traces.ts';
-export { localPython } from './python/local.ts';
 export { PythonProcess } from './python/process.ts';
 export type { Callable, Caller, PythonHost, PythonProgram } from './python/program.ts';
 export { SpawnedProgram } from './python/spawned-program.ts';

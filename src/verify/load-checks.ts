@@ -1,7 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
+import { importLessonModule, loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
 import { lessonsPath, moduleExtension } from '../machine/package-root.ts';
 import type { Benchmark, Check } from './check.ts';
 import { readSection } from './contract.ts';
@@ -95,5 +94,5 @@ async function checkFiles(folder: string): Promise<string[]> {
 }
 
 function importFrom<T>(folder: string, name: string): Promise<T> {
-  return import(pathToFileURL(join(folder, name + moduleExtension)).href) as Promise<T>;
+  return importLessonModule(join(folder, name + moduleExtension));
 }

@@ -6,6 +6,7 @@ import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { composeFile } from '../../src/course/workspace/compose-folder.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { FunctionCheck } from '../../src/verify/functions/function-check.ts';
+import { LOCAL } from '../../src/verify/local/platform.ts';
 import type { Setup } from '../../src/verify/pool/jobs.ts';
 import { type Code, prepare } from '../../src/verify/pool/prepare.ts';
 import type { Workers } from '../../src/verify/pool/workers.ts';
@@ -22,7 +23,7 @@ interface Options {
 
 /** Our solution for a session, ready to be judged in virtual time. */
 export async function simulatedSolution(session: number, options?: Options): Promise<Setup> {
-  return prepare(await writtenSolution(session, options));
+  return prepare(await writtenSolution(session, options), LOCAL);
 }
 
 /** Judges functions in some code, without any checks. */

@@ -5,6 +5,8 @@ import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { prepareFunctions } from '../../src/verify/functions/prepare-functions.ts';
 import type { CallResults, Ended } from '../../src/verify/functions/scenario.ts';
 import { TypeScriptLibrary } from '../../src/verify/functions/typescript-library.ts';
+import { LOCAL } from '../../src/verify/local/platform.ts';
+import { prepareCode } from '../../src/verify/pool/prepare.ts';
 
 /** How many inputs to count. */
 const INPUTS = 300;
@@ -31,7 +33,8 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
   async (session) => {
     const lesson = await loadLesson(session);
     const code = { typescript: '', python: '' };
-    const { reference } = await prepareFunctions({ lesson, languages: ['python'], code, composeFile: '' });
+    const setup = await prepareCode({ lesson, languages: [], code, composeFile: '' }, LOCAL);
+    const { reference } = await prepareFunctions(setup, LOCAL);
     const library = new TypeScriptLibrary(reference);
     const rare: string[] = [];
     for (const { id, scenarios } of await loadFunctions(session, 'typescript')) {

@@ -4,7 +4,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Language } from '../../src/course/lessons/languages.ts';
 import { programLanguage } from '../../src/course/workspace/empty-programs.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
-import { type Code, readLaunch } from '../../src/verify/pool/launch.ts';
+import { readLaunch } from '../../src/verify/local/launch.ts';
+import { LOCAL } from '../../src/verify/local/platform.ts';
+import type { Code } from '../../src/verify/pool/platform.ts';
 import { Workers } from '../../src/verify/pool/workers.ts';
 import { verifySimulated } from '../../src/verify/virtual/virtual-act.ts';
 import { writeTree } from '../support/course-fixture.ts';
@@ -22,7 +24,7 @@ async function starting(lines: string, node2 = 'command: ["messaging"]', languag
 }
 
 async function simulate(source: Code) {
-  const workers = new Workers(1);
+  const workers = new Workers(LOCAL, 1);
   onTestFinished(() => workers.close());
   const checks = (await loadChecks(1)).slice(0, 1);
   const { signal } = new AbortController();

@@ -6,6 +6,7 @@ import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sameName } from '../../verify/functions/spell.ts';
+import { LOCAL } from '../../verify/local/platform.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import { DEEP } from '../../verify/seeds.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
@@ -80,7 +81,7 @@ async function watched(
   const seeds = Math.max(1, options.seeds ?? (options.seed === undefined ? SEEDS : 1));
   const progress = await ProgressLine.create(context, options.json);
   progress.step(seeds === 1 ? `simulating seed ${options.seed ?? DEEP}` : `simulating ${seeds} bad days`);
-  const [workers, reference] = [new Workers(), new Reference()];
+  const [workers, reference] = [new Workers(LOCAL), new Reference(LOCAL)];
   try {
     return await simulate({
       lesson,

@@ -8,6 +8,7 @@ import { withLock } from '../../machine/files/lock.ts';
 import { sleep } from '../../machine/wait.ts';
 import { codeVersion } from '../../stack/code-version.ts';
 import type { Stack } from '../../stack/stack.ts';
+import { LOCAL } from '../../verify/local/platform.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
@@ -33,7 +34,7 @@ export class Judge {
   readonly #options: OptionsOf<'verify'>;
   readonly #workers: Workers | undefined;
   readonly #edits = new Edits();
-  #reference = new Reference();
+  #reference = new Reference(LOCAL);
   /** Nodes that a run started. They're kept for the next one, because starting them takes time. */
   #own: Stack | undefined;
   /** A failure's seed is used until the code passes, or else a rare bug would come and go. */
@@ -110,7 +111,7 @@ export class Judge {
     } catch (error) {
       // It might still be looking into a failure of this run.
       await this.#reference.close();
-      this.#reference = new Reference();
+      this.#reference = new Reference(LOCAL);
       throw error;
     }
   }

@@ -13,6 +13,7 @@ import { Latest, observe } from '../../observe/live/observe.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import { chosenCheck, readRun } from '../../observe/recording/runs.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
+import { LOCAL } from '../../verify/local/platform.ts';
 import { prepareCluster } from '../../verify/pool/prepare.ts';
 import type { LearnersCode, PanelAction, PanelBackend, RecordedCheck } from '../../web/panel/backend.ts';
 import { injectFault } from '../faults/inject-fault.ts';
@@ -104,7 +105,7 @@ export class WorkspaceBackend implements PanelBackend {
   async program(): Promise<{ program: string }> {
     const { lesson, code, composeFile } = await findTarget(this.#workspace);
     // If the code can't run, this explains why.
-    const { mains } = await prepareCluster({ lesson, languages: ['typescript'], code, composeFile });
+    const { mains } = await prepareCluster({ lesson, languages: ['typescript'], code, composeFile }, LOCAL);
     return { program: await codeForPages(code.typescript, lesson.system, mains.typescript) };
   }
 

@@ -1,3 +1,4 @@
+import { LOCAL } from '../../verify/local/platform.ts';
 import type { Code } from '../../verify/pool/prepare.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import { type DamageOptions, findDamage } from '../../verify/virtual/damage.ts';
@@ -36,7 +37,7 @@ export async function showDamage(
 
 /** The same with all details. See `findDamage`. */
 export async function recordDamage(target: SessionTarget, what: Omit<DamageOptions, keyof Code>) {
-  const damage = await findDamage({ ...target, ...what });
+  const damage = await findDamage({ ...target, ...what }, LOCAL);
   what.signal.throwIfAborted();
   return typeof damage === 'string' ? damage : { ...damage, run: await recordVirtual(damage, target) };
 }

@@ -16,7 +16,9 @@ import type { DebuggedCall } from '../../verify/functions/debugged-call.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
 import { prepareFunctions } from '../../verify/functions/prepare-functions.ts';
 import { withoutMaps } from '../../verify/functions/python-library.ts';
+import { LOCAL } from '../../verify/local/platform.ts';
 import type { JobResult } from '../../verify/pool/jobs.ts';
+import { prepareCode } from '../../verify/pool/prepare.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
 import { firstToExplain } from '../../verify/verdict.ts';
 import { verifySimulated } from '../../verify/virtual/virtual-act.ts';
@@ -108,7 +110,9 @@ export async function debug(
   context.print('');
   await context.written();
   const modules =
-    language === 'python' ? firstModules(folder, lesson.system) : (await prepareFunctions(source)).modules!;
+    language === 'python'
+      ? firstModules(folder, lesson.system)
+      : (await prepareFunctions(await prepareCode(source, LOCAL), LOCAL)).modules!;
   await runCall({ scenario, folder, modules, stop }, language, ending, context);
   return ExitCode.checksFailed;
 }

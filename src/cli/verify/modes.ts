@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { withLock } from '../../machine/files/lock.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
+import { LOCAL } from '../../verify/local/platform.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
 import { trySeeds } from '../../verify/seeds.ts';
 import type { VerifyResult } from '../../verify/verdict.ts';
@@ -26,7 +27,7 @@ export async function verifyInMode(
   const plan = await planVerify(options, context.cwd);
   const { workspace, lesson } = plan.target;
   const { repeat: times = 1 } = options;
-  const threads = workers && { workers, reference: new Reference() };
+  const threads = workers && { workers, reference: new Reference(LOCAL) };
   const verifyNow = async () => {
     const result = await (times > 1
       ? repeat(times, plan, context, threads)

@@ -13,6 +13,7 @@ import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { conclude, decideLiveAct, type LiveAct } from '../../verify/decide.ts';
 import { notBuilt, verifyLive } from '../../verify/live-act.ts';
+import { LOCAL } from '../../verify/local/platform.ts';
 import type { JobResult } from '../../verify/pool/jobs.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
 import type { RunOptions, VerifyEvent } from '../../verify/run.ts';
@@ -113,7 +114,10 @@ async function inVirtualTime(
   if (!plan.solution) await completeWorkspace(target.workspace, target.lesson);
   if (!threads) {
     // If there's nothing to simulate, then nothing is left out.
-    const result = await unlessSimulated({ ...plan, ...target, ...forBothActs(verifying), onEvent() {} });
+    const result = await unlessSimulated(
+      { ...plan, ...target, ...forBothActs(verifying), onEvent() {} },
+      LOCAL,
+    );
     return result && { verdict: result.verdict, result, events: [], failed: undefined };
   }
   const { worst } = await trySeeds({ first, count }, async (seed) => {

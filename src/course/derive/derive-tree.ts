@@ -44,6 +44,15 @@ export async function deriveTree(
   return tree;
 }
 
+const solutions = new Map<string, Promise<ReadonlyMap<string, string>>>();
+
+/** Our solution for a session, as from `deriveTree`. It's derived only once. */
+export function solutionOf(language: Language, session: number): Promise<ReadonlyMap<string, string>> {
+  const key = `${language} ${session}`;
+  if (!solutions.has(key)) solutions.set(key, deriveTree(language, { session, kind: 'snapshot' }));
+  return solutions.get(key)!;
+}
+
 /** Before session 7, `topics-until-7.ts` replaces `topics.ts`. */
 function filesOf(session: number, files: ReadonlyMap<string, string>): Map<string, string> {
   const chosen = new Map(files);

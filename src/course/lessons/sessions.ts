@@ -9,6 +9,14 @@ import type { Lesson } from './lesson.ts';
 /** The book's page about building from scratch. */
 export const FROM_SCRATCH_PAGE = 'reference/from-scratch.md';
 
+/** Modules of `lessons/` that come from a bundle, by their absolute path. A page has no others. */
+export const bundledLessons = new Map<string, unknown>();
+
+/** @param file absolute path */
+export async function importLessonModule<Module>(file: string): Promise<Module> {
+  return (bundledLessons.get(file) as Module) ?? import(pathToFileURL(file).href);
+}
+
 /** `3` -> `session-03`, the name of its folder. */
 export function sessionFolder(session: number): string {
   return `session-${String(session).padStart(2, '0')}`;
@@ -36,7 +44,7 @@ export async function loadLesson(session: number, lessons = lessonsPath()): Prom
       exitCode: ExitCode.usage,
     });
   }
-  const module = (await import(pathToFileURL(file).href)) as { lesson?: Lesson };
+  const module = await importLessonModule<{ lesson?: Lesson }>(file);
   if (module.lesson) return module.lesson;
   throw new Error(`${file} doesn't export "lesson"`);
 }

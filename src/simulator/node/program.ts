@@ -1,6 +1,6 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Location, Message, Plugin } from 'esbuild';
 import { withoutTypes } from '../../machine/without-types.ts';
@@ -41,15 +41,17 @@ export function buildProgram(
  * Bundles modules. The program exports a function that returns a module by its name. A module doesn't run until then,
  * unless it has a top-level `await`.
  * @param modules files without their extension: `messaging/retry`
- * @param read returns a file's text
+ * @param texts are used in place of the files with these paths
  * @returns if the code can't be bundled, a program that only leaves the simulation
  */
 export async function buildLibrary(
   folder: string,
   modules: readonly string[],
-  read = readText,
+  texts?: ReadonlyMap<string, string>,
 ): Promise<Program> {
-  const file = join(realpathSync(folder), 'library.js');
+  const real = realpathSync(folder);
+  const file = join(real, 'library.js');
+  const read = (path: string) => texts?.get(relative(real, path).replaceAll(sep, '/')) ?? readText(path);
   const attempt = (awaited: readonly string[]) => {
     const lines = modules.map((name) => {
       const load = awaited.includes(name)

@@ -1,15 +1,16 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { deriveTree } from '../../course/derive/derive-tree.ts';
+import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { findFunction, type Sources } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import { lessonsPath } from '../../machine/package-root.ts';
 import type { Setup } from '../pool/jobs.ts';
-import { blameProvidedCode, type Swap } from '../report/blame.ts';
+import type { Swap } from '../pool/platform.ts';
+import { blameProvidedCode } from '../report/blame.ts';
 import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
-import { findCulprit, type Versions } from './culprit.ts';
+import { findCulprit } from './culprit.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { lookUpHint, parseHints } from './hints.ts';
 import { type Counterexample, type Judging, judgeFunction } from './judge-function.ts';
@@ -31,8 +32,9 @@ export async function diagnose(
   diagnosing: Diagnosing,
   setup: Setup,
 ): Promise<Failure> {
-  const { language, reference } = diagnosing;
-  const versions = await readVersions(diagnosing, setup);
+  const { functions, language, reference } = diagnosing;
+  const ours = await solutionOf(language, setup.lesson.number);
+  const versions = { theirs: setup.texts[language], ours, functions, language };
   const judge = (changed: Sources) => judgeAgain(check, scenario, changed, diagnosing).catch(() => undefined);
   // Each try of an endless loop would take seconds, and the failure already has its line.
   const isEndless = seen.calls.some(({ endless }) => endless);
@@ -40,8 +42,7 @@ export async function diagnose(
   const passesWith = async ({ file, text }: Swap) =>
     !isEndless && (await judge(new Map([[file, text]]))) === 'pass';
   const provided =
-    !other &&
-    (await blameProvidedCode({ ...setup, languages: [language] }, diagnosing.functions, passesWith));
+    !other && (await blameProvidedCode({ ...setup, languages: [language] }, functions, passesWith));
   if (provided) {
     const { hints: _, ...rest } = failure;
     return { ...rest, ...provided };
@@ -55,7 +56,7 @@ export async function diagnose(
   if (other) {
     const { name, line, lastLine } = findFunction(versions.theirs, other, language)!;
     result.blame = `The mistake is in \`${name}\`. With our version of it, this works.`;
-    result.chapter = diagnosing.functions.find((each) => each === other)!.chapter;
+    result.chapter = functions.find((each) => each === other)!.chapter;
     delete result.hints;
     // An error in the innocent function says nothing about the culprit.
     if (!(place?.file === path && place.line >= line && place.line <= lastLine)) {
@@ -67,14 +68,6 @@ export async function diagnose(
   const texts = parseHints(await readFile(join(lessonsPath(), 'shared', 'slips.md'), 'utf8'));
   const hints = helpWith({ hints: lookUpHint(texts, slip.hint) }, undefined, [language]);
   return { ...result, hints, ...(slip.line && { place: at(slip.line) }) };
-}
-
-async function readVersions({ functions, language }: Diagnosing, { lesson, code }: Setup): Promise<Versions> {
-  const theirs = new Map<string, string>();
-  for (const path of new Set(functions.map(({ file }) => exerciseFile(file, language))))
-    theirs.set(path, await readFile(join(code[language], path), 'utf8').catch(() => ''));
-  const ours = await deriveTree(language, { session: lesson.number, kind: 'snapshot' });
-  return { theirs, ours, functions, language };
 }
 
 /** Tries one scenario on changed code. @returns undefined if it runs into a function that isn't written yet */

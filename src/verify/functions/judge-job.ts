@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { definitionLine, type Sources } from '../../course/derive/our-versions.ts';
 import type { Language } from '../../course/lessons/languages.ts';
@@ -7,6 +6,7 @@ import type { Callable } from '../../simulator/index.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
 import type { Hints } from '../check.ts';
 import { type Job, type JobResult, leftSimulation, NOT_CALLABLE, type Setup } from '../pool/jobs.ts';
+import type { ThreadPlatform } from '../pool/platform.ts';
 import { helpWith } from '../report/help.ts';
 import type { Failure } from '../verdict.ts';
 import { diagnose } from './diagnose.ts';
@@ -27,17 +27,17 @@ const LEFTOVER: Hints = [
 /**
  * Judges one of the learner's functions, in each language that the nodes run.
  * @param functions those of the session
- * @param counter see TypeScriptLibrary
  */
 export async function judgeFunctionJob(
   functions: readonly FunctionCheck[],
   job: Job,
   setup: Setup,
   python: Callable | undefined,
-  counter: Int32Array<ArrayBufferLike>,
+  platform: ThreadPlatform,
 ): Promise<JobResult> {
   const began = realNow();
   const check = functions.find(({ id }) => id === job.id)!;
+  const { counter } = platform;
   counter[0] = 0;
   const hanging = new Map(job.endless?.map(({ event, place }) => [event, place]));
   const { own, reference } = setup.functions!;
@@ -64,8 +64,8 @@ export async function judgeFunctionJob(
       const libraryWith = async (changed: Sources) =>
         language === 'python'
           ? new PythonLibrary(python!, changed)
-          : new TypeScriptLibrary(await rebuild(setup, changed), counter, hanging);
-      let failure = await explain(check, found, language, setup);
+          : new TypeScriptLibrary(await rebuild(setup, changed, platform), counter, hanging);
+      let failure = explain(check, found, language, setup);
       if (found.outcome.leftover) failure.hints = LEFTOVER;
       else if (!found.unwritten)
         failure = await diagnose(failure, check, found, { ...judging, functions, libraryWith }, setup);
@@ -86,14 +86,14 @@ export async function judgeFunctionJob(
   }
 }
 
-async function explain(
+function explain(
   { id, file, hintTexts }: FunctionCheck,
   { expected, seen, hint, scenario, account, place, unwritten }: Counterexample,
   language: Language,
-  { code }: Setup,
-): Promise<Failure> {
+  { code, texts }: Setup,
+): Failure {
   const path = join(code[language], exerciseFile(file, language));
-  const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n');
+  const lines = (texts[language].get(exerciseFile(file, language)) ?? '').split('\n');
   const { name } = scenario.calls.find((call) => sameName(call.name, id)) ?? { name: id };
   return {
     expected: unwritten ? `${id} is written` : expected,

@@ -1,10 +1,9 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Language } from '../../course/lessons/languages.ts';
-import { sessionFolder } from '../../course/lessons/sessions.ts';
+import { importLessonModule, sessionFolder } from '../../course/lessons/sessions.ts';
 import { lessonsPath, moduleExtension } from '../../machine/package-root.ts';
 import type { FunctionCheck, FunctionDescription, HintTexts } from './function-check.ts';
 import { lookUpHint, parseHints } from './hints.ts';
@@ -19,7 +18,7 @@ import { sameName, spellName } from './spell.ts';
 export async function loadFunctions(session: number, language: Language): Promise<FunctionCheck[]> {
   const file = join(lessonsPath(), sessionFolder(session), 'functions', `order${moduleExtension}`);
   if (!existsSync(file)) return [];
-  const { functions } = (await import(pathToFileURL(file).href)) as { functions: FunctionDescription[] };
+  const { functions } = await importLessonModule<{ functions: FunctionDescription[] }>(file);
   const hintTexts = await loadHints(session, functions);
   return functions.map((each) => ({
     ...each,

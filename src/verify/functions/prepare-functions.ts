@@ -1,11 +1,10 @@
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { join, posix, relative, sep } from 'node:path';
-import { deriveTree } from '../../course/derive/derive-tree.ts';
+import { posix } from 'node:path';
+import { solutionOf } from '../../course/derive/derive-tree.ts';
 import type { Sources } from '../../course/derive/our-versions.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { buildLibrary, type Program } from '../../simulator/node/program.ts';
+import type { Program } from '../../simulator/node/program.ts';
 import type { FunctionPrograms, Setup } from '../pool/jobs.ts';
-import type { Code } from '../pool/prepare.ts';
+import type { Platform, ThreadPlatform, Tools } from '../pool/platform.ts';
 
 /** Solutions by session. They can be reused, because they never change. */
 const references = new Map<number, Promise<Reference>>();
@@ -16,35 +15,38 @@ interface Reference {
 }
 
 /** Reads what workers need to call the learner's functions, and those of the course's own solution. */
-export async function prepareFunctions({ lesson, languages, code }: Code): Promise<FunctionPrograms> {
-  const building = references.get(lesson.number) ?? buildReference(lesson.number);
+export async function prepareFunctions(
+  { lesson, languages, code, texts }: Setup,
+  platform: Platform,
+): Promise<FunctionPrograms> {
+  const tools = await platform.tools();
+  const building = references.get(lesson.number) ?? buildReference(lesson.number, tools);
   references.set(lesson.number, building);
   const { program, modules } = await building;
   if (!languages.includes('typescript')) return { own: undefined, reference: program };
-  const folder = code.typescript;
-  const present = modules.filter((name) => existsSync(join(folder, `${name}.ts`)));
-  return { own: await buildLibrary(folder, present), reference: program, modules: present };
+  const present = modules.filter((name) => texts.typescript.has(`${name}.ts`));
+  const own = await tools.buildLibrary(code.typescript, present, texts.typescript);
+  return { own, reference: program, modules: present };
 }
 
 /** The learner's functions in TypeScript, with other texts in place of some files. */
-export async function rebuild({ code, functions }: Setup, changed: Sources): Promise<Program> {
-  const folder = realpathSync(code.typescript);
-  const read = (path: string) => changed.get(nameIn(folder, path)) ?? readFileSync(path, 'utf8');
+export async function rebuild(
+  { code, texts, functions }: Setup,
+  changed: Sources,
+  { buildLibrary }: ThreadPlatform,
+): Promise<Program> {
+  const all = new Map([...texts.typescript, ...changed]);
   // Under the same name, its source map would replace that of the learner's own functions.
-  return { ...(await buildLibrary(folder, functions!.modules!, read)), file: 'changed-library.js' };
+  return { ...(await buildLibrary(code.typescript, functions!.modules!, all)), file: 'changed-library.js' };
 }
 
-const nameIn = (folder: string, path: string) => relative(folder, path).replaceAll(sep, '/');
-
-async function buildReference(session: number): Promise<Reference> {
-  const tree = await deriveTree('typescript', { session, kind: 'snapshot' });
+async function buildReference(session: number, { buildLibrary }: Tools): Promise<Reference> {
+  const tree = await solutionOf('typescript', session);
   const modules = [...tree.keys()]
     .flatMap((path) => /^(.+\/.+(?<!\/main))\.ts$/.exec(path)?.[1] ?? [])
     .filter((name) => !needsPackage(`${name}.ts`, tree));
   // This folder has the same files, but as they are at the end of the course.
-  const folder = packagePath('solutions');
-  const read = (path: string) => tree.get(nameIn(folder, path)) ?? '';
-  return { program: await buildLibrary(folder, modules, read), modules };
+  return { program: await buildLibrary(packagePath('solutions'), modules, tree), modules };
 }
 
 /** Matches any import except those of types and of Node's own modules. */

@@ -1,12 +1,12 @@
+import type { Sources } from '../../course/derive/our-versions.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { Program, Recording, Unsimulated } from '../../simulator/index.ts';
+import type { Place, Program, Recording, Unsimulated } from '../../simulator/index.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
 import type { Scenario } from '../functions/scenario.ts';
 import type { VerifyEvent } from '../run.ts';
 import type { AttemptResult } from '../trial/attempt.ts';
 import type { CheckResult, Figures } from '../verdict.ts';
-import type { Endless } from './endless.ts';
 
 /** What a worker needs to know to judge the code. Plain data. */
 export interface Setup {
@@ -15,7 +15,9 @@ export interface Setup {
   languages: readonly Language[];
   /** Absolute path of each language's code. */
   code: Readonly<Record<Language, string>>;
-  /** Path of the Python interpreter. Undefined if no node runs Python. */
+  /** The code as it was when the run began, in the nodes' languages. Files that the learner has added can be missing. */
+  texts: Readonly<Record<Language, Sources>>;
+  /** Where the platform has its Python. Undefined if no node runs Python. */
   python: string | undefined;
   /** Undefined if only checks are judged. */
   functions?: FunctionPrograms | undefined;
@@ -40,6 +42,14 @@ export interface FunctionPrograms {
   reference: Program;
   /** The modules of the learner's program: `messaging/retry`. */
   modules?: readonly string[];
+}
+
+/** An event that never ends, so its node does nothing else from then on. */
+export interface Endless {
+  /** The event's number. */
+  event: number;
+  /** Where the node's program hangs, if it's in the learner's code. */
+  place?: Place;
 }
 
 export type Half = 'first' | 'second';
@@ -124,7 +134,10 @@ export type ToWorker =
   | { type: 'ping' };
 
 export type FromWorker =
-  | { type: 'done'; result: JobResult }
+  /** A thread that's broken can't judge anything else. */
+  | { type: 'done'; result: JobResult; isBroken: boolean }
+  /** The job will never end. */
+  | { type: 'stuck'; in: Endless }
   | { type: 'failed'; error: unknown }
   /** Sent at once, because a program that catches the error might never let its thread finish the job. */
   | { type: 'left'; by: Unsimulated }

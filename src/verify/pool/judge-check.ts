@@ -1,4 +1,3 @@
-import { workerData } from 'node:worker_threads';
 import {
   afterMessages,
   LeftSimulation,
@@ -14,8 +13,14 @@ import type { VerifyEvent } from '../run.ts';
 import { DEEP } from '../seeds.ts';
 import { type AttemptResult, attemptCheck } from '../trial/attempt.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
-import type { Endless } from './endless.ts';
-import { type Job, type JobResult, leftSimulation, type NodeProgram, type Setup } from './jobs.ts';
+import {
+  type Endless,
+  type Job,
+  type JobResult,
+  leftSimulation,
+  type NodeProgram,
+  type Setup,
+} from './jobs.ts';
 
 /** Runs a check once, in a world of its own. The same seed gives the same run, down to the last byte. */
 export async function judgeCheck(
@@ -23,10 +28,11 @@ export async function judgeCheck(
   { seed, record, endless = [], only }: Job,
   setup: Setup & NodeProgram,
   makeNode: MakeNode,
+  counter: Int32Array<ArrayBuffer>,
 ): Promise<JobResult> {
   const { check, model } = sized(given, seed, setup.model);
   const began = realNow();
-  const world = new World(seed, workerData, check.seeds !== undefined);
+  const world = new World(seed, counter, check.seeds !== undefined);
   for (const { event } of endless) world.endless.set(event, undefined);
   const cluster = new SimulatedCluster(world, model, makeNode);
   const events: VerifyEvent[] = [];

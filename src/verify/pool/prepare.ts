@@ -1,11 +1,9 @@
-import { pythonEnvironment } from '../../machine/python.ts';
-import { whyNodeCannotLoad } from '../../simulator/node/load-test.ts';
-import { buildProgram } from '../../simulator/node/program.ts';
+import type { Language } from '../../course/lessons/languages.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
 import { explainExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { NodeProgram, Setup } from './jobs.ts';
-import { type Code, readLaunch } from './launch.ts';
+import type { Code, Platform } from './platform.ts';
 
 export type { Code };
 
@@ -13,29 +11,35 @@ export type { Code };
  * Reads everything that workers need to judge checks.
  * @throws NodeDidNotStart if Node can't load the code
  */
-export async function prepare(code: Code, signal?: AbortSignal): Promise<Setup> {
-  return { ...(await prepareCode(code)), cluster: await prepareCluster(code, signal) };
+export async function prepare(code: Code, platform: Platform, signal?: AbortSignal): Promise<Setup> {
+  return { ...(await prepareCode(code, platform)), cluster: await prepareCluster(code, platform, signal) };
 }
 
 /** Finds what workers need for both functions and checks. */
-export async function prepareCode({ lesson, languages, code }: Code): Promise<Setup> {
-  const python = languages.includes('python') ? await pythonEnvironment(() => {}) : undefined;
-  return { lesson, languages, code, python };
+export async function prepareCode(source: Code, platform: Platform): Promise<Setup> {
+  const { lesson, languages, code } = source;
+  const { findPython, readTexts } = await platform.tools();
+  const read = async (language: Language) =>
+    languages.includes(language) ? readTexts(source, language) : new Map();
+  const python = languages.includes('python') ? await findPython() : undefined;
+  const texts = { typescript: await read('typescript'), python: await read('python') };
+  return { lesson, languages, code, texts, python };
 }
 
 /**
  * Finds out what the nodes start, and bundles that program.
  * @throws NodeDidNotStart if Node can't load the code; what `readLaunch` throws
  */
-export async function prepareCluster(source: Code, signal?: AbortSignal): Promise<NodeProgram> {
-  const { lesson, code } = source;
+export async function prepareCluster(
+  source: Code,
+  platform: Platform,
+  signal?: AbortSignal,
+): Promise<NodeProgram> {
+  const { readLaunch, buildProgram } = await platform.tools();
   const { model, mains } = await readLaunch(source);
   if (!mains.typescript) return { model, mains, program: undefined };
-  const [printed, program] = await Promise.all([
-    whyNodeCannotLoad(code.typescript, lesson.system, signal, mains.typescript),
-    buildProgram(code.typescript, lesson.system, [], mains.typescript),
-  ]);
-  if (printed !== undefined) throw await didNotStart(printed, model, code.typescript);
+  const program = await buildProgram(source, mains.typescript, signal);
+  if (typeof program === 'string') throw await didNotStart(program, model, source.code.typescript);
   return { model, mains, program };
 }
 

@@ -1,18 +1,14 @@
-import { availableParallelism } from 'node:os';
-import { Worker } from 'node:worker_threads';
-import { compileCache } from '../../machine/files/cache-folder.ts';
-import { moduleExtension } from '../../machine/package-root.ts';
 import type { Unsimulated } from '../../simulator/index.ts';
-import { type Endless, Inspector } from './endless.ts';
 import {
+  type Endless,
   type FromWorker,
   type Job,
   type JobResult,
   leftSimulation,
   type NodeProgram,
   type Setup,
-  type ToWorker,
 } from './jobs.ts';
+import type { Platform, Thread } from './platform.ts';
 
 /** A thread that uses this much CPU time without responding is stuck in an endless loop, ms. */
 const STUCK_AFTER_MS = 2_000;
@@ -26,23 +22,15 @@ const BLOCKED_AFTER_MS = 60_000;
 /** How often to check whether a thread is still responding, ms. */
 const PING_EVERY_MS = 250;
 
-/**
- * Memory for new objects, MB. Most are garbage after a few events, so a thread with more room spends less
- * time on garbage collection.
- */
-const YOUNG_MB = 96;
-
-/** Shared by all threads of this process, because Node attaches only the first inspector to threads. */
-let inspector: Inspector | undefined;
-
 /** The lanes of this process's threads that are judging a check right now. */
 const busyLanes = new Set<number>();
 
 /** Threads that judge checks. Each judges one check at a time, and can be reused for other code. */
 export class Workers {
-  readonly #idle: JudgingThread[];
-  readonly #all: Set<JudgingThread>;
-  readonly #waiting: ((worker: JudgingThread) => void)[] = [];
+  readonly platform: Platform;
+  readonly #idle: Thread[];
+  readonly #all: Set<Thread>;
+  readonly #waiting: ((worker: Thread) => void)[] = [];
   readonly #blockedAfterMs: number;
   #setup: Setup | undefined;
   /** Set once a job of this code has blocked. The others would probably each take as long to find that out. */
@@ -50,10 +38,10 @@ export class Workers {
   #isClosed = false;
 
   /** @param count by default, one for each processor */
-  constructor(count = availableParallelism(), blockedAfterMs = BLOCKED_AFTER_MS) {
+  constructor(platform: Platform, count = platform.processors, blockedAfterMs = BLOCKED_AFTER_MS) {
     this.#blockedAfterMs = blockedAfterMs;
-    inspector ??= new Inspector();
-    this.#idle = Array.from({ length: count }, () => new JudgingThread());
+    this.platform = platform;
+    this.#idle = Array.from({ length: count }, () => this.platform.startThread());
     this.#all = new Set(this.#idle);
   }
 
@@ -64,19 +52,18 @@ export class Workers {
     this.#setup = setup;
     this.#blocked = {};
     this.#waiting.length = 0;
-    for (const worker of this.#all) tell(worker, { type: 'setup', setup });
+    for (const worker of this.#all) worker.postMessage({ type: 'setup', setup });
   }
 
   /** Completes a setup that had no cluster, so that checks can be judged, too. */
   addCluster(cluster: NodeProgram): void {
     this.#setup = { ...this.#setup!, cluster };
-    for (const worker of this.#all) tell(worker, { type: 'cluster', cluster });
+    for (const worker of this.#all) worker.postMessage({ type: 'cluster', cluster });
   }
 
   /** @throws the signal's reason if it aborts before the job has begun */
   async judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
-    let worker =
-      this.#idle.shift() ?? (await new Promise<JudgingThread>((resolve) => this.#waiting.push(resolve)));
+    let worker = this.#idle.shift() ?? (await new Promise<Thread>((resolve) => this.#waiting.push(resolve)));
     if (signal?.aborted) {
       this.#release(worker);
       throw signal.reason;
@@ -86,8 +73,8 @@ export class Workers {
       for (;;) {
         if (this.#blocked.by) return stopped(job, this.#blocked.by);
         const outcome = await this.#run(worker, { ...job, endless });
-        if ('verdict' in outcome) return outcome;
-        worker = this.#replace(worker);
+        if (!('result' in outcome) || outcome.isBroken) worker = this.#replace(worker);
+        if ('result' in outcome) return outcome.result;
         if ('what' in outcome) return stopped(job, outcome);
         if (endless.some(({ event }) => event === outcome.event)) {
           const { place } = outcome;
@@ -109,14 +96,14 @@ export class Workers {
     await Promise.all([...this.#all].map((worker) => worker.terminate()));
   }
 
-  #release(worker: JudgingThread): void {
+  #release(worker: Thread): void {
     const next = this.#waiting.shift();
     if (next) next(worker);
     else this.#idle.push(worker);
   }
 
   /** Runs a job. @returns the event during which a node hangs, if one does, or why the job can't be finished */
-  #run(worker: JudgingThread, job: Job): Promise<JobResult | Endless | Unsimulated> {
+  #run(worker: Thread, job: Job): Promise<Extract<FromWorker, { type: 'done' }> | Endless | Unsimulated> {
     return new Promise((resolve, reject) => {
       const lane = takeLane();
       const blocked = this.#blocked;
@@ -136,8 +123,9 @@ export class Workers {
         else if (message.type === 'failed') fail(message.error);
         else {
           settle();
+          if (message.type === 'stuck') return resolve(left ?? message.in);
           if (message.result.unsimulated?.hasBlocked) blocked.by = message.result.unsimulated;
-          resolve(message.result);
+          resolve(message);
         }
       };
       const fail = (error: unknown) => {
@@ -145,18 +133,16 @@ export class Workers {
         reject(error);
       };
       const pings = setInterval(() => {
-        if (!silence) tell(worker, { type: 'ping' });
+        if (!silence) worker.postMessage({ type: 'ping' });
         silence ??= { looks: 0, cpuMs: 0 };
         const since = silence;
         // Counting looks leaves out the time during which the computer was asleep.
         const isBlocked = ++since.looks * PING_EVERY_MS > this.#blockedAfterMs;
-        const noteCpu = ({ user }: { user: number }) => {
-          since.firstCpuMs ??= user / 1_000;
-          since.cpuMs = user / 1_000 - since.firstCpuMs;
+        const noteCpu = (ms: number) => {
+          since.firstCpuMs ??= ms;
+          since.cpuMs = ms - since.firstCpuMs;
         };
-        // Node 23 and the first versions of 24 can only measure all threads together.
-        const ofAll = async () => ({ user: process.cpuUsage().user / this.#all.size });
-        (worker.cpuUsage?.() ?? ofAll()).then(noteCpu, () => {});
+        worker.cpuMs?.().then(noteCpu, () => {});
         if (since.cpuMs <= STUCK_AFTER_MS && !isBlocked) return;
         settle();
         if (left) return resolve(left);
@@ -169,53 +155,29 @@ export class Workers {
           resolve(blocked.by);
         }, reject);
       }, PING_EVERY_MS);
-      // A thread that has ended in the meantime never responds.
-      pings.unref();
+      // A thread that has ended in the meantime never responds. In a browser, a timer is just a number.
+      pings.unref?.();
       worker.on('message', take);
       worker.on('error', fail);
       worker.on('exit', settle);
-      tell(worker, { type: 'judge', job, lane });
+      worker.postMessage({ type: 'judge', job, lane });
     });
   }
 
-  async #findEndless(worker: JudgingThread, { isFunction }: Job): Promise<Endless> {
+  #findEndless(worker: Thread, { isFunction }: Job): Promise<Endless> {
     const program = isFunction ? this.#setup?.functions?.own : this.#setup?.cluster?.program;
-    const place = typeof program === 'object' && (await inspector?.findPlace(worker, program));
-    return { event: worker.events[0]!, ...(place && { place }) };
+    return worker.findEndless!(program);
   }
 
-  #replace(worker: JudgingThread): JudgingThread {
+  #replace(worker: Thread): Thread {
     void worker.terminate();
     // A new thread would keep dsc from exiting.
     if (this.#isClosed) return worker;
     this.#all.delete(worker);
-    const other = new JudgingThread();
+    const other = this.platform.startThread();
     this.#all.add(other);
-    if (this.#setup) tell(other, { type: 'setup', setup: this.#setup });
+    if (this.#setup) other.postMessage({ type: 'setup', setup: this.#setup });
     return other;
-  }
-}
-
-class JudgingThread extends Worker {
-  /** Its first element is the number of the event that's happening. */
-  readonly events: Int32Array;
-
-  constructor() {
-    const events = new Int32Array(new SharedArrayBuffer(4));
-    // Node doesn't tell threads where it caches compiled code.
-    const cache = compileCache();
-    const env = { ...process.env, ...(cache && { NODE_COMPILE_CACHE: cache }) };
-    super(new URL(`./worker-entry${moduleExtension}`, import.meta.url), {
-      env,
-      workerData: events,
-      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB },
-      // Whatever gets past a node's own log, such as Node's warnings, mustn't end up in dsc's output.
-      stdout: true,
-      stderr: true,
-    });
-    this.events = events;
-    this.stdout.resume();
-    this.stderr.resume();
   }
 }
 
@@ -225,10 +187,6 @@ function takeLane(): number {
   while (busyLanes.has(lane)) lane++;
   busyLanes.add(lane);
   return lane;
-}
-
-function tell(worker: JudgingThread, message: ToWorker): void {
-  worker.postMessage(message);
 }
 
 /** Stands for a node's name if it isn't known which node it was. */

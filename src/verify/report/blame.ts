@@ -1,11 +1,11 @@
 /** Finds the lines that cause a failure, by putting ours in their place. */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { StructuredPatchHunk as Hunk } from 'diff';
-import { deriveTree } from '../../course/derive/derive-tree.ts';
+import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { findFunction, type Named } from '../../course/derive/our-versions.ts';
-import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
-import type { Code } from '../pool/prepare.ts';
+import { exerciseFile } from '../../course/lessons/languages.ts';
+import type { Setup } from '../pool/jobs.ts';
+import type { Swap } from '../pool/platform.ts';
 import type { Failure } from '../verdict.ts';
 
 /** How many versions of the code are tried. Each can take as long as the failed run did. */
@@ -17,15 +17,7 @@ const CONTEXT = 2;
 /** A changed line that's neither empty nor a comment. */
 const CODE = /^[-+]\s*(?!\/[/*]|\*|#(?!\w))\S/;
 
-/** One of the learner's files, with other content. */
-export interface Swap {
-  language: Language;
-  /** Below the language's folder: `store/ring.ts`. */
-  file: string;
-  text: string;
-}
-
-type Folders = Pick<Code, 'lesson' | 'languages' | 'code'>;
+type Judged = Pick<Setup, 'lesson' | 'languages' | 'code' | 'texts'>;
 type Blame = Pick<Failure, 'place' | 'blame'>;
 /** Repeats the failed run. */
 type PassesWith = (swap: Swap) => Promise<boolean>;
@@ -40,7 +32,7 @@ interface Differing extends Swap {
  * For a check: tries our version of each file that differs, and then of each change in the file that helped.
  * @returns undefined if no single file is to blame
  */
-export async function blameFile(code: Folders, passesWith: PassesWith): Promise<Blame | undefined> {
+export async function blameFile(code: Judged, passesWith: PassesWith): Promise<Blame | undefined> {
   const helps = limited(passesWith);
   for (const file of await differingFiles(code)) {
     if (!(await helps(file))) continue;
@@ -59,7 +51,7 @@ export async function blameFile(code: Folders, passesWith: PassesWith): Promise<
  * @param functions those that are judged on their own
  */
 export async function blameProvidedCode(
-  code: Folders,
+  code: Judged,
   functions: readonly Named[],
   passesWith: PassesWith,
 ): Promise<Blame | undefined> {
@@ -116,15 +108,15 @@ function limited(passesWith: PassesWith): PassesWith {
 }
 
 /** Files that are provided come first. The others have functions that have their own checks. */
-async function differingFiles({ lesson, languages, code }: Folders): Promise<Differing[]> {
+async function differingFiles({ lesson, languages, code, texts }: Judged): Promise<Differing[]> {
   const found: Differing[] = [];
   for (const language of new Set(languages)) {
-    for (const [file, text] of await deriveTree(language, { session: lesson.number, kind: 'snapshot' })) {
+    for (const [file, text] of await solutionOf(language, lesson.number)) {
       const [folder, name] = file.split('/');
       if (name !== undefined && folder !== lesson.system && folder !== 'shared') continue;
       const path = join(code[language], file);
       // On Windows, editors and Git can change the line endings.
-      const yours = (await readFile(path, 'utf8').catch(() => text)).replaceAll('\r\n', '\n');
+      const yours = (texts[language].get(file) ?? text).replaceAll('\r\n', '\n');
       if (yours !== text) found.push({ language, file, text, yours, path });
     }
   }

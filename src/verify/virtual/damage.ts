@@ -1,14 +1,12 @@
 /** Shows what the bug in one function does to a cluster. */
-import { join } from 'node:path';
-import { createCodeFolder } from '../../machine/files/cache-folder.ts';
-import { removeFolder } from '../../machine/files/files.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/spell.ts';
 import { loadChecks } from '../load-checks.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
-import { type Code, prepare } from '../pool/prepare.ts';
+import type { Copies, Platform } from '../pool/platform.ts';
+import { type Code, prepare, prepareCode } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 import { judgeInOrder, type VerifyEvent } from '../run.ts';
 import { DEEP } from '../seeds.ts';
@@ -48,17 +46,21 @@ export type NoDamage = 'passes' | 'unclear' | 'not-found';
  * unwritten are replaced with ours, in a copy. It has its own threads, and tries a fixed number of runs.
  * @throws the signal's reason if it aborts, which ends the threads at once
  */
-export async function findDamage(options: DamageOptions): Promise<Damage | NoDamage> {
+export async function findDamage(options: DamageOptions, platform: Platform): Promise<Damage | NoDamage> {
   const { lesson, name, signal } = options;
+  const { openCopies } = await platform.tools();
   signal.throwIfAborted();
-  const folder = createCodeFolder('damage');
-  const threads = { workers: new Workers(THREADS), control: new Workers(1) };
+  const copies = openCopies();
+  const threads = {
+    workers: new Workers(platform, Math.min(THREADS, platform.processors)),
+    control: new Workers(platform, 1),
+  };
   const close = () => Promise.all([threads.workers.close(), threads.control.close()]);
   signal.addEventListener('abort', close);
   try {
     // In a mixed cluster, the bug is usually in one language, so all nodes run that one.
     for (const language of new Set(options.languages)) {
-      const search = { ...options, ...threads, languages: [language], folder };
+      const search = { ...options, ...threads, languages: [language], copies };
       const functions = await loadFunctions(lesson.number, language);
       const named = functions.find(({ id }) => sameName(id, name))!;
       // The first function gets all of its inputs, even if it's from an earlier session.
@@ -76,7 +78,7 @@ export async function findDamage(options: DamageOptions): Promise<Damage | NoDam
   } finally {
     signal.removeEventListener('abort', close);
     await close();
-    await removeFolder(folder);
+    await copies.remove();
   }
 }
 
@@ -85,18 +87,17 @@ interface Search extends DamageOptions {
   workers: Workers;
   /** They run the same code with our version of the function. */
   control: Workers;
-  /** For the copies of the code. */
-  folder: string;
+  copies: Copies;
 }
 
 async function damageOf(own: FunctionCheck, others: FunctionCheck[], search: Search) {
-  const { lesson, workers, control, folder, seed, signal } = search;
-  const buggy = await copyWithOurVersions(search, others, join(folder, 'buggy'));
-  const fixed = await copyWithOurVersions(search, [...others, own], join(folder, 'fixed'));
+  const { lesson, workers, control, copies, seed, signal } = search;
+  const theirs = { ...search, ...(await prepareCode(search, workers.platform)) };
+  const buggy = await copyWithOurVersions(theirs, others, copies);
+  const fixed = await copyWithOurVersions(theirs, [...others, own], copies);
   if (!buggy || !fixed) return undefined;
-  const [withBug, without] = await Promise.all([prepare(buggy, signal), prepare(fixed, signal)]).catch(
-    () => [],
-  );
+  const setups = [buggy, fixed].map((code) => prepare(code, workers.platform, signal));
+  const [withBug, without] = await Promise.all(setups).catch(() => []);
   signal.throwIfAborted();
   if (!withBug || !without) return undefined;
   workers.setUp(withBug);

@@ -1,5 +1,4 @@
 /** Decides which jobs the workers get, and in which order. */
-import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
@@ -52,10 +51,8 @@ interface Drops {
  */
 export async function handOut(options: Batch, drops: Drops): Promise<Promise<FinishedJob>[]> {
   const { functions = [], checks, seed, workers } = options;
-  const [setup, programs] = await Promise.all([
-    prepareCode(options),
-    functions.length > 0 ? prepareFunctions(options) : undefined,
-  ]);
+  const setup = await prepareCode(options, workers.platform);
+  const programs = functions.length > 0 ? await prepareFunctions(setup, workers.platform) : undefined;
   workers.setUp({ ...setup, functions: programs });
   const calls = functions.map((check) =>
     judgeInputs(check, options, isReview(check, options) ? drops.review : drops.all),
@@ -97,7 +94,7 @@ async function addCluster(options: Batch, signal: AbortSignal): Promise<JobResul
     // If the first function has failed, the run is about to end.
     await setImmediate();
     signal.throwIfAborted();
-    const cluster = await prepareCluster(options, signal);
+    const cluster = await prepareCluster(options, options.workers.platform, signal);
     signal.throwIfAborted();
     options.workers.addCluster(cluster);
     return undefined;
@@ -139,7 +136,7 @@ export async function judgeDeepSeeds({ id, deepSeeds = 0 }: Check, options: Batc
   const count = Math.ceil(deepSeeds / (languages.includes('python') ? PYTHON_COST : 1));
   const began = performance.now();
   let runs = 0;
-  const seeds = { first: deepSeed(options.seed), count, atOnce: availableParallelism() };
+  const seeds = { first: deepSeed(options.seed), count, atOnce: workers.platform.processors };
   const { worst } = await trySeeds(seeds, async (seed) => {
     signal.throwIfAborted();
     onEvent({ type: 'check-started', id, promise: `Bad day ${++runs} of ${count}` });

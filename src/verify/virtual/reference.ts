@@ -1,26 +1,23 @@
-import { join } from 'node:path';
-import { writeSolution } from '../../course/derive/write-solution.ts';
-import { composeFile } from '../../course/workspace/compose-folder.ts';
-import { createCodeFolder } from '../../machine/files/cache-folder.ts';
-import { removeFolder } from '../../machine/files/files.ts';
-import { packagePath } from '../../machine/package-root.ts';
 import type { Job, JobResult } from '../pool/jobs.ts';
+import type { Copies, Platform, Swap } from '../pool/platform.ts';
 import { type Code, prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
-import type { Swap } from '../report/blame.ts';
-import { copyCode } from './patched-copy.ts';
 
 /**
  * The course's own solution. If it fails a check, too, then the check is wrong, or its world is too harsh,
  * and the failure says nothing about the learner's code.
  */
 export class Reference {
+  readonly #platform: Platform;
   #workers: Workers | undefined;
   /** The session whose solution the workers have. */
   #session: number | undefined;
-  #folder: string | undefined;
-  #copies = 0;
+  #copies: Copies | undefined;
   #isClosed = false;
+
+  constructor(platform: Platform) {
+    this.#platform = platform;
+  }
 
   async passes(job: Job, code: Pick<Code, 'lesson'>): Promise<boolean> {
     return (await this.judge(job, code)).verdict === 'pass';
@@ -28,9 +25,8 @@ export class Reference {
 
   async judge(job: Job, { lesson }: Pick<Code, 'lesson'>): Promise<JobResult> {
     if (this.#session !== lesson.number) {
-      const code = await this.#newCode((folder) => writeSolution(folder, lesson.number));
-      const ours = composeFile(packagePath(), lesson);
-      const setup = await prepare({ lesson, languages: ['typescript'], code, composeFile: ours });
+      const code = await (await this.#openCopies()).ofSolution(lesson);
+      const setup = await prepare(code, this.#platform);
       this.#open().setUp(setup);
       this.#session = lesson.number;
     }
@@ -40,8 +36,8 @@ export class Reference {
   /** Whether a copy of the learner's code passes, with one file swapped. A copy that doesn't start doesn't pass. */
   async passesWith(swap: Swap, job: Job, theirs: Code): Promise<boolean> {
     this.#session = undefined;
-    const code = await this.#newCode((folder) => copyCode(theirs, [swap], folder));
-    const setup = await prepare({ ...theirs, code }).catch(() => undefined);
+    const code = await (await this.#openCopies()).of(theirs, [swap]);
+    const setup = await prepare(code, this.#platform).catch(() => undefined);
     if (!setup) return false;
     this.#open().setUp(setup);
     return (await this.#open().judge(job)).verdict === 'pass';
@@ -50,22 +46,20 @@ export class Reference {
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#workers?.close();
-    if (this.#folder) await removeFolder(this.#folder);
+    await this.#copies?.remove();
   }
 
   /** @throws Error after `close`, which ends a search whose run was canceled */
   #open(): Workers {
     if (this.#isClosed) throw new Error('the reference is closed');
-    this.#workers ??= new Workers(1);
+    this.#workers ??= new Workers(this.#platform, 1);
     return this.#workers;
   }
 
-  /** Nodes read their own files while they run, so each folder stays until the end. */
-  async #newCode(write: (folder: string) => Promise<void>): Promise<Code['code']> {
+  async #openCopies(): Promise<Copies> {
+    const { openCopies } = await this.#platform.tools();
     this.#open();
-    this.#folder ??= createCodeFolder('reference');
-    const folder = join(this.#folder, String(++this.#copies));
-    await write(folder);
-    return { typescript: join(folder, 'typescript'), python: join(folder, 'python') };
+    this.#copies ??= openCopies();
+    return this.#copies;
   }
 }

@@ -2,7 +2,8 @@ import { UserError } from '../../machine/user-error.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { type FinishedJob, isLiveOnly, type JobResult, LIVE_ONLY, NOT_CALLABLE } from '../pool/jobs.ts';
-import { readLaunch } from '../pool/launch.ts';
+import type { Platform } from '../pool/platform.ts';
+import { prepareCode } from '../pool/prepare.ts';
 import { blameFile } from '../report/blame.ts';
 import { type Judge, judgeInOrder, NOT_REACHED } from '../run.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
@@ -28,7 +29,7 @@ export interface SimulatedOptions extends Batch {
 export async function verifySimulated(options: SimulatedOptions): Promise<VerifyResult> {
   const { functions = [], checks } = options;
   const promises = [...functions, ...checks];
-  const nothing = await unlessSimulated(options);
+  const nothing = await unlessSimulated(options, options.workers.platform);
   if (nothing) return nothing;
   const over = new AbortController();
   try {
@@ -40,7 +41,11 @@ export async function verifySimulated(options: SimulatedOptions): Promise<Verify
 }
 
 /** @returns a result in which nothing is judged, without any events; undefined if the nodes can be simulated */
-export async function unlessSimulated(options: Omit<Batch, 'workers'>): Promise<VerifyResult | undefined> {
+export async function unlessSimulated(
+  options: Omit<Batch, 'workers'>,
+  platform: Platform,
+): Promise<VerifyResult | undefined> {
+  const { readLaunch } = await platform.tools();
   const error = await readLaunch(options).catch((error: unknown) => {
     if (error instanceof UserError && error.code === LIVE_ONLY) return error;
     throw error;
@@ -129,7 +134,9 @@ async function confirmed(
     const culprit =
       isFirst &&
       !options.fromScratch &&
-      (await blameFile(options, (swap) => reference.passesWith(swap, job, options)));
+      (await blameFile(await prepareCode(options, workers.platform), (swap) =>
+        reference.passesWith(swap, job, options),
+      ));
     // A check's hints guess at the mistake, so they can only lead away from its place.
     const { hints: _, ...failure } = result.failure!;
     return culprit ? { ...result, failure: { ...failure, ...culprit } } : result;

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
 import type { JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc, json } from '../../support/dsc.ts';
@@ -19,7 +20,7 @@ async function judge(does: string, imports = '', blockedAfterMs?: number): Promi
     by: (source: string) => `${imports} ${source.replace("case 'echo':", `case 'echo': ${does}`)}`,
   };
   const setup = await simulatedSolution(1, { change });
-  const workers = new Workers(1, blockedAfterMs);
+  const workers = new Workers(LOCAL, 1, blockedAfterMs);
   workers.setUp(setup);
   const judged = await workers.judge({ id: 'echo-comes-back', seed: 1 });
   await workers.close();

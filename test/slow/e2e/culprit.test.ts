@@ -9,12 +9,13 @@ import { pythonEnvironment } from '../../../src/machine/python.ts';
 import { SpawnedProgram } from '../../../src/simulator/index.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { PythonLibrary } from '../../../src/verify/functions/python-library.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers(1);
+const workers = new Workers(LOCAL, 1);
 afterAll(() => workers.close());
 
 type Edit = [file: string, text: string | RegExp, by: string];

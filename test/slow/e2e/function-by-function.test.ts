@@ -7,11 +7,12 @@ import { sessionFolder } from '../../../src/course/lessons/sessions.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { lessonsPath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers();
+const workers = new Workers(LOCAL);
 afterAll(() => workers.close());
 
 /** Learners write one exercise after the other, in this order. If a function needs a later one, dsc says so. */

@@ -5,12 +5,13 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers(1);
+const workers = new Workers(LOCAL, 1);
 afterAll(() => workers.close());
 
 interface Change {

@@ -7,11 +7,12 @@ import { withCode } from '../../../accuracy/solution.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
 import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { Reference } from '../../../src/verify/virtual/reference.ts';
 import { verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
 
-const [workers, reference] = [new Workers(1), new Reference()];
+const [workers, reference] = [new Workers(LOCAL, 1), new Reference(LOCAL)];
 afterAll(() => Promise.all([workers.close(), reference.close(), endSimulations()]));
 
 test.each(LANGUAGES)(

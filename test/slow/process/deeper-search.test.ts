@@ -1,13 +1,14 @@
 import { afterAll, expect, test } from 'vitest';
 import { alter, mutantsOf } from '../../../accuracy/alteration.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import type { VerifyEvent } from '../../../src/verify/run.ts';
 import { DEEP } from '../../../src/verify/seeds.ts';
 import { verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
 import { simulatedSolution, writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers();
+const workers = new Workers(LOCAL);
 afterAll(() => workers.close());
 
 test('deep seeds take turns with a feature, other seeds have none, and shrinking turns them off', async () => {

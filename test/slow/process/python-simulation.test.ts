@@ -3,6 +3,7 @@ import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../../src/machine/python.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { simulatedSolution } from '../../support/virtual-time.ts';
 
@@ -10,7 +11,7 @@ import { simulatedSolution } from '../../support/virtual-time.ts';
 const FILE = 'messaging/retry.py';
 const ATTEMPT = '            reply = await attempt(';
 
-const workers = new Workers(1);
+const workers = new Workers(LOCAL, 1);
 
 afterAll(() => workers.close());
 

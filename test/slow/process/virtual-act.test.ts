@@ -10,6 +10,7 @@ import { writeTree } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { type Job, type JobResult, LIVE_ONLY } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { type SimulatedOptions, verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
@@ -18,7 +19,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const lesson = await loadLesson(1);
 const checks = await loadChecks(1);
-const workers = new Workers(1);
+const workers = new Workers(LOCAL, 1);
 afterAll(() => workers.close());
 
 /** Runs these checks on our solution for session 1, with a change in `inbox.ts`. */
@@ -110,7 +111,7 @@ test('a check that can only be judged live keeps no other check from failing', a
 });
 
 test("once a run has its verdict, it doesn't keep the workers busy", async () => {
-  const one = new Workers(1);
+  const one = new Workers(LOCAL, 1);
   const judging = vi.spyOn(one, 'judge');
   await judge(['paused-peer', 'lost-response', 'handled-once'], forgetful, { workers: one });
   const jobs = await Promise.allSettled(judging.mock.results.map(({ value }) => value));

@@ -2,23 +2,13 @@
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { type Language, languageOf } from '../../course/lessons/languages.ts';
-import type { Lesson } from '../../course/lessons/lesson.ts';
 import { codeVariable, composeFile, serviceNames } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { buildStageOf, readBuildStages, readCommandLine } from '../../stack/compose/dockerfile.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
-import { LIVE_ONLY, type NodeProgram } from './jobs.ts';
-
-export interface Code {
-  lesson: Lesson;
-  /** The nodes' languages, in order. The last one applies to all remaining nodes. */
-  languages: readonly Language[];
-  /** Absolute path of each language's code. */
-  code: Readonly<Record<Language, string>>;
-  /** The Compose file that says what each node starts. Their settings always come from the course's. */
-  composeFile: string;
-}
+import { LIVE_ONLY, type NodeProgram } from '../pool/jobs.ts';
+import type { Code } from '../pool/platform.ts';
 
 /** The command lines that can be simulated, up to the program's own arguments. Other flags could change what runs. */
 const SIMULATED: Record<Language, RegExp> = {

@@ -1,11 +1,9 @@
 /** A thread that judges checks in virtual time. Once it has started, its clocks show simulated time. */
 import { flushCompileCache } from 'node:module';
-import { parentPort, workerData } from 'node:worker_threads';
 import { languageOf } from '../../course/lessons/languages.ts';
 import type { MakeNode } from '../../simulator/index.ts';
 import {
   compile,
-  localPython,
   NodeProcess,
   onLeaving,
   type PythonHost,
@@ -14,25 +12,25 @@ import {
   runningNode,
   stopClockForFiles,
 } from '../../simulator/index.ts';
-import type { Benchmark, Check, Property } from '../check.ts';
+import type { Check, Property } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
-import { loadBenchmark, loadStages } from '../load-checks.ts';
+import { loadBenchmark } from '../load-checks.ts';
 import { BENCHMARK, measuring } from '../virtual/benchmark.ts';
-import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
+import type { Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
 import { judgeCheck } from './judge-check.ts';
-
-const port = parentPort!;
+import type { ThreadPlatform } from './platform.ts';
 
 interface Ready {
   setup: Setup;
   checks: Check[];
-  benchmark: Benchmark;
   functions: FunctionCheck[];
   /** The learner's program, if any node runs Python. */
   python: PythonProgram | undefined;
 }
+
+let platform: ThreadPlatform;
 
 /** What the next job needs, if that isn't loaded yet. A thread that gets no job loads nothing. */
 let next: Setup | undefined;
@@ -49,18 +47,27 @@ let isCheck = false;
 
 let interpreter: PythonHost | undefined;
 
-// An error that a node doesn't catch ends that node. dsc's own errors can only come from calls that outlive
-// their check. A function that's called directly is judged only by its results.
-process.on('unhandledRejection', (error) => isCheck && runningNode()?.crash(error));
-// Streams and `process.nextTick` call a node's code after its event has returned.
-process.on('uncaughtException', (error) => {
-  const node = runningNode();
-  if (!node) throw error;
-  node.crash(error);
-});
-// Without a listener, Node would print a warning in the learner's terminal if such an error is caught later after all.
-process.on('rejectionHandled', () => {});
-port.on('message', (message: ToWorker) => {
+/** Turns this thread into one that judges. Call it once. @returns the listener for the thread's messages */
+export function serveJobs(given: ThreadPlatform): (message: ToWorker) => void {
+  platform = given;
+  // An error that a node doesn't catch ends that node. dsc's own errors can only come from calls that outlive
+  // their check. A function that's called directly is judged only by its results.
+  process.on('unhandledRejection', (error) => isCheck && runningNode()?.crash(error));
+  // Streams and `process.nextTick` call a node's code after its event has returned.
+  process.on('uncaughtException', (error) => {
+    const node = runningNode();
+    if (!node) throw error;
+    node.crash(error);
+  });
+  // Without a listener, Node would print a warning in the learner's terminal if such an error is caught later after all.
+  process.on('rejectionHandled', () => {});
+  stopClockForFiles();
+  onLeaving((by) => platform.send({ type: 'left', by }));
+  return take;
+}
+
+function take(message: ToWorker): void {
+  const { send } = platform;
   if (message.type === 'setup') [next, cluster] = [message.setup, message.setup.cluster];
   else if (message.type === 'cluster') cluster = message.cluster;
   else if (message.type === 'ping') send({ type: 'pong' });
@@ -69,16 +76,10 @@ port.on('message', (message: ToWorker) => {
     next = undefined;
     isCheck = !message.job.isFunction;
     lastJob = judgeJob(message.job, message.lane, cluster).then(
-      (result) => send({ type: 'done', result }),
+      (result) => send({ type: 'done', result, isBroken: interpreter?.isBroken === true }),
       (error) => send({ type: 'failed', error }),
     );
   }
-});
-stopClockForFiles();
-onLeaving((by) => send({ type: 'left', by }));
-
-function send(message: FromWorker): void {
-  port.postMessage(message);
 }
 
 /**
@@ -98,29 +99,29 @@ async function prepare(
   if (known && known.code === setup.functions?.reference.code) setup.functions.reference = known;
   const { number } = setup.lesson;
   // Python loads its packages while this thread loads the checks.
-  if (setup.python) interpreter ??= localPython(setup.python);
-  const [checks, benchmark] = await Promise.all([loadStages(number), loadBenchmark(number)]);
+  if (setup.python) interpreter ??= await platform.startPython(setup.python);
+  const checks = await platform.loadChecks(number);
   const functions = setup.functions ? await loadFunctions(number, setup.languages[0]!) : [];
   // Node would do this when the thread ends, but not if it's terminated.
   flushCompileCache();
   const python = setup.python
-    ? interpreter!.load(setup.code.python, setup.lesson.system, new Map())
+    ? interpreter!.load(setup.code.python, setup.lesson.system, setup.texts.python)
     : undefined;
-  return { setup, checks, benchmark, functions, python };
+  return { setup, checks, functions, python };
 }
 
 async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined): Promise<JobResult> {
-  const { setup, checks, benchmark, functions, python } = await ready!;
+  const { setup, checks, functions, python } = await ready!;
   const isIt = ({ id }: Property) => id === job.id;
   // A function's inputs go to Python in batches, so there are hardly any turns to speed up.
-  if (job.isFunction) return judgeFunctionJob(functions, job, setup, python, workerData);
+  if (job.isFunction) return judgeFunctionJob(functions, job, setup, python, platform);
   const whole = { ...setup, ...cluster! };
   const measured: Pick<JobResult, 'figures'> = {};
   const check =
     job.id === BENCHMARK
-      ? measuring(benchmark, (figures) => Object.assign(measured, { figures }))
+      ? measuring(await loadBenchmark(setup.lesson.number), (figures) => Object.assign(measured, { figures }))
       : checks.find(isIt)!;
-  const run = () => judgeCheck(check, job, whole, nodesOf(whole, python));
+  const run = () => judgeCheck(check, job, whole, nodesOf(whole, python), platform.counter);
   return { ...(await (python ? python.inLane(lane, run) : run())), ...measured };
 }
 

@@ -4,14 +4,6 @@ import type { Worker } from 'node:worker_threads';
 import type { Place, Program } from '../../simulator/index.ts';
 import { placeIn } from '../../simulator/node/stack-traces.ts';
 
-/** An event that never ends, so its node does nothing else from then on. */
-export interface Endless {
-  /** The event's number. */
-  event: number;
-  /** Where the node's program hangs, if it's in the learner's code. */
-  place?: Place;
-}
-
 /** How long to look for the place, ms. Some threads in a loop don't even respond to the inspector. */
 const FOUND_WITHIN_MS = 10_000;
 

@@ -1,0 +1,76 @@
+/** What the judge needs from its home: a machine (`verify/local/`), or a browser (`web/judge/`). */
+import type { Sources } from '../../course/derive/our-versions.ts';
+import type { Language } from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import type { Program, PythonHost } from '../../simulator/index.ts';
+import type { Check } from '../check.ts';
+import type { Endless, FromWorker, NodeProgram, Setup, ToWorker } from './jobs.ts';
+
+/** Which code to judge. */
+export interface Code extends Pick<Setup, 'lesson' | 'languages' | 'code'> {
+  /** The Compose file that says what each node starts. Their settings always come from the course's. */
+  composeFile: string;
+}
+
+/** One of the learner's files, with other content. */
+export interface Swap {
+  language: Language;
+  /** Below the language's folder: `store/ring.ts`. */
+  file: string;
+  text: string;
+}
+
+export interface Platform {
+  /** How many threads can work at once. */
+  processors: number;
+  /** Starts a thread that runs `serveJobs`. */
+  startThread(): Thread;
+  /** They load on first use, so that threads can start in the meantime. */
+  tools(): Promise<Tools>;
+}
+
+/** Turns code into what threads can run. */
+export interface Tools {
+  /** See `Setup.texts`. */
+  readTexts(code: Code, language: Language): Promise<Sources>;
+  /** See `Setup.python`. */
+  findPython(): Promise<string>;
+  /** Finds out what the nodes start. @throws UserError `live-only` if that can't be simulated */
+  readLaunch(code: Code): Promise<Omit<NodeProgram, 'program'>>;
+  /** Bundles the TypeScript that starts with `main`. @returns what Node prints, if it refuses the code */
+  buildProgram(code: Code, main: string, signal?: AbortSignal): Promise<Program | string>;
+  /** See `buildLibrary` in `simulator/node/program.ts`. */
+  buildLibrary(folder: string, modules: readonly string[], texts: Sources): Promise<Program>;
+  openCopies(): Copies;
+}
+
+/** Temporary code. Nodes read their own files while they run, so all of it stays until `remove`. */
+export interface Copies {
+  /** The learner's code, with other texts in place of some files. */
+  of(theirs: Code, swaps: readonly Swap[]): Promise<Code>;
+  /** Our solution, in TypeScript. */
+  ofSolution(lesson: Lesson): Promise<Code>;
+  remove(): Promise<void>;
+}
+
+/** A thread, from the outside. It emits `message` with a `FromWorker`, `error`, and `exit`. */
+export interface Thread {
+  on(event: string, listener: (value: any) => void): unknown;
+  off(event: string, listener: (value: any) => void): unknown;
+  postMessage(message: ToWorker): void;
+  terminate(): Promise<unknown>;
+  /** The CPU time that it has used, ms. A thread that can't be measured has to say `stuck` by itself. */
+  cpuMs?(): Promise<number>;
+  /** Where it hangs. @param program the learner's code that it runs */
+  findEndless?(program: Program | undefined): Promise<Endless>;
+}
+
+/** A thread, from the inside. */
+export interface ThreadPlatform extends Pick<Tools, 'buildLibrary'> {
+  send(message: FromWorker): void;
+  /** Its first element is set to the number of the event that's happening. */
+  counter: Int32Array<ArrayBuffer>;
+  loadChecks(session: number): Promise<Check[]>;
+  /** Called at most once, with `Setup.python`. */
+  startPython(python: string): PythonHost | Promise<PythonHost>;
+}
