@@ -1,4 +1,4 @@
-/** What programs use for debugging and housekeeping. Our own solutions need none of it, so pages do without. */
+/** What programs use for debugging and housekeeping. Our own solutions need none of it, so the book's figures do without. */
 import { Console } from 'node:console';
 import { constants } from 'node:fs';
 import { isBuiltin } from 'node:module';
@@ -52,9 +52,15 @@ export function processOf(node: Node, common: Record<string, unknown>, moduleOf:
   };
 }
 
+/** How many characters a node can print. They're all kept in memory, and a browser's tab has little of that. */
+const MAX_OUTPUT = 200_000_000;
+
 /** A stream into the node's log. Each write is a line of its own, so that it can't damage a trace line. */
 function outputOf(node: Node): Writable {
+  let printed = 0;
   const write = (data: string | Uint8Array, ...rest: unknown[]) => {
+    printed += data.length;
+    if (printed > MAX_OUTPUT) node.leave('more output than a simulation can handle');
     node.print(typeof data === 'string' ? data : Buffer.from(data).toString());
     const done = rest.at(-1);
     if (typeof done === 'function') process.nextTick(done);

@@ -48,7 +48,7 @@ export function placeOfError(error: unknown): Place | undefined {
 
 /** Where a call is in the learner's files. Undefined for other code. */
 function originOf(call: NodeJS.CallSite): (Place & { column: number; folder: string }) | undefined {
-  const known = programs.get(call.getFileName() ?? '');
+  const known = programs.get(call.getScriptNameOrSourceURL() ?? '');
   if (!known) return undefined;
   known.map ??= mapOf(known.program);
   const origin = findOrigin(known.map, call.getLineNumber() ?? 1, call.getColumnNumber() ?? 1);

@@ -1,6 +1,7 @@
 import type { FromJudge, Progress, Requests, ToJudge } from './protocol.ts';
+import { whyUnsupported } from './support.ts';
 
-const NOT_LOADED = "The checks couldn't be loaded. Look at your connection, and try again.";
+const NOT_LOADED = "The checks couldn't be loaded. Check your connection, and try again.";
 
 /** A page's side of the judge, which runs in workers. It loads nothing until the first request. */
 export class JudgeClient {
@@ -24,6 +25,8 @@ export class JudgeClient {
     { onProgress, signal }: { onProgress?: (progress: Progress) => void; signal?: AbortSignal } = {},
   ): Promise<ReturnType<Requests[Name]>> {
     signal?.throwIfAborted();
+    const unsupported = whyUnsupported(request.language);
+    if (unsupported) throw new Error(unsupported);
     this.#worker ??= this.#start();
     const [worker, id] = [this.#worker, ++this.#last];
     const { promise, resolve, reject } = Promise.withResolvers<any>();

@@ -1,0 +1,51 @@
+import { builtinModules, isBuiltin } from 'node:module';
+import type { BuildOptions, Plugin } from 'esbuild';
+import { packagePath } from '../../machine/package-root.ts';
+
+/** Modules that are internal, or print a warning when they're loaded. */
+const UNUSUAL = /^(_|node:|sys$|punycode$|wasi$|domain$|repl$|trace_events$|constants$)/;
+
+/** The packages that stand in for Node's modules find each other by themselves. */
+const STAND_IN = /node_modules[\\/](?!ws[\\/])/;
+
+const standIns: Plugin = {
+  name: 'stand-ins',
+  setup({ onResolve, onLoad }) {
+    const resolveDir = packagePath('src/web/node');
+    onResolve({ filter: /^[a-z]/ }, ({ path, importer }) => {
+      // For browsers, this package has only an error message.
+      if (path === 'ws') return { path: packagePath('node_modules/ws/wrapper.mjs') };
+      const isReplaced = path === 'process/' || (isBuiltin(path) && !STAND_IN.test(importer));
+      return isReplaced ? { path: path.replace(/^node:|\/$/, ''), namespace: 'node' } : undefined;
+    });
+    onLoad({ filter: /./, namespace: 'node' }, ({ path }) => {
+      const module = path === 'process' ? 'globalThis.process' : `require('./modules.ts').builtIn('${path}')`;
+      return { contents: `module.exports = ${module};`, resolveDir };
+    });
+  },
+};
+
+/** esbuild's options for a worker that runs code written for Node, on the stand-ins in `web/node/`. */
+export async function withNode() {
+  const names = builtinModules.filter((name) => !UNUSUAL.test(name));
+  const exportsOf = async (name: string) =>
+    Object.keys(await import(`node:${name}`)).filter((key) => !/^(_|default$)/.test(key));
+  const all = await Promise.all(names.map(async (name) => [name, await exportsOf(name)]));
+  return {
+    bundle: true,
+    write: false,
+    minify: true,
+    // Verdicts name the classes of errors.
+    keepNames: true,
+    format: 'esm',
+    logLevel: 'silent',
+    // dsc imports these on first use, and uses them only on a machine.
+    external: ['esbuild', 'execa', 'undici', 'bufferutil', 'utf-8-validate'],
+    define: {
+      NODE_EXPORTS: JSON.stringify(Object.fromEntries(all)),
+      'import.meta.dirname': '"/dsc/src/machine"',
+      'import.meta.filename': '"/dsc/src/machine/package-root.ts"',
+    },
+    plugins: [standIns],
+  } satisfies BuildOptions;
+}

@@ -1,0 +1,128 @@
+/** Makes a `Program` from texts. On a machine, esbuild does that, but it's ten times the size of the whole judge. */
+import { dirname, join } from 'node:path';
+import type { Sources } from '../../course/derive/our-versions.ts';
+import type { Program } from '../../simulator/index.ts';
+import type { LineMap } from '../node/modules.ts';
+import { Refusal, type Translated, translate } from './translate.ts';
+
+/** The packages that code can import, each as one CommonJS file, by name. */
+export const packages = new Map<string, string>();
+
+/** The latest translation of each file. Between two runs, usually only one file changes. */
+const translations = new Map<string, { text: string; module: Translated }>();
+
+/** Runs each module once. A module with a top-level `await` has to be imported before it's required. */
+const LOADER = `const __files = {}, __watchLoop = globalThis.dscWatchLoop ?? (() => () => {});
+const __run = (file) => {
+  const module = __files[file], url = 'file://' + __folder + '/' + file;
+  const find = (name) => /^(\\.|file:)/.test(name) ? new URL(name, url).pathname.slice(__folder.length + 1) : name;
+  const meta = { url, filename: url.slice(7), dirname: url.slice(7, url.lastIndexOf('/')) };
+  module.exports ??= {};
+  return module.define(module, module.exports, (name) => __require(find(name)), (name) => __load(find(name)), meta, (line) => __watchLoop(file, line))();
+};
+const __require = (file) => {
+  const module = __files[file];
+  if (!module) return __builtIn(file);
+  try { if (!module.exports) __run(file); } catch (error) { module.error = error; }
+  if (module.error) throw module.error;
+  return module.exports;
+};
+const __load = async (file) => {
+  const module = __files[file];
+  if (!module || module.exports) return __require(file);
+  module.exports = {};
+  try { for (const other of module.imports) await __load(other); await __run(file); } catch (error) { module.error = error; }
+  return __require(file);
+};`;
+
+/**
+ * A program that starts with `main.ts`. If there's a global `dscWatchLoop`, its loops report to that (`loops.ts`).
+ * @param folder where the code seems to be
+ * @param systems those that it can start
+ * @throws Refusal if Node wouldn't load the code
+ */
+export function linkProgram(folder: string, systems: readonly string[], texts: Sources): Program {
+  const modules = collect(folder, [...systems.map((system) => `${system}/main.ts`), 'main.ts'], texts);
+  return { ...concatenate(folder, modules, "await __load('main.ts');"), file: join(folder, 'program.js') };
+}
+
+/** Like `buildLibrary` in `simulator/node/program.ts`. */
+export async function linkLibrary(
+  folder: string,
+  names: readonly string[],
+  texts: Sources,
+): Promise<Program> {
+  const file = join(folder, 'library.js');
+  try {
+    const modules = collect(
+      folder,
+      names.map((name) => `${name}.ts`),
+      texts,
+    );
+    const awaited = [...modules].map(([name, { isAsync }]) =>
+      isAsync ? `await __load('${name}').catch(() => {});` : '',
+    );
+    return {
+      ...concatenate(folder, modules, `${awaited.join('')} return (name) => __require(name + '.ts');`),
+      file,
+    };
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    // The whole program is refused, too, and that's what gets explained.
+    return { code: `__leave("code that can't be loaded");`, map: '[]', folder, file };
+  }
+}
+
+const targetOf = (importer: string, name: string) =>
+  name.startsWith('.') ? join(dirname(importer), name) : name;
+
+/** These files and everything that they import. @throws Refusal */
+function collect(folder: string, entries: readonly string[], texts: Sources): Map<string, Translated> {
+  const modules = new Map<string, Translated>();
+  const exportsOf = (name: string, importer: string): string[] | undefined => {
+    const builtIn = NODE_EXPORTS[name.replace(/^node:/, '')];
+    if (builtIn) return [...builtIn, 'default'];
+    const [target, from] = [targetOf(importer, name), `imported from ${join(folder, importer)}`];
+    if (name.startsWith('.')) {
+      if (!texts.has(target))
+        throw new Refusal(`Error: Cannot find module '${join(folder, target)}' ${from}`);
+      return add(target).exports;
+    }
+    const code = packages.get(name);
+    if (code) modules.set(name, { code, imports: [], exports: undefined, isAsync: false });
+    else if (!name.startsWith('node:')) throw new Refusal(`Error: Cannot find package '${name}' ${from}`);
+    return undefined;
+  };
+  const add = (file: string): Translated => {
+    if (modules.has(file)) return modules.get(file)!;
+    const [path, text, known] = [join(folder, file), texts.get(file)!, translations.get(file)];
+    const module = known?.text === text ? known.module : translate(text, path);
+    translations.set(file, { text, module });
+    modules.set(file, module);
+    for (const { from, names } of module.imports) {
+      const exported = exportsOf(from, file);
+      const missing = exported && names.find(({ name }) => !exported.includes(name));
+      if (!missing) continue;
+      const { name, line } = missing;
+      const error = `SyntaxError: The requested module '${from}' does not provide an export named '${name}'`;
+      throw new Refusal(error, `${path}:${line}:${text.split('\n')[line - 1]!.indexOf(name) + 1 || 1}`);
+    }
+    return module;
+  };
+  for (const entry of entries) add(entry);
+  return modules;
+}
+
+function concatenate(folder: string, modules: Map<string, Translated>, start: string): Omit<Program, 'file'> {
+  const lines = [`const __folder = ${JSON.stringify(folder)};`, ...LOADER.split('\n')];
+  const map: LineMap = [];
+  for (const [file, { code, imports, isAsync }] of modules) {
+    const targets = JSON.stringify(imports.map(({ from }) => targetOf(file, from)));
+    const define = `(module, exports, require, __import, __meta, __watch) => ${isAsync ? 'async ' : ''}() => {`;
+    lines.push(`__files['${file}'] = { imports: ${targets}, define: ${define}`);
+    map.push([packages.has(file) ? `node_modules/${file}/index.js` : file, lines.length]);
+    lines.push(...code.split('\n'), '} };');
+  }
+  map.push(['', lines.length]);
+  return { code: [...lines, start].join('\n'), map: JSON.stringify(map), folder };
+}

@@ -1,0 +1,126 @@
+/** Turns one of the reader's modules into the body of a function. Every line keeps its number. */
+import { type AnyNode, parse } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+import { transform } from 'sucrase';
+
+export interface Translated {
+  /** CommonJS, which also needs `__import`, `__meta`, and `__watch` (see `link.ts`). */
+  code: string;
+  imports: { from: string; names: { name: string; line: number }[] }[];
+  /** Undefined if they can't be told from this module alone. */
+  exports: string[] | undefined;
+  /** Whether it has a top-level `await`. */
+  isAsync: boolean;
+}
+
+/** Node wouldn't load the code. The message is what it would print, because dsc knows how to explain that. */
+export class Refusal extends Error {
+  /** @param error `SyntaxError: Unexpected token` @param at an absolute path, a line, and a column */
+  constructor(error: string, at = 'node:internal/modules/esm:1:1') {
+    super(`${error}\n    at ${at}`);
+  }
+}
+
+/** Syntax that sucrase accepts, although it's more than a type. */
+const NOT_ERASABLE = {
+  enum: /(?<!declare (const )?)\benum\s+\w+\s*\{/g,
+  'namespace declaration': /(?<!declare )\bnamespace\s+[\w.]+\s*\{[^}]*\b(const|let|function|class)\b/g,
+  'parameter property':
+    /\b(?=private |protected |public |readonly )(?<=\bconstructor\s*\(([^(){}[\]<]*,)?\s*)/g,
+};
+
+const LOOP = /^(DoWhile|While|For(In|Of)?)Statement$/;
+
+const AS_WRITTEN = { disableESTransforms: true, keepUnusedImports: true };
+
+const withoutTypes = (text: string) => transform(text, { ...AS_WRITTEN, transforms: ['typescript'] }).code;
+
+/** @param path absolute, for errors @throws Refusal */
+export function translate(text: string, path: string): Translated {
+  const { script, tree } = read(text, path);
+  const module: Translated = { code: '', imports: [], exports: [], isAsync: false };
+  const edits: [at: number, text: string, removed?: number][] = [];
+  fullAncestor(tree, (node, _, ancestors) => {
+    if (LOOP.test(node.type)) {
+      const { body } = node as { body: AnyNode };
+      // A label has to stay in front of its loop.
+      const { start, end } = ancestors.at(-2)!.type === 'LabeledStatement' ? ancestors.at(-2)! : node;
+      edits.unshift([start, `{const __round=__watch(${lineOf(node)});`], [body.start, '{__round();']);
+      edits.unshift([body.end, '}'], [end, '}']);
+    }
+    if (node.type === 'ImportExpression') edits.push([node.start, '__']);
+    if (node.type === 'MetaProperty' && node.meta.name === 'import')
+      edits.push([node.start, '__meta', node.end - node.start]);
+    if (node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await))
+      module.isAsync ||= !ancestors.some(({ type }) => type.includes('Function'));
+    if (
+      node.type === 'CallExpression' &&
+      nameOf(node.callee) === 'require' &&
+      !/\brequire\s*=|(function|typeof) require/.test(script)
+    ) {
+      const error = 'ReferenceError: require is not defined in ES module scope, you can use import instead';
+      throw new Refusal(error, `${path}:${lineOf(node)}:1`);
+    }
+    noteLinks(node, module);
+  });
+  // Where one loop ends and the next begins, the end comes first.
+  edits.sort(([one, a], [other, b]) => one - other || Number(b === '}') - Number(a === '}'));
+  const edited = edits.reduceRight(
+    (code, [at, text, removed = 0]) => code.slice(0, at) + text + code.slice(at + removed),
+    script,
+  );
+  return { ...module, code: transform(edited, { ...AS_WRITTEN, transforms: ['imports'] }).code };
+}
+
+function read(text: string, path: string) {
+  for (const [syntax, pattern] of Object.entries(NOT_ERASABLE)) {
+    const found = [...text.matchAll(pattern)].find(({ index }) => isCode(text, index));
+    if (!found) continue;
+    const before = text.slice(0, found.index).split('\n');
+    const error = `SyntaxError: TypeScript ${syntax} is not supported in strip-only mode`;
+    throw new Refusal(error, `${path}:${before.length}:${before.at(-1)!.length + 1}`);
+  }
+  try {
+    const script = withoutTypes(text);
+    // Acorn finds what sucrase overlooks, such as a name that's declared twice.
+    return { script, tree: parse(script, { ecmaVersion: 'latest', sourceType: 'module', locations: true }) };
+  } catch (error) {
+    const { message, loc } = error as Error & { loc?: { line: number; column: number } };
+    throw new Refusal(
+      `SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '')}`,
+      `${path}:${loc?.line ?? 1}:${loc?.column || 1}`,
+    );
+  }
+}
+
+/** Only in a comment or a string can a stray parenthesis go unnoticed. */
+function isCode(text: string, at: number): boolean {
+  const parses = (code: string) => {
+    try {
+      return Boolean(withoutTypes(code));
+    } catch {
+      return false;
+    }
+  };
+  return parses(text) && !parses(`${text.slice(0, at)})${text.slice(at)}`);
+}
+
+function noteLinks(node: AnyNode, module: Translated): void {
+  if (node.type === 'ImportDeclaration') {
+    const names = node.specifiers
+      .filter(({ type }) => type !== 'ImportNamespaceSpecifier')
+      .map((each) => ({ name: 'imported' in each ? nameOf(each.imported) : 'default', line: lineOf(each) }));
+    module.imports.push({ from: String(node.source.value), names });
+  }
+  if (node.type === 'ExportDefaultDeclaration') module.exports?.push('default');
+  if (node.type !== 'ExportNamedDeclaration' && node.type !== 'ExportAllDeclaration') return;
+  if (node.source) module.imports.push({ from: String(node.source.value), names: [] });
+  const { declaration, specifiers = [] } = node.type === 'ExportNamedDeclaration' ? node : {};
+  const declared = !declaration ? [] : 'id' in declaration ? [declaration] : declaration.declarations;
+  const names = [...declared.map(({ id }) => id), ...specifiers.map(({ exported }) => exported)].map(nameOf);
+  if (node.type === 'ExportAllDeclaration' || names.includes('')) module.exports = undefined;
+  module.exports?.push(...names);
+}
+
+const nameOf = (node: AnyNode) => (node.type === 'Identifier' ? node.name : '');
+const lineOf = (node: AnyNode) => node.loc!.start.line;

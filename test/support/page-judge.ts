@@ -1,0 +1,102 @@
+/** The judge of the published book, without the book around it. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { dirname, join } from 'node:path';
+import { build } from 'esbuild';
+import sirv from 'sirv';
+import { type WebSocket, WebSocketServer } from 'ws';
+import { judgeFiles } from '../../src/book/site/judge-files.ts';
+import { createTemporaryFolder, removeFolder } from '../../src/machine/files/files.ts';
+import { packagePath } from '../../src/machine/package-root.ts';
+import type { Progress, Requests } from '../../src/web/judge/protocol.ts';
+import { launchChromium } from './chromium.ts';
+
+/** Playwright can't drive an ordinary Firefox, so the page takes its orders from a WebSocket. */
+const SCRIPT = `
+  import { JudgeClient } from './client.ts';
+  const client = new JudgeClient(new URL('./', location.href));
+  const socket = new WebSocket('ws://' + location.host);
+  const send = (message) => socket.send(JSON.stringify(message));
+  socket.onmessage = ({ data }) => client
+    .ask(...JSON.parse(data), { onProgress: (progress) => send({ progress }) })
+    .then((result) => send({ result }), (error) => send({ error: error.message }));`;
+
+export interface PageJudge {
+  /** One request at a time. */
+  ask<Name extends keyof Requests>(
+    name: Name,
+    request: Parameters<Requests[Name]>[0],
+    onProgress?: (progress: Progress) => void,
+  ): Promise<ReturnType<Requests[Name]>>;
+  /** The files that the browser has asked for, by absolute path. */
+  downloaded: Set<string>;
+  close(): Promise<void>;
+}
+
+let built: ReturnType<typeof judgeFiles> | undefined;
+
+/**
+ * Serves the judge as plain files, and opens it in a new browser.
+ * @param options.policy a Content-Security-Policy
+ */
+export async function openPageJudge({ browser = 'chromium', policy = '' } = {}): Promise<PageJudge> {
+  const folder = createTemporaryFolder('page-judge');
+  built ??= judgeFiles();
+  for (const [path, content] of await built) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+  const stdin = { contents: SCRIPT, resolveDir: packagePath('src/web/judge') };
+  await build({ stdin, bundle: true, outfile: join(folder, 'page.js') });
+  writeFileSync(join(folder, 'index.html'), '<!doctype html><script src="page.js"></script>');
+  const [serve, downloaded] = [sirv(folder, { etag: true }), new Set<string>()];
+  const server = createServer((request, response) => {
+    downloaded.add(join(folder, request.url!));
+    serve(request, policy ? response.setHeader('content-security-policy', policy) : response);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const connected = once(new WebSocketServer({ server }), 'connection');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const quit = await (browser === 'firefox' ? inFirefox(url, join(folder, 'profile')) : inChromium(url));
+  const [socket] = (await connected) as [WebSocket];
+  return {
+    downloaded,
+    ask: (name, request, onProgress) =>
+      new Promise((resolve, reject) => {
+        socket.removeAllListeners().on('close', () => reject(new Error('the tab has crashed')));
+        socket.on('message', (data) => {
+          const { progress, result, error } = JSON.parse(String(data));
+          if (progress) onProgress?.(progress);
+          else if (error) reject(new Error(error));
+          else resolve(result);
+        });
+        socket.send(JSON.stringify([name, request]));
+      }),
+    async close() {
+      await quit();
+      server.close().closeAllConnections();
+      await removeFolder(folder);
+    },
+  };
+}
+
+async function inChromium(url: string) {
+  const browser = await launchChromium();
+  // Nothing listens there, so the page can't reach any other host.
+  const page = await browser.newPage({ proxy: { server: 'http://127.0.0.1:1', bypass: '127.0.0.1' } });
+  page.on('pageerror', console.error).on('console', (line) => console.error(line.text()));
+  await page.goto(url);
+  return () => browser.close();
+}
+
+async function inFirefox(url: string, profile: string) {
+  mkdirSync(profile);
+  const firefox = spawn('firefox', ['--headless', '--no-remote', '--profile', profile, url], {
+    stdio: 'ignore',
+  });
+  await once(firefox, 'spawn');
+  return async () => void (firefox.kill() && (await once(firefox, 'exit')));
+}
