@@ -19,6 +19,7 @@ import { bookSource, buildBook } from '../mdbook/mdbook.ts';
 import { REPOSITORY } from '../mdbook/prepare-book.ts';
 import { repositoryLinks } from '../mdbook/repository.ts';
 import { listPages } from '../pages/list-pages.ts';
+import { judgeFiles } from './judge-files.ts';
 
 /** A "Now write", up to its last line. See `directives/write.ts`. */
 const TASK =
@@ -45,6 +46,7 @@ export async function buildSite(folder: string, report: Report = () => {}): Prom
   for (const page of (await listPages()).map(({ path }) => htmlPath(path))) {
     await write(page, withEditors(await readFile(join(folder, page), 'utf8'), page, starters));
   }
+  for (const [path, content] of await judgeFiles()) await write(`assets/judge/${path}`, content);
   await bundleEditor(join(folder, 'assets', 'editor'), {
     tasks: (await Promise.all(lessons.map(tasksOf))).flat(),
     repository: (await repositoryLinks(bookSource())).MDBOOK_OUTPUT__HTML__GIT_REPOSITORY_URL ?? REPOSITORY,
