@@ -69,6 +69,15 @@ const stayInside = EditorState.transactionFilter.of((transaction) => {
   return [transaction, { selection: EditorSelection.single(inside(anchor), inside(head)), sequential: true }];
 });
 
+/** A phone's keyboard can insert several lines at once. Left to the browser, that spills into what's hidden. */
+const insertLines = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== 'insertText' || !data?.includes('\n')) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.paste', scrollIntoView: true });
+    return true;
+  },
+});
+
 /** A line that wraps goes on below, indented. */
 const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc }) => {
   const lines = Array.from({ length: doc.lines }, (_, n) => doc.line(n + 1));
@@ -86,6 +95,7 @@ export class CodeView {
   constructor(language: Language, label: string, onEdit?: (text: string) => void) {
     const editing: Extension = [
       history(),
+      insertLines,
       indentOnInput(),
       keymap.of([indentWithTab, ...historyKeymap, ...defaultKeymap.filter(({ key }) => key !== 'Mod-Enter')]),
       EditorView.updateListener.of(({ transactions }) => {
