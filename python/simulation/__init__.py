@@ -6,4 +6,5 @@ When it has nothing left to do, it tells the simulation what it has done, and pa
 happens next. The same seed therefore always leads to the same run.
 
 `channel` documents the protocol, `forking` starts the nodes, and src/simulator/python/ has the other end of the pipes.
+Where processes can't be forked, `together` runs all nodes in one interpreter.
 """

@@ -31,10 +31,12 @@ positive ones if the node opened them, and negative ones if it accepted them.
     ["pause", connection], ["resume", connection] stop receiving, and continue
     ["sync", number, [[inode, size], ...]]       write this much of these files to the disk; anything else is lost when
                                                  the node is killed. The result has the same number.
+    ["keep", [[inode, size], ...]]               the same, but at once, and without a result
     ["print", text]                              to stdout or stderr
     ["exit", code]                               the process has ended; a negative code is the signal that ended it
     ["unsimulated", what, file, line]            the program used something that isn't simulated, and has ended; file
                                                  and line are null if it wasn't the learner's code
+    ["unsupported", what, file, line]            the same, but it would be simulated on a system that can fork
 """
 
 import json
@@ -49,7 +51,7 @@ PRECISION_S = 1e-9
 # Adding to a text takes longer the longer it is, so one with this many characters is complete.
 LONG_TEXT = 10_000
 
-_encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
 _decode = json.JSONDecoder().raw_decode
 
 
@@ -70,7 +72,7 @@ class Pipes:
         self._inbox, self._outbox = inbox, outbox
 
     def hear(self, now: float, until: float | None, actions: list[list[Any]]) -> None:
-        self._outbox.write(_encode([now, until, actions]).encode() + b"\n")
+        self._outbox.write(encode([now, until, actions]).encode() + b"\n")
         # A signal can interrupt a long write. An unbuffered file would then lose the rest.
         self._outbox.flush()
 
@@ -131,15 +133,16 @@ class Channel:
     def leave(self) -> None:
         """Hands over the last actions of a process that's ending."""
         try:
-            self._speak(None)
+            self.hand_over(None)
         except BrokenPipeError:
             pass
 
     def _take_turn(self, until: float | None) -> list[Event]:
-        self._speak(until)
+        self.hand_over(until)
         return self._listen()
 
-    def _speak(self, until: float | None) -> None:
+    def hand_over(self, until: float | None) -> None:
+        """Ends the node's turn, until this time at the latest, in s."""
         self.is_listening = True
         latest = None if until is None else until * 1000
         actions, self._actions = self._actions, []
@@ -152,6 +155,10 @@ class Channel:
         self.turns += 1
         self._clock.advance(now / 1000)
         return events
+
+
+class Ended(SystemExit):
+    """Ends a node that has no process of its own. asyncio lets this kind of exception through."""
 
 
 class SimulationEnded(BaseException):

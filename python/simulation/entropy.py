@@ -13,21 +13,21 @@ class Entropy:
     """Replaces the system's source of randomness."""
 
     def __init__(self) -> None:
-        self._source = random.Random()
+        self.source = random.Random()
 
     @property
     def state(self) -> object:
         """Changes with each random number."""
-        return self._source.getstate()
+        return self.source.getstate()
 
     def install(self) -> None:
-        os.urandom = self._source.randbytes
+        os.urandom = self.source.randbytes
         os.getpid = lambda: PROCESS_ID
-        random._urandom = self._source.randbytes  # type: ignore[attr-defined]
+        random._urandom = self.source.randbytes  # type: ignore[attr-defined]
         seed_generator = random.Random.seed
 
         def seed(generator: random.Random, a: Any = None, version: int = 2) -> None:
-            seed_generator(generator, self._source.getrandbits(256) if a is None else a, version)
+            seed_generator(generator, self.source.getrandbits(256) if a is None else a, version)
 
         random.Random.seed = seed  # type: ignore[assignment, method-assign]
         random.seed = random._inst.seed
@@ -37,5 +37,5 @@ class Entropy:
 
     def begin(self, seed: int) -> None:
         """From now on, everything random depends only on this seed."""
-        self._source.seed(seed)
+        self.source.seed(seed)
         random.seed()

@@ -2,6 +2,7 @@
 
 import asyncio
 import itertools
+import os
 import signal
 import socket
 from collections.abc import Callable
@@ -9,7 +10,7 @@ from functools import partial
 from typing import Any
 
 from simulation.blocking import HANDOVER_S, BlockingCalls, Job
-from simulation.channel import Channel
+from simulation.channel import Channel, Event
 from simulation.clock import Clock
 from simulation.identity import Future, Task
 from simulation.transport import HOST, Server, Transport, network_error
@@ -76,11 +77,16 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         now = self._clock.now
         if timeout == 0 and now < self._turn_ends:
             return []
-        events = self._channel.wait(None if timeout is None else now + max(0, timeout - ROUND_S))
+        self._handle(self._wait(None if timeout is None else now + max(0, timeout - ROUND_S)))
+        return []
+
+    def _wait(self, until: float | None) -> list[Event]:
+        return self._channel.wait(until)
+
+    def _handle(self, events: list[Event]) -> None:
         self._turn_ends = self._clock.now + LONGEST_TURN_S
         for name, *details in events:
             getattr(self, f"_on_{name}")(*details)
-        return []
 
     def _process_events(self, event_list: list[Any]) -> None:
         """Does nothing: events are processed when they arrive."""
@@ -93,10 +99,9 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
     def _on_signal(self, number: int) -> None:
         if number in self._signal_handlers:
             self.call_soon(self._signal_handlers[number])
+        elif signal.getsignal(number) is signal.SIG_DFL:
+            os._exit(-number)
         else:
-            if signal.getsignal(number) is signal.SIG_DFL:
-                self._channel.do("exit", -number)
-                self._channel.leave()
             signal.raise_signal(number)
 
     def _on_listening(self, port: int, error: str | None) -> None:

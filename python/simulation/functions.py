@@ -11,6 +11,7 @@ import warnings
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
+from simulation.channel import Ended
 from simulation.clock import Clock
 from simulation.entropy import Entropy
 from simulation.values import NotCallable, Values, find, in_python, includes, parameter_names
@@ -170,7 +171,7 @@ class Performance:
             if asyncio.iscoroutine(returned) or asyncio.isfuture(returned):
                 returned = await returned
             ended["returned"] = values.plain(returned)
-        except NotCallable:
+        except (NotCallable, Ended):
             raise
         except BaseException as error:
             fields = values.plain(vars(error))

@@ -31,7 +31,7 @@ from simulation.output import Output
 from simulation.sources import use_sources
 from simulation.unsimulated import Guard
 from simulation.values import NotCallable
-from simulation.watchdog import MAX_CPU_S, OnStuck, Watchdog
+from simulation.watchdog import MAX_CPU_S, Limits, OnStuck, Watchdog
 
 _end_process = os._exit
 
@@ -74,10 +74,10 @@ class Node:
             policy: Any = asyncio.get_event_loop_policy()
         policy._loop_factory = self._create_loop
 
-    def _create_loop(self) -> VirtualEventLoop:
+    def _create_loop(self, kind: type[VirtualEventLoop] = VirtualEventLoop) -> VirtualEventLoop:
         if self._blocking.is_in_thread or self._is_loading:
             self._guard.notice("a second event loop")
-        return VirtualEventLoop(self._clock, self._channel, self._blocking, self._guard)
+        return kind(self._clock, self._channel, self._blocking, self._guard)
 
     def use(self, folder: str, modules: Sequence[str]) -> None:
         """Makes imports find the learner's code.
@@ -124,6 +124,18 @@ class Node:
             args: Its command line.
             epoch: When the simulation began, in s since 1970.
         """
+        self._begin(main, args, env, seed, epoch)
+        try:
+            self._channel.open(Pipes(inbox, outbox))
+            self._watch_node(outbox)
+            runpy.run_module(main, run_name="__main__", alter_sys=True)
+        except SimulationEnded:
+            self._stop()
+        except BaseException as error:
+            self._finish(error)
+        self._finish(None)
+
+    def _begin(self, main: str, args: Sequence[str], env: dict[str, str], seed: int, epoch: float) -> None:
         self._clock.begin(epoch)
         self._entropy.begin(seed)
         os.environ.clear()
@@ -132,20 +144,20 @@ class Node:
         self._output.print = self._channel.print
         if "DATA_DIR" in env:
             self._guard.own_paths.append(os.path.abspath(env["DATA_DIR"]))
+
+    def _watch_node(self, outbox: IO[bytes]) -> None:
+        self._watch(outbox, self._report_endless, lambda *why: self._end("unsimulated", *why))
+        if self._shadowing:
+            self._end("unsimulated", SHADOWS, self._shadowing, 1)
+
+    def _finish(self, error: BaseException | None) -> NoReturn:
+        """Exits as Python does when the main module has ended, or has raised this error."""
         status = 0
-        try:
-            self._channel.open(Pipes(inbox, outbox))
-            self._watch(outbox, self._report_endless, lambda *why: self._end("unsimulated", *why))
-            if self._shadowing:
-                self._end("unsimulated", SHADOWS, self._shadowing, 1)
-            runpy.run_module(main, run_name="__main__", alter_sys=True)
-        except SimulationEnded:
-            _end_process(0)
-        except SystemExit as exit:
-            if exit.code is not None and not isinstance(exit.code, int):
-                print(exit.code)
-            status = exit.code if isinstance(exit.code, int) else int(exit.code is not None)
-        except BaseException as error:
+        if isinstance(error, SystemExit):
+            if error.code is not None and not isinstance(error.code, int):
+                print(error.code)
+            status = error.code if isinstance(error.code, int) else int(error.code is not None)
+        elif error is not None:
             place = error.__traceback__
             # Print only the program's own frames, as Python would if it ran the program itself.
             while place and place.tb_next and not self._is_learners(place.tb_frame.f_code.co_filename):
@@ -159,11 +171,19 @@ class Node:
         """Calls the program's functions until the inbox is closed, and then ends the process.
 
         Args:
-            inbox: Has a list of scenarios on each line, as JSON. `null` makes the modules load again,
-                and an object makes them load from its texts (see `use_sources`).
+            inbox: Has a list of scenarios on each line, as JSON. An object makes the modules load again,
+                from its texts (see `use_sources`).
             outbox: Gets a line of JSON for each list: `outcomes`, and `endless`, `unsimulated`, or
                 `notCallable` if not all scenarios have ended. In that case, the process ends.
         """
+        take = self._prepare_calls(outbox, epoch)
+        for line in inbox:
+            take(json.loads(line))
+            # The next scenarios reuse this memory, which is much cheaper than getting more from the system.
+            gc.collect(0)
+        self._stop()
+
+    def _prepare_calls(self, outbox: IO[bytes], epoch: float) -> Callable[[Any], None]:
         self._clock.begin(epoch)
         os.environ.update(NODE_ID="node1", DATA_DIR=os.path.join(tempfile.gettempdir(), "dsc-data"))
         os.makedirs(os.environ["DATA_DIR"], exist_ok=True)
@@ -182,7 +202,7 @@ class Node:
 
         def give_up(**why: Any) -> NoReturn:
             answer(**why)
-            _end_process(0)
+            self._stop()
 
         def report_endless(frame: FrameType | None) -> NoReturn:
             if self._is_loading:
@@ -191,30 +211,25 @@ class Node:
 
         self._channel.is_listening = True
         watchdog = self._watch(outbox, report_endless, lambda *why: give_up(unsimulated=why))
-        for scenarios in map(json.loads, inbox):
-            if scenarios is None:
-                use_sources(self._folder, {})
-                continue
+
+        def take(scenarios: Any) -> None:
             if isinstance(scenarios, dict):
                 use_sources(self._folder, scenarios)
                 answer()
-                continue
+                return
             if self._shadowing:
                 give_up(unsimulated=(SHADOWS, self._shadowing, 1))
             # A loop that lets time pass, like one with `time.sleep` or `asyncio.sleep(0)`, always ends its turn.
             watchdog.limit(SCENARIOS_CPU_S, lambda _: self._guard.notice("a computation that takes seconds"))
             self._channel.open(Alone())
             try:
-                # Only for now, because Windows can't delete a folder that a process is in.
-                with contextlib.chdir(self._folder):
-                    self._load_for_functions()
-                    functions.perform(scenarios)
+                self._load_for_functions()
+                functions.perform(scenarios)
             except NotCallable as error:
                 give_up(notCallable=str(error))
             answer()
-            # The next scenarios reuse this memory, which is much cheaper than getting more from the system.
-            gc.collect(0)
-        _end_process(0)
+
+        return take
 
     def _skip_prompts(self, functions: Functions) -> None:
         """Makes calls that wait for someone to type return at once. A scenario's outcome names the first one."""
@@ -234,7 +249,7 @@ class Node:
         builtins.input = lambda *_: skip("input()")
         sys.addaudithook(skip_pdb)
 
-    def _watch(self, outbox: IO[bytes], on_endless: OnStuck, leave: Callable[..., NoReturn]) -> Watchdog:
+    def _watch(self, outbox: IO[bytes], on_endless: OnStuck, leave: Callable[..., NoReturn]) -> Limits:
         """Starts the watchdog and the guard.
 
         Args:
@@ -249,9 +264,13 @@ class Node:
             # A real thread wouldn't hold up the others.
             report("a thread that keeps running") if self._blocking.is_in_thread else on_endless(frame)
 
-        watchdog = Watchdog(self._channel, outbox, on_busy, lambda _: report(BLOCKS, True))
-        watchdog.start()
+        watchdog = self._start_watchdog(outbox, on_busy, lambda _: report(BLOCKS, True))
         self._guard.report = report
+        return watchdog
+
+    def _start_watchdog(self, outbox: IO[bytes], on_busy: OnStuck, on_blocked: OnStuck) -> Limits:
+        watchdog = Watchdog(self._channel, outbox, on_busy, on_blocked)
+        watchdog.start()
         return watchdog
 
     def _load_for_functions(self) -> None:
@@ -276,12 +295,15 @@ class Node:
     def _end(self, *action: Any) -> NoReturn:
         self._channel.do(*action)
         self._channel.leave()
+        self._stop()
+
+    def _stop(self) -> NoReturn:
         _end_process(0)
 
     def _report_endless(self, frame: FrameType | None) -> NoReturn:
         frames = [each for each in traceback.extract_stack(frame) if self._is_learners(each.filename)]
         lines = ["Traceback (most recent call last):\n", *traceback.format_list(frames)]
-        print(*lines, f"EndlessLoop: this ran for {MAX_CPU_S} s without waiting for anything", sep="")
+        print(*lines, "EndlessLoop: this kept running without waiting for anything", sep="")
         self._exit(1)
 
     def _learners_place(self, frame: FrameType | None) -> tuple[str, int] | tuple[None, None]:
@@ -294,4 +316,5 @@ class Node:
         return None, None
 
     def _is_learners(self, file: str) -> bool:
-        return file.startswith(self._folder + os.sep) and "site-packages" not in file.split(os.sep)
+        is_inside = self._folder != "" and file.startswith(self._folder + os.sep)
+        return is_inside and "site-packages" not in file.split(os.sep)

@@ -61,6 +61,12 @@ def find(owner: Any, name: str) -> Any:
         raise NotCallable(str(error)) from error
 
 
+def forget_types() -> None:
+    """Lets go of the learner's functions and classes, so that their modules can be freed."""
+    for cached in (_parameters, _fields, _without_none):
+        cached.cache_clear()
+
+
 def _module(file: str) -> types.ModuleType:
     name = file.replace("-", "_").replace("/", ".")
     return sys.modules.get(name) or importlib.import_module(name)

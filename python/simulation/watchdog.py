@@ -1,25 +1,21 @@
 """Ends a node that never finishes its turn. The simulation is paused until then."""
 
-import _thread
-import faulthandler
 import os
 import signal
 import sys
 import time
 from collections.abc import Callable
 from types import FrameType
-from typing import IO
+from typing import IO, Protocol
 
 from simulation.channel import Channel
 
-if sys.platform != "win32":
+if sys.platform != "win32" and sys.platform != "emscripten":
     import resource
 
 # The real functions, saved before the simulation replaces them.
 _cpu_time = time.process_time
 _write, _end_process = os.write, os._exit
-_sleep = time.sleep
-_interrupt_main = _thread.interrupt_main
 
 # Time between two checks of the node, in s.
 EVERY_S = 0.25
@@ -28,8 +24,6 @@ MAX_CPU_S = 3
 # While a library computes, Python can't run this watchdog. In that case, the system ends the
 # process after this much CPU time, in s.
 LAST_CPU_S = 6
-# Windows can't do that, so the process ends after this much real time, in s.
-LAST_REAL_S = 60
 # A turn is blocked if this many checks in a row find that it hasn't computed. Counting checks is safer than
 # measuring time: a process that's suspended, or waiting for a busy CPU, doesn't get to make any.
 MAX_IDLE_CHECKS = 40
@@ -37,6 +31,14 @@ MAX_IDLE_CHECKS = 40
 IDLE_CPU_S = 0.002
 
 OnStuck = Callable[[FrameType | None], object]
+
+
+class Limits(Protocol):
+    """Limits the CPU time of several turns together, in s."""
+
+    def limit(self, cpu_s: float, on_exceeded: OnStuck) -> None: ...
+
+    def lift_limit(self) -> None: ...
 
 
 class Watchdog:
@@ -61,12 +63,8 @@ class Watchdog:
         self._limit: tuple[float, OnStuck] | None = None
 
     def start(self) -> None:
-        if sys.platform == "win32":
-            signal.signal(signal.SIGBREAK, self._look)
-            _thread.start_new_thread(_keep_interrupting, (signal.SIGBREAK,))
-        else:
-            signal.signal(signal.SIGALRM, self._look)
-            signal.setitimer(signal.ITIMER_REAL, EVERY_S, EVERY_S)
+        signal.signal(signal.SIGALRM, self._look)
+        signal.setitimer(signal.ITIMER_REAL, EVERY_S, EVERY_S)
 
     def stop(self) -> None:
         """Leaves nothing behind that a forked process would inherit."""
@@ -78,18 +76,14 @@ class Watchdog:
     def limit(self, cpu_s: float, on_exceeded: OnStuck) -> None:
         """Limits the CPU time of all turns from now on, in s."""
         self._limit = _cpu_time() + cpu_s, on_exceeded
-        if sys.platform == "win32":
-            faulthandler.dump_traceback_later(LAST_REAL_S, exit=True, file=2)
 
     def lift_limit(self) -> None:
         self._limit = None
-        faulthandler.cancel_dump_traceback_later()
 
     def _look(self, _: int, frame: FrameType | None) -> None:
         cpu_s = _cpu_time()
-        if sys.platform != "win32":
-            _, hard = resource.getrlimit(resource.RLIMIT_CPU)
-            resource.setrlimit(resource.RLIMIT_CPU, (int(cpu_s) + LAST_CPU_S, hard))
+        _, hard = resource.getrlimit(resource.RLIMIT_CPU)
+        resource.setrlimit(resource.RLIMIT_CPU, (int(cpu_s) + LAST_CPU_S, hard))
         if not self._channel.is_listening:
             try:
                 _write(self._outbox, b" ")
@@ -106,10 +100,3 @@ class Watchdog:
         self._last_cpu_s = cpu_s
         if self._limit and cpu_s > self._limit[0]:
             self._limit[1](frame)
-
-
-def _keep_interrupting(number: signal.Signals) -> None:
-    """Stands in for the timer that Windows doesn't have."""
-    while True:
-        _sleep(EVERY_S)
-        _interrupt_main(number)

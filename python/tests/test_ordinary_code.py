@@ -10,7 +10,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from counterpart import Host
+from counterpart import TOGETHER, Host
 
 MAIN = """
 import asyncio
@@ -70,8 +70,8 @@ def in_real_python() -> tuple[list[Any], str]:
     return ["exit", ended.returncode], ended.stdout
 
 
-def printed_by_a_call(reloads: bool = False) -> str:
-    response = host.call("learner", "work", reloads)
+def printed_by_a_call(texts: dict[str, str] | None = None) -> str:
+    response = host.call("learner", "work", texts)
     [outcome] = response.pop("outcomes")
     assert not response and "threw" not in outcome["calls"][0], (response, outcome)
     return "".join(f"{text}\n" for kind, text, _ in outcome["steps"] if kind == "print")
@@ -177,7 +177,12 @@ class EverydayCode(unittest.TestCase):
 
     def test_logs_once_after_it_was_loaded_again(self) -> None:
         write("logging.root.addHandler(logging.StreamHandler())", "logging.error('once')")
-        self.assertEqual(printed_by_a_call(reloads=True), "once\n")
+        self.assertEqual(printed_by_a_call(texts={}), "once\n")
+
+    def test_is_replaced_by_other_texts_for_one_caller_only(self) -> None:
+        write("", "print('file')")
+        self.assertEqual(printed_by_a_call({"learner.py": "def work(): print('text')"}), "text\n")
+        self.assertEqual(printed_by_a_call(), "file\n")
 
     def test_prints_at_the_right_time(self) -> None:
         write("", "await asyncio.sleep(0.003); print('a', 1); await asyncio.sleep(0.004)")
@@ -265,15 +270,14 @@ class Leaving(unittest.TestCase):
                 write("", f"await asyncio.to_thread(lambda: {code})")
                 self.assert_leaves(what, BODY)
 
-    def test_follows_a_call_that_blocks_and_dsc_hears_from_it_until_then(self) -> None:
-        write(
-            "import simulation.watchdog as w; w.MAX_IDLE_CHECKS = 2",
-            "os.read(os.pipe()[0], 1)",
-        )
-        self.assert_leaves("a call that blocks outside the simulation", BODY, "learner.py", True)
-        node = host.start()
-        node.turn()
-        self.assertTrue(node.line.startswith(b" "), node.line)
+    if not TOGETHER:
+
+        def test_follows_a_call_that_blocks_and_dsc_hears_from_it_until_then(self) -> None:
+            write("import simulation.watchdog as w; w.MAX_IDLE_CHECKS = 2", "os.read(os.pipe()[0], 1)")
+            self.assert_leaves("a call that blocks outside the simulation", BODY, "learner.py", True)
+            node = host.start()
+            node.turn()
+            self.assertTrue(node.line.startswith(b" "), node.line)
 
     def test_follows_a_module_that_would_replace_one_of_pythons(self) -> None:
         write("", "pass", queue="")

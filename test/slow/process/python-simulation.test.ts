@@ -15,12 +15,20 @@ const workers = new Workers(LOCAL, 1);
 
 afterAll(() => workers.close());
 
-test('programs in Python run in virtual time', async () => {
+test.each([
+  { how: 'as processes', env: {}, modules: ['discover'] },
+  {
+    how: 'in one interpreter',
+    env: { TOGETHER: '1' },
+    modules: ['test_simulation', 'test_ordinary_code', 'test_isolation'],
+  },
+])('programs in Python run in virtual time, $how', async ({ env, modules }) => {
   const python = await pythonEnvironment(() => {});
-  const tests = await execa(python, ['-m', 'unittest', 'discover', '-s', packagePath('python', 'tests')], {
+  const tests = await execa(python, ['-m', 'unittest', ...modules], {
+    cwd: packagePath('python', 'tests'),
     all: true,
     reject: false,
-    env: { PYTHONDONTWRITEBYTECODE: '1' },
+    env: { ...env, PYTHONDONTWRITEBYTECODE: '1' },
   });
   expect(tests.all).toMatch(/\nOK$/);
 });

@@ -1,0 +1,65 @@
+"""Stops code that never returns. Unlike the watchdog, it needs no timer, CPU limit, or process of its own."""
+
+from collections.abc import Callable
+from time import process_time
+from types import FrameType
+
+from simulation.channel import Channel
+from simulation.watchdog import EVERY_S, MAX_CPU_S, OnStuck
+
+# How much more memory a single turn can use, in bytes.
+MAX_BYTES = 200 * 2**20
+# A laptop's Python counts this far in LAPTOP_S. A slower machine gets up to MAX_SLOWNESS times as much time.
+COUNT, LAPTOP_S, MAX_SLOWNESS = 500_000, 0.02, 6
+
+
+class Supervisor:
+    """Something has to call `look` every EVERY_S, or more often, with the frame that's running."""
+
+    def __init__(self, clock: Callable[[], float] = process_time, memory: Callable[[], int] = int) -> None:
+        """
+        Args:
+            clock: Reads the CPU time, in s. A browser has only real time.
+            memory: Measures how many bytes are in use, if that's possible.
+        """
+        self._clock, self._memory = clock, memory
+        self._last_s = self._turn_s = 0.0
+        self.begin()
+
+    def begin(self) -> None:
+        """Starts over for a new request."""
+        self._turn = -1
+        self._total_s = 0.0
+        self._first_bytes = 0
+        self._slowness = 0.0
+        self._limit: tuple[float, OnStuck] | None = None
+
+    def limit(self, cpu_s: float, on_exceeded: OnStuck) -> None:
+        """Limits the time of all turns in this request, in s."""
+        self._limit = cpu_s, on_exceeded
+
+    def lift_limit(self) -> None:
+        self._limit = None
+
+    def look(self, channel: Channel, on_endless: OnStuck, frame: FrameType | None) -> None:
+        is_first = self._turn < 0
+        # If much more has passed, the tab was frozen or the computer was asleep.
+        passed_s = 0 if is_first else min(self._clock() - self._last_s, 4 * EVERY_S)
+        self._total_s += passed_s
+        self._turn_s = self._turn_s + passed_s if channel.turns == self._turn else 0
+        self._turn = channel.turns
+        # Measuring is slow, and nearly all requests are over before the second look.
+        used = 0 if is_first else self._memory()
+        self._first_bytes = self._first_bytes or used
+        if self._exceeds(self._turn_s, MAX_CPU_S) or used - self._first_bytes > MAX_BYTES:
+            on_endless(frame)
+        if self._limit and self._exceeds(self._total_s, self._limit[0]):
+            self._limit[1](frame)
+        self._last_s = self._clock()
+
+    def _exceeds(self, used_s: float, limit_s: float) -> bool:
+        if used_s > limit_s and not self._slowness:
+            began = self._clock()
+            sum(1 for _ in range(COUNT))
+            self._slowness = min((self._clock() - began) / LAPTOP_S, MAX_SLOWNESS)
+        return used_s > limit_s * max(1, self._slowness)
