@@ -66,7 +66,6 @@ export { standStill } from './node/real-work.ts';
 export { placeOfError } from './node/stack-traces.ts';
 export { PythonProcess } from './python/process.ts';
 export type { Callable, Caller, PythonHost, PythonProgram } from './python/program.ts';
-export { SpawnedProgram } from './python/spawned-program.ts';
 export type { MakeNode, Recording, StateChange } from './runtime.ts';
 export { EPOCH } from './world/clock.ts';
 export { type CompiledProgram, PARAMETERS } from './world/program-process.ts';

@@ -1,13 +1,12 @@
 import { canFork } from '../../machine/system.ts';
 import { PythonInterpreter } from './interpreter.ts';
 import type { PythonHost } from './program.ts';
-import { SpawnedProgram } from './spawned-program.ts';
+import { WindowsPython } from './windows.ts';
 
 /**
- * Starts a Python on this machine. It loads its packages in the background.
+ * Starts a Python on this machine.
  * @param python path of an interpreter that has the course's packages
  */
 export function localPython(python: string): PythonHost {
-  if (canFork) return new PythonInterpreter(python);
-  return { load: (folder, system) => new SpawnedProgram(python, folder, system) };
+  return canFork ? new PythonInterpreter(python) : new WindowsPython(python);
 }

@@ -3,7 +3,7 @@ import type { ArrivedRequest, Listener } from '../world/network.ts';
 import { SimulatedProcess } from '../world/process.ts';
 import type { Scheduled } from '../world/scheduler.ts';
 import type { Socket } from '../world/socket.ts';
-import type { World } from '../world/world.ts';
+import type { Unsimulated, World } from '../world/world.ts';
 import {
   ClientConnection,
   type Connection,
@@ -24,12 +24,12 @@ const SIGTERM = 15;
 type Turn = [now: number, until: number | null, actions: [name: string, ...details: any[]][]];
 
 /**
- * A node written in Python. It runs in a real process, which waits until it's told what happens next. The
+ * A node written in Python. It waits until it's told what happens next. The
  * protocol is in python/simulation/channel.py.
  */
 export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   readonly #world: World;
-  readonly #program: PythonProgram | undefined;
+  readonly #program: PythonProgram;
   readonly #main: string;
   #child: Caller | undefined;
   readonly #connections = new Map<number, Connection>();
@@ -45,17 +45,10 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   #line = '';
 
   /**
-   * @param program undefined on Windows, where processes can't be forked
    * @param output where to add the lines it prints
    * @param main the module to run
    */
-  constructor(
-    world: World,
-    name: string,
-    program: PythonProgram | undefined,
-    output: string[],
-    main = 'main',
-  ) {
+  constructor(world: World, name: string, program: PythonProgram, output: string[], main = 'main') {
     super(world.scheduler, name, world.randomFor(name), output);
     this.#world = world;
     this.#program = program;
@@ -64,10 +57,6 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
 
   run(args: string[], env: Record<string, string>): void {
     const program = this.#program;
-    if (!program?.files) {
-      this.#world.unsimulated ??= { node: this.name, what: 'Python on Windows', isPlatformLimit: true };
-      return;
-    }
     const data = new DataFolder(this.#world.disk, env.DATA_DIR!, program.files);
     const seed = Math.floor(this.random() * 2 ** 32);
     const child = program.start({ main: this.#main, args, env: { ...env, DATA_DIR: data.path }, seed });
@@ -76,6 +65,9 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
       child.end(this.#hasExited);
       data.close();
     });
+    this.#actions.keep = (files: [inode: string, bytes: number][]) => {
+      for (const [inode, bytes] of files) data.sync(inode, bytes)();
+    };
     this.#actions.sync = (number: number, files: [inode: string, bytes: number][]) => {
       const written = files.map(([inode, bytes]) => data.sync(inode, bytes));
       const ms = files.reduce((sum) => sum + this.#world.disk.syncMs(this.name), 0);
@@ -145,13 +137,17 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
       if (code === -SIGTERM) this.end(null, 'SIGTERM');
       else this.end(code);
     },
-    unsimulated: (what: string, file: string | null, line: number | null, hasBlocked?: true) => {
-      this.#hasExited = true;
-      const place = file && line && { place: { file, line } };
-      this.#world.unsimulated ??= { node: this.name, what, ...place, ...(hasBlocked && { hasBlocked }) };
-      this.end(null, 'SIGKILL');
-    },
+    unsimulated: (what: string, file: string | null, line: number | null, hasBlocked?: true) =>
+      this.#leave({ what, ...(hasBlocked && { hasBlocked }) }, file, line),
+    unsupported: (what: string, file: string | null, line: number | null) =>
+      this.#leave({ what: `Python on Windows with ${what}`, isPlatformLimit: true }, file, line),
   };
+
+  #leave(why: Omit<Unsimulated, 'node'>, file: string | null, line: number | null): void {
+    this.#hasExited = true;
+    this.#world.unsimulated ??= { node: this.name, ...why, ...(file && line && { place: { file, line } }) };
+    this.end(null, 'SIGKILL');
+  }
 
   #listen(port: number): void {
     const { network } = this.#world;

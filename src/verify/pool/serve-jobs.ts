@@ -135,7 +135,7 @@ function nodesOf(
     const place = names.indexOf(name);
     // A check can run more nodes than the Compose file has.
     const language = languageOf(languages, place < 0 ? names.length : place);
-    if (language === 'python') return new PythonProcess(world, name, python, output, mains.python);
+    if (language === 'python') return new PythonProcess(world, name, python!, output, mains.python);
     return new NodeProcess(world, name, run!, output);
   };
 }

@@ -5,10 +5,7 @@ import { keepResults } from '../../../src/cli/verify/saved-results.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { exerciseFile, type Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { pythonEnvironment } from '../../../src/machine/python.ts';
-import { SpawnedProgram } from '../../../src/simulator/index.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { PythonLibrary } from '../../../src/verify/functions/python-library.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc } from '../../support/dsc.ts';
@@ -133,18 +130,4 @@ test('dsc hint follows the last run, even if another function failed before it',
   for (const id of ['backoffMs', 'receive'])
     await keepResults(workspace, 1, [{ id, verdict: 'fail', hints: [`Why ${id}?`, 'Look.'] }], false);
   expect((await dsc(['hint'], workspace)).stdout).toContain('Why receive?');
-});
-
-test("if Python can't fork, other texts take the place of its files only until the next reset", async () => {
-  const { code } = await writtenSolution(4, { languages: ['python'] });
-  const program = new SpawnedProgram(await pythonEnvironment(() => {}), code.python, 'store');
-  const resultOf = async (library: PythonLibrary) => {
-    const call = { of: 'store/replicated/write', name: 'majorityIndex', args: [[1, 2, 3]] };
-    const [outcome] = await library.perform([{ calls: [call] }]).finally(() => library.reset());
-    return outcome!.calls[0]!.returned;
-  };
-  const changed = new Map([['store/replicated/write.py', 'def majority_index(stored: list[int]): return 7']]);
-  expect(await resultOf(new PythonLibrary(program, changed))).toBe(7);
-  expect(await resultOf(new PythonLibrary(program))).toBe(2);
-  program.close();
 });

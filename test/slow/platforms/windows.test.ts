@@ -78,11 +78,25 @@ describe('on Windows, a course in TypeScript', () => {
   });
 });
 
-test("on Windows, Python's functions and live nodes are judged, and the report says what isn't", async () => {
+test("on Windows, Python is judged in virtual time and live, and the report says what can't be", async () => {
   const { course, dsc } = await start('py');
   await writeSolution(course, SESSION);
+  const simulated = json(
+    await dsc('verify', String(SESSION), '--simulated', '--seed', '162172', '--json'),
+  ) as VerifyResult;
+  expect(simulated.results.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
   const functions = (await loadFunctions(SESSION, 'python')).map(({ id }) => id);
-  const judged = [...functions, 'torn-record', 'stops-politely'];
+  expect(simulated.results.map(({ id }) => id)).toEqual(
+    expect.arrayContaining([...functions, 'power-failure']),
+  );
+
+  // Only a process of its own could wait in there.
+  await replaceIn(
+    join(course, 'python/main.py'),
+    'asyncio.run(',
+    'asyncio.new_event_loop().run_until_complete(',
+  );
+  const judged = ['torn-record', 'stops-politely'];
   const result = json(await dsc(...VERIFY, '--only', [...judged, 'power-failure'].join())) as VerifyResult;
   expect(result.results.map(({ id, verdict }) => [id, verdict])).toEqual(judged.map((id) => [id, 'pass']));
   expect(result.notJudged).toMatchObject([{ id: 'power-failure', why: expect.stringContaining('Windows') }]);
@@ -95,5 +109,5 @@ test("on Windows, Python's functions and live nodes are judged, and the report s
   const [endless] = (json(await dsc(...VERIFY, '--only', 'enqueue')) as VerifyResult).results;
   expect(endless?.failure?.seen).toMatch(/workqueue\/broker\.py:\d+/);
   await dsc('stop');
-  expect(await wine.programs()).not.toContain('pythonw.exe');
+  await expect.poll(wine.programs).not.toContain('pythonw.exe');
 });

@@ -1,0 +1,68 @@
+import { spawn } from 'node:child_process';
+import { closeSync, openSync, realpathSync } from 'node:fs';
+import { basename } from 'node:path';
+import { createTemporaryFolder } from '../../machine/files/files.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { backgroundPython } from '../../machine/python.ts';
+import { ENVIRONMENT, firstModules, PythonChild } from './interpreter.ts';
+import { localFiles } from './local-files.ts';
+import type { PythonHost, PythonProgram } from './program.ts';
+import { type Driver, TogetherProgram } from './together.ts';
+
+/** How often to look for the pipe of a Python that's starting, ms. */
+const LOOK_EVERY_MS = 20;
+
+/** Windows can't fork, and starting Python takes about a second. So one process runs all of a thread's nodes. */
+export class WindowsPython implements PythonHost, Driver {
+  /** Python removes it after this process exits. */
+  readonly #folder = createTemporaryFolder('python');
+  readonly files = localFiles(this.#folder);
+  readonly #python: string;
+  #running: { child: PythonChild; pipe: number } | undefined;
+
+  /** @param python path of an interpreter that has the course's packages */
+  constructor(python: string) {
+    this.#python = python;
+  }
+
+  /** Also replaces a Python that has crashed. @throws if Python doesn't start */
+  load(code: string, system: string): PythonProgram {
+    this.#running ??= this.#start();
+    return new TogetherProgram(this, realpathSync(code), firstModules(code, system));
+  }
+
+  ask(request: unknown[]): unknown {
+    if (!this.#running) return undefined;
+    try {
+      const response = this.#running.child.exchange(request);
+      if (response !== undefined) return response;
+    } catch {
+      // The pipe is broken.
+    }
+    closeSync(this.#running.pipe);
+    this.#running = undefined;
+    return undefined;
+  }
+
+  /** Node can't block while it reads a child's stdout, but it can with a named pipe. */
+  #start() {
+    const name = `\\\\.\\pipe\\${basename(this.#folder)}`;
+    const python = spawn(backgroundPython(this.#python), ['-m', 'simulation.together', this.#folder, name], {
+      cwd: packagePath('python'),
+      env: ENVIRONMENT,
+      stdio: 'ignore',
+      // Otherwise, Windows would end it with dsc, before it has removed its folder.
+      detached: true,
+    });
+    python.on('error', () => {}).unref();
+    for (;;) {
+      try {
+        const pipe = openSync(name, 'r+');
+        return { child: new PythonChild(python.pid!, pipe, pipe), pipe };
+      } catch (cause) {
+        if (!python.pid || !python.kill(0)) throw new Error('Python exited unexpectedly.', { cause });
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOOK_EVERY_MS);
+      }
+    }
+  }
+}
