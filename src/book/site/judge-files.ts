@@ -9,6 +9,7 @@ import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { withSlashes } from '../../machine/system.ts';
 import { readLaunch } from '../../verify/local/launch.ts';
+import { pythonFiles } from './python-files.ts';
 import { withNode } from './with-node.ts';
 
 const SOLUTIONS = { typescript: 'solutions', python: 'python/solutions' };
@@ -38,7 +39,11 @@ export async function judgeFiles(): Promise<Map<string, string | Uint8Array>> {
     outdir: 'judge',
     plugins: [packs, ...options.plugins],
   });
-  return new Map(outputFiles.map(({ path, text }) => [basename(path), text]));
+  const files = new Map<string, string | Uint8Array>(
+    outputFiles.map(({ path, text }) => [basename(path), text]),
+  );
+  for (const [name, content] of await pythonFiles()) files.set(`python/${name}`, content);
+  return files;
 }
 
 /** @returns a module that exports a `Pack` (`web/judge/pack.ts`) */

@@ -46,5 +46,6 @@ export function take(message: ToThread): void {
 async function load(session: number, pythonFolder: string | undefined): Promise<void> {
   await loadPack(session);
   if (!pythonFolder || python) return;
-  // PYTHON: python = await (await import('./pyodide.ts')).loadPython(new URL(pythonFolder), (share) => send({ type: 'loading', share }));
+  const { loadPython } = await import('./pyodide.ts');
+  python = await loadPython(new URL(pythonFolder), (share) => send({ type: 'loading', share }));
 }
