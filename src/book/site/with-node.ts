@@ -28,9 +28,9 @@ const standIns: Plugin = {
 /** esbuild's options for a worker that runs code written for Node, on the stand-ins in `web/node/`. */
 export async function withNode() {
   const names = builtinModules.filter((name) => !UNUSUAL.test(name));
-  const exportsOf = async (name: string) =>
-    Object.keys(await import(`node:${name}`)).filter((key) => !/^(_|default$)/.test(key));
-  const all = await Promise.all(names.map(async (name) => [name, await exportsOf(name)]));
+  const exportsOf = (name: string) =>
+    Object.keys(process.getBuiltinModule(name)!).filter((key) => !key.startsWith('_'));
+  const all = names.map((name) => [name, exportsOf(name)]);
   return {
     bundle: true,
     write: false,

@@ -1,5 +1,5 @@
 /** Turns one of the reader's modules into the body of a function. Every line keeps its number. */
-import { type AnyNode, parse } from 'acorn';
+import { type AnyNode, parse, tokenizer } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { transform } from 'sucrase';
 
@@ -31,6 +31,8 @@ const NOT_ERASABLE = {
 
 const LOOP = /^(DoWhile|While|For(In|Of)?)Statement$/;
 
+const SYNTAX = { ecmaVersion: 'latest', sourceType: 'module', locations: true } as const;
+
 const AS_WRITTEN = { disableESTransforms: true, keepUnusedImports: true };
 
 const withoutTypes = (text: string) => transform(text, { ...AS_WRITTEN, transforms: ['typescript'] }).code;
@@ -40,6 +42,7 @@ export function translate(text: string, path: string): Translated {
   const { script, tree } = read(text, path);
   const module: Translated = { code: '', imports: [], exports: [], isAsync: false };
   const edits: [at: number, text: string, removed?: number][] = [];
+  let imports = '';
   fullAncestor(tree, (node, _, ancestors) => {
     if (LOOP.test(node.type)) {
       const { body } = node as { body: AnyNode };
@@ -47,6 +50,12 @@ export function translate(text: string, path: string): Translated {
       const { start, end } = ancestors.at(-2)!.type === 'LabeledStatement' ? ancestors.at(-2)! : node;
       edits.unshift([start, `{const __round=__watch(${lineOf(node)});`], [body.start, '{__round();']);
       edits.unshift([body.end, '}'], [end, '}']);
+    }
+    if (node.type === 'ImportDeclaration') {
+      // Imports come before all other code, wherever they are. Sucrase would leave them in place.
+      const source = script.slice(node.start, node.end);
+      imports += `${[...tokenizer(source, SYNTAX)].map(({ start, end }) => source.slice(start, end)).join(' ')};`;
+      edits.push([node.start, `;${source.replace(/./g, '')}`, source.length]);
     }
     if (node.type === 'ImportExpression') edits.push([node.start, '__']);
     if (node.type === 'MetaProperty' && node.meta.name === 'import')
@@ -69,7 +78,7 @@ export function translate(text: string, path: string): Translated {
     (code, [at, text, removed = 0]) => code.slice(0, at) + text + code.slice(at + removed),
     script,
   );
-  return { ...module, code: transform(edited, { ...AS_WRITTEN, transforms: ['imports'] }).code };
+  return { ...module, code: transform(imports + edited, { ...AS_WRITTEN, transforms: ['imports'] }).code };
 }
 
 function read(text: string, path: string) {
@@ -83,7 +92,7 @@ function read(text: string, path: string) {
   try {
     const script = withoutTypes(text);
     // Acorn finds what sucrase overlooks, such as a name that's declared twice.
-    return { script, tree: parse(script, { ecmaVersion: 'latest', sourceType: 'module', locations: true }) };
+    return { script, tree: parse(script, SYNTAX) };
   } catch (error) {
     const { message, loc } = error as Error & { loc?: { line: number; column: number } };
     throw new Refusal(

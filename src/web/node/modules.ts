@@ -71,9 +71,9 @@ class SourceMap {
     this.#files = files;
   }
 
-  findOrigin(line: number, columnNumber: number) {
+  findOrigin(line: number) {
     const [fileName, offset = 0] = this.#files.findLast(([, offset]) => offset < line) ?? [];
-    return fileName ? { fileName, lineNumber: line - offset, columnNumber } : {};
+    return fileName ? { fileName, lineNumber: line - offset, columnNumber: 1 } : {};
   }
 }
 
