@@ -1,6 +1,6 @@
 /**
  * Runs the benchmarks. Where possible, results are ratios to another program in the same run.
- *   node bench/run.ts [start-up] [stack] [watch] [verify] [simulation] [chat] [raft] [book] [clusters] [live]
+ *   node bench/run.ts [start-up] [stack] [watch] [verify] [simulation] [chat] [raft] [book] [clusters] [page] [live]
  * By default, it runs all parts. DSC_BENCH_SESSIONS=3,9 limits `watch`, `verify`, and `simulation` to these sessions.
  * For `live`, DSC_BENCH_CHAOS_S=60 shortens the ten minutes of random faults, and DSC_BENCH_PAIRS=3 reduces
  * the number of comparisons. Updates only the sections of bench/RESULTS.md that were measured.
@@ -30,6 +30,7 @@ const parts: Record<string, () => Promise<void>> = {
   raft,
   book,
   clusters,
+  page,
   live,
 };
 const unknown = wanted.find((name) => !Object.hasOwn(parts, name));
@@ -174,6 +175,12 @@ async function raft(): Promise<void> {
 async function clusters(): Promise<void> {
   const { measureClusters } = await import('./clusters.ts');
   rows.push(...(await measureClusters()));
+}
+
+/** Verifying in the published book, compared with the CLI. */
+async function page(): Promise<void> {
+  const { measurePage } = await import('./page.ts');
+  rows.push(...(await measurePage()));
 }
 
 /** The cost of watching a cluster in the panel. */

@@ -44,6 +44,7 @@ const NEEDS: readonly Need[] = [
   programs(/\/platforms\/other-laptops\./, 'micromamba'),
   programs(/\/platforms\/windows\./, 'wine', 'ld', 'micromamba'),
   programs(/\/docker\/(compose-up|docker-project|docker-runtime)\./, 'docker', 'docker-compose'),
+  programs(/\/browser\/page-judge\./, 'firefox'),
   programs(/\/process\/top\./, 'tmux'),
 ];
 

@@ -8,10 +8,12 @@ import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
 import sirv from 'sirv';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { type Alteration, alter, byFile, type Of } from '../../accuracy/alteration.ts';
 import { judgeFiles } from '../../src/book/site/judge-files.ts';
+import { solutionOf } from '../../src/course/derive/derive-tree.ts';
 import { createTemporaryFolder, removeFolder } from '../../src/machine/files/files.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import type { Progress, Requests } from '../../src/web/judge/protocol.ts';
+import type { Progress, ReadersCode, Requests } from '../../src/web/judge/protocol.ts';
 import { launchChromium } from './chromium.ts';
 
 /** Playwright can't drive an ordinary Firefox, so the page takes its orders from a WebSocket. */
@@ -31,8 +33,6 @@ export interface PageJudge {
     request: Parameters<Requests[Name]>[0],
     onProgress?: (progress: Progress) => void,
   ): Promise<ReturnType<Requests[Name]>>;
-  /** The files that the browser has asked for, by absolute path. */
-  downloaded: Set<string>;
   close(): Promise<void>;
 }
 
@@ -52,9 +52,8 @@ export async function openPageJudge({ browser = 'chromium', policy = '' } = {}):
   const stdin = { contents: SCRIPT, resolveDir: packagePath('src/web/judge') };
   await build({ stdin, bundle: true, outfile: join(folder, 'page.js') });
   writeFileSync(join(folder, 'index.html'), '<!doctype html><script src="page.js"></script>');
-  const [serve, downloaded] = [sirv(folder, { etag: true }), new Set<string>()];
+  const serve = sirv(folder, { etag: true });
   const server = createServer((request, response) => {
-    downloaded.add(join(folder, request.url!));
     serve(request, policy ? response.setHeader('content-security-policy', policy) : response);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -63,7 +62,6 @@ export async function openPageJudge({ browser = 'chromium', policy = '' } = {}):
   const quit = await (browser === 'firefox' ? inFirefox(url, join(folder, 'profile')) : inChromium(url));
   const [socket] = (await connected) as [WebSocket];
   return {
-    downloaded,
     ask: (name, request, onProgress) =>
       new Promise((resolve, reject) => {
         socket.removeAllListeners().on('close', () => reject(new Error('the tab has crashed')));
@@ -99,4 +97,22 @@ async function inFirefox(url: string, profile: string) {
   });
   await once(firefox, 'spawn');
   return async () => void (firefox.kill() && (await once(firefox, 'exit')));
+}
+
+/** A solution with some changes, as a page would hand it over. */
+export async function alteredCode(alteration: Of<Alteration>): Promise<ReadersCode> {
+  const { session, language } = alteration;
+  const files = Object.fromEntries(await solutionOf(language, session));
+  for (const part of byFile(alteration)) files[part.file] = alter(part, files[part.file]!);
+  return { session, language, files };
+}
+
+/** Results without what differs between two machines: real times, and the code's folder. */
+export function comparable(results: unknown): unknown {
+  const text = JSON.stringify(results, function (key, value) {
+    return (key === 'ms' && 'verdict' in this) || (key === 'began' && this.rows?.length === 0)
+      ? undefined
+      : value;
+  });
+  return JSON.parse(text.replace(/[\w./-]*\/(typescript|python)\//g, '$1/'));
 }

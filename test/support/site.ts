@@ -16,6 +16,8 @@ export interface ServedSite {
   /** Ends in a slash. */
   url: string;
   folder: string;
+  /** The paths that were asked for, below the folder. */
+  requested: Set<string>;
   close(): void;
 }
 
@@ -32,13 +34,15 @@ export async function serveSite(): Promise<ServedSite> {
   await mkdir(home, { recursive: true });
   await withLock(home, 'building the site', buildOnce, { waitMs: 300_000 });
   const files = sirv(folder);
+  const requested = new Set<string>();
   const server = createServer((request, response) => {
     const notFound = () => void response.writeHead(404).end();
     if (!request.url?.startsWith(BASE)) return notFound();
     request.url = request.url.slice(BASE.length - 1);
+    requested.add(request.url);
     files(request, response, notFound);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
-  return { url: `http://127.0.0.1:${port}${BASE}`, folder, close: () => void server.close() };
+  return { url: `http://127.0.0.1:${port}${BASE}`, folder, requested, close: () => void server.close() };
 }
