@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { browserFile } from '../../src/book/server/browser-files.ts';
@@ -80,11 +80,15 @@ test('a downloaded file can only bring exercises', async () => {
     await expect(read(fields)).rejects.toMatchObject({ code: 'work-unreadable' });
 });
 
-test('brought code survives the start of its session, and what it replaces is backed up', async () => {
+test('brought code gets the rest of its session, and what it replaces is backed up', async () => {
   const [folder, path] = [await temporaryFolder(), 'python/messaging/retry.py'];
   const bring = async (text: string) =>
-    writePageWork(folder, { ...(await read({})), files: new Map([[path, text]]) });
+    writePageWork(folder, {
+      ...(await read({})),
+      files: new Map([[path, { text, lesson: await loadLesson(1), language: 'python' }]]),
+    });
   expect(await bring('first')).toBeUndefined();
+  expect(await readdir(join(folder, 'python/messaging'))).toContain('main.py');
   await scaffold(folder, await loadLesson(1), ['python']);
   const backup = await bring('second');
   expect(await readFile(join(folder, backup!, path), 'utf8')).toBe('first');

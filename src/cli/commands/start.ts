@@ -128,17 +128,16 @@ async function startInWorkspace(
   progress: ProgressLine,
 ): Promise<ExitCode> {
   const { workspace, lesson, languages, liveLanguage, home } = target;
+  if (options.brought) {
+    // That's said right away, because this code might keep the nodes from starting.
+    const notes = await bringIn(options.brought, workspace, context);
+    if (!options.json) context.print(...notes.map((note) => paragraph('', note, context.width)), '');
+  }
   progress.step("setting up the session's files");
   const written = await scaffold(workspace, lesson, languages, {
     fresh: options.fresh === true,
     liveLanguage,
   });
-  if (options.brought) {
-    progress.stop();
-    // That's said right away, because this code might keep the nodes from starting.
-    const notes = await bringIn(options.brought, workspace, context);
-    if (!options.json) context.print(...notes.map((note) => paragraph('', note, context.width)), '');
-  }
   const settings = await parseSettings(options.set ?? [], target.composeFile);
   if (languages.includes('python')) await linkPython(workspace, progress.step);
   const earlier = await openStack(home);

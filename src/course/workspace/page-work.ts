@@ -1,14 +1,18 @@
 /** Brings the code that a reader wrote in the published book into a course folder. */
-import { mkdir, readFile, stat } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+
+import { existsSync } from 'node:fs';
+import { readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { deriveTree } from '../derive/derive-tree.ts';
 import { type PageWork, upToDate } from '../derive/edited-file.ts';
-import { exerciseFile, LANGUAGES } from '../lessons/languages.ts';
+import { exerciseFile, LANGUAGES, type Language } from '../lessons/languages.ts';
+import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
 import { moveToBackup } from './backup.ts';
 import { readProgress } from './progress.ts';
+import { scaffold } from './scaffold.ts';
 import { sha256 } from './write-files.ts';
 
 /** Several times the whole course in both languages. */
@@ -18,8 +22,8 @@ const MAX_BYTES = 2_000_000;
 const MAX_LINES = 5_000;
 
 export interface BroughtWork extends Pick<PageWork, 'session' | 'language'> {
-  /** The texts, fitted to this version of the course, by their paths in a course folder. */
-  files: Map<string, string>;
+  /** By their paths in a course folder, in the sessions' order. The texts fit this version of the course. */
+  files: Map<string, { text: string; lesson: Lesson; language: Language }>;
   /** The paths that have no exercise in this version. */
   leftOut: string[];
 }
@@ -41,14 +45,14 @@ export async function readPageWork(file: string): Promise<BroughtWork> {
     throw refusal("There's no such file.", 'Move it here from your downloads, or give its whole path.');
   const work = found.size > MAX_BYTES ? undefined : parse(await readFile(file, 'utf8'));
   if (!work) throw refusal("It's damaged, or it isn't from the book.");
-  const files = new Map<string, string>();
-  for (const { number: session, exercises } of await loadLessons()) {
+  const files: BroughtWork['files'] = new Map();
+  for (const lesson of await loadLessons()) {
     for (const language of LANGUAGES) {
-      for (const path of new Set(exercises.map(({ file }) => exerciseFile(file, language)))) {
+      for (const path of new Set(lesson.exercises.map(({ file }) => exerciseFile(file, language)))) {
         const edited = work.files[`${language}/${path}`];
         if (!edited) continue;
-        const starter = await deriveTree(language, { session, kind: 'starter' });
-        files.set(`${language}/${path}`, upToDate(edited, starter.get(path)!));
+        const starter = await deriveTree(language, { session: lesson.number, kind: 'starter' });
+        files.set(`${language}/${path}`, { text: upToDate(edited, starter.get(path)!), lesson, language });
       }
     }
   }
@@ -71,21 +75,18 @@ function parse(json: string): PageWork | undefined {
 }
 
 /**
- * Writes the files, including those of other sessions, which `scaffold` then keeps. The caller holds the workspace's lock.
+ * Writes the files, and sets up their sessions if they're new here. The caller holds the workspace's lock.
  * @returns the backup's path in the workspace, if the learner had written something else in any of them
  */
 export async function writePageWork(workspace: string, { files }: BroughtWork): Promise<string | undefined> {
-  const { shipped } = await readProgress(workspace);
   const changed: string[] = [];
-  for (const [path, text] of files) {
-    const present = await readFile(join(workspace, path)).catch(() => undefined);
-    const canGo = present && (String(present) === text || sha256(present) === shipped[path]);
-    if (!canGo) changed.push(path);
+  for (const [path, { text, lesson, language }] of files) {
+    if (!existsSync(join(workspace, path))) await scaffold(workspace, lesson, [language]);
+    const { shipped } = await readProgress(workspace);
+    const present = await readFile(join(workspace, path));
+    if (String(present) !== text && sha256(present) !== shipped[path]) changed.push(path);
   }
   const backup = await moveToBackup(workspace, changed);
-  for (const [path, text] of files) {
-    await mkdir(dirname(join(workspace, path)), { recursive: true });
-    await atomicWrite(join(workspace, path), text);
-  }
+  for (const [path, { text }] of files) await atomicWrite(join(workspace, path), text);
   return backup;
 }
