@@ -1,6 +1,6 @@
 /** Lays out a verdict for a page. `cli/verify/verdict-text.ts` does the same for a terminal. */
 import { withNpx } from '../../observe/model/with-npx.ts';
-import { frameLines } from '../../stack/startup/code-frame.ts';
+import type { CodePlace } from '../../stack/startup/own-code.ts';
 import { type FoldedFailure, foldFailures } from '../../stack/startup/start-failure.ts';
 import { isLiveOnly } from '../../verify/pool/jobs.ts';
 import * as words from '../../verify/report/wording.ts';
@@ -74,10 +74,14 @@ export function verdictView({ result, run }: Verified, context: VerdictContext):
   const mistake = mistakeIn(result);
   const link =
     mistake && button(`${mistake.path}:${mistake.line}`, () => context.goTo(mistake), { class: 'work-link' });
-  const place = rows([['Look at', link && element('span', {}, link, ' ', prose(failure.blame ?? ''))]]);
+  const place = rows([
+    ['Look at', link && element('span', {}, link, element('br'), prose(failure.blame ?? ''))],
+  ]);
   if (failure.notStarted) return view(...foldFailures(failure.notStarted).flatMap(notStarted), place);
-  const what = failure.account ? wrongFunction(failure, failure.account) : brokenPromise(first, run);
-  return view(works, ...what, place, help(first, context.starter));
+  const what = failure.account
+    ? [works, ...wrongFunction(failure, failure.account)]
+    : brokenPromise(first, run);
+  return view(...what, place, help(first, context.starter));
 }
 
 /** Says that these functions are right. */
@@ -155,10 +159,18 @@ function notStarted({ failure, others }: FoldedFailure): Part[] {
   return [
     headline('fail', `${node} ${what}.`),
     ...texts.map((text) => (text ? element('p', {}, shortened(text)) : undefined)),
-    printed([...(error?.place ? frameLines(error.place) : []), ...(failure.printed ?? [])]),
+    error?.place && sourceLine(error.place),
+    printed(failure.printed ?? []),
     others.length > 0 ? element('p', {}, words.sameProblemWords(others)) : undefined,
     rows([['Fix', fix && prose(fix)]]),
   ];
+}
+
+/** Carets below the line would be in the wrong place once it wraps. */
+function sourceLine({ source, column, width }: CodePlace): HTMLElement {
+  const [from, to] = [column - 1, column - 1 + Math.max(1, width)];
+  const wrong = element('u', {}, source.slice(from, to) || ' ');
+  return element('p', {}, element('samp', {}, source.slice(0, from).trimStart(), wrong, source.slice(to)));
 }
 
 /** A hint that fits this mistake is shown. The others take a click each. */

@@ -60,10 +60,12 @@ async function verify(task: Locator): Promise<string> {
 test('a reader gets a function wrong, keeps the promises, and continues on their computer', async () => {
   const page = await newReader();
   const task = await begin(page, MESSAGES, 'return (1;');
+  // This chooses the first seed. After the reload, only the storage knows it.
+  await page.evaluate('Math.random = () => 0.5');
   expect(await verify(task)).toContain('typescript/messaging/retry.ts:42');
   expect(await task.locator('.cm-lintRange').allTextContents()).toEqual(['return (1;']);
 
-  await replaceAll(task, 'export function backoffMs() {\n  return 0;\n}');
+  await replaceAll(task, 'export function backoffMs() {\n  return 60_000;\n}');
   const wrong = await verify(task);
   expect(wrong).toMatch(/^backoffMs/);
   await task.getByText('See what your bug does').click();
