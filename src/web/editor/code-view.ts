@@ -2,7 +2,13 @@
 import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { pythonLanguage } from '@codemirror/lang-python';
-import { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
+import {
+  bracketMatching,
+  indentOnInput,
+  indentService,
+  indentUnit,
+  syntaxHighlighting,
+} from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
 import {
   EditorSelection,
@@ -78,6 +84,12 @@ const insertLines = EditorView.domEventHandlers({
   },
 });
 
+/** Enter after a colon begins a block. The parser can miss that in unfinished code, and Python isn't forgiving. */
+const indentAfterColon = indentService.of((context, at) => {
+  const opensBlock = context.simulatedBreak === at && /^[^#]*:\s*$/.test(context.lineAt(at, -1).text);
+  return opensBlock ? context.lineIndent(at, -1) + context.unit : undefined;
+});
+
 /** A line that wraps goes on below, indented. */
 const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc }) => {
   const lines = Array.from({ length: doc.lines }, (_, n) => doc.line(n + 1));
@@ -105,7 +117,9 @@ export class CodeView {
     ];
     this.#view = new EditorView({
       extensions: [
-        language === 'python' ? [pythonLanguage, indentUnit.of('    ')] : typescriptLanguage,
+        language === 'python'
+          ? [pythonLanguage, indentUnit.of('    '), indentAfterColon]
+          : typescriptLanguage,
         [
           syntaxHighlighting(COLORS),
           lineNumbers(),
