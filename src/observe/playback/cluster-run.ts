@@ -1,5 +1,4 @@
-import type { Command } from '../../simulator/browser/cluster.ts';
-import type { CompiledProgram } from '../../simulator/world/program-process.ts';
+import type { Command, PageProgram } from '../../simulator/browser/cluster.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { RunPlan } from './observer.ts';
 import type { Playback, Until } from './playback.ts';
@@ -18,7 +17,7 @@ export class ClusterRun implements Playback {
 
   /** @param tell called with important news, but not while a moment is being reached again */
   constructor(
-    program: CompiledProgram,
+    program: PageProgram,
     plan: RunPlan,
     actions: readonly Action[],
     tell: (text: string) => void = () => {},

@@ -1,6 +1,5 @@
-import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
+import { type Command, PageCluster, type PageProgram } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
-import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import type { MessageEvent } from '../../systems/events.ts';
 import { faultView } from '../fault-view.ts';
 import { ClusterModel } from '../model/cluster-model.ts';
@@ -34,7 +33,7 @@ export class Playthrough {
   /** @param tell called with important news */
   static async begin(
     plan: RunPlan,
-    program: CompiledProgram,
+    program: PageProgram,
     tell?: (text: string) => void,
   ): Promise<Playthrough> {
     const cluster = new PageCluster(plan, program);

@@ -5,7 +5,7 @@ import { type InjectedFault, PassingLedger } from '../../stack/faults/ledger.ts'
 import { findLinks, throughTheWire } from '../../stack/links.ts';
 import type { Placement } from '../../stack/runtime.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
-import { SimulatedRuntime, type SimulatedService, type StateChange } from '../runtime.ts';
+import { type SimulatedNode, SimulatedRuntime, type SimulatedService, type StateChange } from '../runtime.ts';
 import { ClientRequest } from '../world/http-client.ts';
 import type { WholeResponse } from '../world/network.ts';
 import type { CompiledProgram } from '../world/program-process.ts';
@@ -19,6 +19,18 @@ export interface ClusterPlan {
   services: SimulatedService[];
   /** Those who use a chat. Each of them runs the course's own client. */
   people?: SimulatedService[];
+}
+
+/** What a figure needs of a node. */
+export interface PageNode extends SimulatedNode, Partial<Pick<PageProcess, 'tell'>> {
+  readonly waits: Set<Wait>;
+  /** Brings the simulated disk up to date, if the node keeps its files elsewhere. */
+  copyToDisk?(): void;
+}
+
+/** Our solution, which runs every process that `ownNode` doesn't make from the reader's code. */
+export interface PageProgram extends CompiledProgram {
+  ownNode?(world: World, name: string, output: string[]): PageNode | undefined;
 }
 
 /** Something that a reader does, in the words of `dsc chaos` and `dsc call`. */
@@ -43,7 +55,7 @@ export class PageCluster {
   readonly #world: World;
   readonly #host: Host;
   readonly #runtime: SimulatedRuntime;
-  readonly #nodes = new Map<string, PageProcess>();
+  readonly #nodes = new Map<string, PageNode>();
   readonly #faults: Faults;
   /** People aren't nodes: a node that's cut off from the others still has its clients. */
   readonly #faultsOfPeople: Faults;
@@ -51,13 +63,15 @@ export class PageCluster {
   /** Known once the cluster has started. */
   #placement!: Placement;
 
-  constructor({ seed, services, people = [] }: ClusterPlan, program: CompiledProgram) {
+  constructor({ seed, services, people = [] }: ClusterPlan, program: PageProgram) {
     this.#services = services;
     this.#people = people;
     this.#world = new World(seed);
     this.#host = new Host(this.#world);
     const makeNode = (world: World, { name }: SimulatedService, output: string[]) => {
-      const node = new PageProcess(world, name, program, output, this.#runtime.network!);
+      const node =
+        program.ownNode?.(world, name, output) ??
+        new PageProcess(world, name, program, output, this.#runtime.network!);
       this.#nodes.set(name, node);
       return node;
     };
@@ -147,7 +161,7 @@ export class PageCluster {
       else if (what === 'resume') await this.#faults.resume(node);
       else if (what === 'restart') await this.#start(node);
       else if (what === 'call') this.#call(args);
-      else if (what === 'say') this.#nodes.get(node)?.tell(args.slice(1).join(' '));
+      else if (what === 'say') this.#nodes.get(node)?.tell?.(args.slice(1).join(' '));
       else if (isFaultKind(what)) await faults.inject(parseFault(what, args, [...this.#nodes.keys()]));
     });
   }
@@ -167,7 +181,7 @@ export class PageCluster {
     const { now } = scheduler;
     await this.#host.run(() =>
       listener?.serve({
-        request: { method: 'GET', url: path, headers: [], body: Buffer.alloc(0) },
+        request: { method: 'GET', url: path, headers: ['host', node], body: Buffer.alloc(0) },
         respond: (whole) => {
           response = whole;
         },
@@ -182,6 +196,7 @@ export class PageCluster {
 
   /** The files of a node, by relative path. */
   disk(node: string): Promise<Map<string, Buffer>> {
+    this.#nodes.get(node)?.copyToDisk?.();
     return this.#runtime.readData(node);
   }
 

@@ -53,6 +53,11 @@ export class DataFolder {
 
   /** Puts the files back on the simulated disk. */
   close(): void {
+    this.copyToDisk();
+    this.#files.removeFolder(this.path);
+  }
+
+  copyToDisk(): void {
     this.#disk.wipe(this.#name);
     for (const [path, inode] of this.#walk()) {
       const synced = this.#synced.get(inode) ?? EMPTY;
@@ -61,7 +66,6 @@ export class DataFolder {
         synced,
       });
     }
-    this.#files.removeFolder(this.path);
   }
 
   *#walk(folder = this.path): Iterable<[path: string, inode: string]> {
