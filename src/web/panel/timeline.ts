@@ -90,7 +90,7 @@ function names(participants: readonly string[]): SVGElement {
   for (const [index, name] of participants.entries()) {
     const text = shape('text', { x: middle(index), y: 14 });
     text.textContent = name;
-    if (name.length * 6 > lane) {
+    if (name.length * 6 > lane - 3) {
       text.setAttribute('textLength', String(lane - 3));
       text.setAttribute('lengthAdjust', 'spacingAndGlyphs');
     }
