@@ -25,14 +25,19 @@ export function isSource(path: string): boolean {
 
 /** A hash of the source files in a node's folder, and in the folders that it links to. It changes with every edit. */
 export async function codeVersion(folder: string): Promise<string> {
-  const read = async (path: string): Promise<unknown> => {
+  const files = await readSourceFiles(folder, 'latin1');
+  return createHash('sha256').update(JSON.stringify(files)).digest('hex');
+}
+
+/** The relative path and the content of each of those files. Empty if the folder can't be read. */
+export function readSourceFiles(folder: string, encoding: BufferEncoding): Promise<[string, string][]> {
+  const read = async (path: string): Promise<[string, string][]> => {
     const full = join(folder, path);
     const found = await stat(full);
-    if (!found.isDirectory()) return found.isFile() ? [[path, await readFile(full, 'latin1')]] : [];
+    if (!found.isDirectory()) return found.isFile() ? [[path, await readFile(full, encoding)]] : [];
     const paths = (await readdir(full)).sort().map((name) => join(path, name));
     // An editor can remove a file for a moment while it saves it.
     return (await Promise.all(paths.filter(isSource).map((each) => read(each).catch(() => [])))).flat();
   };
-  const files = await read('').catch(() => []);
-  return createHash('sha256').update(JSON.stringify(files)).digest('hex');
+  return read('').catch(() => []);
 }

@@ -1,5 +1,4 @@
-import { cp } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { Script } from 'node:vm';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
@@ -8,7 +7,7 @@ import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder, writeTree } from '../../machine/files/files.ts';
 import { moduleExtension, packagePath } from '../../machine/package-root.ts';
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
-import { buildPageProgram, FOR_PAGES } from '../../simulator/browser/bundle.ts';
+import { buildPageProgram, FOR_PAGES, WIRE_FOR_PAGES } from '../../simulator/browser/bundle.ts';
 import type { Story } from '../../web/player/story.ts';
 
 /** The code that simulates clusters in pages, as an expression: the module `observe/playback/cluster-run.ts`. */
@@ -27,30 +26,10 @@ export function evaluate<Value>(expression: string): Value {
 /** Our solution for a session, as an expression in JavaScript: a `CompiledProgram`. */
 export async function solutionForPages(session: number): Promise<string> {
   const { system } = await loadLesson(session);
-  return programForPages(system, async (folder) =>
-    writeTree(folder, await deriveTree('typescript', { session, kind: 'snapshot' })),
-  );
-}
-
-/**
- * A learner's code, as an expression in JavaScript: a `CompiledProgram`.
- * @param code the folder with their TypeScript files
- */
-export function codeForPages(code: string, system: string, main?: string): Promise<string> {
-  const filter = (path: string) => basename(path) !== 'node_modules';
-  return programForPages(system, (folder) => cp(code, folder, { recursive: true, filter }), main);
-}
-
-/** @param write writes the system's code into a folder @returns an expression: a `CompiledProgram` */
-async function programForPages(
-  system: string,
-  write: (folder: string) => Promise<unknown>,
-  main?: string,
-): Promise<string> {
   const folder = createCodeFolder('page');
   try {
-    await write(folder);
-    return await buildPageProgram(folder, system, main);
+    await writeTree(folder, await deriveTree('typescript', { session, kind: 'snapshot' }));
+    return await buildPageProgram(folder, system);
   } finally {
     await removeFolder(folder);
   }
@@ -81,6 +60,19 @@ const withoutSystems: Plugin = {
     })),
 };
 
+/** Pages load it only when a reader runs their own code. */
+async function workerForOwnCode(): Promise<string> {
+  const [{ build }, { withNode }] = await Promise.all([import('esbuild'), import('../site/with-node.ts')]);
+  const options = await withNode();
+  const entryPoints = [packagePath('src/web/own-code/worker.ts')];
+  const { outputFiles } = await build({
+    ...options,
+    entryPoints,
+    plugins: [WIRE_FOR_PAGES, ...options.plugins],
+  });
+  return outputFiles[0]!.text;
+}
+
 /** What pages with clusters load, by file name. @param sessions whose nodes they run */
 export async function clusterScripts(sessions: readonly number[]): Promise<Map<string, string>> {
   const { build } = await import('esbuild');
@@ -93,9 +85,7 @@ export async function clusterScripts(sessions: readonly number[]): Promise<Map<s
   const files = new Map([
     ['figure.js', await bundle({ ...player('main.ts'), globalName: 'dscClusters', plugins })],
     ['figure.css', await bundle(player('figure.css'))],
-    ['run.css', await bundle({ entryPoints: [packagePath('src/web/editor/run.css')] })],
-    // Only needed for the reader's own code, so the published book never loads it.
-    ['worker.js', await bundle({ ...player('worker.ts'), globalName: 'dscWorker' })],
+    ['worker.js', await workerForOwnCode()],
   ]);
   for (const session of sessions) {
     const { system } = await loadLesson(session);

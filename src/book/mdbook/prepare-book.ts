@@ -4,7 +4,6 @@ import type { Problem } from '../../course/lessons/problem.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { MERMAID } from '../directives/diagram-syntax.ts';
 import { checkLink } from '../pages/links.ts';
-import { SITE_ONLY } from '../site-only.ts';
 import { BuildCache, hashOf } from './build-cache.ts';
 import type { BuildContext, FinishedPage } from './finish-page.ts';
 import { type Book, type PreprocessorContext, pagesOf } from './protocol.ts';
@@ -60,7 +59,7 @@ export async function prepareBook(context: PreprocessorContext, book: Book): Pro
       packagePath(BUILD_CACHE),
       hashOf(
         MAKERS.map((path) => packagePath(path)),
-        SITE_ONLY.map((path) => packagePath('src', path)),
+        [packagePath('src/web/editor')],
       ),
     ),
     sourcesHash: hashOf(SOURCES.map((path) => packagePath(path))),

@@ -25,8 +25,8 @@ class Refusal extends Error {
  *   GET  /panel/src/<file>         the panel itself
  *   GET  /panel/events             what happens in the cluster, as server-sent events
  *   GET  /panel/runs/<id>?check=   one check of a recorded run: { check, events }
- *   GET  /panel/code               { system, session, version } of the learner's TypeScript; null if there's none
- *   GET  /panel/program            { program }: the same code, for the page's own clusters
+ *   GET  /panel/code               { system, session, hasTypeScript, version } of the learner's code; null if there's none
+ *   GET  /panel/program            { files }: its TypeScript, for the page's own clusters
  *   POST /panel/act                { do, args }: a fault or `verify`; returns { did }, or { error, why, fix }
  *   POST /panel/predict            { do, args, for, measure }: see PanelBackend
  *

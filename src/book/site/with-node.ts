@@ -28,6 +28,7 @@ const standIns: Plugin = {
 /** esbuild's options for a worker that runs code written for Node, on the stand-ins in `web/node/`. */
 export async function withNode() {
   const names = builtinModules.filter((name) => !UNUSUAL.test(name));
+  // An import would open `process.stdout`, after which mdBook's preprocessor can't write a whole book to it at once.
   const exportsOf = (name: string) =>
     Object.keys(process.getBuiltinModule(name)!).filter((key) => !key.startsWith('_'));
   const all = names.map((name) => [name, exportsOf(name)]);

@@ -1,25 +1,22 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { glob, stat } from 'node:fs/promises';
-import { join } from 'node:path';
-import { codeForPages } from '../../book/clusters/engine.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { codeFolder } from '../../course/workspace/workspace.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { interrupt, stoppable } from '../../machine/processes/processes.ts';
 import { Queue } from '../../machine/queue.ts';
+import { withSlashes } from '../../machine/system.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { Latest, observe } from '../../observe/live/observe.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import { chosenCheck, readRun } from '../../observe/recording/runs.ts';
+import { codeVersion, readSourceFiles } from '../../stack/code-version.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
-import { LOCAL } from '../../verify/local/platform.ts';
-import { prepareCluster } from '../../verify/pool/prepare.ts';
 import type { LearnersCode, PanelAction, PanelBackend, RecordedCheck } from '../../web/panel/backend.ts';
 import { injectFault } from '../faults/inject-fault.ts';
 import { predictFault } from '../faults/predict-fault.ts';
 import { commandWords } from '../program/program.ts';
-import { findObserved, findTarget, requireStack } from './session-target.ts';
+import { findObserved, requireStack } from './session-target.ts';
 
 /** How long to keep observing after the last page disconnects, ms. Opening another page takes a moment. */
 const LINGER_MS = 10_000;
@@ -96,17 +93,20 @@ export class WorkspaceBackend implements PanelBackend {
 
   async code(): Promise<LearnersCode | undefined> {
     const { session, languages, fromScratch } = await readProgress(this.#workspace);
-    // A page has only those modules of Node that the guided code uses.
-    if (session === 0 || fromScratch || !languages.includes('typescript')) return undefined;
+    // A figure reads the nodes' files, whose format only the guided code is sure to have.
+    if (session === 0 || fromScratch) return undefined;
     const { system } = await loadLesson(session);
-    return { system, session, version: await versionOf(codeFolder(this.#workspace, 'typescript')) };
+    const version = await codeVersion(codeFolder(this.#workspace, 'typescript'));
+    return { system, session, hasTypeScript: languages.includes('typescript'), version };
   }
 
-  async program(): Promise<{ program: string }> {
-    const { lesson, code, composeFile } = await findTarget(this.#workspace);
-    // If the code can't run, this explains why.
-    const { mains } = await prepareCluster({ lesson, languages: ['typescript'], code, composeFile }, LOCAL);
-    return { program: await codeForPages(code.typescript, lesson.system, mains.typescript) };
+  async program(): ReturnType<PanelBackend['program']> {
+    const { session } = await readProgress(this.#workspace);
+    const files = await readSourceFiles(codeFolder(this.#workspace, 'typescript'), 'utf8');
+    const texts = files.flatMap(([path, text]) =>
+      /\.(m?[jt]s|json|html|css)$/.test(path) ? [[withSlashes(path), text]] : [],
+    );
+    return { session, language: 'typescript', files: Object.fromEntries(texts) };
   }
 
   /** Waits for anything that's in progress. A running `dsc verify` is stopped as if by Ctrl-C. */
@@ -197,12 +197,4 @@ export class WorkspaceBackend implements PanelBackend {
       });
     });
   }
-}
-
-/** Changes whenever a file in the folder is saved. */
-async function versionOf(folder: string): Promise<string> {
-  const saved: number[] = [];
-  for await (const path of glob('**/*.ts', { cwd: folder, exclude: (name) => name === 'node_modules' }))
-    saved.push((await stat(join(folder, path))).mtimeMs);
-  return `${saved.length} ${Math.max(...saved)}`;
 }

@@ -22,11 +22,12 @@ const UNUSED = /^\.\/(puppet-calls|resolve)\.[jt]s$/;
 /** The code that expects to be in the simulated world: the runtime, the wire, and the faults. */
 const IN_WORLD = /[\\/](simulator[\\/]runtime|stack[\\/]((wire|faults)[\\/])?[\w-]+)\.[jt]s$/;
 
-const nodeForPages: Plugin = {
+/** @param importers the files that get these modules */
+const nodeFor = (importers: RegExp): Plugin => ({
   name: 'node-for-pages',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^(node:)?[a-z]+(\/promises)?$/ }, ({ path }) => {
-      const name = MODULES[path.replace('node:', '')];
+    onResolve({ filter: /^(node:)?[a-z]+(\/promises)?$/ }, ({ path, importer }) => {
+      const name = importers.test(importer) && MODULES[path.replace('node:', '')];
       return name ? { path: pageModule(`modules/${name}`) } : undefined;
     });
     onResolve({ filter: UNUSED }, () => ({ path: pageModule('modules/for-wire') }));
@@ -36,7 +37,10 @@ const nodeForPages: Plugin = {
       return { contents: `${globals}\n${await readFile(path, 'utf8')}`, loader: 'ts' };
     });
   },
-};
+});
+
+/** For a bundle that has other stand-ins for Node: puts only the wire and the faults into the figure's world. */
+export const WIRE_FOR_PAGES = nodeFor(IN_WORLD);
 
 /** esbuild's options for code that simulates clusters in a page. It also runs in Node, with the same results. */
 export const FOR_PAGES = {
@@ -48,7 +52,7 @@ export const FOR_PAGES = {
   target: 'es2022',
   logLevel: 'silent',
   inject: [pageModule('modules/buffer')],
-  plugins: [nodeForPages],
+  plugins: [nodeFor(/./)],
 } satisfies BuildOptions;
 
 /** Where programs in pages seem to be installed. */
@@ -68,14 +72,13 @@ const FOR_CHATS = new Map([
 /**
  * Bundles a system's code for pages.
  * @param folder the code in TypeScript; files are added to it
- * @param main see `buildProgram`
  * @returns an expression: a `CompiledProgram`
  */
-export async function buildPageProgram(folder: string, system: string, main?: string): Promise<string> {
+export async function buildPageProgram(folder: string, system: string): Promise<string> {
   const { transform } = await import('esbuild');
   const isChat = system === 'chat';
   if (isChat) await writeTree(folder, FOR_CHATS);
-  const { code } = await buildProgram(folder, system, isChat ? ['person'] : [], main);
+  const { code } = await buildProgram(folder, system, isChat ? ['person'] : []);
   const placed = code.replaceAll(pathToFileURL(folder).href, INSTALLED);
   const program = `async (${PARAMETERS.join(', ')}) => { const { Buffer } = __builtIn('buffer'); ${placed} }`;
   // esbuild would remove an expression that nothing uses.

@@ -34,7 +34,7 @@ export interface Wait {
   dueAt: number;
 }
 
-/** A node written in TypeScript, in a world that runs in a page. */
+/** A node of our solution, in a world that runs in a page. It has only what that code needs of Node. */
 export class PageProcess extends ProgramProcess implements SimulatedNode {
   readonly waits = new Set<Wait>();
   readonly wire: Wire;
@@ -52,14 +52,11 @@ export class PageProcess extends ProgramProcess implements SimulatedNode {
     const { world, wire } = this;
     const { globals, modules } = builtInsOf(world, this, { outside: PROGRAM, bytes: WEB_SOCKETS });
     const print = (...values: unknown[]) => this.print(util.format(...values));
-    const assert = (holds: unknown, ...values: unknown[]) => holds || print('Assertion failed:', ...values);
-    const stream = { write: print };
     Object.assign(globals, notingTimers(this, globals as never), {
       crypto: Object.assign(modules.crypto!, { createHash }),
       WebSocket: webSocketOf(this, world.network, wire),
-      process: { ...process, stdout: stream, stderr: stream },
-      // Tables, counters, and timers print only their arguments.
-      console: new Proxy({}, { get: (_, name) => (name === 'assert' ? assert : print) }),
+      process: { ...process, stdout: { write: print } },
+      console: { log: print, error: print },
     });
     const all: Record<string, unknown> = { ...MODULES, ...modules, process: globals.process };
     return { globals, moduleOf: (name) => all[name] };
@@ -69,7 +66,10 @@ export class PageProcess extends ProgramProcess implements SimulatedNode {
 type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>;
 
 /** The timers of a process, which also note what it's waiting for. */
-function notingTimers({ waits, scheduler }: PageProcess, { setTimeout, clearTimeout }: Timers) {
+export function notingTimers(
+  { waits, scheduler }: Pick<PageProcess, 'waits' | 'scheduler'>,
+  { setTimeout, clearTimeout }: Timers,
+) {
   const known = new WeakMap<object, Wait>();
   return {
     setTimeout: (callback: (...args: unknown[]) => void, ms: number, ...args: unknown[]) => {

@@ -2,7 +2,7 @@
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
 import type { ReadersCode } from '../judge/protocol.ts';
-import { element } from '../widgets/dom.ts';
+import { CodeSwitch, clustersInPage } from '../own-code/code-switch.ts';
 
 /**
  * Draws the run of a failed check, which readers can step through. It opens where the promise broke.
@@ -13,16 +13,10 @@ export async function showRun(
   container: HTMLElement,
   { check, run }: { check: CheckResult; run: ClusterEvent[] },
 ): Promise<void> {
-  const styles = new Promise((onload, reject) => {
-    const onerror = () =>
-      reject(new Error("The figure couldn't be loaded. Check your connection, and try again."));
-    const href = `${path_to_root}assets/clusters/run.css`;
-    container.replaceChildren(element('link', { rel: 'stylesheet', href, onload, onerror }));
-  });
-  const [{ Replay }] = await Promise.all([import('../panel/replay.ts'), styles]);
+  const { Replay } = await import('../panel/replay.ts');
   const replay = new Replay({ check, events: run });
   replay.body.className = 'recorded-run ui-parts';
-  container.append(replay.body);
+  container.replaceChildren(replay.body);
   replay.start();
 }
 
@@ -32,8 +26,14 @@ export async function showRun(
  * @returns `changed`, to call after each edit, and when the reader chooses another language
  */
 export function offerReadersCode(
-  _codeOf: (session: number) => Promise<ReadersCode>,
-  _judgeFolder: URL,
+  codeOf: (session: number) => Promise<ReadersCode>,
+  judgeFolder: URL,
 ): { changed(): void } {
-  return { changed() {} };
+  const source = { read: codeOf, python: new URL('python/', judgeFolder).href };
+  const switches = clustersInPage().map((cluster) => new CodeSwitch(cluster, source));
+  return {
+    changed() {
+      for (const each of switches) each.markOutdated();
+    },
+  };
 }

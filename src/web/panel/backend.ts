@@ -1,6 +1,7 @@
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
 import type { CheckResult } from '../../verify/verdict.ts';
+import type { ReadersCode } from '../judge/protocol.ts';
 
 /** An action in the panel: `verify`, or anything that `dsc chaos` can do. */
 export interface PanelAction {
@@ -20,11 +21,12 @@ export interface RecordedCheck {
   events: ClusterEvent[];
 }
 
-/** The TypeScript code in a learner's folder. */
+/** The code in a learner's folder. */
 export interface LearnersCode {
   /** See `Lesson.system`. */
   system: string;
   session: number;
+  hasTypeScript: boolean;
   /** Changes when a file is saved. */
   version: string;
 }
@@ -55,11 +57,8 @@ export interface PanelBackend {
   recorded(run: string, check?: string): Promise<RecordedCheck | undefined>;
   /** The language that pages show until the reader chooses one: `typescript` or `python`. */
   language(): Promise<string | undefined>;
-  /** Undefined if the learner doesn't write TypeScript. */
+  /** Undefined unless the learner follows the guided track. */
   code(): Promise<LearnersCode | undefined>;
-  /**
-   * The learner's code for the page's own clusters, as an expression in JavaScript: a `CompiledProgram`.
-   * @throws UserError if the code can't run
-   */
-  program(): Promise<{ program: string }>;
+  /** The learner's TypeScript, for the page's own clusters. */
+  program(): Promise<ReadersCode>;
 }

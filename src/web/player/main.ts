@@ -68,14 +68,21 @@ export async function showIn(
   linkTo?: (playback: PlaybackState) => string,
 ): Promise<ClusterFigure> {
   const cluster = new ClusterFigure(story, makePlayback, linkTo);
-  const before = shown.get(figure);
-  void before?.player.pause();
-  before?.body.remove();
+  freeze(figure);
+  shown.get(figure)?.body.remove();
   shown.set(figure, cluster);
-  figure.prepend(cluster.body);
+  figure.querySelector('script')!.before(cluster.body);
   figure.classList.add('alive');
   await cluster.begin(story.begin);
   return cluster;
+}
+
+/** Stops the figure's cluster for good. */
+export function freeze(figure: HTMLElement): void {
+  const cluster = shown.get(figure);
+  if (!cluster) return;
+  cluster.player.isPlaying = false;
+  cluster.body.inert = true;
 }
 
 function storyIn(figure: HTMLElement): Story {

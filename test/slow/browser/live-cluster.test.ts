@@ -96,19 +96,17 @@ describe('a real cluster beside the chapter', () => {
     const file = join(workspace, 'typescript', 'messaging', 'inbox.ts');
     const code = await readFile(file, 'utf8');
     await writeFile(file, `${code}\n)`);
-    await figure(page).getByText("Your code can't run yet").waitFor();
-    expect(await figure(page).getByRole('alert').last().textContent()).toContain('inbox.ts');
+    await figure(page).getByText("Your code can't be loaded").waitFor();
+    expect(await figure(page).getByRole('alert').first().textContent()).toContain('inbox.ts');
     await writeFile(file, `while (true);\n${code}`);
-    await figure(page).getByText('a loop that never ends').waitFor();
-    await writeFile(file, code);
+    await figure(page).getByText('The loop at messaging/inbox.ts:1').waitFor();
+    await writeFile(file, `import assert from 'node:assert';\nassert.ok(true);\n${code}`);
     // It can't be used before its nodes have started.
     await figure(page).locator('.cluster-live:not([inert])').waitFor();
     expect(await outcome()).toContain('counter 2');
     await button('Run our solution').click();
     await figure(page).getByText('These nodes run our solution').waitFor();
     expect(await outcome()).toContain('counter 1');
-    // The browser reports the server's refusal, too.
-    expect(complaints.splice(0).every((text) => text.includes('409'))).toBe(true);
   });
 
   test('the panel starts dsc verify, shows each check as it ends, and replays the failed one step by step', async () => {

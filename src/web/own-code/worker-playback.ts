@@ -2,10 +2,15 @@ import { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { MakePlayback, Playback, Until } from '../../observe/playback/playback.ts';
 import type { Action } from '../../observe/playback/playthrough.ts';
 import type { Command } from '../../simulator/browser/cluster.ts';
-import type { Call, Reply } from '../player/worker.ts';
+import type { Problem } from './problems.ts';
+import type { Call, Code, Reply } from './worker.ts';
 
 /** How long the worker can be silent before its code counts as stuck, s. Time during which the computer sleeps doesn't count. */
-const STUCK_AFTER_S = 5;
+const STUCK_AFTER_S = 30;
+
+const STUCK = `One of your nodes has been busy for ${STUCK_AFTER_S} seconds without a pause. Is there a loop that never ends?`;
+const NOT_LOADED =
+  "The figure couldn't load what it needs to run your code. Check your connection, and try again.";
 
 /** A cluster's run in a worker, which can be stopped even if the nodes' code never ends. */
 export class WorkerPlayback implements Playback {
@@ -16,34 +21,44 @@ export class WorkerPlayback implements Playback {
   lastStop = 0;
   isBusy = false;
   readonly #worker: Worker;
-  readonly #tell: (text: string) => void;
-  #silentFor = 0;
-  readonly #watch: ReturnType<typeof setInterval>;
+  #tell = (_text: string) => {};
+  /** In s. Undefined while the worker loads, which can take any time. */
+  #silentFor: number | undefined;
   /** What to do with the replies, in the order of the calls. */
   readonly #waiting: ((reply: Reply) => void)[] = [];
 
   /**
-   * @param program the nodes' program, as an expression in JavaScript
-   * @param stuck called after the run was ended because its code was stuck
+   * @param report called with a sentence for the reader, and whether the run has to end
+   * @param signal ends the worker. After that, no call settles.
    */
-  constructor(program: string, stuck: () => void, ...[plan, actions, tell]: Parameters<MakePlayback>) {
-    const engine = new URL(`${path_to_root}assets/clusters/worker.js`, location.href);
-    const script = `importScripts(${JSON.stringify(engine)}); dscWorker.serve(${program});`;
-    const url = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
-    this.#worker = new Worker(url);
-    this.#tell = tell;
-    this.#worker.onmessage = ({ data }: MessageEvent<Reply | undefined>) => {
-      this.#silentFor = 0;
-      URL.revokeObjectURL(url);
-      if (data) this.#waiting.shift()?.(data);
+  constructor(report: (problem: string, isFatal: boolean) => void, signal: AbortSignal) {
+    this.#worker = new Worker(`${path_to_root}assets/clusters/worker.js`, { type: 'module' });
+    this.#worker.onerror = () => report(NOT_LOADED, true);
+    this.#worker.onmessage = ({ data }: MessageEvent<Reply | Problem | undefined>) => {
+      this.#silentFor &&= 0;
+      if (!data) return;
+      if ('problem' in data) report(data.problem, data.isFatal);
+      else this.#waiting.shift()?.(data);
     };
-    this.#watch = setInterval(() => {
-      this.#silentFor += 1;
-      if (this.#silentFor <= STUCK_AFTER_S) return;
-      this.end();
-      stuck();
+    const watch = setInterval(() => {
+      if (this.#silentFor !== undefined && ++this.#silentFor > STUCK_AFTER_S) report(STUCK, true);
     }, 1_000);
+    signal.addEventListener('abort', () => {
+      clearInterval(watch);
+      this.#worker.terminate();
+    });
+  }
+
+  /** Prepares the code without running it. Call it first. */
+  load(code: Code): Promise<void> {
+    return this.#call('load', code);
+  }
+
+  begin(...[plan, actions, tell]: Parameters<MakePlayback>): this {
+    this.#tell = tell;
+    this.#silentFor = 0;
     void this.#call('begin', plan, actions);
+    return this;
   }
 
   goTo(moment: number): Promise<void> {
@@ -64,11 +79,6 @@ export class WorkerPlayback implements Playback {
 
   act(command: Command): Promise<void> {
     return this.#call('act', command);
-  }
-
-  end(): void {
-    clearInterval(this.#watch);
-    this.#worker.terminate();
   }
 
   async #call(what: Call['do'], ...args: unknown[]): Promise<void> {
