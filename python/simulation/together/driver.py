@@ -4,6 +4,7 @@
     ["exchange", number, message]               a node's turn, or scenarios; null if the process has ended
     ["end", number]                             kills it
     ["close"]                                   kills all processes
+    ["inode", path]                             what the action "sync" calls this file
 
 src/simulator/python/together.ts sends them.
 """
@@ -74,7 +75,11 @@ class Driver:
         name, *args = _decode(request)[0]
         return getattr(self, f"_{name}")(*args) or "null"
 
+    def _inode(self, path: str) -> str:
+        return encode(str(os.stat(path).st_ino))
+
     def _close(self) -> None:
+        self._supervisor.suspects.clear()
         for number in list(self._running):
             self._end(number)
 
@@ -204,7 +209,7 @@ class SharedNode(Node):
             if self._learners_place(frame)[0]:
                 raise Ended
         elif not self._channel.is_listening:
-            self._supervisor.look(self._channel, self._on_busy, frame)
+            self._supervisor.look(self._channel, self._on_busy, frame, self._learners_place(frame))
 
     def leave(self, what: str) -> NoReturn:
         """Ends a program for something that only a process of its own could do."""

@@ -9,8 +9,10 @@ from simulation.watchdog import EVERY_S, MAX_CPU_S, OnStuck
 
 # How much more memory a single turn can use, in bytes.
 MAX_BYTES = 200 * 2**20
-# A laptop's Python counts this far in LAPTOP_S. A slower machine gets up to MAX_SLOWNESS times as much time.
-COUNT, LAPTOP_S, MAX_SLOWNESS = 500_000, 0.02, 6
+# A slow laptop's Python counts this far in LAPTOP_S. A slower machine gets up to MAX_SLOWNESS times as much time.
+COUNT, LAPTOP_S, MAX_SLOWNESS = 500_000, 0.03, 5
+# A line that was stuck before gets only this share of the time. Otherwise, every node would take as long again.
+SHARE_OF_SUSPECTS = 0.15
 
 
 class Supervisor:
@@ -24,6 +26,8 @@ class Supervisor:
         """
         self._clock, self._memory = clock, memory
         self._last_s = self._turn_s = 0.0
+        self.suspects: set[object] = set()
+        """The places where this program has been stuck."""
         self.begin()
 
     def begin(self) -> None:
@@ -41,17 +45,20 @@ class Supervisor:
     def lift_limit(self) -> None:
         self._limit = None
 
-    def look(self, channel: Channel, on_endless: OnStuck, frame: FrameType | None) -> None:
+    def look(self, channel: Channel, on_endless: OnStuck, frame: FrameType | None, place: object) -> None:
+        """`place` is the line of the learner's code that led to the frame."""
         is_first = self._turn < 0
         # If much more has passed, the tab was frozen or the computer was asleep.
         passed_s = 0 if is_first else min(self._clock() - self._last_s, 4 * EVERY_S)
         self._total_s += passed_s
         self._turn_s = self._turn_s + passed_s if channel.turns == self._turn else 0
         self._turn = channel.turns
-        # Measuring is slow, and nearly all requests are over before the second look.
-        used = 0 if is_first else self._memory()
+        # Measuring is slow, and nearly all turns are over before the second look.
+        used = self._memory() if self._turn_s else 0
         self._first_bytes = self._first_bytes or used
-        if self._exceeds(self._turn_s, MAX_CPU_S) or used - self._first_bytes > MAX_BYTES:
+        limit_s = MAX_CPU_S * (SHARE_OF_SUSPECTS if place in self.suspects else 1)
+        if self._exceeds(self._turn_s, limit_s) or used - self._first_bytes > MAX_BYTES:
+            self.suspects.add(place)
             on_endless(frame)
         if self._limit and self._exceeds(self._total_s, self._limit[0]):
             self._limit[1](frame)

@@ -11,7 +11,11 @@ export function localFiles(parent: string): PythonFiles {
       return folder;
     },
     removeFolder(folder) {
-      for (const path of [folder, `${folder}-kept`]) fs.rmSync(path, { recursive: true, force: true });
+      try {
+        for (const path of [folder, `${folder}-kept`]) fs.rmSync(path, { recursive: true });
+      } catch {
+        // On Windows, a virus scanner might have a file open. Python removes the parent folder later.
+      }
     },
     list: (folder) => fs.readdirSync(folder),
     inodeOf(path) {

@@ -6,7 +6,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { backgroundPython } from '../../machine/python.ts';
 import { ENVIRONMENT, firstModules, PythonChild } from './interpreter.ts';
 import { localFiles } from './local-files.ts';
-import type { PythonHost, PythonProgram } from './program.ts';
+import type { PythonFiles, PythonHost, PythonProgram } from './program.ts';
 import { type Driver, TogetherProgram } from './together.ts';
 
 /** How often to look for the pipe of a Python that's starting, ms. */
@@ -16,13 +16,17 @@ const LOOK_EVERY_MS = 20;
 export class WindowsPython implements PythonHost, Driver {
   /** Python removes it after this process exits. */
   readonly #folder = createTemporaryFolder('python');
-  readonly files = localFiles(this.#folder);
+  readonly files: PythonFiles;
   readonly #python: string;
   #running: { child: PythonChild; pipe: number } | undefined;
 
   /** @param python path of an interpreter that has the course's packages */
   constructor(python: string) {
     this.#python = python;
+    const files = localFiles(this.#folder);
+    // Python's inodes can have 128 bits, as on a Dev Drive. Node's have only 64.
+    const inodeOf = (path: string) => files.inodeOf(path) && String(this.ask(['inode', path]));
+    this.files = { ...files, inodeOf };
   }
 
   /** Also replaces a Python that has crashed. @throws if Python doesn't start */
