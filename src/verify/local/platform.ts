@@ -47,6 +47,10 @@ class LocalThread extends Worker implements Thread {
     this.#counter = counter;
     this.stdout.resume();
     this.stderr.resume();
+    // A thread that hangs can also run out of memory, after its job has stopped listening.
+    this.on('error', (error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ERR_WORKER_OUT_OF_MEMORY' && this.listenerCount('error') === 1) throw error;
+    });
     running++;
     this.once('exit', () => running--);
   }

@@ -130,7 +130,8 @@ export class Workers {
       };
       const fail = (error: unknown) => {
         settle();
-        reject(error);
+        if (Object(error).code === 'ERR_WORKER_OUT_OF_MEMORY') resolve({ node: CODE, what: TOO_LARGE });
+        else reject(error);
       };
       const pings = setInterval(() => {
         if (!silence) worker.postMessage({ type: 'ping' });
@@ -194,6 +195,8 @@ const CODE = 'A node';
 
 /** The code isn't stuck, but it does so much that judging it here takes too long. */
 const TOO_SLOW = 'a computation that takes seconds';
+
+const TOO_LARGE = 'more memory than a simulation has';
 
 /** The result of a job whose thread had to be stopped. */
 function stopped({ isFunction }: Job, unsimulated: Unsimulated): JobResult {

@@ -1,6 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Worker } from 'node:worker_threads';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
@@ -58,6 +59,16 @@ test('the watchdog ends a call that blocks, and names its line', async () => {
     verdict: 'inconclusive',
     unsimulated: { what: 'a call that blocks for more than 10 s', place: { file: 'messaging/node.ts' } },
   });
+});
+
+test('a thread that runs out of memory costs only its verdict', async () => {
+  // A real thread's limit is several gigabytes.
+  const small = { eval: true, resourceLimits: { maxOldGenerationSizeMb: 16 } };
+  const hoards =
+    "require('worker_threads').parentPort.on('message', () => { for (let all; ; ) all = { all }; })";
+  const workers = new Workers({ ...LOCAL, startThread: () => new Worker(hoards, small) }, 1);
+  const { verdict, problem } = await workers.judge({ id: 'bad-day', seed: 1 }).finally(() => workers.close());
+  expect([verdict, problem?.why]).toEqual(['inconclusive', expect.stringContaining('more memory')]);
 });
 
 test("an error in a callback that Node itself calls ends the node, but not dsc's thread", async () => {
