@@ -7,6 +7,7 @@ import re
 import selectors
 import signal
 import socket
+import subprocess
 import sys
 import tempfile
 import threading
@@ -18,7 +19,6 @@ OTHER_FILE = "a file outside DATA_DIR"
 
 # What Python reports to audit hooks (PEP 578), in words that learners know.
 AUDITED = {
-    "subprocess.Popen": "a child process",
     "socket.connect": "a socket of its own",
     "socket.bind": "a socket of its own",
     "socket.sendto": "a socket of its own",
@@ -71,6 +71,8 @@ class Guard:
         for module, name in real_functions():
             self._forbid(module, name, f"{module.__name__}.{name}")
         self._forbid(threading.Thread, "start", "a thread")
+        # Pyodide refuses this before audit hooks hear of it.
+        self._forbid(subprocess.Popen, "__init__", "a child process")
         # Events, queues, semaphores, and futures all wait here.
         self._forbid(threading.Condition, "wait", "a call that waits for another thread")
         # Audit hooks hear of these only after the host was looked up, which fails for a simulated node's name.

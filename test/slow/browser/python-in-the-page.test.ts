@@ -48,6 +48,11 @@ test('a loop that eats memory is stopped', async () => {
   expect((await verifyWith('[bytes(1000) for _ in iter(int, 1)]')).failure?.place).toBe(PLACE);
 });
 
+test("a child process isn't a failure", async () => {
+  const { problem } = await verifyWith('__import__("subprocess").run(["ls"])');
+  expect(problem?.why).toContain('a child process');
+});
+
 test("a fatal error isn't a failure, and the next run passes, even with deeply nested JSON", async () => {
   const overflow = 'repr(__import__("functools").reduce(lambda inner, _: [inner], range(100_000), []))';
   expect(await verifyWith(overflow)).toMatchObject({
