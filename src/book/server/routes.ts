@@ -26,7 +26,7 @@ class Refusal extends Error {
  *   GET  /panel/events             what happens in the cluster, as server-sent events
  *   GET  /panel/runs/<id>?check=   one check of a recorded run: { check, events }
  *   GET  /panel/code               { system, session, hasTypeScript, version } of the learner's code; null if there's none
- *   GET  /panel/program            { files }: its TypeScript, for the page's own clusters
+ *   GET  /panel/program            { files, main }: its TypeScript, for the page's own clusters
  *   POST /panel/act                { do, args }: a fault or `verify`; returns { did }, or { error, why, fix }
  *   POST /panel/predict            { do, args, for, measure }: see PanelBackend
  *

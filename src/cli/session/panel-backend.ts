@@ -12,11 +12,12 @@ import type { ClusterEvent } from '../../observe/model/events.ts';
 import { chosenCheck, readRun } from '../../observe/recording/runs.ts';
 import { codeVersion, readSourceFiles } from '../../stack/code-version.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
+import { readLaunch } from '../../verify/local/launch.ts';
 import type { LearnersCode, PanelAction, PanelBackend, RecordedCheck } from '../../web/panel/backend.ts';
 import { injectFault } from '../faults/inject-fault.ts';
 import { predictFault } from '../faults/predict-fault.ts';
 import { commandWords } from '../program/program.ts';
-import { findObserved, requireStack } from './session-target.ts';
+import { findObserved, findTarget, requireStack } from './session-target.ts';
 
 /** How long to keep observing after the last page disconnects, ms. Opening another page takes a moment. */
 const LINGER_MS = 10_000;
@@ -101,12 +102,18 @@ export class WorkspaceBackend implements PanelBackend {
   }
 
   async program(): ReturnType<PanelBackend['program']> {
-    const { session } = await readProgress(this.#workspace);
-    const files = await readSourceFiles(codeFolder(this.#workspace, 'typescript'), 'utf8');
+    const { lesson, code, composeFile } = await findTarget(this.#workspace);
+    const { mains } = await readLaunch({ lesson, languages: ['typescript'], code, composeFile });
+    const files = await readSourceFiles(code.typescript, 'utf8');
     const texts = files.flatMap(([path, text]) =>
       /\.(m?[jt]s|json|html|css)$/.test(path) ? [[withSlashes(path), text]] : [],
     );
-    return { session, language: 'typescript', files: Object.fromEntries(texts) };
+    return {
+      session: lesson.number,
+      language: 'typescript',
+      files: Object.fromEntries(texts),
+      main: mains.typescript!,
+    };
   }
 
   /** Waits for anything that's in progress. A running `dsc verify` is stopped as if by Ctrl-C. */

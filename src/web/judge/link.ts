@@ -15,8 +15,8 @@ const translations = new Map<string, { text: string; module: Translated }>();
 const LOADER = `const __files = {}, __watchLoop = globalThis.dscWatchLoop ?? (() => () => {});
 const __run = (file) => {
   const module = __files[file], url = 'file://' + __folder + '/' + file;
-  const find = (name) => /^(\\.|file:)/.test(name) ? new URL(name, url).pathname.slice(__folder.length + 1) : name;
-  const meta = { url, filename: url.slice(7), dirname: url.slice(7, url.lastIndexOf('/')) };
+  const find = (name) => /^(\\.|file:)/.test(name) ? decodeURI(new URL(name, url).pathname).slice(__folder.length + 1) : name;
+  const meta = { url, main: module.isMain === true, filename: url.slice(7), dirname: url.slice(7, url.lastIndexOf('/')) };
   module.exports ??= {};
   return module.define(module, module.exports, (name) => __require(find(name)), (name) => __load(find(name)), meta, (line) => __watchLoop(file, line))();
 };
@@ -36,14 +36,15 @@ const __load = async (file) => {
 };`;
 
 /**
- * A program that starts with `main.ts`. If there's a global `dscWatchLoop`, its loops report to that (`loops.ts`).
+ * A program that starts with the file `main`. If there's a global `dscWatchLoop`, its loops report to that (`loops.ts`).
  * @param folder where the code seems to be
- * @param systems those that it can start
  * @throws Refusal if Node wouldn't load the code
  */
-export function linkProgram(folder: string, systems: readonly string[], texts: Sources): Program {
-  const modules = collect(folder, [...systems.map((system) => `${system}/main.ts`), 'main.ts'], texts);
-  return { ...concatenate(folder, modules, "await __load('main.ts');"), file: join(folder, 'program.js') };
+export function linkProgram(folder: string, system: string, texts: Sources, main = 'main.ts'): Program {
+  if (!texts.has(main)) throw new Refusal(`Error: Cannot find module '${join(folder, main)}'`);
+  const entries = [`${system}/main.ts`, main].filter((file) => texts.has(file));
+  const start = `process.argv[1] = __folder + '/${main}'; __files['${main}'].isMain = true; await __load('${main}');`;
+  return { ...concatenate(folder, collect(folder, entries, texts), start), file: join(folder, 'program.js') };
 }
 
 /** Like `buildLibrary` in `simulator/node/program.ts`. */
@@ -96,7 +97,8 @@ function collect(folder: string, entries: readonly string[], texts: Sources): Ma
   const add = (file: string): Translated => {
     if (modules.has(file)) return modules.get(file)!;
     const [path, text, known] = [join(folder, file), texts.get(file)!, translations.get(file)];
-    const module = known?.text === text ? known.module : translate(text, path);
+    const source = file.endsWith('.json') ? `export default ${text}` : text.replace(/^#!/, '//');
+    const module = known?.text === text ? known.module : translate(source, path);
     translations.set(file, { text, module });
     modules.set(file, module);
     for (const { from, names } of module.imports) {

@@ -38,7 +38,7 @@ const tools: Tools = {
   },
   async buildProgram({ lesson, code }) {
     try {
-      return linkProgram(code.typescript, [lesson.system], textsIn(code.typescript));
+      return linkProgram(code.typescript, lesson.system, textsIn(code.typescript));
     } catch (error) {
       if (error instanceof Refusal) return error.message;
       throw error;

@@ -13,6 +13,8 @@ export interface ReadersCode {
   language: Language;
   /** The text of every file, including the provided ones, by its path: `messaging/retry.ts`. */
   files: Record<string, string>;
+  /** The file that a figure's nodes start, if it isn't `main.ts`. */
+  main?: string;
 }
 
 export type Progress =

@@ -56,7 +56,7 @@ let latest: World | undefined;
 const nodes: PageNode[] = [];
 const news: string[] = [];
 
-async function load({ code: { language, files }, system, python, solution }: Code): Promise<void> {
+async function load({ code: { language, files, main }, system, python, solution }: Code): Promise<void> {
   const unsupported = whyUnsupported(language);
   if (unsupported) stop(unsupported);
   program = new Function(`return ${solution}`)();
@@ -70,7 +70,7 @@ async function load({ code: { language, files }, system, python, solution }: Cod
   } else {
     mount(COURSE, texts);
     packages.set('ws', "module.exports = __builtIn('ws');");
-    const compiled = compile(linkProgram(COURSE, [system], texts));
+    const compiled = compile(linkProgram(COURSE, system, texts, main));
     makeNode = (world, name, output) => new TypeScriptNode(world, name, compiled, output);
   }
 }

@@ -59,6 +59,6 @@ export interface PanelBackend {
   language(): Promise<string | undefined>;
   /** Undefined unless the learner follows the guided track. */
   code(): Promise<LearnersCode | undefined>;
-  /** The learner's TypeScript, for the page's own clusters. */
+  /** The learner's TypeScript, for the page's own clusters. @throws UserError if it can't be simulated */
   program(): Promise<ReadersCode>;
 }
