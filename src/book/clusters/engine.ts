@@ -61,16 +61,20 @@ const withoutSystems: Plugin = {
 };
 
 /** Pages load it only when a reader runs their own code. */
-async function workerForOwnCode(): Promise<string> {
+async function workerForOwnCode(): Promise<[file: string, text: string][]> {
   const [{ build }, { withNode }] = await Promise.all([import('esbuild'), import('../site/with-node.ts')]);
+  const { licensesOf } = await import('../site/licenses.ts');
   const options = await withNode();
   const entryPoints = [packagePath('src/web/own-code/worker.ts')];
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     ...options,
     entryPoints,
     plugins: [WIRE_FOR_PAGES, ...options.plugins],
   });
-  return outputFiles[0]!.text;
+  return [
+    ['worker.js', outputFiles[0]!.text],
+    ['LICENSES.txt', licensesOf(metafile)],
+  ];
 }
 
 /** What pages with clusters load, by file name. @param sessions whose nodes they run */
@@ -85,7 +89,7 @@ export async function clusterScripts(sessions: readonly number[]): Promise<Map<s
   const files = new Map([
     ['figure.js', await bundle({ ...player('main.ts'), globalName: 'dscClusters', plugins })],
     ['figure.css', await bundle(player('figure.css'))],
-    ['worker.js', await workerForOwnCode()],
+    ...(await workerForOwnCode()),
   ]);
   for (const session of sessions) {
     const { system } = await loadLesson(session);

@@ -20,6 +20,7 @@ import { REPOSITORY } from '../mdbook/prepare-book.ts';
 import { repositoryLinks } from '../mdbook/repository.ts';
 import { listPages } from '../pages/list-pages.ts';
 import { judgeFiles } from './judge-files.ts';
+import { licensesOf } from './licenses.ts';
 
 /** A "Now write", up to its last line. See `directives/write.ts`. */
 const TASK =
@@ -92,14 +93,21 @@ function withEditors(html: string, page: string, starters: ReadonlyMap<string, S
 }
 
 async function bundleEditor(outdir: string, site: Site): Promise<void> {
-  const options = {
-    absWorkingDir: packagePath('src/web/editor'),
+  const options = (...files: string[]) => ({
+    entryPoints: files.map((file) => packagePath('src/web/editor', file)),
+    absWorkingDir: packagePath(),
     outdir,
     bundle: true,
     minify: true,
     define: { SITE: JSON.stringify(site) },
-  };
+  });
   // A module wouldn't run in a page that was opened as a file, so it couldn't explain what's wrong.
-  await build({ ...options, entryPoints: ['page.ts', 'page.css'], format: 'iife' });
-  await build({ ...options, entryPoints: ['main.ts', 'editor.css'], format: 'esm', splitting: true });
+  await build({ ...options('page.ts', 'page.css'), format: 'iife' });
+  const { metafile } = await build({
+    ...options('main.ts', 'editor.css'),
+    format: 'esm',
+    splitting: true,
+    metafile: true,
+  });
+  await writeFile(join(outdir, 'LICENSES.txt'), licensesOf(metafile));
 }

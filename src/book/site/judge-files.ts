@@ -9,6 +9,7 @@ import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { withSlashes } from '../../machine/system.ts';
 import { readLaunch } from '../../verify/local/launch.ts';
+import { licensesOf } from './licenses.ts';
 import { pythonFiles } from './python-files.ts';
 import { withNode } from './with-node.ts';
 
@@ -28,7 +29,7 @@ export async function judgeFiles(): Promise<Map<string, string | Uint8Array>> {
       }));
     },
   };
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     ...options,
     entryPoints: [
       packagePath('src/web/judge/worker.ts'),
@@ -43,7 +44,7 @@ export async function judgeFiles(): Promise<Map<string, string | Uint8Array>> {
     outputFiles.map(({ path, text }) => [basename(path), text]),
   );
   for (const [name, content] of await pythonFiles()) files.set(`python/${name}`, content);
-  return files;
+  return files.set('LICENSES.txt', licensesOf(metafile));
 }
 
 /** @returns a module that exports a `Pack` (`web/judge/pack.ts`) */

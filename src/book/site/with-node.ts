@@ -33,6 +33,8 @@ export async function withNode() {
     Object.keys(process.getBuiltinModule(name)!).filter((key) => !key.startsWith('_'));
   const all = names.map((name) => [name, exportsOf(name)]);
   return {
+    absWorkingDir: packagePath(),
+    metafile: true,
     bundle: true,
     write: false,
     minify: true,

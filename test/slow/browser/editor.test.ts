@@ -174,3 +174,12 @@ test('nothing big loads before a click, paper has only the task, and a page from
   await page.emulateMedia({ media: 'print' });
   expect(await page.locator('.work').isVisible()).toBe(false);
 });
+
+test.for([
+  ['editor', '@codemirror/view'],
+  ['judge', 'ws'],
+  ['clusters', 'sucrase'],
+] as const)('assets/%s has the license of %s', async ([folder, name]) => {
+  const notices = await readFile(join(site.folder, 'assets', folder, 'LICENSES.txt'), 'utf8');
+  expect(notices).toMatch(new RegExp(`# ${name} [^#]*Copyright`));
+});
