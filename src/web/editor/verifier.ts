@@ -128,7 +128,7 @@ export class Verifier {
       working.push(event.result);
       this.#verdict.replaceChildren(worksView(working));
     };
-    // A failure's seed is used until the code passes, or else a rare bug would come and go.
+    // A failure's seed is used as long as the code fails, or else a rare bug would come and go.
     const seed = load('seed', key) ?? Math.floor(Math.random() * DEEP);
     const verified = await judge.ask(
       'verify',
@@ -136,10 +136,8 @@ export class Verifier {
       { onProgress, signal },
     );
     const { verdict } = verified.result;
-    if (verdict === 'pass' || verdict === 'fail') {
-      save('seed', key, verdict === 'fail' ? seed : undefined);
-      save('done', key, verdict === 'pass' || undefined);
-    }
+    save('seed', key, verdict === 'fail' ? seed : undefined);
+    if (verdict === 'pass' || verdict === 'fail') save('done', key, verdict === 'pass' || undefined);
     this.#show(verdictView(verified, { starter, working, goTo: this.#editors.goTo }));
     if (!this.#isOutdated) this.#editors.mark(mistakeIn(verified.result));
     return verified.result;
