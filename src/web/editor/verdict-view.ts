@@ -222,8 +222,15 @@ const folded = (summary: string, content: Node) =>
 
 /** Text with `code` in it. It can quote a node, so it's never treated as HTML. */
 function prose(text: string): HTMLElement {
-  const parts = withNpx(shortened(text)).split(/`([^`]+)`/);
+  const parts = forPage(shortened(text)).split(/`([^`]+)`/);
   return element('span', {}, ...parts.map((part, n) => (n % 2 === 1 ? element('code', {}, part) : part)));
+}
+
+/** The judge's advice is written for someone who has a terminal. */
+function forPage(text: string): string {
+  const said = withNpx(text.replace('Run dsc verify again', 'Verify again'));
+  const needsComputer = /npx dsc|(npm|pip) install|requirements\.txt|judged live/.test(said);
+  return needsComputer ? `${said} (For that, continue on your computer.)` : said;
 }
 
 const shortened = (text: string) => text.replaceAll(`${COURSE}/`, '');

@@ -132,6 +132,15 @@ test('code survives two tabs, a reset, and a newer book, and goes on into the ne
   await task.getByText('// other tab').waitFor();
 });
 
+test("what the page can't run gets no verdict, and advice that needs a terminal says so", async () => {
+  const task = await begin(await newReader(), MESSAGES, 'return 1;');
+  await replaceAll(task, "import 'left-pad';");
+  expect(await verify(task)).toMatch(/npm install.*continue on your computer/);
+  await replaceAll(task, "import { parseEnv } from 'node:util'; parseEnv('');");
+  expect(await verify(task)).toMatch(/inconclusive.*Not judged.*util\.parseEnv.*Next/);
+  expect(await seriousViolations(task.page(), false, '.task')).toEqual([]);
+});
+
 test('keys stay inside the function and the page, and a run can be stopped', async () => {
   const page = await newReader();
   await page.context().route('**/assets/judge/**', () => {});
