@@ -1,13 +1,11 @@
 /** The editors of a page. `page.ts` loads this on first use. */
+
+import { CodeSwitch, clustersInPage } from '../own-code/code-switch.ts';
 import { element } from '../widgets/dom.ts';
-import { offerReadersCode } from './figures.ts';
 import { codeOf, loadStarter } from './readers-code.ts';
-import type { Site } from './site-data.ts';
 import { chosenLanguage, hasUnsaved, keysOf, load, onChange } from './storage.ts';
 import { TaskEditor } from './task-editor.ts';
 import { JUDGE_FOLDER } from './verifier.ts';
-
-declare const SITE: Site;
 
 /** By the task's id and the language. */
 const editors = new Map<string, TaskEditor>();
@@ -17,7 +15,9 @@ const styles = new Promise((onload, onerror) => {
   document.head.append(element('link', { rel: 'stylesheet', href, onload, onerror }));
 });
 
-const clusters = offerReadersCode((session) => codeOf(session, chosenLanguage()), JUDGE_FOLDER);
+const read = (session: number) => codeOf(session, chosenLanguage());
+const python = new URL('python/', JUDGE_FOLDER).href;
+const switches = clustersInPage().map((cluster) => new CodeSwitch(cluster, { read, python }));
 const allCode = () =>
   JSON.stringify([chosenLanguage(), keysOf('file').map((path) => load('file', path)!.text)]);
 let lastCode = allCode();
@@ -25,7 +25,7 @@ onChange(() => {
   const code = allCode();
   if (code === lastCode) return;
   lastCode = code;
-  clusters.changed();
+  for (const each of switches) each.markOutdated();
   // If the other language can't be loaded, its previews stay, and a click says why.
   open().catch(() => {});
 });

@@ -1,10 +1,7 @@
 /** The only script that the published site adds to every page. It shows progress, and loads the editor on first use. */
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import { element } from '../widgets/dom.ts';
-import type { Site } from './site-data.ts';
 import { chosenLanguage, keysOf, load, onChange } from './storage.ts';
-
-declare const SITE: Site;
 
 const NOT_LOADED =
   location.protocol === 'file:'

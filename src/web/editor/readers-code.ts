@@ -1,10 +1,8 @@
 import { type EditedFile, upToDate } from '../../course/derive/edited-file.ts';
 import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import type { ReadersCode } from '../judge/protocol.ts';
-import type { Site, Starter } from './site-data.ts';
+import type { Starter } from './site-data.ts';
 import { load, save } from './storage.ts';
-
-declare const SITE: Site;
 
 const starters = new Map<string, Starter>();
 

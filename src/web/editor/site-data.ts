@@ -13,6 +13,11 @@ export interface Site {
   repository: string;
 }
 
+declare global {
+  /** The build puts its value into the editor's code. */
+  const SITE: Site;
+}
+
 /** A session in one language: `assets/editor/8-python.json`. */
 export interface Starter {
   /** By path: `messaging/retry.ts`. */

@@ -1,10 +1,7 @@
 import { type PageWork, WORK_FILE } from '../../course/derive/edited-file.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import { button, element } from '../widgets/dom.ts';
-import type { Site } from './site-data.ts';
 import { keysOf, load } from './storage.ts';
-
-declare const SITE: Site;
 
 const WHY =
   "In this page, time, the network, and the disks are simulated, and nothing checks your types. On your computer, your nodes are real processes that you can call, pause, and kill. You need them for the chapters' experiments, and to pass a session.";

@@ -6,13 +6,11 @@ import { CodeView } from './code-view.ts';
 import { functionRange } from './function-range.ts';
 import { OtherFiles } from './other-files.ts';
 import { codeOf, ReadersFile } from './readers-code.ts';
-import type { Site, SiteTask, Starter } from './site-data.ts';
+import type { SiteTask, Starter } from './site-data.ts';
 import { hasUnsaved, load, onChange, save } from './storage.ts';
 import { takeHome } from './take-home.ts';
 import type { Mistake } from './verdict-view.ts';
 import { Verifier } from './verifier.ts';
-
-declare const SITE: Site;
 
 const NOT_SAVED =
   'This browser can\'t store your code, because its storage is full or turned off. Before you leave this page, download your code under "Continue on your computer".';

@@ -16,10 +16,7 @@ import { COURSE, type FoundDamage, type Verified } from '../judge/protocol.ts';
 import { pageOf } from '../panel/checks.ts';
 import { timelineView } from '../panel/timeline.ts';
 import { button, element } from '../widgets/dom.ts';
-import { showRun } from './figures.ts';
-import type { Site, Starter } from './site-data.ts';
-
-declare const SITE: Site;
+import type { Starter } from './site-data.ts';
 
 const LEFT_OVER =
   "It's in a file that you began in an earlier session. To use our version instead, reset that whole file.";
@@ -92,7 +89,7 @@ export function worksView(functions: readonly CheckResult[]): HTMLElement {
 /** What a function's bug does to a cluster. */
 export function damageView({ sentence, check, run }: FoundDamage): HTMLElement {
   const said = element('p', {}, element('b', {}, words.TITLES.damage), ' ', prose(`${sentence}.`));
-  return element('div', { class: 'work-damage' }, said, replay('See what your bug does', { check, run }));
+  return element('div', { class: 'work-damage' }, said, replay('See what your bug does', check, run));
 }
 
 /** The line that a result points at, if any. */
@@ -150,7 +147,7 @@ function brokenPromise(check: CheckResult, run: Verified['run']): Part[] {
     { class: 'work-timeline recorded-run ui-parts', tabindex: 0 },
     timelineView(timeline).list,
   );
-  return [...parts, drawing, run && replay('See it step by step', { check, run })];
+  return [...parts, drawing, run && replay('See it step by step', check, run)];
 }
 
 function notStarted({ failure, others }: FoldedFailure): Part[] {
@@ -184,11 +181,18 @@ function help(check: CheckResult, starter: Starter): Part {
   ]);
 }
 
-function replay(summary: string, found: Parameters<typeof showRun>[1]): HTMLElement {
+/** The run of a failed check, which readers can step through. */
+function replay(summary: string, check: CheckResult, events: FoundDamage['run']): HTMLElement {
   const figure = element('div');
   const details = folded(summary, figure);
-  details.ontoggle = () =>
-    details.open && showRun(figure, found).catch(({ message }) => figure.replaceChildren(message));
+  const show = async () => {
+    const { Replay } = await import('../panel/replay.ts');
+    const view = new Replay({ check, events });
+    view.body.className = 'recorded-run ui-parts';
+    figure.replaceChildren(view.body);
+    view.start();
+  };
+  details.ontoggle = () => details.open && show().catch(({ message }) => figure.replaceChildren(message));
   return details;
 }
 

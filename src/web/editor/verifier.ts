@@ -6,11 +6,9 @@ import { JudgeClient } from '../judge/client.ts';
 import type { Progress, ReadersCode } from '../judge/protocol.ts';
 import { button, element } from '../widgets/dom.ts';
 import { codeOf, loadStarter } from './readers-code.ts';
-import type { Site, SiteTask } from './site-data.ts';
+import type { SiteTask } from './site-data.ts';
 import { load, save } from './storage.ts';
 import { damageView, headline, type Mistake, mistakeIn, verdictView, worksView } from './verdict-view.ts';
-
-declare const SITE: Site;
 
 export const JUDGE_FOLDER = new URL(`${path_to_root}assets/judge/`, location.href);
 
@@ -90,13 +88,8 @@ export class Verifier {
       // The verdict stands, whatever happens to this search.
       this.#findDamage(code, result, run.signal).catch(() => {});
     } catch (error) {
-      if (this.#run === run)
-        this.#show(
-          headline(
-            'open',
-            run.signal.aborted ? 'Stopped before there was a verdict.' : (error as Error).message,
-          ),
-        );
+      const why = run.signal.aborted ? 'Stopped before there was a verdict.' : (error as Error).message;
+      if (this.#run === run) this.#show(headline('open', why));
     }
     if (this.#run !== run) return;
     this.#run = undefined;

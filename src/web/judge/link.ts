@@ -55,18 +55,13 @@ export async function linkLibrary(
 ): Promise<Program> {
   const file = join(folder, 'library.js');
   try {
-    const modules = collect(
-      folder,
-      names.map((name) => `${name}.ts`),
-      texts,
-    );
+    const entries = names.map((name) => `${name}.ts`);
+    const modules = collect(folder, entries, texts);
     const awaited = [...modules].map(([name, { isAsync }]) =>
       isAsync ? `await __load('${name}').catch(() => {});` : '',
     );
-    return {
-      ...concatenate(folder, modules, `${awaited.join('')} return (name) => __require(name + '.ts');`),
-      file,
-    };
+    const start = `${awaited.join('')} return (name) => __require(name + '.ts');`;
+    return { ...concatenate(folder, modules, start), file };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     // The whole program is refused, too, and that's what gets explained.

@@ -16,7 +16,8 @@ export function whyUnsupported(language: Language): string | undefined {
   return undefined;
 }
 
-function throws(attempt: () => unknown): boolean {
+/** Whether calling this function ends in an error. */
+export function throws(attempt: () => unknown): boolean {
   try {
     attempt();
     return false;

@@ -23,7 +23,6 @@ watchLoops((place) => send({ type: 'stuck', in: { event: counter[0]!, place } })
 onLack((what) => {
   const node = runningNode();
   if (node instanceof NodeProcess) node.leave(what);
-  throw new Error(`${what} isn't available in a browser.`);
 });
 
 export function take(message: ToThread): void {

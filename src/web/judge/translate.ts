@@ -2,6 +2,7 @@
 import { type AnyNode, parse, tokenizer } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { transform } from 'sucrase';
+import { throws } from './support.ts';
 
 export interface Translated {
   /** CommonJS, which also needs `__import`, `__meta`, and `__watch` (see `link.ts`). */
@@ -104,13 +105,7 @@ function read(text: string, path: string) {
 
 /** Only in a comment or a string can a stray parenthesis go unnoticed. */
 function isCode(text: string, at: number): boolean {
-  const parses = (code: string) => {
-    try {
-      return Boolean(withoutTypes(code));
-    } catch {
-      return false;
-    }
-  };
+  const parses = (code: string) => !throws(() => withoutTypes(code));
   return parses(text) && !parses(`${text.slice(0, at)})${text.slice(at)}`);
 }
 

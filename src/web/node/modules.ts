@@ -13,13 +13,16 @@ import { fs } from './files.ts';
 import { http } from './http.ts';
 import { process, setImmediate } from './process.ts';
 
-let lack = (what: string): never => {
+let tell = (_what: string) => {};
+
+function lack(what: string): never {
+  tell(what);
   throw new Error(`${what} isn't available in a browser.`);
-};
+}
 
 /** @param listener called if code uses a part of Node that has no stand-in, such as `util.parseArgs` */
-export function onLack(listener: typeof lack): void {
-  lack = listener;
+export function onLack(listener: typeof tell): void {
+  tell = listener;
 }
 
 function createHash(algorithm: string) {
