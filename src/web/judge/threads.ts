@@ -93,6 +93,8 @@ export class PageThread extends EventEmitter implements Thread {
 
   /** Takes a worker, and has it load a session. @throws Error if that can't be downloaded */
   async load({ lesson, python }: Pick<Setup, 'lesson' | 'python'>): Promise<void> {
+    // Someone is waiting for the result of a job that has begun.
+    await this.#slot?.idle();
     if (this.#isTerminated) return;
     this.#slot?.release();
     const hasPython = python !== undefined;
