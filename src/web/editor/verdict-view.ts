@@ -43,10 +43,7 @@ export function verdictView({ result, run }: Verified, context: VerdictContext):
   const view = (...parts: Part[]) => element('div', {}, ...parts, sum);
   if (result.verdict === 'pass') return view(...passed(result, context.starter));
   const first = firstToExplain(result.results);
-  if (!first || isLiveOnly(first)) {
-    const { title, open, steps } = words.unjudgedWords(result);
-    return view(headline('open', title), list('Not judged', words.notJudgedWords(open)), list('Next', steps));
-  }
+  if (!first || isLiveOnly(first)) return view(...unjudged(result));
   const { failure, toWrite, problem, promise } = first;
   const works = context.working.length > 0 ? worksView(context.working) : undefined;
   if (toWrite) {
@@ -54,8 +51,10 @@ export function verdictView({ result, run }: Verified, context: VerdictContext):
       ({ session, page }) => session < result.session && pageOf(toWrite.chapter).includes(page),
     );
     const link = element('a', { href: pageOf(toWrite.chapter) }, element('code', {}, toWrite.name));
+    const notJudged = result.notJudged.filter(({ reason }) => reason === 'code');
     return view(
       works,
+      ...(notJudged.length > 0 ? unjudged({ ...result, notJudged }) : []),
       element('p', { class: 'work-title' }, 'To write: ', link),
       element('p', {}, toWrite.title),
       isEarlier ? element('p', {}, LEFT_OVER) : undefined,
@@ -111,6 +110,11 @@ function passed(result: VerifyResult, { survived, live }: Starter): Part[] {
     list('What only real nodes can show', live),
     element('p', {}, `${words.missingActWords(result)} You can do that on your computer, now or later.`),
   ];
+}
+
+function unjudged(result: VerifyResult): Part[] {
+  const { title, open, steps } = words.unjudgedWords(result);
+  return [headline('open', title), list('Not judged', words.notJudgedWords(open)), list('Next', steps)];
 }
 
 function wrongFunction(failure: Failure, { facts, story }: Account): Part[] {
