@@ -236,9 +236,9 @@ function prose(text: string): HTMLElement {
 
 /** The judge's advice is written for someone who has a terminal. */
 function forPage(text: string): string {
-  const said = withNpx(text.replace('Run dsc verify again', 'Verify again'));
-  const needsComputer = /npx dsc|(npm|pip) install|requirements\.txt|judged live/.test(said);
-  return needsComputer ? `${said} (For that, continue on your computer.)` : said;
+  const said = withNpx(text);
+  const hasCommand = /\b(npx|npm|pip)\b/.test(said);
+  return hasCommand ? `${said} (You can verify here. For other commands, continue on your computer.)` : said;
 }
 
 const shortened = (text: string) => text.replaceAll(`${COURSE}/`, '');
