@@ -64,7 +64,7 @@ export class OtherFiles {
   }
 
   showCopies(): void {
-    const timeOf = (key: string) => new Date(key.split(' ')[1]!).toLocaleString();
+    const timeOf = (key: string) => new Date(key.split(' ')[1]!).toLocaleString('en-US');
     this.#choice.replaceChildren(...this.copies.map((key) => new Option(timeOf(key), key)));
     this.#showChoice();
   }
