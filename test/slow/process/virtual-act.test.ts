@@ -104,6 +104,7 @@ test('a check that can only be judged live keeps no other check from failing', a
       setUp: workers.setUp.bind(workers),
       addCluster: workers.addCluster.bind(workers),
       judge: judgeJob,
+      platform: LOCAL,
     } as Workers,
   });
   expect(verdict).toBe('fail');
