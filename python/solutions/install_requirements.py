@@ -6,9 +6,10 @@ import sys
 
 
 def _install() -> None:
-    if any(importlib.util.find_spec(name) is None for name in ("aiohttp", "websockets")):
+    # pip downloads only what's missing. An image without pip has to come with the packages.
+    if importlib.util.find_spec("pip") is not None:
         pip = [sys.executable, "-m", "pip", "install", "--no-cache-dir", "-r", "requirements.txt"]
-        subprocess.run(pip, check=True)
+        subprocess.run([*pip, "--disable-pip-version-check"], check=True)
 
 
 if __name__ == "__main__":

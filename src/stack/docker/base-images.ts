@@ -1,3 +1,6 @@
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { packagePath } from '../../machine/package-root.ts';
 import { pythonEnvironment } from '../../machine/python.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { Report } from '../runtime.ts';
@@ -20,6 +23,16 @@ export const OFFICIAL_IMAGES: Readonly<Record<BaseLanguage, string>> = {
   python: 'python:3.13-slim-bookworm',
   go: 'golang:1.26-bookworm',
 };
+
+/** The files that list the packages that nodes import. */
+export const PACKAGE_LISTS = { node: 'solutions/package.json', python: 'python/solutions/requirements.txt' };
+
+/** The name of the official image with those packages added. Only `dsc doctor --prepare` builds it. */
+export async function packageImage(language: keyof typeof PACKAGE_LISTS): Promise<string> {
+  const list = await readFile(packagePath(PACKAGE_LISTS[language]));
+  const hash = createHash('sha256').update(OFFICIAL_IMAGES[language]).update(list).digest('hex');
+  return `dsc-packages-${language}:${hash.slice(0, 12)}`;
+}
 
 /** The variables that select other images in the Compose files. */
 const VARIABLES = { node: 'NODE_IMAGE', python: 'PYTHON_IMAGE', go: 'GO_IMAGE' } as const;
@@ -68,6 +81,8 @@ async function ensureBaseImage(
   report: Report,
   venvPython: string | undefined,
 ): Promise<string> {
+  const prepared = language !== 'go' && (await packageImage(language));
+  if (prepared && (await hasImage(engine, prepared))) return prepared;
   const official = OFFICIAL_IMAGES[language];
   if (await hasImage(engine, official)) return official;
   const made = await versionsOf(engine, `dsc-base-${language}`);
@@ -115,6 +130,7 @@ export async function hasImage(engine: Engine, name: string): Promise<boolean> {
 
 /** @returns undefined if the image was pulled, or else why it wasn't */
 export async function pull(engine: Engine, name: string, report: Report): Promise<string | undefined> {
+  if (process.env.DSC_OFFLINE) return `${name} wasn't pulled, because downloads are turned off.`;
   report(`pulling ${name}`);
   const giveUp = new AbortController();
   let timer: NodeJS.Timeout | undefined;

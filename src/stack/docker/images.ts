@@ -112,6 +112,7 @@ export async function buildImage(engine: Engine, files: ImageFile[], options: Bu
       ...rest,
       t: tagList,
       ...(engine.product === 'Docker' && ownLayersOnly([...tags, ...cached])),
+      ...(process.env.DSC_OFFLINE && { networkmode: 'none' }),
       forcerm: true,
       ...(signal && { abortSignal: signal }),
     });

@@ -53,6 +53,8 @@ const SHARED_IMAGES = {
   'dsc-base-node': 'dsc.base',
   'dsc-base-python': 'dsc.base',
   'dsc-base-go': 'dsc.base',
+  'dsc-packages-node': 'dsc.packages',
+  'dsc-packages-python': 'dsc.packages',
   'dsc-build': 'dsc.build',
 };
 
