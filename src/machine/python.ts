@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { devNull } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -59,15 +59,7 @@ let found: Awaited<ReturnType<typeof findPython>> | undefined;
  * @throws UserError if there's no Python >= 3.11, or the packages can't be installed
  */
 export async function pythonEnvironment(report: (step: string) => void): Promise<string> {
-  const requirements = packagePath('python/solutions/requirements.txt');
-  found ??= await findPython();
-  const base = found;
-  const key = createHash('sha256')
-    .update(await readFile(requirements))
-    .update(base.version + base.path)
-    .digest('hex')
-    .slice(0, 12);
-  const name = `python-${key}`;
+  const { name, base, requirements } = await wantedEnvironment();
   const complete = findComplete(name);
   if (complete) return interpreter(complete);
   const directory = cacheFolder(name);
@@ -81,6 +73,39 @@ export async function pythonEnvironment(report: (step: string) => void): Promise
   // Another dsc command might already be creating it. If so, this one waits and uses the result.
   await withLock(cacheFolder(), 'preparing Python', prepare, { waitMs: INSTALL_WITHIN_MS });
   return interpreter(findComplete(name) ?? directory);
+}
+
+/**
+ * Whether the environment exists, and its packages can be imported. Downloads nothing. If they can't be imported,
+ * `pythonEnvironment` will create it again.
+ * @throws UserError if there's no Python >= 3.11
+ */
+export async function hasPackages(): Promise<boolean> {
+  const directory = findComplete((await wantedEnvironment()).name);
+  if (!directory) return false;
+  try {
+    await promisify(execFile)(interpreter(directory), ['-I', '-c', 'import aiohttp, websockets'], {
+      windowsHide: true,
+    });
+    return true;
+  } catch (error) {
+    const isDamaged = /ModuleNotFoundError|ImportError/.test(String(error));
+    if (isDamaged) await rm(join(directory, COMPLETE)).catch(() => {});
+    return false;
+  }
+}
+
+/** Each Python, and each list of packages, has its own environment. */
+async function wantedEnvironment() {
+  const requirements = packagePath('python/solutions/requirements.txt');
+  found ??= await findPython();
+  const base = found;
+  const key = createHash('sha256')
+    .update(await readFile(requirements))
+    .update(base.version + base.path)
+    .digest('hex')
+    .slice(0, 12);
+  return { name: `python-${key}`, base, requirements };
 }
 
 /**

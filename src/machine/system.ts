@@ -8,6 +8,9 @@ export const isLinux = process.platform === 'linux';
 /** Whether Python can copy its process, which simulated Python nodes need. */
 export const canFork = !isWindows;
 
+/** Whether a child process can catch SIGTERM. */
+export const hasSignals = !isWindows;
+
 /** Whether this machine's programs can run in a container. */
 export const fitsContainers = isLinux;
 

@@ -1,34 +1,35 @@
-import { statfs } from 'node:fs/promises';
-import { freemem } from 'node:os';
+import { readFile, statfs } from 'node:fs/promises';
+import { freemem, machine, release, type } from 'node:os';
+import { relative } from 'node:path';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
-import { findPython } from '../../machine/python.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { findPython, hasPackages } from '../../machine/python.ts';
+import { shellWord } from '../../machine/shell-word.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { findEngine } from '../../stack/docker/engine.ts';
 import { isInPlace, registeredStacks } from '../../stack/registry.ts';
 import { labeledProjects, removeRemains } from '../../stack/remove-stacks.ts';
 import type { Context } from '../context.ts';
-import { paragraph } from '../output/paragraph.ts';
+import { type Finding, findingLines } from '../output/finding.ts';
+import { unbroken } from '../output/paragraph.ts';
+import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { findStack, findTarget, openStack } from '../session/session-target.ts';
-
-interface Finding {
-  subject: string;
-  /** `note` is worth knowing, but not a problem. */
-  state: 'good' | 'note' | 'bad';
-  text: string;
-  fix?: string;
-}
 
 const ENOUGH_MEMORY_MB = 700;
 const ENOUGH_DISK_MB = 2_000;
 
 /**
  * `dsc doctor`: shows what this machine has and what's missing, and undoes faults that a crash left behind.
+ * With --prepare, it first gets the machine ready for a class without a network.
  */
 export async function run(options: OptionsOf<'doctor'>, context: Context): Promise<ExitCode> {
+  const prepared = options.prepare ? await prepare(options, context) : [];
+  const { version } = JSON.parse(await readFile(packagePath('package.json'), 'utf8'));
   const findings = [
+    good('Version', `${version} on ${type()} ${release()} (${machine()})`),
     good('Node', `${process.version} at ${process.execPath}`),
     ...(await docker()),
     await python(),
@@ -36,10 +37,22 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
     await disk(context.cwd),
     ...(await workspace(context.cwd)),
     ...(await leftovers()),
+    ...prepared,
   ];
+  if (!options.json && !(await findWorkspace(context.cwd)) && relative(packagePath(), context.cwd) !== '') {
+    // Here, `npx dsc` would ask a registry for a name that isn't ours.
+    const dsc = unbroken(`node ${shellWord(packagePath('bin', 'dsc.js'))}`);
+    for (const finding of findings) finding.fix &&= finding.fix.replace(/(?<=^|: )dsc(?= )/, () => dsc);
+  }
   if (options.json) context.print(JSON.stringify({ findings }));
-  else for (const finding of findings) context.print(...lines(finding, context));
+  else for (const finding of findings) context.print(...findingLines(finding, context));
   return findings.some((finding) => finding.state === 'bad') ? ExitCode.environment : ExitCode.ok;
+}
+
+async function prepare({ json }: OptionsOf<'doctor'>, context: Context): Promise<Finding[]> {
+  const { prepareMachine } = await import('../session/prepare.ts');
+  const progress = await ProgressLine.create(context, json);
+  return prepareMachine(progress.step, context.signal).finally(() => progress.stop());
 }
 
 async function docker(): Promise<Finding[]> {
@@ -52,7 +65,9 @@ async function docker(): Promise<Finding[]> {
 async function python(): Promise<Finding> {
   try {
     const { version, path } = await findPython();
-    return good('Python', `${version} at ${path}`);
+    if (await hasPackages()) return good('Python', `${version} at ${path}, with the course's packages`);
+    const text = `${version} at ${path}, but the course's packages are missing. TypeScript works without them.`;
+    return { subject: 'Python', state: 'note', text, fix: 'dsc doctor --prepare downloads them.' };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const text = `${error.message} TypeScript works without it.`;
@@ -133,10 +148,4 @@ async function leftovers(): Promise<Finding[]> {
 
 function good(subject: string, text: string): Finding {
   return { subject, state: 'good', text };
-}
-
-function lines({ subject, state, text, fix }: Finding, { paint, width }: Context): string[] {
-  const mark = { good: paint.green('✔'), note: paint.yellow('•'), bad: paint.red('✖') }[state];
-  const first = paragraph(`${mark} ${subject.padEnd(10)} `, text, width);
-  return fix ? [first, paint.dim(paragraph(' '.repeat(13), fix, width))] : [first];
 }

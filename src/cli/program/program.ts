@@ -180,10 +180,9 @@ function addOtherCommands(add: Add) {
       .addOption(languageOption())
       .option('--solution', "simulate the course's solution instead of your code")
       .option('--json', 'print JSON'),
-    add('doctor', 'check this machine, and clean up after a crash', 'dsc doctor').option(
-      '--json',
-      'print JSON',
-    ),
+    add('doctor', 'check this machine, and clean up after a crash', 'dsc doctor')
+      .option('--prepare', 'download all that the course needs, and check that it works offline')
+      .option('--json', 'print JSON'),
     add(
       'completion <shell>',
       'a script that completes commands: bash, zsh, fish',

@@ -1,0 +1,86 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { buildMissingBook, renderedBook } from '../../book/mdbook/mdbook.ts';
+import { LANGUAGE_NAMES, type Language } from '../../course/lessons/languages.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { findPython, hasPackages, pythonEnvironment } from '../../machine/python.ts';
+import { hasSignals } from '../../machine/system.ts';
+import { asUserError } from '../../machine/system-error.ts';
+import { UserError } from '../../machine/user-error.ts';
+import { findEngine } from '../../stack/docker/engine.ts';
+import { fetchImage } from '../../stack/docker/package-images.ts';
+import type { Report } from '../../stack/runtime.ts';
+import type { Finding } from '../output/finding.ts';
+import { commandLine, commandWords, type OptionsOf } from '../program/program.ts';
+
+/** This check needs the wire, a disk, and every package that nodes import. */
+const PROOF = { session: '7', check: ['two-servers-one-room'], solution: true as const };
+
+/** With `DSC_OFFLINE`, dsc pulls no images, and its Docker builds have no network. */
+const NO_DOWNLOADS = { DSC_OFFLINE: '1', PIP_NO_INDEX: '1', npm_config_offline: 'true' };
+
+/**
+ * Fetches all that the guided sessions need, and then checks our nodes with downloads turned off.
+ * @returns a finding for each part, and then one that sums them up. If a part fails, the others are still prepared.
+ */
+export async function prepareMachine(report: Report, signal: AbortSignal): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  const attempt = async (what: string, work: () => Promise<void>) => {
+    report(`preparing ${what}`);
+    try {
+      await work();
+      findings.push({ subject: 'Offline', state: 'good', text: what });
+    } catch (error) {
+      const known = asUserError(error);
+      if (!known) throw error;
+      const text = `${what}: ${known.message} ${known.why ?? ''}`.trim();
+      findings.push({ subject: 'Offline', state: 'bad', text, ...(known.fix && { fix: known.fix }) });
+    }
+    signal.throwIfAborted();
+  };
+  await attempt('the book', async () => {
+    if (!existsSync(join(renderedBook(), 'index.html'))) await buildMissingBook(signal, report);
+  });
+  const engine = await findEngine(process.env);
+  const python = await findPython().catch(() => undefined);
+  const languages: Language[] = python ? ['typescript', 'python'] : ['typescript'];
+  for (const lang of languages) {
+    await attempt(`${LANGUAGE_NAMES[lang]}, in virtual time and as processes`, async () => {
+      if (lang === 'python' && !(await hasPackages())) await pythonEnvironment(report);
+      await prove({ lang, simulated: true }, signal);
+      await prove({ lang, live: true, runtime: 'process' }, signal);
+    });
+    if (!engine.found) continue;
+    await attempt(`${LANGUAGE_NAMES[lang]}, in Docker`, async () => {
+      await fetchImage(engine, lang === 'python' ? lang : 'node', report, signal);
+      await prove({ lang, live: true, runtime: 'docker' }, signal);
+    });
+  }
+  const names = languages.map((language) => LANGUAGE_NAMES[language]).join(' and ');
+  const summary: Finding = findings.every(({ state }) => state === 'good')
+    ? { subject: 'Ready', state: 'good', text: `for a class without a network, in ${names}` }
+    : { subject: 'Not ready', state: 'bad', text: 'fix what failed above, and run this command again' };
+  return [...findings, summary];
+}
+
+/** @throws UserError unless our nodes pass */
+async function prove(where: Partial<OptionsOf<'verify'>>, signal: AbortSignal): Promise<void> {
+  const options = { ...PROOF, ...where };
+  const words = [packagePath('bin', 'dsc.js'), ...commandWords('verify', options)];
+  const { failed, all } = await execa(process.execPath, words, {
+    cwd: packagePath(),
+    env: { ...NO_DOWNLOADS, NO_COLOR: '1' },
+    all: true,
+    reject: false,
+    forceKillAfterDelay: false,
+    // Without signals, this would kill dsc before it has cleaned up, and Ctrl-C reaches it anyway.
+    ...(hasSignals && { cancelSignal: signal }),
+  });
+  if (!failed) return;
+  throw new UserError("Our own nodes didn't pass.", {
+    code: 'not-prepared',
+    why: /^✖ (.*)/m.exec(all)?.[1] ?? '',
+    fix: `To see more: ${commandLine('verify', options)}`,
+  });
+}

@@ -1,0 +1,40 @@
+import { globSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { Finding } from '../../../src/cli/output/finding.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+test("doctor is content with Python only while it has the course's packages, which --prepare fetches", async () => {
+  const folder = await temporaryFolder();
+  const machine = { XDG_CACHE_HOME: folder, DOCKER_HOST: `unix://${folder}/no-engine` };
+  const doctor = async (flags: string[] = [], env = {}) => {
+    const run = await dsc(['doctor', '--json', ...flags], folder, { ...machine, ...env });
+    const findings: Finding[] = json(run).findings;
+    const states = (name: string) =>
+      findings.filter(({ subject }) => subject === name).map(({ state }) => state);
+    return {
+      exitCode: run.exitCode,
+      python: states('Python')[0],
+      parts: states('Offline'),
+      last: findings.at(-1),
+    };
+  };
+  expect(await doctor()).toMatchObject({ exitCode: 0, python: 'note' });
+  // Outside a course folder, `npx dsc` could be a stranger's package.
+  expect((await dsc(['doctor'], folder, machine)).stdout).toMatch(/dsc\.js.? doctor --prepare/);
+  expect(await doctor(['--prepare'])).toMatchObject({
+    exitCode: 0,
+    python: 'good',
+    last: { subject: 'Ready', text: expect.stringContaining('TypeScript and Python') },
+  });
+
+  await rm(globSync(join(folder, 'dsc/python-*/lib/*/site-packages/aiohttp'))[0]!, { recursive: true });
+  expect(await doctor(['--prepare'], { PIP_NO_INDEX: '1', PIP_FIND_LINKS: folder })).toMatchObject({
+    exitCode: 3,
+    python: 'note',
+    parts: ['good', 'good', 'bad'],
+    last: { subject: 'Not ready' },
+  });
+}, 600_000);
