@@ -13,7 +13,9 @@ import { isWindows } from './system.ts';
 export async function openInBrowser(url: string, privateIn?: string): Promise<void> {
   // Windows hides command lines from other users.
   const isWindowsBrowser = isWindows || process.env.WSL_DISTRO_NAME !== undefined;
-  if (privateIn === undefined || isWindowsBrowser) return void (await open(url));
+  // A dev container has only one user, whose browser can't read its files.
+  const isDevContainer = process.env.REMOTE_CONTAINERS || process.env.CODESPACES;
+  if (privateIn === undefined || isWindowsBrowser || isDevContainer) return void (await open(url));
   const page = join(privateIn, 'open.html');
   const html = `<!DOCTYPE html><meta http-equiv="refresh" content="0; url=${url}"><a href="${url}">${url}</a>\n`;
   await atomicWrite(page, html, PRIVATE);

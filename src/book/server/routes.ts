@@ -5,6 +5,7 @@ import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { PanelAction, PanelBackend } from '../../web/panel/backend.ts';
 import { browserFile } from './browser-files.ts';
 import { EventFeed } from './event-feed.ts';
+import { forwardedUrl } from './forwarding.ts';
 import { pathToRoot } from './secret.ts';
 
 const LONGEST_BODY_BYTES = 4_096;
@@ -119,11 +120,15 @@ function codeOf(error: UserError): { code?: string } {
 }
 
 /** Browsers say which page sent a request. Other programs don't, but they still need the secret. */
-function expectOwnPage({ headers }: IncomingMessage): void {
+function expectOwnPage({ headers, socket }: IncomingMessage): void {
   const { host, origin } = headers;
+  const forwarded = forwardedUrl(socket.localPort!);
+  // A proxy can rewrite either header. Codespaces replaces the book's own origin with localhost.
+  const own = forwarded ? [forwarded.origin, `http://localhost:${socket.localPort}`] : [];
+  if (host !== forwarded?.host) own.push(`http://${host}`);
   const site = headers['sec-fetch-site'];
   const foreign =
-    (origin !== undefined && origin !== `http://${host}`) || (site !== undefined && site !== 'same-origin');
+    (origin !== undefined && !own.includes(origin)) || (site !== undefined && site !== 'same-origin');
   if (foreign) throw new Refusal(403, "Other pages can't request this.");
 }
 

@@ -6,12 +6,17 @@ import type { Readable } from 'node:stream';
 import sirv from 'sirv';
 import { UserError } from '../../machine/user-error.ts';
 import type { PanelBackend } from '../../web/panel/backend.ts';
+import { forwardedUrl } from './forwarding.ts';
 import type { PlainBook } from './plain-book.ts';
 import { PanelRoutes } from './routes.ts';
 import { isSecret, newSecret, PROOF_PATH, proof } from './secret.ts';
 
-/** Hosts that name this machine. Any other host means that another site sent the request (DNS rebinding). */
+/** Hosts that name this machine. Unless it's forwarded here, any other host is another site's (DNS rebinding). */
 const LOOPBACK = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
+
+const OTHER_HOST = `Only this machine can open this book.
+If you've forwarded its port, set DSC_BOOK_URL to this address, without the path. Then stop dsc, and start it again.
+`;
 
 const NO_SECRET = `This isn't the book's full address, or the address has changed.
 To open the book, run this in your course folder: npx dsc book
@@ -44,7 +49,9 @@ export async function serveBook(
   const respond = async (request: IncomingMessage, response: ServerResponse) => {
     const say = (status: number, text: string) =>
       void response.writeHead(status, { 'content-type': 'text/plain' }).end(text);
-    if (!LOOPBACK.test(request.headers.host ?? '')) return say(403, 'Only this machine can open this book.');
+    const { host = '' } = request.headers;
+    if (!LOOPBACK.test(host) && host !== forwardedUrl(request.socket.localPort!)?.host)
+      return say(403, OTHER_HOST);
     // Prevents clickjacking: no other page can show the book in a frame.
     response.setHeader('content-security-policy', "frame-ancestors 'self'");
     response.setHeader('x-content-type-options', 'nosniff');

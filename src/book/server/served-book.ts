@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite, PRIVATE } from '../../machine/files/atomic-write.ts';
 import { folderIdentity, readJson } from '../../machine/files/files.ts';
+import { forwardedUrl } from './forwarding.ts';
 import { isServed } from './secret.ts';
 
 /**
@@ -42,9 +43,11 @@ export async function findServer(workspace: string): Promise<ServedBook | undefi
   return served && (await isServed(served.url)) ? served : undefined;
 }
 
-/** The URL of a page, from its path in `book/src`. */
+/** The URL of a page for the reader's browser, from its path in `book/src`. */
 export function pageAddress(server: string, path: string, anchor?: string): string {
-  return `${server}/${path.replace(/\.md$/, '.html')}${anchor ? `#${anchor}` : ''}`;
+  const { origin, port } = new URL(server);
+  const root = server.replace(origin, forwardedUrl(Number(port))?.origin ?? origin);
+  return `${root}/${path.replace(/\.md$/, '.html')}${anchor ? `#${anchor}` : ''}`;
 }
 
 /** The URL where the panel replays a check from a recorded run, next to the check's chapter. */

@@ -2,8 +2,10 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { atomicWrite, PRIVATE } from '../../machine/files/atomic-write.ts';
 import { folderIdentity, readJson } from '../../machine/files/files.ts';
+import { UserError } from '../../machine/user-error.ts';
 import { until } from '../../machine/wait.ts';
 import { freePorts } from '../../stack/ports.ts';
+import { fixedPort } from './forwarding.ts';
 import { isServed, newSecret } from './secret.ts';
 import { type BookServer, bookUrl } from './serve.ts';
 
@@ -15,6 +17,8 @@ interface Address {
   folder: string | undefined;
 }
 
+type Serve = (port: number, secret: string) => Promise<BookServer>;
+
 /** After `dsc stop`, the last server can keep its port this long, ms. */
 const GIVEN_BACK_WITHIN_MS = 3_000;
 
@@ -22,14 +26,24 @@ const GIVEN_BACK_WITHIN_MS = 3_000;
  * Serves the book where it was last time, so that open tabs, bookmarks, and the answers that the browser has
  * saved keep working. If another program has that port, it might have seen the secret, so both are replaced.
  * @param home the folder in which the address is kept
- * @param wanted the port that the reader asked for, if any
+ * @param wanted the port that the reader asked for; by default, `DSC_BOOK_PORT` if it's set and free
  * @throws UserError `port-taken` if that port is taken
  */
 export async function atUsualAddress(
   home: string,
   wanted: number | undefined,
-  serve: (port: number, secret: string) => Promise<BookServer>,
+  serve: Serve,
 ): Promise<BookServer> {
+  try {
+    return await atAddress(home, wanted ?? fixedPort(), serve);
+  } catch (error) {
+    // Another course folder's book might have the fixed port.
+    if (wanted || !(error instanceof UserError) || error.code !== 'port-taken') throw error;
+    return atAddress(home, undefined, serve);
+  }
+}
+
+async function atAddress(home: string, wanted: number | undefined, serve: Serve): Promise<BookServer> {
   const file = join(home, 'book-address.json');
   const isOwn = ({ port, secret, folder }: Address) =>
     folder === folderIdentity(home) && Number.isInteger(port) && /^[\w-]{16}$/.test(secret);
