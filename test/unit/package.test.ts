@@ -45,3 +45,14 @@ test('nothing in the tarball is for only one platform', () => {
 test('the lockfile works with any registry', () => {
   expect(locked.filter(({ resolved, link }) => resolved && !link)).toEqual([]);
 });
+
+test("the changelog, the instructors' page, and Python's project name this version", async () => {
+  const read = (path: string) => readFile(packagePath(path), 'utf8');
+  const { version } = JSON.parse(await read('package.json'));
+  const [contract] = /version \d+ of the contract/.exec(await read('book/src/promises/every-node.md'))!;
+  const notes = (await read('CHANGELOG.md')).split('\n## ').find((section) => section.startsWith(version));
+  expect(notes).toContain(contract);
+  const tarballs = (await read('book/src/reference/teaching.md')).match(/dsc-[\d.]+tgz/g);
+  expect([...new Set(tarballs)]).toEqual([`dsc-${version}.tgz`]);
+  expect(await read('python/pyproject.toml')).toContain(`version = "${version}"`);
+});

@@ -37,6 +37,12 @@ test("the tarball has the lockfile's packages, and no large file twice", async (
   }
 });
 
+test('the tarball satisfies publint, and has neither the editor nor Pyodide', async () => {
+  await execa('publint', ['run', '--strict', tarball], { preferLocal: true });
+  const { stdout: paths } = await execa('tar', ['tzf', tarball], { lines: true });
+  expect(paths.filter((path) => /pyodide|codemirror|(web|assets)\/(editor|judge)\//.test(path))).toEqual([]);
+});
+
 test('a course folder from the tarball works after the npx cache is wiped, and after npm ci', async () => {
   const folder = await temporaryFolder();
   const course = join(folder, 'my course');
