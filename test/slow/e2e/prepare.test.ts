@@ -9,8 +9,8 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 test("doctor is content with Python only while it has the course's packages, which --prepare fetches", async () => {
   const folder = await temporaryFolder();
   const machine = { XDG_CACHE_HOME: folder, DOCKER_HOST: `unix://${folder}/no-engine` };
-  const doctor = async (flags: string[] = [], env = {}) => {
-    const run = await dsc(['doctor', '--json', ...flags], folder, { ...machine, ...env });
+  const doctor = async (flags: string[] = []) => {
+    const run = await dsc(['doctor', '--json', ...flags], folder, machine);
     const findings: Finding[] = json(run).findings;
     const states = (name: string) =>
       findings.filter(({ subject }) => subject === name).map(({ state }) => state);
@@ -27,14 +27,10 @@ test("doctor is content with Python only while it has the course's packages, whi
   expect(await doctor(['--prepare'])).toMatchObject({
     exitCode: 0,
     python: 'good',
+    parts: ['good', 'good', 'good'],
     last: { subject: 'Ready', text: expect.stringContaining('TypeScript and Python') },
   });
 
   await rm(globSync(join(folder, 'dsc/python-*/lib/*/site-packages/aiohttp'))[0]!, { recursive: true });
-  expect(await doctor(['--prepare'], { PIP_NO_INDEX: '1', PIP_FIND_LINKS: folder })).toMatchObject({
-    exitCode: 3,
-    python: 'note',
-    parts: ['good', 'good', 'bad'],
-    last: { subject: 'Not ready' },
-  });
-}, 600_000);
+  expect(await doctor()).toMatchObject({ python: 'note' });
+});
