@@ -34,6 +34,10 @@ test.each([
   expect(problemOf({ text, hasNote: true })).toContain(why);
 });
 
+test('npx can run dsc from a tarball', () => {
+  expect(problemOf({ text: 'npx --package ./dsc.tgz dsc doctor', hasNote: false })).toBeUndefined();
+});
+
 test('commands are found in sentences, blocks, and transcripts, and a note counts for its section', () => {
   const page = [
     '# `dsc verify` fails',

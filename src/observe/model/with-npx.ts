@@ -31,7 +31,7 @@ export type CommandName = (typeof COMMANDS)[number];
 
 /** Matches commands, such as "dsc verify", but not prose, such as "dsc couldn't tell". */
 const SUGGESTION = new RegExp(
-  String.raw`(?<=^|[\s"'(\`]|\x1b\[\d+m)(?<!npx\s)dsc(?="|\s(?:--help|help|${COMMANDS.join('|')})(?![\w-]))`,
+  String.raw`(?<=^|[\s"'(\`]|\x1b\[\d+m)(?<!npx\s|\.tgz\s)dsc(?="|\s(?:--help|help|${COMMANDS.join('|')})(?![\w-]))`,
   'gm',
 );
 
