@@ -27,6 +27,12 @@ export function threadId(): number | undefined {
 const INHERITED =
   /^(PATH|HOME|LANG|TMPDIR|XDG_CACHE_HOME|(LOCAL)?APPDATA|(DY)?LD_\w*LIBRARY_PATH|GO[A-Z0-9]+|CLASSPATH|(CARGO|RUSTUP|JAVA|DOTNET|GEM|ERL|MIX|ASDF|MISE)_(HOME|ROOT|PATH|LIBS|TOOLCHAIN|DATA_DIR))$/i;
 
+/** The least that Node and Python need from the environment. In dsc's own base images, that includes their libraries. */
+export function searchPaths(): NodeJS.ProcessEnv {
+  const { PATH, LD_LIBRARY_PATH } = process.env;
+  return { PATH, ...(LD_LIBRARY_PATH && { LD_LIBRARY_PATH }) };
+}
+
 /** What a program needs from the user's environment. On Windows, Node adds the variables that the system needs. */
 export function inheritedEnvironment(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => INHERITED.test(name)));

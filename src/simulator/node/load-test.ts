@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { compileCache } from '../../machine/files/cache-folder.ts';
+import { searchPaths } from '../../machine/system.ts';
 
 /** Only code that hangs while it loads takes this long, ms. The simulation finds out where. */
 const WITHIN_MS = 30_000;
@@ -47,7 +48,7 @@ export function whyNodeCannotLoad(
     ...(cache ? [`--allow-fs-write=${join(cache, '*')}`] : []),
   ];
   const args = [...limits, '--input-type=module', '--eval', script];
-  const env = { PATH: process.env.PATH, NODE_COMPILE_CACHE: cache, NODE_OPTIONS: '--no-warnings' };
+  const env = { ...searchPaths(), NODE_COMPILE_CACHE: cache, NODE_OPTIONS: '--no-warnings' };
   const options = { cwd: realpathSync(folder), env, timeout: WITHIN_MS, signal, windowsHide: true };
   return new Promise((resolve) => {
     const child = execFile(process.execPath, args, options, (error, _stdout, stderr) => {

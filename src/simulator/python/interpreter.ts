@@ -5,7 +5,7 @@ import { createTemporaryFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { killOnly } from '../../machine/processes/processes.ts';
 import { PYTHON_SETTINGS } from '../../machine/python.ts';
-import { threadId } from '../../machine/system.ts';
+import { searchPaths, threadId } from '../../machine/system.ts';
 import { EPOCH } from '../world/clock.ts';
 import { localFiles } from './local-files.ts';
 import type { NodeStart, PythonFiles, PythonHost, PythonProgram } from './program.ts';
@@ -14,7 +14,7 @@ const NEWLINE = '\n'.charCodeAt(0);
 const buffer = Buffer.alloc(1024 * 1024);
 
 /** The hash seed keeps sets in the same order in every run. */
-export const ENVIRONMENT = { PATH: process.env.PATH, ...PYTHON_SETTINGS, PYTHONHASHSEED: '0' };
+export const ENVIRONMENT = { ...searchPaths(), ...PYTHON_SETTINGS, PYTHONHASHSEED: '0' };
 
 const THREAD_ID = threadId();
 
