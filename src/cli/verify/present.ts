@@ -122,6 +122,8 @@ export async function prepareReport(file: string): Promise<void> {
   });
   await rm(probe);
   const existing = await stat(file).catch(() => undefined);
+  // If this run ends early, an older report mustn't pass for its result.
+  if (existing?.isFile()) await atomicWrite(file, '');
   if (!existing?.isDirectory()) return;
   throw new UserError(`${file} is a folder.`, {
     code: 'output-is-folder',
