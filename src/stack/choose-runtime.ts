@@ -1,5 +1,6 @@
 import { UserError } from '../machine/user-error.ts';
 import { type BuildStage, buildStageOf, readBuildStages } from './compose/dockerfile.ts';
+import type { Guest } from './process/runtime.ts';
 import type { Report, Runtime, RuntimeName } from './runtime.ts';
 
 /** A runtime that works on this machine, and how to create it for a project. */
@@ -20,6 +21,7 @@ export interface RuntimeWishes {
   /** The folders with the nodes' code. */
   folders: readonly string[];
   report: Report;
+  guest?: Guest | undefined;
 }
 
 /** @throws UserError if Docker was requested but can't be used, or if it's running but lacks an image that the learner's program needs */
@@ -85,7 +87,7 @@ async function processes(wishes: RuntimeWishes, because: string): Promise<Runtim
     name: 'process',
     note: `runtime process (local processes, no containers): ${because}`,
     variables: {},
-    make: () => new ProcessRuntime(wishes.home),
+    make: () => new ProcessRuntime(wishes.home, wishes.guest),
   };
 }
 

@@ -3,6 +3,7 @@ import type { Lesson } from '../course/lessons/lesson.ts';
 import { codeVariable, composeFile, portVariable, serviceNames } from '../course/workspace/compose-folder.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { chooseRuntime, type RuntimeChoice } from './choose-runtime.ts';
+import type { Guest } from './process/runtime.ts';
 import type { Report, RuntimeName } from './runtime.ts';
 import { Stack } from './stack.ts';
 
@@ -24,6 +25,8 @@ export interface SessionStackOptions {
   signal?: AbortSignal | undefined;
   /** Use any free ports, because the ones in the Compose file are for the learner's nodes. */
   ownPorts?: boolean;
+  /** Only for local processes. */
+  guest?: Guest | undefined;
   /** Called with the chosen runtime as soon as it's known. */
   onRuntime?: (choice: RuntimeChoice) => Promise<void>;
 }
@@ -38,7 +41,13 @@ export async function createSessionStack(options: SessionStackOptions): Promise<
   const services = await serviceNames(file);
   const perService = services.map((_, index) => languageOf(languages, index));
   const folders = [...new Set(perService)].map((language) => code[language]);
-  const runtime = await chooseRuntime({ requested: options.runtime, home, folders, report });
+  const runtime = await chooseRuntime({
+    requested: options.runtime,
+    home,
+    folders,
+    report,
+    guest: options.guest,
+  });
   await options.onRuntime?.(runtime);
   const variables: Record<string, string> = { ...runtime.variables, COMPOSE_PROJECT_NAME: project };
   for (const [index, service] of services.entries()) {

@@ -21,7 +21,7 @@ export const AS_GROUP = { detached: !isWindows, windowsHide: true } as const;
 export function startInBackground(
   program: string,
   args: readonly string[],
-  options: Pick<SpawnOptions, 'cwd' | 'stdio'> & { env: NodeJS.ProcessEnv },
+  options: Pick<SpawnOptions, 'cwd' | 'stdio' | 'uid' | 'gid'> & { env: NodeJS.ProcessEnv },
 ): ChildProcess {
   // Only its shell can run one of Windows' scripts.
   if (isWindows && /\.(cmd|bat)$/i.test(program))

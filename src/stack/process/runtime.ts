@@ -1,12 +1,13 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { constants, existsSync } from 'node:fs';
-import { mkdir, open, readdir, readFile, realpath, stat, writeFile } from 'node:fs/promises';
+import { chown, mkdir, open, readdir, readFile, realpath, stat, writeFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { removeFolder } from '../../machine/files/files.ts';
 import { newestLines } from '../../machine/files/newest-lines.ts';
 import { listeningSockets, openSockets } from '../../machine/listening.ts';
+import { writeAsUser } from '../../machine/processes/other-user.ts';
 import type { Ending, ProcessIdentity } from '../../machine/processes/process-control.ts';
 import {
   askToStop,
@@ -50,6 +51,14 @@ import { readThrottle, writeThrottle } from './throttle.ts';
 /** How long to wait for the wire's first response, ms. */
 const WIRE_WITHIN_MS = 20_000;
 
+/** Someone else's code, which root runs as another user. */
+export interface Guest {
+  /** The id of that user, and of its group. */
+  user: number;
+  /** Where the nodes run. The code in it is already built. */
+  folder: string;
+}
+
 /**
  * Runs each service as a background process on loopback, with the same ENTRYPOINT and command as its image.
  * The processes outlive the dsc command that started them. `records.ts` keeps track of them.
@@ -57,6 +66,7 @@ const WIRE_WITHIN_MS = 20_000;
 export class ProcessRuntime implements Runtime {
   readonly name = 'process';
   readonly #home: string;
+  readonly #guest: Guest | undefined;
   #python: string | undefined;
   /** Processes that this dsc command started. Exit codes are known only for these. */
   readonly #children = new Map<string, ChildProcess>();
@@ -64,7 +74,8 @@ export class ProcessRuntime implements Runtime {
   readonly #folders = new Map<string, Promise<string>>();
 
   /** @param home directory for process records, logs, and data */
-  constructor(home: string) {
+  constructor(home: string, guest?: Guest) {
+    this.#guest = guest;
     this.#home = home;
   }
 
@@ -99,7 +110,8 @@ export class ProcessRuntime implements Runtime {
     if (!(await portIsGivenBack(port))) await moveProcess(service.name, placement);
     const { command, folder } = await this.#launch(service, () => {});
     const data = this.#data(service.name);
-    await mkdir(data, { recursive: true });
+    await this.#createForNodes(data);
+    if (this.#guest) await this.#createForNodes(join(this.#home, 'compiled'));
     await this.#spawn(service.name, command, folder, {
       ...service.environment,
       HOST: LOOPBACK,
@@ -108,6 +120,11 @@ export class ProcessRuntime implements Runtime {
       DATA_DIR: relative(folder, await realpath(data)),
       ...this.#quickStart(),
     });
+  }
+
+  async #createForNodes(folder: string): Promise<void> {
+    await mkdir(folder, { recursive: true });
+    if (this.#guest) await chown(folder, this.#guest.user, this.#guest.user);
   }
 
   /** Settings that make nodes start faster. Checks restart them all the time. */
@@ -127,7 +144,8 @@ export class ProcessRuntime implements Runtime {
   async listening(service: string): Promise<string[] | undefined> {
     const record = await this.#record(service);
     const sockets = record && (await listeningSockets(record.pid));
-    if (!sockets) return undefined;
+    // In a container, even root can't see another user's sockets.
+    if (!sockets || this.#guest) return undefined;
     const own = await openSockets(record.pid);
     return sockets.filter(({ inode }) => own.has(inode)).map(({ address }) => address);
   }
@@ -237,6 +255,8 @@ export class ProcessRuntime implements Runtime {
 
   async writeData(service: string, path: string, content: Buffer): Promise<void> {
     const file = join(this.#data(service), path);
+    await this.#createForNodes(this.#data(service));
+    if (this.#guest) return writeAsUser(this.#guest.user, file, content);
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, content);
   }
@@ -267,6 +287,7 @@ export class ProcessRuntime implements Runtime {
         cwd,
         env: { ...inheritedEnvironment(), ...environment },
         stdio: ['ignore', log.fd, log.fd],
+        ...(this.#guest && service !== 'wire' && { uid: this.#guest.user, gid: this.#guest.user }),
       });
       await once(child, 'spawn');
       const pid = child.pid!;
@@ -334,6 +355,7 @@ export class ProcessRuntime implements Runtime {
     }
     const [word = '', ...args] = await readCommandLine(service, build);
     const key = join(build.context, build.dockerfile);
+    if (this.#guest) this.#folders.set(key, Promise.resolve(this.#guest.folder));
     if (!this.#folders.has(key)) this.#folders.set(key, buildCode(build, this.#home, report, signal));
     const folder = await realpath(await this.#folders.get(key)!);
     const program = await this.#executable(word, folder, report);
