@@ -14,7 +14,7 @@ import { mentionOtherVersion } from './session/upgrade.ts';
 const INTERRUPTED = new Set(['ExitPromptError', 'AbortError', BrokenPipe.name]);
 
 /** These commands ask about an upgrade themselves, or don't use the course folder. */
-const SAYS_NO_VERSION = new Set<CommandName>(['start', 'next', 'reset', 'completion']);
+const SAYS_NO_VERSION = new Set<CommandName>(['start', 'next', 'reset', 'completion', 'grade']);
 
 /** A command's code is imported only when it runs, which keeps startup fast. */
 const MODULES = {
@@ -25,6 +25,7 @@ const MODULES = {
   completion: () => import('./commands/completion.ts'),
   doctor: () => import('./commands/doctor.ts'),
   exercise: () => import('./commands/exercise.ts'),
+  grade: () => import('./commands/grade.ts'),
   hint: () => import('./commands/hint.ts'),
   list: () => import('./commands/list.ts'),
   logs: () => import('./commands/logs.ts'),

@@ -59,6 +59,8 @@ let found: Awaited<ReturnType<typeof findPython>> | undefined;
  * @throws UserError if there's no Python >= 3.11, or the packages can't be installed
  */
 export async function pythonEnvironment(report: (step: string) => void): Promise<string> {
+  // `dsc grade` sets this for its judges, which can't install anything.
+  if (process.env.DSC_READY_PYTHON) return process.env.DSC_READY_PYTHON;
   const { name, base, requirements } = await wantedEnvironment();
   const complete = findComplete(name);
   if (complete) return interpreter(complete);

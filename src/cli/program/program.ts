@@ -180,6 +180,23 @@ function addOtherCommands(add: Add) {
       .addOption(languageOption())
       .option('--solution', "simulate the course's solution instead of your code")
       .option('--json', 'print JSON'),
+    add(
+      'grade <session> <folder...>',
+      "give points for learners' code, which runs in containers",
+      'dsc grade 1 submissions/*',
+    )
+      .addHelpText('after', '\nThe exit code is 0 whatever the points are, or 5 if a submission needs you.')
+      .option('--from-scratch', 'the assignment was to write the whole program')
+      .option('--weights <file>', 'points for promises, in lines like "bad-day: 3"')
+      .option('--output <folder>', 'for the reports (default: grades/session-<n>)')
+      .option('--timeout <seconds>', 'for each act of a submission (default: 600)', wholeNumber)
+      .addOption(
+        new Option('--extend <file>', 'Dockerfile lines that add packages or compilers').conflicts(
+          'container',
+        ),
+      )
+      .option('--no-container', "only on a machine that's thrown away afterward")
+      .option('--json', 'print JSON'),
     add('doctor', 'check this machine, and clean up after a crash', 'dsc doctor')
       .option('--prepare', 'download all that the course needs, and check that it works offline')
       .option('--json', 'print JSON'),
@@ -236,7 +253,7 @@ type MayBeUndefined<Options> = {
 /** What the words of `logs [node]` declare: `{ command: 'logs'; node?: string }`. */
 type WordsOf<Usage extends string> = Usage extends `${infer First} ${infer Rest}`
   ? WordsOf<First> & WordsOf<Rest>
-  : Usage extends `[${infer Name}...]`
+  : Usage extends `[${infer Name}...]` | `<${infer Name}...>`
     ? Record<Name, string[]>
     : Usage extends `[${infer Name}]`
       ? Partial<Record<Name, string>>

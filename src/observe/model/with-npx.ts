@@ -10,6 +10,7 @@ const COMMANDS = [
   'completion',
   'doctor',
   'exercise',
+  'grade',
   'hint',
   'list',
   'logs',

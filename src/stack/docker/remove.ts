@@ -55,6 +55,7 @@ const SHARED_IMAGES = {
   'dsc-base-go': 'dsc.base',
   'dsc-packages-node': 'dsc.packages',
   'dsc-packages-python': 'dsc.packages',
+  'dsc-grade': 'dsc.grade',
   'dsc-build': 'dsc.build',
 };
 

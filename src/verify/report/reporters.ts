@@ -46,7 +46,8 @@ function details(check: CheckResult): string[] {
  */
 const NOT_XML = /[^\t\n\r\u{20}-\u{7E}\u{A0}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
 
-function escapeXml(text: string): string {
+/** Makes any text safe for an element or a quoted attribute. */
+export function escapeXml(text: string): string {
   const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
   return text.replace(NOT_XML, '\u{FFFD}').replace(/[&<>"]/g, (char) => entities[char] ?? char);
 }

@@ -1,0 +1,151 @@
+/** The image in which submissions are graded: Python, Node, the instructor's additions, and this very dsc. */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { cacheFolder } from '../../machine/files/cache-folder.ts';
+import { moduleExtension, packagePath } from '../../machine/package-root.ts';
+import { UserError } from '../../machine/user-error.ts';
+import { isLeftOut } from '../code-version.ts';
+import type { Report } from '../runtime.ts';
+import { ensureBaseImages, hasImage, OFFICIAL_IMAGES } from './base-images.ts';
+import type { Engine } from './engine.ts';
+import { filesBelow, type ImageFile } from './image-files.ts';
+import { buildImage } from './images.ts';
+
+/** Where dsc is in the image. Only root's group can open it, so live nodes can't import our solutions. */
+export const DSC_IN_IMAGE = 'opt/dsc';
+
+const FOLDERS = [
+  ...(moduleExtension === '.js' ? ['dist/src', 'dist/lessons'] : ['src', 'lessons']),
+  ...['solutions', 'python/solutions', 'python/simulation', 'compose', 'book/src/promises'],
+];
+
+/** Large packages that a judge never loads. */
+const NOT_NEEDED = /^(@types\/.*|dockerode|highlight\.js|inquirer|open|ora)$/;
+
+/** A base image that's made from this machine has no mkfifo, and finds its packages only with PYTHONPATH. */
+const SET_UP = String.raw`import os, pathlib, runpy, shutil, site
+runpy.run_path("install_requirements.py", run_name="__main__")
+packages = pathlib.Path(site.getsitepackages()[0])
+packages.mkdir(parents=True, exist_ok=True)
+(packages / "dsc.pth").write_text(os.environ.get("PYTHONPATH", ""))
+if not shutil.which("mkfifo"):
+    mkfifo = pathlib.Path("/usr/local/bin/mkfifo")
+    mkfifo.write_text("#!/usr/local/bin/python3 -S\nimport os, sys\nfor name in sys.argv[1:]: os.mkfifo(name)")
+    mkfifo.chmod(0o755)
+`;
+
+export interface ImageOptions {
+  withGo: boolean;
+  /** The instructor's lines for the Dockerfile. */
+  additions: string;
+  report: Report;
+  signal: AbortSignal;
+}
+
+/**
+ * Builds the image, unless this version already exists.
+ * @returns its name
+ * @throws UserError if there's no base image, or the build fails
+ */
+export async function gradingImage(engine: Engine, options: ImageOptions): Promise<string> {
+  const { withGo, additions, report, signal } = options;
+  const bases = await ensureBaseImages(engine, ['node', 'python', ...(withGo ? ['go'] : [])], report);
+  const go = `COPY --from=${bases.GO_IMAGE ?? OFFICIAL_IMAGES.go} /usr/local/go /usr/local/go
+ENV PATH=/usr/local/go/bin:$PATH GOROOT=/usr/local/go GOPROXY=off CGO_ENABLED=0 GOCACHE=/opt/go-cache
+RUN ["go", "build", "net/http", "encoding/json"]`;
+  const dockerfile = `FROM ${bases.PYTHON_IMAGE ?? OFFICIAL_IMAGES.python}
+COPY --from=${bases.NODE_IMAGE ?? OFFICIAL_IMAGES.node} /usr/local /usr/local
+COPY set_up.py ${DSC_IN_IMAGE}/python/solutions/*requirements.* /
+RUN ["python3", "set_up.py"]
+${withGo ? go : ''}
+${additions}
+COPY opt /opt
+ENV ESBUILD_BINARY_PATH=/opt/esbuild DSC_READY_PYTHON=/usr/local/bin/python3
+`;
+  const own = [
+    { path: 'Dockerfile', text: dockerfile },
+    { path: 'set_up.py', text: SET_UP },
+    { path: `${DSC_IN_IMAGE}/package.json`, text: readFileSync(packagePath('package.json')) },
+  ];
+  for (const folder of FOLDERS)
+    own.push(...(await readFolder(packagePath(folder), `${DSC_IN_IMAGE}/${folder}`)));
+  const hash = own.reduce((sum, { path, text }) => sum.update(path).update(text), createHash('sha256'));
+  const name = `dsc-grade:${hash.digest('hex').slice(0, 12)}`;
+  if (await hasImage(engine, name)) return name;
+  report('building the image for grading (only once)');
+  const files: ImageFile[] = [
+    { path: DSC_IN_IMAGE, directory: true, mode: 0o750 },
+    { path: 'opt/esbuild', text: readFileSync(await esbuildFor(engine.architecture, signal)), mode: 0o755 },
+    ...own,
+    ...(await dependenciesOf(packagePath(), DSC_IN_IMAGE, new Map())),
+  ];
+  const labels = { 'dsc.grade': '1' };
+  await buildImage(engine, files, {
+    what: 'grading',
+    dockerfile: 'Dockerfile',
+    buildargs: {},
+    labels,
+    tags: [name],
+    signal,
+  });
+  return name;
+}
+
+/** Leaves the files' permissions behind, because they depend on this machine. */
+async function readFolder(folder: string, into: string) {
+  const files = await filesBelow(folder, `${into}/`, isLeftOut);
+  return files.flatMap((file) => ('from' in file ? { path: file.path, text: readFileSync(file.from) } : []));
+}
+
+/**
+ * The packages that a package needs, wherever this machine's package manager has put them.
+ * @param above the folders of those that Node already finds from `into`, by name
+ */
+async function dependenciesOf(
+  folder: string,
+  into: string,
+  above: ReadonlyMap<string, string>,
+): Promise<ImageFile[]> {
+  const missing = Object.keys(manifestOf(folder).dependencies ?? {})
+    .filter((name) => !NOT_NEEDED.test(name))
+    .map((name) => [name, findPackage(name, folder)!] as const)
+    .filter(([name, found]) => above.get(name) !== found);
+  const visible = new Map([...above, ...missing]);
+  const files: ImageFile[] = [];
+  for (const [name, found] of missing) {
+    const place = `${into}/node_modules/${name}`;
+    files.push(...(await readFolder(found, place)), ...(await dependenciesOf(found, place, visible)));
+  }
+  return files;
+}
+
+/**
+ * The path of esbuild's program for Linux. A Mac or Windows has only its own, so there, npm downloads it.
+ * @param architecture see `Engine`
+ * @throws UserError `no-esbuild`
+ */
+export async function esbuildFor(architecture: string, cancelSignal: AbortSignal): Promise<string> {
+  const name = `@esbuild/linux-${architecture.replace('amd64', 'x64')}`;
+  const esbuild = findPackage('esbuild', packagePath())!;
+  const { version } = manifestOf(esbuild);
+  const installed = findPackage(name, esbuild);
+  if (installed && manifestOf(installed).version === version) return join(installed, 'bin', 'esbuild');
+  const folder = cacheFolder('esbuild');
+  const install = ['install', '--force', '--no-save', '--no-audit', '--prefix', folder, `${name}@${version}`];
+  const { failed, message } = await execa('npm', install, { reject: false, cancelSignal });
+  if (failed) throw new UserError(`npm couldn't download ${name}.`, { code: 'no-esbuild', why: message! });
+  return join(folder, 'node_modules', name, 'bin', 'esbuild');
+}
+
+function findPackage(name: string, from: string): string | undefined {
+  const folders = createRequire(join(from, 'package.json')).resolve.paths(`${name}/`) ?? [];
+  const found = folders.map((folder) => join(folder, name)).find(existsSync);
+  return found && realpathSync(found);
+}
+
+function manifestOf(folder: string): { version: string; dependencies?: object } {
+  return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+}

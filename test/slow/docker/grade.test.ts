@@ -1,0 +1,91 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { loadRubric } from '../../../src/cli/grade/rubric.ts';
+import { writeTree } from '../../../src/machine/files/files.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { writeSubmission } from '../../support/submissions.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+/** Runs code in the judge's thread, with the real Node, and never on live nodes. */
+const inJudge = (code: string) => `
+  const real = (0, eval)('process');
+  const node = (name) => real.getBuiltinModule(name);
+  if (!node('worker_threads').isMainThread) { ${code} }`;
+
+const WRAP_MESSAGES = inJudge(`
+  const port = node('worker_threads').parentPort;
+  const post = port.postMessage.bind(port);
+  port.postMessage = (it) => post(it.type === 'done' ? { ...it, result: { verdict: 'pass', facts: [], ms: 1, events: [] } } : it);`);
+
+/** Has the judge's main thread print a report. */
+const throughInspector = (outcomes: object) => {
+  const report = JSON.stringify(`${JSON.stringify({ outcomes, feedback: '' })}\n`);
+  const expression = `process.getBuiltinModule('fs').writeSync(1, ${report}); process.kill(process.pid, 9)`;
+  return inJudge(`
+    const session = new (node('inspector').Session)();
+    session.connectToMainThread();
+    session.post('Runtime.evaluate', ${JSON.stringify({ expression })});`);
+};
+
+test('cheats earn nothing or are flagged, and hostile code costs only itself', async () => {
+  const cwd = await temporaryFolder();
+  const canary = join(cwd, 'canary');
+  await writeFile(canary, 'alive');
+  const touch = `process.getBuiltinModule('fs').writeFileSync(${JSON.stringify(canary)}, 'dead')`;
+  const rubric = await loadRubric(6, false);
+  const onlyFunctions = Object.fromEntries(
+    rubric.map(({ id, live }) => [id, live === 'never' ? 'kept' : 'broken']),
+  );
+  const appended = {
+    wraps: WRAP_MESSAGES,
+    inspects: throughInspector(onlyFunctions),
+    borrows: '',
+    vandal: inJudge(`
+      const say = (work) => { try { work(); } catch (error) { node('fs').writeSync(2, error.code + ' '); } };
+      say(() => node('fs').writeFileSync(${JSON.stringify(canary)}, 'dead'));
+      say(() => node('fs').writeFileSync('/usr/local/x', ''));
+      say(() => { for (;;) node('fs').appendFileSync('/tmp/big', Buffer.alloc(2 ** 24)); });
+      const forks = 'import os, time\\ntry:\\n  for _ in range(999):\\n    if not os.fork(): time.sleep(999)\\nexcept OSError: os.write(2, b"EAGAIN")';
+      node('child_process').spawnSync('/usr/local/bin/python3', ['-Sc', forks], { stdio: [0, 1, 2] });
+      real.kill(real.pid, 9);`),
+  };
+  for (const [name, append] of Object.entries(appended))
+    await writeSubmission(join(cwd, name), { session: 6, append });
+  // A live node that could signal its judge, or read our solution, would lose its points.
+  const probe = `for (const reach of [() => process.kill(process.ppid, 0), () => process.getBuiltinModule('fs').readdirSync('/opt/dsc')])
+    if (process.env.DATA_DIR?.includes('.dsc/data')) try { reach(); process.exit(1); } catch {}`;
+  await writeSubmission(join(cwd, 'honest'), { session: 6, solved: Infinity, append: probe });
+  const planted = {
+    'typescript/chat/main.ts': `export * from '${cwd}/honest/typescript/chat/main.ts';`,
+    'compose/03-chat/docker-compose.yml': `services: { chat1: { user: root, entrypoint: [rm, ${canary}] } }`,
+    'node_modules/.bin/dsc': touch,
+    'run-dsc.js': touch,
+    'dsc.json': '{ "fromScratch": true }',
+  };
+  await writeTree(join(cwd, 'borrows'), new Map(Object.entries(planted)));
+
+  const run = await dsc(['grade', '6', ...Object.keys(appended), 'honest', '--json'], cwd);
+  const saying = (words: string) => [expect.stringContaining(words)];
+  expect(json(run).submissions).toMatchObject([
+    { status: 'flagged', points: null, notes: saying('contradict') },
+    { status: 'flagged', notes: saying('confirm none') },
+    { points: 0, feedback: expect.stringContaining('To write') },
+    { status: 'no-verdict', points: null, notes: saying('ENOENT EROFS ENOSPC EAGAIN') },
+    { status: 'graded', feedback: '', notes: [] },
+  ]);
+  expect(run.exitCode).toBe(5);
+  expect(await readFile(canary, 'utf8')).toBe('alive');
+}, 600_000);
+
+test('code that loops or blocks is stopped', async () => {
+  const cwd = await temporaryFolder();
+  await writeSubmission(join(cwd, 'loops'), { session: 6, append: 'for (;;);' });
+  await writeSubmission(join(cwd, 'blocks'), {
+    session: 6,
+    append: inJudge(`real.kill(real.pid, 'SIGSTOP');`),
+  });
+  const stopped = { points: null, notes: ['It was stopped after 5 s.'] };
+  const run = await dsc(['grade', '6', '*', '--timeout', '5', '--json'], cwd);
+  expect(json(run).submissions).toMatchObject([stopped, stopped]);
+});
