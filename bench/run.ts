@@ -1,6 +1,6 @@
 /**
  * Runs the benchmarks. Where possible, results are ratios to another program in the same run.
- *   node bench/run.ts [start-up] [stack] [watch] [verify] [simulation] [chat] [raft] [book] [clusters] [page] [live]
+ *   node bench/run.ts [start-up] [stack] [watch] [verify] [simulation] [chat] [raft] [book] [clusters] [page] [live] [grade]
  * By default, it runs all parts. DSC_BENCH_SESSIONS=3,9 limits `watch`, `verify`, and `simulation` to these sessions.
  * For `live`, DSC_BENCH_CHAOS_S=60 shortens the ten minutes of random faults, and DSC_BENCH_PAIRS=3 reduces
  * the number of comparisons. Updates only the sections of bench/RESULTS.md that were measured.
@@ -32,6 +32,7 @@ const parts: Record<string, () => Promise<void>> = {
   clusters,
   page,
   live,
+  grade,
 };
 const unknown = wanted.find((name) => !Object.hasOwn(parts, name));
 if (unknown) throw new Error(`There's no part ${unknown}, only ${Object.keys(parts).join(', ')}.`);
@@ -151,6 +152,12 @@ async function watch(): Promise<void> {
 async function verify(): Promise<void> {
   const { measureVerify } = await import('./verify.ts');
   rows = await measureVerify(engine.found);
+}
+
+/** Grading a class, compared with verifying each submission. */
+async function grade(): Promise<void> {
+  const { measureGrade } = await import('./grade.ts');
+  if (engine.found) rows.push(...(await measureGrade()));
 }
 
 /** How fast virtual time passes. */

@@ -1,0 +1,75 @@
+/** Grades a class of thirty twice, and compares that with a `dsc verify` of each submission. */
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import type { Grades } from '../src/cli/grade/reports.ts';
+import { solutionOf } from '../src/course/derive/derive-tree.ts';
+import { LANGUAGES } from '../src/course/lessons/languages.ts';
+import { createWorkspace } from '../src/course/workspace/workspace.ts';
+import { createTemporaryFolder, removeFolder, writeTree } from '../src/machine/files/files.ts';
+import { writeSubmission } from '../test/support/submissions.ts';
+import { DSC } from './workspace.ts';
+
+/** The quickest one to verify. */
+const SESSION = 6;
+
+const KINDS = Object.entries({
+  correct: { solved: Infinity },
+  partial: { solved: 1 },
+  broken: { solved: Infinity, append: '((' },
+  starter: {},
+  empty: undefined,
+});
+
+/** @returns rows for the results @throws AssertionError if the regrade differs */
+export async function measureGrade(): Promise<string[]> {
+  const root = createTemporaryFolder('bench');
+  const dsc = (folder: string, ...words: string[]) =>
+    spawnSync(process.execPath, [DSC, ...words, '--json'], { cwd: join(root, folder), encoding: 'utf8' })
+      .stdout;
+  const grade = (...words: string[]) =>
+    (JSON.parse(dsc('.', 'grade', `${SESSION}`, ...words)) as Grades).submissions;
+  try {
+    const guided = await writeClass(root);
+    // This builds the image.
+    grade(guided.find((name) => name.endsWith('empty'))!);
+    const gradeAll = () =>
+      [...grade(...guided), ...grade('scratch', '--from-scratch')].map(({ feedback: _, ...rest }) => rest);
+    const first = stopwatch(gradeAll);
+    const verifies = stopwatch(() =>
+      [...guided, 'scratch'].map((name) =>
+        dsc(name, 'verify', `${SESSION}`, '--all', '--seed', '1', '--runtime', 'process'),
+      ),
+    );
+    const second = stopwatch(gradeAll);
+    assert.deepEqual(second.result, first.result);
+    const withPoints = first.result.filter(({ points }) => points !== null).length;
+    const ratio = (first.seconds + second.seconds) / 2 / verifies.seconds;
+    return [
+      `| \`dsc grade ${SESSION}\` of 30 submissions (correct, partial, broken, untouched, and empty, in both languages, and one from scratch) / 30 times \`dsc verify --all\` on processes | ${ratio.toFixed(2)} (${first.seconds} s and ${second.seconds} s / ${verifies.seconds} s) | |`,
+      `| submissions with the same points in both runs | ${withPoints} | 30 |`,
+    ];
+  } finally {
+    await removeFolder(root);
+  }
+}
+
+/** @returns the names of the guided submissions */
+async function writeClass(root: string): Promise<string[]> {
+  const names: string[] = [];
+  for (let number = 0; number < 29; number++) {
+    const [kind, work] = KINDS[number % KINDS.length]!;
+    const language = LANGUAGES[number % 3 === 2 ? 1 : 0]!;
+    names.push(`${number}-${language}-${kind}`);
+    const folder = await createWorkspace(join(root, names.at(-1)!), [language]);
+    if (work) await writeSubmission(folder, { session: SESSION, language, ...work });
+  }
+  const scratch = await createWorkspace(join(root, 'scratch'), ['typescript'], { fromScratch: true });
+  await writeTree(join(scratch, 'chat'), await solutionOf('typescript', SESSION));
+  return names;
+}
+
+function stopwatch<Result>(work: () => Result): { result: Result; seconds: number } {
+  const began = performance.now();
+  return { result: work(), seconds: Math.round((performance.now() - began) / 1000) };
+}
