@@ -1,12 +1,12 @@
 /** The program that builds a submission for `act.ts`. A build can do anything, so it runs as the nodes' user. */
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
-// `buildCode` loads this on demand, but by then, dsc's files are out of reach.
-import 'execa';
 import { becomeUser } from '../../machine/processes/other-user.ts';
-import { buildCode } from '../../stack/process/build.ts';
+import { buildCode, loadExeca } from '../../stack/process/build.ts';
 
 const [context = '', home = '', user] = process.argv.slice(2);
+// That user can't read dsc's files.
+await loadExeca();
 becomeUser(Number(user));
 // The image has compiled Go's library, but Go needs a cache that it can write to.
 const cache = join(home, 'go-cache');

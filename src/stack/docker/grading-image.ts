@@ -13,6 +13,7 @@ import { ensureBaseImages, hasImage, OFFICIAL_IMAGES } from './base-images.ts';
 import type { Engine } from './engine.ts';
 import { filesBelow, type ImageFile } from './image-files.ts';
 import { buildImage } from './images.ts';
+import { versionsOf } from './remove.ts';
 
 /** Where dsc is in the image. Only root's group can open it, so live nodes can't import our solutions. */
 export const DSC_IN_IMAGE = 'opt/dsc';
@@ -89,6 +90,7 @@ ENV ESBUILD_BINARY_PATH=/opt/esbuild DSC_READY_PYTHON=/usr/local/bin/python3
     buildargs: {},
     labels,
     tags: [name],
+    cached: (await versionsOf(engine, 'dsc-grade')).flatMap(({ tags }) => tags),
     signal,
   });
   return name;

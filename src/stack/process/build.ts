@@ -17,6 +17,14 @@ const DONE = '.dsc-built';
 /** How long to wait for another command's build, ms. */
 const WAIT_MS = 600_000;
 
+let loading: Promise<typeof import('execa')> | undefined;
+
+/** Most code has no build steps, so this is loaded on demand. Only the first call reads dsc's files. */
+export function loadExeca(): Promise<typeof import('execa')> {
+  loading ??= import('execa');
+  return loading;
+}
+
 /**
  * Runs the Dockerfile's build steps with this machine's tools, in a copy of the code, unless that version is already built.
  * @returns the folder that nodes run in: that copy, or the code's own if there are no steps
@@ -41,7 +49,7 @@ export async function buildCode(
     const filter = async (path: string) =>
       isSource(relative(source, path)) && existsSync(path) && !(await isBinaryProgram(path));
     await cp(source, folder, { recursive: true, dereference: true, preserveTimestamps: true, filter });
-    const { execa } = await import('execa');
+    const { execa } = await loadExeca();
     for (const [program = '', ...args] of steps) {
       const command = [program, ...args].join(' ');
       report(`building your program (${command})`);

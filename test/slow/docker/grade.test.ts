@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadRubric } from '../../../src/cli/grade/rubric.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
+import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { writeSubmission } from '../../support/submissions.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -77,6 +78,18 @@ test('cheats earn nothing or are flagged, and hostile code costs only itself', a
   expect(run.exitCode).toBe(5);
   expect(await readFile(canary, 'utf8')).toBe('alive');
 }, 600_000);
+
+test("a build runs without root's rights, and one that fails is a zero", async () => {
+  const cwd = await temporaryFolder();
+  const compile = `console.error(require('fs').readFileSync('/proc/self/status', 'utf8').match(/^(Uid|CapPrm).*/gm).join(' '));
+    process.exit(1);`;
+  const files = Object.entries({ ...COMPILED_PROGRAM, 'compile.cjs': compile });
+  await writeTree(join(cwd, 'ann', 'chat'), new Map(files));
+  const run = await dsc(['grade', '6', 'ann', '--from-scratch', '--json'], cwd);
+  expect(json(run).submissions).toMatchObject([
+    { status: 'graded', points: 0, feedback: expect.stringMatching(/Uid:(\s10001){4} CapPrm:\s0{16}/) },
+  ]);
+});
 
 test('code that loops or blocks is stopped', async () => {
   const cwd = await temporaryFolder();
