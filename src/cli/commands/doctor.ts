@@ -8,6 +8,7 @@ import { findPython, hasPackages } from '../../machine/python.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { startedWith } from '../../observe/model/with-npx.ts';
 import { findEngine } from '../../stack/docker/engine.ts';
 import { isInPlace, registeredStacks } from '../../stack/registry.ts';
 import { labeledProjects, removeRemains } from '../../stack/remove-stacks.ts';
@@ -42,7 +43,7 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
   if (!options.json && !(await findWorkspace(context.cwd)) && relative(packagePath(), context.cwd) !== '') {
     // Here, `npx dsc` would ask a registry for a name that isn't ours.
     const dsc = unbroken(`node ${shellWord(packagePath('bin', 'dsc.js'))}`);
-    for (const finding of findings) finding.fix &&= finding.fix.replace(/(?<=^|: )dsc(?= )/, () => dsc);
+    for (const finding of findings) finding.fix &&= startedWith(dsc, finding.fix);
   }
   if (options.json) context.print(JSON.stringify({ findings }));
   else for (const finding of findings) context.print(...findingLines(finding, context));

@@ -139,7 +139,7 @@ async function keptByStarter(lesson: Lesson, rubric: Rubric, act: RunAct): Promi
   });
   const kept = typeof found === 'string' ? [] : ids.filter((id) => found.outcomes[id] === 'kept');
   // If it keeps nothing, the reason has to be its stubs.
-  if (kept.length > 0 || (typeof found !== 'string' && found.feedback.includes('To write'))) return kept;
+  if (kept.length > 0 || (typeof found !== 'string' && found.isUnfinished)) return kept;
   throw new UserError("dsc can't judge its own starter here, so it hasn't graded anyone.", {
     code: 'grader-broken',
     why: typeof found === 'string' ? found : found.feedback,

@@ -16,6 +16,7 @@ import { installNodePackages } from '../../course/workspace/node-packages.ts';
 import { writeTree } from '../../machine/files/files.ts';
 import { moduleExtension, packagePath } from '../../machine/package-root.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { withNpx } from '../../observe/model/with-npx.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../../verify/check.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
@@ -67,7 +68,8 @@ async function judge(request: ActRequest): Promise<ActReport> {
   const counted = (outcome: Outcome) => (!failures || (compiles && outcome === 'kept') ? outcome : 'broken');
   return {
     outcomes: forEach((id) => counted(outcomeOf(spelled(id), result))),
-    feedback: result.verdict === 'pass' ? '' : explain(result, target, request),
+    feedback: result.verdict === 'pass' ? '' : withNpx(explain(result, target, request)),
+    isUnfinished: result.results.some(({ toWrite }) => toWrite),
   };
 }
 

@@ -29,6 +29,8 @@ export interface ActReport {
   outcomes: Record<string, Outcome>;
   /** What `dsc verify` says about the first promise that wasn't kept. */
   feedback: string;
+  /** Whether a function isn't written yet. */
+  isUnfinished?: boolean;
 }
 
 const MAX_FEEDBACK = 20_000;
@@ -39,11 +41,12 @@ const MAX_FEEDBACK = 20_000;
  */
 export function parseReport(output: string, ids: readonly string[]): ActReport | undefined {
   try {
-    const { outcomes, feedback } = JSON.parse(output.trimEnd().split('\n').at(-1)!);
+    const { outcomes, feedback, isUnfinished } = JSON.parse(output.trimEnd().split('\n').at(-1)!);
     if (typeof feedback !== 'string' || !ids.every((id) => OUTCOMES.includes(outcomes[id]))) return undefined;
     return {
       outcomes: Object.fromEntries(ids.map((id) => [id, outcomes[id]])),
       feedback: printable(feedback.slice(-MAX_FEEDBACK), false),
+      ...(isUnfinished === true && { isUnfinished }),
     };
   } catch {
     return undefined;

@@ -38,5 +38,10 @@ const SUGGESTION = new RegExp(
 
 /** Puts `npx` before the commands in a text, so that they work even if dsc isn't on PATH. */
 export function withNpx(text: string): string {
-  return text.replace(SUGGESTION, 'npx dsc');
+  return startedWith('npx dsc', text);
+}
+
+/** Replaces the `dsc` of each command in a text with another way to start it. */
+export function startedWith(program: string, text: string): string {
+  return text.replace(SUGGESTION, () => program);
 }
