@@ -133,7 +133,8 @@ test("npx dsc gets a deleted clone back at the same commit, and dsc.json doesn't
   const { folder, run } = await machine();
   const workspace = await course();
   const [upstream, clone] = [join(folder, 'upstream'), join(folder, 'clone')];
-  await writeTree(upstream, { ...smallDsc('1.0.0'), 'src/cli/main.ts': '' });
+  // The folder would use this checkout instead, unless it's older.
+  await writeTree(upstream, { ...smallDsc('98.0.0'), 'src/cli/main.ts': '' });
   await run(upstream, 'npm', 'install');
   await commitAll(upstream);
   await execa('git', ['clone', upstream, clone]);
@@ -146,10 +147,10 @@ test("npx dsc gets a deleted clone back at the same commit, and dsc.json doesn't
     source: 'https://example.com/dsc',
   });
   expect(await recordWith(upstream)).toMatchObject({ from: 'clone', source: upstream });
-  await writeTree(upstream, smallDsc('2.0.0'));
+  await writeTree(upstream, smallDsc('99.0.0'));
   await commitAll(upstream);
   await rm(clone, { recursive: true });
-  expect((await run(workspace, 'npx', 'dsc', 'list')).stdout).toMatch(/^1\.0\.0 in .*my course.*: list$/);
+  expect((await run(workspace, 'npx', 'dsc', 'list')).stdout).toMatch(/^98\.0\.0 in .*my course.*: list$/);
 });
 
 async function courseFrom(version: string): Promise<string> {
