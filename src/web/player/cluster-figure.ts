@@ -96,13 +96,13 @@ export class ClusterFigure {
   async begin(moment: number): Promise<void> {
     const clients = this.#client ? [this.#client] : Object.keys(this.#people);
     this.#diagram = new SpaceTime(this.#canvas, this.#windowMs, clients);
-    // The diagram only notes the colors of another theme. A run that has stopped wouldn't draw it again.
-    const theme = new MutationObserver(() => this.#showWords());
-    theme.observe(document.documentElement, { attributeFilter: ['class'] });
     // Until then, there's nothing that a reader could run or break.
     this.body.inert = true;
     await this.player.goTo(moment);
     this.body.inert = false;
+    // The diagram only notes the colors of another theme. A run that has stopped wouldn't draw it again.
+    const theme = new MutationObserver(() => this.#showWords());
+    theme.observe(document.documentElement, { attributeFilter: ['class'] });
   }
 
   #act(what: string, args: string[] = []): void {
