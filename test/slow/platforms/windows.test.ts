@@ -69,7 +69,9 @@ describe('on Windows, a course in TypeScript', () => {
 
   test('stops while the book follows its logs, and leaves no process behind', async () => {
     await writeSolution(course, SESSION);
-    const [book] = /http:\/\/127\.0\.0\.1:\d+\/[\w-]{16}/.exec((await dsc('start', String(SESSION))).stdout)!;
+    const started = await dsc('start', String(SESSION));
+    expect(started.exitCode, started.stderr).toBe(0);
+    const [book] = /http:\/\/127\.0\.0\.1:\d+\/[\w-]{16}/.exec(started.stdout)!;
     const events = (await fetch(`${book}/panel/events`)).body!.pipeThrough(new TextDecoderStream());
     for await (const text of events.values({ preventCancel: true })) if (text.includes('"type":"log"')) break;
     expect(await wine.programs()).toContain('node.exe');
