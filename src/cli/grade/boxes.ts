@@ -97,9 +97,9 @@ function inContainer(engine: Engine, image: string): Boxes['run'] {
     const isLive = request.act === 'live';
     const container = await engine.docker.createContainer({
       Image: image,
-      Entrypoint: ['node', program, '/work', String(NODES_USER)],
+      Entrypoint: ['node', program, '/box', String(NODES_USER)],
       User: isLive ? '0:0' : `${NODES_USER}:0`,
-      Env: ['HOME=/work', 'NODE_COMPILE_CACHE=/work/.cache/dsc/compiled'],
+      Env: ['HOME=/box', 'NODE_COMPILE_CACHE=/box/.cache/dsc/compiled'],
       Labels: { 'dsc.grader': String(process.pid) },
       OpenStdin: true,
       StdinOnce: true,
@@ -111,7 +111,7 @@ function inContainer(engine: Engine, image: string): Boxes['run'] {
         CapDrop: ['ALL'],
         CapAdd: isLive ? JUDGES_CAPABILITIES : [],
         SecurityOpt: ['no-new-privileges:true'],
-        Tmpfs: { '/work': `exec,mode=775,size=${LIMITS.disk}`, '/tmp': `exec,size=${LIMITS.disk}` },
+        Tmpfs: { '/box': `exec,mode=775,size=${LIMITS.disk}`, '/tmp': `exec,size=${LIMITS.disk}` },
         Memory: LIMITS.memory,
         MemorySwap: LIMITS.memory,
         PidsLimit: LIMITS.processes,
