@@ -1,0 +1,208 @@
+/**
+ * A learner's machine in namespaces of its own: an empty Docker engine, a user who isn't root and has umask 077, and a
+ * network that reaches only `Internet`. It needs root, Debian's docker.io, Go, and micromamba.
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmod, mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
+import { createServer, type RequestListener, type Server } from 'node:http';
+import { createServer as createTlsServer } from 'node:https';
+import { hostname, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa, type Options } from 'execa';
+import { packagePath } from '../../src/machine/package-root.ts';
+import { until } from '../../src/machine/wait.ts';
+import { lookAlikes } from './images.ts';
+import { GATEWAY, INDEX_VARIABLES, Internet, PROXY_PORT } from './internet.ts';
+import { downloadWheels, installEngine, TOOLS } from './tools.ts';
+
+/** The current engine with either image store, or the engine that Debian 12 has. */
+export type EngineKind = 'containerd store' | 'classic store' | '20.10';
+
+const LEARNER = 4242;
+
+/** Where the rig sees `TOOLS`, because the learner can't enter root's home folder. */
+const TOOLS_INSIDE = '/run/tools';
+
+const SYSTEM_PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
+
+export class Rig {
+  readonly internet: Internet;
+  /** The learner's home folder. It has the same path inside and outside. */
+  readonly home: string;
+  /** The learner's copy of this checkout. */
+  readonly checkout: string;
+  readonly #folder: string;
+  /** The process that keeps the namespaces alive. It ends with its input, so it can't outlive us. */
+  readonly #holder = spawn('unshare', ['--net', '--mount', 'sh', '-c', 'echo ready; exec cat'], {
+    detached: true,
+  });
+  readonly #servers: Server[] = [];
+  #stopEngine = async () => {};
+
+  private constructor(folder: string, internet: Internet) {
+    this.#folder = folder;
+    this.internet = internet;
+    this.home = join(folder, 'home');
+    this.checkout = join(this.home, 'dsc');
+  }
+
+  /** The caller has to `stop` it. */
+  static async start(kind: EngineKind): Promise<Rig> {
+    const [blobs, wheels] = await Promise.all([
+      lookAlikes(INDEX_VARIABLES),
+      downloadWheels(),
+      installEngine(),
+    ]);
+    const rig = new Rig(await mkdtemp(join(tmpdir(), 'dsc-rig-')), new Internet(blobs, wheels));
+    try {
+      await once(rig.#holder.stdout, 'data');
+      await rig.#createLearner();
+      await rig.#createNetwork();
+      await rig.#startEngine(kind);
+      return rig;
+    } catch (error) {
+      await rig.stop();
+      throw error;
+    }
+  }
+
+  /** Runs a program as the learner, who has `dsc` on the PATH. A failure is a result, too. */
+  run(words: readonly string[], options: Pick<Options, 'env' | 'stdout' | 'stderr'> & { cwd?: string } = {}) {
+    const { cwd = this.home, env, ...streams } = options;
+    const tools = [
+      'engine/usr/bin',
+      'conda/bin',
+      'layer-golang/root/usr/local/go/bin',
+      'layer-node/root/usr/local/bin',
+    ];
+    const PATH = [join(this.home, 'bin'), ...tools.map((path) => join(TOOLS_INSIDE, path)), SYSTEM_PATH].join(
+      ':',
+    );
+    const asLearner = ['setpriv', `--reuid=${LEARNER}`, `--regid=${LEARNER}`, '--clear-groups'];
+    const inFolder = ['sh', '-c', 'umask 077 && cd "$0" && exec "$@"', cwd];
+    return execa('nsenter', [...this.#namespaces(), ...asLearner, ...inFolder, ...words], {
+      ...(streams as object),
+      env: { PATH, HOME: this.home, LANG: 'C.UTF-8', ...INDEX_VARIABLES, ...env },
+      extendEnv: false,
+      stdin: 'ignore',
+      reject: false,
+    });
+  }
+
+  /** Stops the engine, and deletes all of the rig's files. */
+  async stop(): Promise<void> {
+    await this.#stopEngine();
+    for (const server of this.#servers) server.close().closeAllConnections();
+    this.#holder.stdin.end();
+    await execa`rm -rf ${this.#folder}`;
+  }
+
+  async #createLearner(): Promise<void> {
+    await chmod(this.#folder, 0o755);
+    await this.#asRoot('mount', '-t', 'tmpfs', 'none', '/run');
+    await this.#asRoot('mount', '--mkdir', '--bind', TOOLS, TOOLS_INSIDE);
+    const account = `learner:x:${LEARNER}:${LEARNER}::${this.home}:/bin/bash\n`;
+    await this.#replaceInEtc('passwd', (await readFile('/etc/passwd', 'utf8')) + account);
+
+    const plugins = join(this.home, '.docker', 'cli-plugins');
+    await mkdir(plugins, { recursive: true });
+    await symlink(`${TOOLS_INSIDE}/conda/bin/docker-compose`, join(plugins, 'docker-compose'));
+    await symlink(
+      `${TOOLS_INSIDE}/engine/usr/libexec/docker/cli-plugins/docker-buildx`,
+      join(plugins, 'docker-buildx'),
+    );
+    await mkdir(join(this.home, 'bin'));
+    await symlink(join(this.checkout, 'bin', 'dsc.js'), join(this.home, 'bin', 'dsc'));
+    await execa`cp -a ${packagePath()} ${this.checkout}`;
+    await execa`chmod -R go= ${this.home}`;
+    await execa`chown -hR ${LEARNER}:${LEARNER} ${this.home}`;
+  }
+
+  /** Our registry takes the default one's name. As a mirror, the engine would skip it whenever it refuses. */
+  async #createNetwork(): Promise<void> {
+    const dockerd = join(await installEngine(), 'usr/sbin/dockerd');
+    const found = await execa('grep', ['-aom1', 'registry-1[.][a-z]*[.]io', dockerd]);
+    const [registry] = found.stdout.split('\n');
+    await this.#asRoot('ip', 'link', 'set', 'lo', 'up');
+    await this.#replaceInEtc('hosts', `127.0.0.1 localhost ${hostname()} ${registry}\n`);
+    await this.#replaceInEtc('resolv.conf', `nameserver ${GATEWAY}\n`);
+
+    const key = join(this.#folder, 'key.pem');
+    const cert = join(this.#folder, 'cert.pem');
+    await execa`openssl req -x509 -noenc -subj /CN=rig -addext ${`subjectAltName=DNS:${registry}`} -keyout ${key} -out ${cert}`;
+    const serve =
+      (what: 'serveImage' | 'servePackage'): RequestListener =>
+      (request, response) =>
+        this.internet[what](request, response).catch(() => response.destroy());
+    const tls = { key: await readFile(key), cert: await readFile(cert) };
+    await this.#listen(443, createTlsServer(tls, serve('serveImage')));
+    await this.#listen(80, createServer(serve('servePackage')));
+    const proxy = createServer(serve('servePackage'));
+    // Wherever a tunnel is meant to lead, it ends at the index.
+    proxy.on('connect', (_request, socket) => {
+      socket.write('HTTP/1.1 200 OK\r\n\r\n');
+      proxy.emit('connection', socket);
+    });
+    await this.#listen(PROXY_PORT, proxy);
+  }
+
+  /** A process inside opens the port and hands it over, so that the server runs here, where tests control it. */
+  async #listen(port: number, server: Server): Promise<void> {
+    const code = `const server = net.createServer().listen(${port}, () => process.send('', server))`;
+    const opener = spawn('nsenter', [...this.#namespaces(), process.execPath, '-e', code], {
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    });
+    const [, socket] = await once(opener, 'message');
+    opener.kill();
+    this.#servers.push(server.listen(socket));
+  }
+
+  async #startEngine(kind: EngineKind): Promise<void> {
+    const settings = join(this.#folder, 'daemon.json');
+    const log = join(this.#folder, 'engine.log');
+    await writeFile(
+      settings,
+      JSON.stringify({
+        features: { 'containerd-snapshotter': kind === 'containerd store' },
+        'data-root': join(this.#folder, 'data'),
+        group: String(LEARNER),
+        bip: `${GATEWAY}/24`,
+        ip6tables: false,
+      }),
+    );
+    const current = `${TOOLS_INSIDE}/engine/usr`;
+    const PATH = kind === '20.10' ? SYSTEM_PATH : `${current}/sbin:${current}/bin:${SYSTEM_PATH}`;
+    const engine = execa('nsenter', [...this.#namespaces(), 'dockerd', '--config-file', settings], {
+      env: { PATH, SSL_CERT_FILE: join(this.#folder, 'cert.pem') },
+      extendEnv: false,
+      stderr: { file: log },
+      buffer: false,
+      forceKillAfterDelay: 60_000,
+      reject: false,
+    });
+    this.#stopEngine = async () => {
+      engine.kill('SIGTERM');
+      await engine;
+    };
+    const responds = async () => !(await this.run(['docker', 'version'])).failed;
+    await until(responds, { withinMs: 90_000, everyMs: 200, what: 'the engine' }).catch(async () => {
+      throw new Error(`The rig's engine didn't start:\n${await readFile(log, 'utf8')}`);
+    });
+  }
+
+  async #replaceInEtc(name: string, text: string): Promise<void> {
+    const file = join(this.#folder, name);
+    await writeFile(file, text);
+    await chmod(file, 0o644);
+    await this.#asRoot('mount', '--bind', file, `/etc/${name}`);
+  }
+
+  #asRoot(...words: string[]): Promise<unknown> {
+    return execa('nsenter', [...this.#namespaces(), ...words]);
+  }
+
+  #namespaces(): string[] {
+    return [`--target=${this.#holder.pid}`, '--net', '--mount'];
+  }
+}
