@@ -57,8 +57,14 @@ export class DockerContainers {
     return this.#docker.getContainer(id);
   }
 
-  withLabels(label: string[]): Promise<Dockerode.ContainerInfo[]> {
-    return listContainers(this.#engine, label);
+  /** Asks for each one's state, because Docker's list can still say "running" after a kill or a wait has returned. */
+  async withLabels(label: string[]): Promise<Dockerode.ContainerInfo[]> {
+    const withState = async (listed: Dockerode.ContainerInfo) => {
+      const details = await unless([404], this.get(listed.Id).inspect());
+      return details ? [{ ...listed, State: details.State.Status }] : [];
+    };
+    const listed = await listContainers(this.#engine, label);
+    return (await Promise.all(listed.map(withState))).flat();
   }
 
   /** A container that was never started counts as absent. */
@@ -129,7 +135,20 @@ export class DockerContainers {
     await unless([304, 404, 409], container.kill({ signal: 'SIGTERM' }));
     await ended;
     if (patience.aborted) await this.kill(found);
-    return performance.now() - began;
+    const noticed = performance.now();
+    return Math.max(0, Math.min(noticed, await this.#exitedAt(container)) - began);
+  }
+
+  /**
+   * The engine reports an exit only after its own cleanup, which mustn't count as the node's time.
+   * @returns the moment as `performance.now()`, because the engine's clock can differ from ours
+   */
+  async #exitedAt(container: Dockerode.Container): Promise<number> {
+    const details = await unless([404], container.inspect());
+    if (!details) return performance.now();
+    const { SystemTime } = await this.#docker.info();
+    const agoMs = Date.parse(SystemTime) - Date.parse(details.State.FinishedAt);
+    return performance.now() - (agoMs || 0);
   }
 
   async pause(id: string): Promise<void> {

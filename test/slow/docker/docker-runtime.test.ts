@@ -8,9 +8,9 @@ import type { LogLine } from '../../../src/stack/runtime.ts';
 import type { Stack } from '../../../src/stack/stack.ts';
 import { COMPOSE_FILE, DockerProject, NODES } from './docker-stack.ts';
 
-/** Runs docker-compose as a learner might. */
+/** Runs docker compose as a learner might. */
 async function compose(project: DockerProject, ...args: string[]) {
-  return execa('docker-compose', ['-f', COMPOSE_FILE, ...args], { env: project.variables, all: true });
+  return execa('docker', ['compose', '-f', COMPOSE_FILE, ...args], { env: project.variables, all: true });
 }
 
 async function send(stack: Stack, from: string, to: string, data: unknown): Promise<number> {
@@ -81,7 +81,7 @@ describe('a stack in containers', () => {
     }
   });
 
-  test('is visible to docker-compose, except for the wire', async () => {
+  test('is visible to docker compose, except for the wire', async () => {
     const { stdout: listed } = await compose(project, 'ps');
     for (const node of NODES) expect(listed).toMatch(new RegExp(`${project.project}-${node}-1 .* Up`));
     expect(listed).not.toContain('wire');
@@ -132,6 +132,18 @@ describe('a stack in containers', () => {
     expect(exitCode === null || exitCode === 0).toBe(true);
     expect(ms, "Docker's own grace period wasn't used").toBeLessThan(10_000);
     expect(await runtime.state('node2')).toMatchObject({ status: 'exited' });
+  });
+
+  test('knows that a node has ended as soon as it has', async () => {
+    for (let round = 0; round < 4; round++) {
+      await stack.restart('node1');
+      const { exitCode, ms } = await runtime.terminate('node1', 10_000);
+      expect(exitCode).toBe(0);
+      expect(ms).toBeGreaterThan(0);
+      await stack.restart('node1');
+      await runtime.kill('node1');
+      expect((await runtime.states()).node1).toMatchObject({ status: 'exited' });
+    }
   });
 
   test("has nodes that can be slowed down until they're restarted", async () => {
