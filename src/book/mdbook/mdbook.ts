@@ -61,7 +61,7 @@ export async function findMdbook(report: Report, signal?: AbortSignal): Promise<
     throw new UserError(`mdBook ${MDBOOK_VERSION} wasn't found and couldn't be installed.`, {
       code: 'mdbook-missing',
       why: "It isn't on PATH, and neither pip (with Python 3.8 or newer) nor cargo could install it.",
-      fix: `Install it (cargo install mdbook --locked --version ${MDBOOK_VERSION}), then run the command again.`,
+      fix: 'For the full book, install Python or Rust, and run this while you are online: dsc book --build',
     });
   };
   const waiting = { waitMs: INSTALL_WITHIN_MS, signal };

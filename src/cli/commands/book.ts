@@ -11,10 +11,11 @@ import { chapterNumbers, FROM_SCRATCH_PAGE, loadLesson } from '../../course/less
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
-import { ExitCode } from '../../machine/user-error.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import { sameName } from '../../verify/functions/spell.ts';
 import type { Context } from '../context.ts';
+import { asTyped } from '../output/as-typed.ts';
 import { chapterLines } from '../output/chapter-lines.ts';
 import { printInPages } from '../output/pager.ts';
 import { unbroken } from '../output/paragraph.ts';
@@ -167,7 +168,8 @@ async function buildMeanwhile(plain: PlainBook, signal: AbortSignal, { stderr }:
     await buildMissingBook(signal, (line) => stderr.write(`${line}\n`));
   } catch (error) {
     if (signal.aborted) return;
-    plain.note = `These pages are plain, because the full book can't be built: ${(error as Error).message}`;
+    const fix = error instanceof UserError && error.fix;
+    plain.note = asTyped(`These pages are plain. ${(error as Error).message} ${fix || ''}`);
     stderr.write(`${plain.note}\n`);
   }
 }
