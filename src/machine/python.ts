@@ -1,13 +1,13 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readFile, rm } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import { devNull } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { atomicWrite } from './files/atomic-write.ts';
 import { cacheFolder, cacheFolders } from './files/cache-folder.ts';
-import { removeFolder } from './files/files.ts';
+import { createTemporaryFolder, removeFolder } from './files/files.ts';
 import { withLock } from './files/lock.ts';
 import { packagePath } from './package-root.ts';
 import { isWindows } from './system.ts';
@@ -143,6 +143,43 @@ export async function createEnvironment(
     ? 'Check your network, then run the command again. The download is needed only once.'
     : "Check pip's settings (pip config list), then run the command again.";
   throw refuse("The course's Python packages couldn't be installed.", all, `${fix} Or use --lang ts.`);
+}
+
+/**
+ * Downloads the course's packages for the Python in a Linux container, with this machine's pip and its settings.
+ * @param target `{ version: '3.13', architecture: 'arm64' }`
+ * @returns each file by its name; none if this machine has no pip, or pip can't get them
+ * @throws the signal's reason
+ */
+export async function downloadWheels(
+  target: { version: string; architecture: string },
+  signal?: AbortSignal,
+): Promise<Map<string, Buffer>> {
+  const { execa } = await import('execa');
+  const processor = { amd64: 'x86_64', arm64: 'aarch64' }[target.architecture] ?? target.architecture;
+  const platforms = ['manylinux2014', 'manylinux_2_28'].map((name) => `--platform=${name}_${processor}`);
+  const folder = createTemporaryFolder('wheels');
+  const wheels = new Map<string, Buffer>();
+  try {
+    const { name, base, requirements } = await wantedEnvironment();
+    // On Debian and Ubuntu, often only a virtual environment has pip.
+    const environment = findComplete(name);
+    const python = environment ? interpreter(environment) : base.path;
+    const options = [
+      '--only-binary=:all:',
+      '--retries=1',
+      `--python-version=${target.version}`,
+      ...platforms,
+    ];
+    const download = ['-m', 'pip', 'download', ...options, '--dest', folder, '-r', requirements];
+    await execa(python, download, { stdin: 'ignore', ...(signal && { cancelSignal: signal }) });
+    for (const file of await readdir(folder)) wheels.set(file, await readFile(join(folder, file)));
+  } catch {
+    signal?.throwIfAborted();
+  } finally {
+    await removeFolder(folder);
+  }
+  return wheels;
 }
 
 /** The path of a program in a virtual environment. */

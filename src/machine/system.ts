@@ -14,6 +14,11 @@ export const hasSignals = !isWindows;
 /** Whether this machine's programs can run in a container. */
 export const fitsContainers = isLinux;
 
+/** Whether a file with this mode can be a program. Windows doesn't record that, so there, any file can. */
+export function isExecutable(mode: number): boolean {
+  return isWindows || (mode & 0o100) !== 0;
+}
+
 /** The system's id for the calling thread. Known only on Linux. */
 export function threadId(): number | undefined {
   try {

@@ -1,5 +1,8 @@
-import { UserError } from '../machine/user-error.ts';
 import { type BuildStage, buildStageOf, readBuildStages } from './compose/dockerfile.ts';
+import type { Build } from './compose/model.ts';
+import type { Engine } from './docker/engine.ts';
+import { DockerProblem } from './docker/errors.ts';
+import type { BaseLanguage } from './docker/names.ts';
 import type { Guest } from './process/runtime.ts';
 import type { Report, Runtime, RuntimeName } from './runtime.ts';
 
@@ -8,60 +11,67 @@ export interface RuntimeChoice {
   name: RuntimeName;
   /** Tells the learner which runtime it is, and why. */
   note: string;
-  /** Variables for the Compose file: base images that differ from the official ones. */
+  /** What went wrong with Docker, and what dsc does instead. */
+  warnings: string[];
+  /** Variables for the Compose file: the base images. */
   variables: Record<string, string>;
   make(project: string): Runtime;
 }
 
-export interface RuntimeWishes {
-  /** Undefined picks Docker if an engine responds and images are available, and local processes otherwise. */
+export interface RuntimeOptions {
+  /** Undefined picks Docker if it works, and local processes otherwise. */
   requested: RuntimeName | undefined;
   /** The stack's home folder. */
   home: string;
-  /** The folders with the nodes' code. */
-  folders: readonly string[];
+  /** How the nodes are built. */
+  builds: readonly Build[];
   report: Report;
+  signal?: AbortSignal | undefined;
   guest?: Guest | undefined;
 }
 
-/** @throws UserError if Docker was requested but can't be used, or if it's running but lacks an image that the learner's program needs */
-export async function chooseRuntime(wishes: RuntimeWishes): Promise<RuntimeChoice> {
-  if (wishes.requested === 'process') return processes(wishes, 'you chose it');
+/**
+ * Chooses a runtime, and calls `create` with it. If that fails because of Docker, calls it again with local processes.
+ * @throws UserError if Docker doesn't work, but it was requested, or it's running and the code has a build stage
+ */
+export async function withRuntime<T>(
+  options: RuntimeOptions,
+  create: (choice: RuntimeChoice) => Promise<T>,
+): Promise<T> {
+  const { requested, builds, signal } = options;
+  if (requested === 'process') return create(await processes(options, 'you chose it'));
   const { findEngine } = await import('./docker/engine.ts');
   const engine = await findEngine(process.env);
   if (!engine.found) {
-    if (wishes.requested === 'docker') {
-      throw new UserError('No Docker engine is responding.', {
-        code: 'docker-missing',
-        why: engine.why,
-        fix: `${engine.fix} Or use --runtime process.`,
-      });
-    }
-    return processes(wishes, `no Docker engine is responding (${engine.why})`);
+    const { why, fix } = engine;
+    if (requested !== 'docker')
+      return create(await processes(options, `no Docker engine is responding (${why})`));
+    throw offeringProcesses(
+      new DockerProblem('No Docker engine is responding.', { code: 'docker-missing', why, fix }),
+    );
   }
-  const read = (context: string) => readBuildStages({ context, dockerfile: 'Dockerfile' }).catch(() => []);
-  const dockerfiles = await Promise.all(wishes.folders.map(read));
+  const dockerfiles = await Promise.all(builds.map(readBuildStages));
   try {
-    const { ensureBaseImages } = await import('./docker/base-images.ts');
-    const images = await ensureBaseImages(engine, neededImages(dockerfiles.flat()), wishes.report);
-    const { DockerRuntime } = await import('./docker/runtime.ts');
-    return {
-      name: 'docker',
-      note: `runtime docker: ${engine.description}`,
-      variables: { ...images },
-      make: (project) => new DockerRuntime(engine, project, wishes.home),
-    };
+    return await create(await docker(engine, options, languagesOf(dockerfiles.flat())));
   } catch (error) {
-    if (wishes.requested === 'docker' || !(error instanceof UserError)) throw error;
+    signal?.throwIfAborted();
+    if (!(error instanceof DockerProblem)) throw error;
     // With Docker running, nobody expects a Dockerfile's lines to run on their own machine.
-    if (error.code === 'docker-pull' || dockerfiles.some(buildStageOf)) throw error;
-    return processes(wishes, `${error.message} ${error.why ?? ''}`.trim());
+    if (requested === 'docker' || dockerfiles.some(buildStageOf)) throw offeringProcesses(error);
+    const warning = [error.message, error.why, error.fix, 'For now, your nodes run as local processes.'];
+    const choice = await processes(options, 'Docker has a problem');
+    return create({ ...choice, warnings: [warning.filter(Boolean).join('\n')] });
   }
+}
+
+function offeringProcesses(cause: DockerProblem): DockerProblem {
+  const { message, code, why = '', fix } = cause;
+  return new DockerProblem(message, { code, why, fix: `${fix} Or use --runtime process.`, cause });
 }
 
 /**
  * The runtime of a stack that an earlier command started.
- * @throws UserError if its engine isn't responding
+ * @throws DockerProblem if its engine isn't responding
  */
 export async function reopenRuntime(name: RuntimeName, project: string, home: string): Promise<Runtime> {
   if (name === 'process') {
@@ -71,32 +81,47 @@ export async function reopenRuntime(name: RuntimeName, project: string, home: st
   const { findEngine } = await import('./docker/engine.ts');
   const engine = await findEngine(process.env);
   if (!engine.found) {
-    throw new UserError('The Docker engine that runs your nodes has stopped responding.', {
+    throw new DockerProblem('The Docker engine that runs your nodes has stopped responding.', {
       code: 'docker-gone',
       why: engine.why,
-      fix: engine.fix,
+      fix: `${engine.fix} Or run dsc start to go on without Docker.`,
     });
   }
   const { DockerRuntime } = await import('./docker/runtime.ts');
   return new DockerRuntime(engine, project, home);
 }
 
-async function processes(wishes: RuntimeWishes, because: string): Promise<RuntimeChoice> {
+async function docker(
+  engine: Engine,
+  { home, builds, report, signal }: RuntimeOptions,
+  languages: readonly BaseLanguage[],
+): Promise<RuntimeChoice> {
+  const { ensureBaseImages } = await import('./docker/base-images.ts');
+  const { DockerRuntime } = await import('./docker/runtime.ts');
+  // The arguments have any image that the learner chose, whether in the shell or in `.env`.
+  const environment = builds[0]?.args ?? {};
+  return {
+    name: 'docker',
+    note: `runtime docker: ${engine.description}`,
+    ...(await ensureBaseImages(engine, languages, { report, signal, environment })),
+    make: (project) => new DockerRuntime(engine, project, home),
+  };
+}
+
+async function processes({ home, guest }: RuntimeOptions, because: string): Promise<RuntimeChoice> {
   const { ProcessRuntime } = await import('./process/runtime.ts');
   return {
     name: 'process',
     note: `runtime process (local processes, no containers): ${because}`,
+    warnings: [],
     variables: {},
-    make: () => new ProcessRuntime(wishes.home, wishes.guest),
+    make: () => new ProcessRuntime(home, guest),
   };
 }
 
-/** What the Dockerfiles start from; see `ensureBaseImages`. The wire always runs on Node. */
-function neededImages(stages: readonly BuildStage[]): string[] {
-  const images = stages.flatMap(({ image }) => {
-    const [, language] = /^\$\{?(NODE|PYTHON|GO)_IMAGE\}?$/.exec(image) ?? [];
-    const isNamed = !/^(scratch)?$|\$/.test(image) && !stages.some(({ name }) => name === image);
-    return language?.toLowerCase() ?? (isNamed ? image : []);
-  });
-  return [...new Set(['node', ...images])];
+/** The languages whose base images these stages start from. The wire always runs on Node. */
+function languagesOf(stages: readonly BuildStage[]): BaseLanguage[] {
+  const isUsed = (language: string) =>
+    stages.some(({ image }) => image.includes(`${language.toUpperCase()}_IMAGE`));
+  return ['node', ...(['python', 'go'] as const).filter(isUsed)];
 }

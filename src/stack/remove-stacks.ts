@@ -1,11 +1,18 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cacheFolder } from '../machine/files/cache-folder.ts';
 import { folderIdentity } from '../machine/files/files.ts';
 import { UserError } from '../machine/user-error.ts';
 import type { Engine, NoEngine } from './docker/engine.ts';
-import { isInPlace, type RegisteredStack, registeredStacks, unregisterStack } from './registry.ts';
+import { onEngine } from './docker/errors.ts';
+import {
+  isInPlace,
+  type RegisteredStack,
+  registeredStacks,
+  registerStack,
+  unregisterStack,
+} from './registry.ts';
 import type { Report } from './runtime.ts';
+import { readStackRecord } from './stack-record.ts';
 
 /**
  * Removes all of this user's stacks on this machine, in any workspace. That includes unregistered containers,
@@ -37,16 +44,23 @@ export async function removeAllStacks(report: Report): Promise<string[]> {
   return [...removed];
 }
 
+interface RemoveOptions {
+  /** A project whose images were just built for its next start. */
+  keepImagesOf?: string;
+}
+
 /**
- * Removes whatever is running for a home folder without a readable record: the record was damaged, or dsc was
- * killed before writing it.
+ * Removes whatever is running for a home folder, even if its record is damaged, or dsc was killed before writing it.
  * @returns what was removed: the names of projects, or a description
  */
-export async function removeRemains(home: string): Promise<string[]> {
+export async function removeRemains(home: string, options: RemoveOptions = {}): Promise<string[]> {
+  const record = await readStackRecord(home);
+  // The registry is in the cache, which might have been emptied.
+  if (record) await registerStack({ project: record.model.project, home, runtime: record.runtime });
   const folder = folderIdentity(home);
   const removed: string[] = [];
   for (const stack of (await registeredStacks()).filter((each) => each.folder === folder)) {
-    if (await removeStack({ ...stack, home })) removed.push(stack.project);
+    if (await removeStack({ ...stack, home }, undefined, options)) removed.push(stack.project);
   }
   const { ProcessRuntime } = await import('./process/runtime.ts');
   const processes = new ProcessRuntime(home);
@@ -58,12 +72,16 @@ export async function removeRemains(home: string): Promise<string[]> {
 }
 
 /** @returns false if no engine responds; the stack then stays registered */
-async function removeStack(stack: RegisteredStack, engine?: Engine | NoEngine): Promise<boolean> {
+async function removeStack(
+  stack: RegisteredStack,
+  engine?: Engine | NoEngine,
+  options: RemoveOptions = {},
+): Promise<boolean> {
   const { project, home, runtime } = stack;
   if (runtime === 'process') {
     const { ProcessRuntime } = await import('./process/runtime.ts');
     await new ProcessRuntime(home).remove();
-  } else if (!(await removeContainers(project, engine ?? (await anEngine())))) return false;
+  } else if (!(await removeContainers(project, engine ?? (await anEngine()), options))) return false;
   if (isInPlace(stack)) await removeRecords(home);
   await unregisterStack(project);
   return true;
@@ -92,10 +110,17 @@ export async function labeledProjects(known?: Engine): Promise<string[]> {
 }
 
 /** @returns false if no engine responds */
-async function removeContainers(project: string, engine: Engine | NoEngine): Promise<boolean> {
+async function removeContainers(
+  project: string,
+  engine: Engine | NoEngine,
+  { keepImagesOf }: RemoveOptions = {},
+): Promise<boolean> {
   if (!engine.found) return false;
-  const { DockerRuntime } = await import('./docker/runtime.ts');
-  await new DockerRuntime(engine, project, cacheFolder()).remove();
+  const { removeProject, removeProjectImages } = await import('./docker/remove.ts');
+  await onEngine('removing the nodes', async () => {
+    await removeProject(engine, project);
+    if (project !== keepImagesOf) await removeProjectImages(engine, project);
+  });
   return true;
 }
 

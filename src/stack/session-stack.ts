@@ -2,7 +2,8 @@ import { type Language, languageOf } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { codeVariable, composeFile, portVariable, serviceNames } from '../course/workspace/compose-folder.ts';
 import { packagePath } from '../machine/package-root.ts';
-import { chooseRuntime, type RuntimeChoice } from './choose-runtime.ts';
+import { type RuntimeChoice, withRuntime } from './choose-runtime.ts';
+import { readCompose } from './compose/read-compose.ts';
 import type { Guest } from './process/runtime.ts';
 import type { Report, RuntimeName } from './runtime.ts';
 import { Stack } from './stack.ts';
@@ -21,46 +22,42 @@ export interface SessionStackOptions {
   project: string;
   runtime: RuntimeName | undefined;
   report: Report;
-  /** Ends a build. */
+  /** Ends a pull or a build. */
   signal?: AbortSignal | undefined;
   /** Use any free ports, because the ones in the Compose file are for the learner's nodes. */
   ownPorts?: boolean;
   /** Only for local processes. */
   guest?: Guest | undefined;
-  /** Called with the chosen runtime as soon as it's known. */
+  /** Called with the chosen runtime as soon as it's known, and again if dsc then has to use processes instead. */
   onRuntime?: (choice: RuntimeChoice) => Promise<void>;
 }
 
 /**
  * Prepares a lesson's stack for the provided code: chooses the runtime, builds images, and starts the wire, but no
- * nodes.
+ * nodes. It replaces any earlier stack in that home folder; see `Stack.create`.
  */
 export async function createSessionStack(options: SessionStackOptions): Promise<Stack> {
   const { lesson, languages, code, home, project, report, signal, settings = {} } = options;
   const file = options.composeFile ?? composeFile(packagePath(), lesson);
   const services = await serviceNames(file);
-  const perService = services.map((_, index) => languageOf(languages, index));
-  const folders = [...new Set(perService)].map((language) => code[language]);
-  const runtime = await chooseRuntime({
-    requested: options.runtime,
-    home,
-    folders,
-    report,
-    guest: options.guest,
-  });
-  await options.onRuntime?.(runtime);
-  const variables: Record<string, string> = { ...runtime.variables, COMPOSE_PROJECT_NAME: project };
+  const variables: Record<string, string> = { COMPOSE_PROJECT_NAME: project };
   for (const [index, service] of services.entries()) {
-    variables[codeVariable(service)] = code[perService[index]!];
+    variables[codeVariable(service)] = code[languageOf(languages, index)];
     if (options.ownPorts) variables[portVariable(service)] = '0';
   }
-  return Stack.create({
-    home,
-    composeFile: file,
-    variables,
-    settings,
-    runtime: runtime.make,
-    report,
-    signal,
+  const model = await readCompose(file, { environment: { ...process.env, ...settings, ...variables } });
+  const builds = model.services.flatMap(({ build }) => build ?? []);
+  const { runtime: requested, guest } = options;
+  return withRuntime({ requested, home, builds, report, signal, guest }, async (choice) => {
+    await options.onRuntime?.(choice);
+    return Stack.create({
+      home,
+      composeFile: file,
+      variables: { ...variables, ...choice.variables },
+      settings,
+      runtime: choice.make,
+      report,
+      signal,
+    });
   });
 }

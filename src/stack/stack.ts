@@ -55,7 +55,8 @@ export class Stack extends BareStack {
   }
 
   /**
-   * Prepares a stack and starts its wire, but no nodes.
+   * Prepares a stack and starts its wire, but no nodes. An earlier stack in the same home folder is removed, but only
+   * after the new code has been built.
    * @throws UserError if the Compose file, the code, or the machine doesn't allow it
    */
   static async create(options: StackOptions): Promise<Stack> {
@@ -66,11 +67,20 @@ export class Stack extends BareStack {
       environment: { ...process.env, ...settings, ...variables },
     });
     const runtime = await options.runtime(model.project);
-    await removeRemains(home);
+    const code = await versionsOf(model.services);
+    const hasEarlier = (await readStackRecord(home)) !== undefined;
+    try {
+      await runtime.prepare(model, report, options.signal);
+      options.signal?.throwIfAborted();
+    } catch (error) {
+      // Some of the images might have been built.
+      if (!hasEarlier && Object.keys(await runtime.states()).length === 0) await runtime.remove();
+      throw error;
+    }
+    if (hasEarlier) report('stopping the earlier nodes');
+    await removeRemains(home, runtime.name === 'docker' ? { keepImagesOf: model.project } : {});
     await registerStack({ project: model.project, home, runtime: runtime.name });
     try {
-      const code = await versionsOf(model.services);
-      await runtime.prepare(model, report, options.signal);
       const place = async () => {
         const placement = await runtime.place(model, findLinks(model));
         await new Stack(home, model, { placement, started: {} }, runtime).save();

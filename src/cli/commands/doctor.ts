@@ -32,7 +32,7 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
   const findings = [
     good('Version', `${version} on ${type()} ${release()} (${machine()})`),
     good('Node', `${process.version} at ${process.execPath}`),
-    ...(await docker()),
+    ...(await docker(options, context)),
     await python(),
     memory(),
     await disk(context.cwd),
@@ -56,9 +56,13 @@ async function prepare({ json }: OptionsOf<'doctor'>, context: Context): Promise
   return prepareMachine(progress.step, context.signal).finally(() => progress.stop());
 }
 
-async function docker(): Promise<Finding[]> {
+async function docker({ json }: OptionsOf<'doctor'>, context: Context): Promise<Finding[]> {
   const engine = await findEngine(process.env);
-  if (engine.found) return [good('Docker', engine.description)];
+  if (engine.found) {
+    const { tryDocker } = await import('../session/try-docker.ts');
+    const progress = await ProgressLine.create(context, json);
+    return tryDocker(engine, context.cwd, progress.step, context.signal).finally(() => progress.stop());
+  }
   const text = `no engine is responding: ${engine.why.replace(/\.?$/, '.')} The course runs on local processes instead.`;
   return [{ subject: 'Docker', state: 'note', text, fix: engine.fix }];
 }

@@ -33,6 +33,7 @@ interface Grading {
   context: Context;
   report: Report;
   /** The submissions' absolute paths, in the order of `grades`. */
+  warn(text: string): void;
   places: string[];
   output: string;
   grades: Grades;
@@ -51,9 +52,15 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
   // A program will read these, so however this command ends, they have to exist, and be from this run.
   if (options.output) await writeReports(output, grades);
   const progress = await ProgressLine.create(context, options.json);
-  await gradeAll({ options, context, report: progress.step, places, output, grades }).finally(() =>
-    progress.stop(),
-  );
+  await gradeAll({
+    options,
+    context,
+    report: progress.step,
+    warn: progress.warn,
+    places,
+    output,
+    grades,
+  }).finally(() => progress.stop());
   if (options.json) context.print(JSON.stringify(grades));
   else {
     context.print(...tables(grades, context), '');
@@ -112,7 +119,7 @@ async function gradeAll(grading: Grading): Promise<void> {
 
 async function openBoxes(
   submissions: (Submission | Error)[],
-  { options, context, report }: Grading,
+  { options, context, report, warn }: Grading,
 ): Promise<Boxes> {
   const files = submissions
     .flatMap((each) => (each instanceof Error ? [] : each.programs))
@@ -124,6 +131,7 @@ async function openBoxes(
     withGo: options.fromScratch === true && has('.go'),
     additions,
     report,
+    warn,
     signal: context.signal,
   });
 }

@@ -31,6 +31,7 @@ import {
 } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { removeRemains } from '../../stack/remove-stacks.ts';
 import { createSessionStack } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
@@ -41,14 +42,7 @@ import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { chosenRuntime, rememberRuntime } from '../session/chosen-runtime.ts';
 import { linkPython } from '../session/link-python.ts';
-import { removeEarlier } from '../session/replace-nodes.ts';
-import {
-  codeFolders,
-  openStack,
-  otherLanguage,
-  type SessionTarget,
-  sessionTarget,
-} from '../session/session-target.ts';
+import { codeFolders, otherLanguage, type SessionTarget, sessionTarget } from '../session/session-target.ts';
 import { parseSettings } from '../session/settings.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
 import { type BookBeside, nextSteps, welcome } from '../session/welcome.ts';
@@ -140,9 +134,8 @@ async function startInWorkspace(
   });
   const settings = await parseSettings(options.set ?? [], target.composeFile);
   if (languages.includes('python')) await linkPython(workspace, progress.step);
-  const earlier = await openStack(home);
-  if (earlier) await removeEarlier(earlier, target.composeFile, progress.step);
-  const notes: string[] = [];
+  let notes: string[] = [];
+  const warnings: string[] = [];
   const code = options.solution ? await solutionCode(target) : target.code;
   const chosen = options.runtime === undefined ? await chosenRuntime(workspace) : undefined;
   let stack: Stack | undefined;
@@ -155,9 +148,10 @@ async function startInWorkspace(
       runtime: options.runtime ?? chosen,
       report: progress.step,
       signal: context.signal,
-      onRuntime: async ({ note, variables }) => {
-        notes.push(note);
-        if (chosen) notes.push('(--runtime docker changes that)');
+      onRuntime: async ({ note, variables, warnings: more }) => {
+        notes = chosen ? [note, '(--runtime docker changes that)'] : [note];
+        warnings.push(...more);
+        for (const warning of more) progress.warn(warning);
         written.ignored.push(...(await writeComposeEnvironment(workspace, lesson, languages, variables)));
       },
     });
@@ -167,6 +161,7 @@ async function startInWorkspace(
   };
   try {
     if (hasNodes) await startNodes();
+    else await removeRemains(home);
     context.signal.throwIfAborted();
   } catch (error) {
     if (error instanceof NodeDidNotStart) {
@@ -192,7 +187,7 @@ async function startInWorkspace(
     );
   const book = options.book ? await serveBeside(target, progress) : undefined;
   progress.stop();
-  if (options.json) context.print(JSON.stringify({ ...describe(target, stack), book: book?.url }));
+  if (options.json) context.print(JSON.stringify({ ...describe(target, stack), warnings, book: book?.url }));
   else {
     const goesOn = Boolean(context.env.DSC_IN_LOOP) && (await findWorkspace(context.cwd)) === workspace;
     context.print(...nextSteps(firstPage(target), goesOn ? undefined : here, book, context));

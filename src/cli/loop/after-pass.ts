@@ -1,8 +1,10 @@
 /** What the loop leads through once a session is passed: use it, break it, the quiz, and the next session. */
+
 import { chapterNumbers } from '../../course/lessons/sessions.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { type Context, changed } from '../context.ts';
 import { findLeader } from '../faults/choose-victim.ts';
@@ -123,7 +125,7 @@ function running(label: string, commands: readonly string[], done: Done, nodes?:
 
 /** The session's nodes, if all of them run the learner's current code, without a fault. */
 async function readyNodes(target: SessionTarget): Promise<Stack | undefined> {
-  const stack = await findStack(target);
+  const stack = await unlessDockerFails(findStack(target));
   // Nodes from `docker compose up` are the learner's to restart.
   if (!stack || stack.isByHand) return stack;
   const isReady =

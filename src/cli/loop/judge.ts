@@ -7,6 +7,7 @@ import { readJson } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { sleep } from '../../machine/wait.ts';
 import { codeVersion } from '../../stack/code-version.ts';
+import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { LOCAL } from '../../verify/local/platform.ts';
 import type { Workers } from '../../verify/pool/workers.ts';
@@ -119,7 +120,7 @@ export class Judge {
   /** Removes the nodes that a run started, unless another command has replaced them with its own. */
   async close({ home }: SessionTarget): Promise<void> {
     await this.#reference.close();
-    const present = this.#own && (await openStack(home));
+    const present = this.#own && (await unlessDockerFails(openStack(home)));
     if (present?.placement.control?.token === this.#own?.placement.control?.token) await present?.remove();
   }
 }

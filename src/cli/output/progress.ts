@@ -1,6 +1,7 @@
 import type { Ora } from 'ora';
 import type { Context } from '../context.ts';
 import { cut } from './cut.ts';
+import { paragraph } from './paragraph.ts';
 import { printable } from './printable.ts';
 
 /** The spinner takes two columns, and one stays free. */
@@ -38,6 +39,14 @@ export class ProgressLine {
     if (this.#spinner)
       this.#spinner.start(cut(printable(text, false), this.#context.widthOfErrors - SPINNER.length));
     else this.#context.stderr.write(`${text} ...\n`);
+  };
+
+  /** Prints something that has to stay on the screen. */
+  readonly warn = (text: string): void => {
+    if (this.#quiet) return;
+    this.stop();
+    const { stderr, paintError, widthOfErrors } = this.#context;
+    stderr.write(`${paintError.yellow(paragraph('! ', text, widthOfErrors))}\n`);
   };
 
   /** Removes the spinner, so that other output can follow. */

@@ -8,8 +8,9 @@ import { findPython, hasPackages, pythonEnvironment } from '../../machine/python
 import { hasSignals } from '../../machine/system.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { UserError } from '../../machine/user-error.ts';
+import { ensureBaseImages } from '../../stack/docker/base-images.ts';
 import { findEngine } from '../../stack/docker/engine.ts';
-import { fetchImage } from '../../stack/docker/package-images.ts';
+import { forgetFailures } from '../../stack/docker/failed-pulls.ts';
 import type { Report } from '../../stack/runtime.ts';
 import type { Finding } from '../output/finding.ts';
 import { commandLine, commandWords, type OptionsOf } from '../program/program.ts';
@@ -53,7 +54,8 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
     });
     if (!engine.found) continue;
     await attempt(`${LANGUAGE_NAMES[lang]}, in Docker`, async () => {
-      await fetchImage(engine, lang === 'python' ? lang : 'node', report, signal);
+      await forgetFailures();
+      await ensureBaseImages(engine, [lang === 'python' ? lang : 'node'], { report, signal });
       await prove({ lang, live: true, runtime: 'docker' }, signal);
     });
   }

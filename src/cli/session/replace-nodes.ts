@@ -1,7 +1,5 @@
 import { findWorkspace } from '../../course/workspace/workspace.ts';
-import { readCompose } from '../../stack/compose/read-compose.ts';
-import type { Report } from '../../stack/runtime.ts';
-import type { Stack } from '../../stack/stack.ts';
+import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Context } from '../context.ts';
 import type { CourseEntry } from './course-entries.ts';
 import { findObserved } from './session-target.ts';
@@ -15,7 +13,7 @@ export async function mayReplaceNodes(
   { cwd, isTTY }: Context,
 ): Promise<boolean> {
   const workspace = isTTY ? await findWorkspace(cwd) : undefined;
-  const running = workspace && (await findObserved(workspace));
+  const running = workspace && (await unlessDockerFails(findObserved(workspace)));
   if (!running) return true;
   const { default: inquirer } = await import('inquirer');
   const message =
@@ -24,14 +22,4 @@ export async function mayReplaceNodes(
       : `Stop your session ${running.lesson.number} nodes and start session ${number}, ${title}?`;
   const { yes } = await inquirer.prompt<{ yes: boolean }>([{ type: 'confirm', name: 'yes', message }]);
   return yes;
-}
-
-/**
- * Removes nodes before others replace them.
- * @param composeFile the new nodes' Compose file, which must be valid before anything is removed
- */
-export async function removeEarlier(earlier: Stack, composeFile: string, report: Report): Promise<void> {
-  await readCompose(composeFile, { environment: process.env });
-  report('stopping the earlier nodes');
-  await earlier.remove();
 }

@@ -6,13 +6,14 @@ import { completeWorkspace } from '../../course/workspace/scaffold.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { isCurrent } from '../../stack/compose/read-compose.ts';
-import type { Report, RuntimeName } from '../../stack/runtime.ts';
-import { createSessionStack } from '../../stack/session-stack.ts';
+import { DockerProblem } from '../../stack/docker/errors.ts';
+import type { RuntimeName } from '../../stack/runtime.ts';
+import { createSessionStack, type SessionStackOptions } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
+import type { ProgressLine } from '../output/progress.ts';
 import { chosenRuntime } from '../session/chosen-runtime.ts';
 import { linkPython } from '../session/link-python.ts';
-import { removeEarlier } from '../session/replace-nodes.ts';
 import { findStack, type SessionTarget } from '../session/session-target.ts';
 import { useCourseSettings } from './learners-compose.ts';
 
@@ -35,15 +36,15 @@ export interface CheckedNodes {
 export async function prepareNodes(
   target: SessionTarget,
   runtime: RuntimeName | undefined,
-  report: Report,
+  progress: ProgressLine,
   signal?: AbortSignal,
 ): Promise<{ nodes: CheckedNodes; ignored: IgnoredLine[] }> {
   const { workspace, lesson, languages } = target;
   const changed = await completeWorkspace(workspace, lesson);
   if (languages.includes('python') && !existsSync(join(workspace, '.venv'))) {
-    await linkPython(workspace, report);
+    await linkPython(workspace, progress.step);
   }
-  const nodes = await findNodes(target, runtime, report, signal);
+  const nodes = await findNodes(target, runtime, progress, signal);
   try {
     return { nodes, ignored: [...changed, ...(await useCourseSettings(nodes.stack, workspace, lesson))] };
   } catch (error) {
@@ -56,11 +57,12 @@ export async function prepareNodes(
 export async function solutionNodes(
   target: SessionTarget,
   requested: RuntimeName | undefined,
-  report: Report,
+  progress: ProgressLine,
+  signal: AbortSignal,
 ): Promise<CheckedNodes> {
   const runtime = requested ?? (await chosenRuntime(target.workspace));
   return {
-    stack: await createSessionStack({ ...target, runtime, ownPorts: true, report }),
+    stack: await createStack({ ...target, runtime, ownPorts: true, signal }, progress),
     afterward: 'remove',
   };
 }
@@ -68,34 +70,48 @@ export async function solutionNodes(
 async function findNodes(
   target: SessionTarget,
   runtime: RuntimeName | undefined,
-  report: Report,
+  progress: ProgressLine,
   signal: AbortSignal | undefined,
 ): Promise<CheckedNodes> {
   const wanted = runtime ?? (await chosenRuntime(target.workspace));
-  const running = await findStack(target);
-  const alive = running && (running.isByHand || (await running.wireResponds()));
-  const fitting = alive && !running.isByHand && fits(running, target, runtime);
-  if (fitting && (await isCurrent(running.model))) {
-    report('preparing your code');
-    await running.prepare(report, signal);
-    return { stack: running, afterward: 'restart' };
-  }
-  if (alive && !fitting) {
+  const startAside = async (): Promise<CheckedNodes> => {
     const aside = stateFolder(target.workspace, 'verify');
     const place = { home: aside, project: `${target.project}-verify`, ownPorts: true };
-    return {
-      stack: await createSessionStack({ ...target, ...place, runtime: wanted, report, signal }),
-      afterward: 'remove',
-      aside,
-    };
+    const stack = await createStack({ ...target, ...place, runtime: wanted, signal }, progress);
+    return { stack, afterward: 'remove', aside };
+  };
+  let running: Stack | undefined;
+  try {
+    running = await findStack(target);
+    if (running && !running.isByHand && !(await running.wireResponds())) running = undefined;
+    if (running && (running.isByHand || !fits(running, target, runtime))) return startAside();
+    if (running && (await isCurrent(running.model))) {
+      progress.step('preparing your code');
+      await running.prepare(progress.step, signal);
+      return { stack: running, afterward: 'restart' };
+    }
+  } catch (error) {
+    if (!(error instanceof DockerProblem)) throw error;
+    // Their engine has stopped, or can't rebuild them. New nodes get new base images, or else run as processes.
+    progress.warn(`${error.message} This run uses separate nodes.`);
+    return startAside();
   }
-  if (running) {
-    await removeEarlier(running, target.composeFile, report);
-  }
-  const same = runtime ?? (fitting ? running.runtimeName : wanted);
-  const settings = fitting ? running.settings : {};
-  const stack = await createSessionStack({ ...target, runtime: same, settings, report, signal });
-  return { stack, afterward: fitting ? 'restart' : 'remove' };
+  const same = running?.runtimeName === 'process' ? 'process' : wanted;
+  const stack = await createStack(
+    { ...target, runtime: same, settings: running?.settings ?? {}, signal },
+    progress,
+  );
+  return { stack, afterward: running ? 'restart' : 'remove' };
+}
+
+function createStack(options: Omit<SessionStackOptions, 'report'>, progress: ProgressLine): Promise<Stack> {
+  return createSessionStack({
+    ...options,
+    report: progress.step,
+    async onRuntime({ warnings }) {
+      for (const warning of warnings) progress.warn(warning);
+    },
+  });
 }
 
 /**

@@ -9,6 +9,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { keepRun, RunRecorder } from '../../observe/recording/recorder.ts';
 import { eventsOf } from '../../observe/recording/simulated-run.ts';
+import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { conclude, decideLiveAct, type LiveAct } from '../../verify/decide.ts';
@@ -186,7 +187,7 @@ async function endWith(
   { plan, context }: Verifying,
 ): Promise<VerifyResult> {
   const events = ran.events.map((event) => (event.type === 'finished' ? { ...event, result } : event));
-  const nodesRun = !plan.solution && (await openStack(plan.target.home)) !== undefined;
+  const nodesRun = !plan.solution && (await unlessDockerFails(openStack(plan.target.home))) !== undefined;
   const run =
     plan.solution || events.length === 0 ? undefined : await recordVirtual({ ...ran, events }, plan.target);
   await present({ result, run, nodesRun, healed: [] }, plan, context);
@@ -215,8 +216,8 @@ async function startNodes({ plan, context }: Verifying): Promise<CheckedNodes | 
   const { target, runtime } = plan;
   const progress = await ProgressLine.create(context, plan.json);
   try {
-    if (plan.solution) return await solutionNodes(target, runtime, progress.step);
-    const { nodes, ignored } = await prepareNodes(target, runtime, progress.step, context.signal);
+    if (plan.solution) return await solutionNodes(target, runtime, progress, context.signal);
+    const { nodes, ignored } = await prepareNodes(target, runtime, progress, context.signal);
     progress.stop();
     for (const line of ignored) context.stderr.write(`${context.paintError.yellow(describeIgnored(line))}\n`);
     return nodes;

@@ -39,7 +39,7 @@ export function describeIgnored({ place, text, why }: IgnoredLine): string {
 /**
  * Writes the project's name and the folder of each service's code to `.env`, next to the Compose file, where
  * Compose finds it. Keeps the learner's own lines.
- * @param images variables for base images that aren't the official ones
+ * @param images the variables that name the base images
  * @returns the learner's changes to dsc's lines, which have no effect
  */
 export async function writeComposeEnvironment(
@@ -74,7 +74,7 @@ export async function writeComposeEnvironment(
   const before = present.filter(setsOneOf(variables));
   const note = present.find(isNote);
   const edited = note === undefined || (HAS_CHECKSUM.test(note) && note !== noteOn(before)) ? before : [];
-  const chosen = present.filter((line) => setsOneOf(images)(line) && !line.includes('=dsc-base-'));
+  const chosen = present.filter((line) => setsOneOf(images)(line) && !line.includes('=dsc-'));
   return [...edited, ...chosen]
     .filter((line) => !all.includes(line))
     .map((text) => ({

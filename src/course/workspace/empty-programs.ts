@@ -65,6 +65,12 @@ export async function writeEmptyProgram(
   return Object.keys(files).map((name) => `${system}/${name}`);
 }
 
+/** The Dockerfile of each language's empty program. Between systems, they differ only in comments. */
+export function providedDockerfiles(): string[] {
+  const languages = Object.keys(FIRST_FILES) as AnyLanguage[];
+  return languages.flatMap((language) => emptyProgram('messaging', language).Dockerfile ?? []);
+}
+
 const DATA_DIR = `# Creates DATA_DIR, for the user that nodes run as.
 COPY --chown=10001:10001 .keep /data/`;
 
@@ -88,8 +94,8 @@ function emptyProgram(system: SystemName, language: AnyLanguage): Record<string,
       Dockerfile: `${base('solutions')}
 # Installs ws, unless the image already has it.
 RUN ["node", "-e", "try { require('ws') } catch { child_process.execSync('npm install --no-save ws@${JSON.parse(ours('solutions', 'package.json')).dependencies.ws}') }"]
-COPY . .
 ${DATA_DIR}
+COPY --chown=10001:10001 . .
 USER 10001:10001
 ENTRYPOINT ["node", "main.ts"]
 `,
@@ -99,9 +105,9 @@ ENTRYPOINT ["node", "main.ts"]
       Dockerfile: `${base('python', 'solutions')}
 # Installs the packages, unless the image already has them.
 RUN ["python3", "-c", "import importlib.util, os; importlib.util.find_spec('aiohttp') or os.execvp('pip', 'pip install ${ours('python', 'solutions', 'requirements.txt').trim().replace(/\s+/g, ' ')}'.split())"]
-COPY . .
 ENV PYTHONDONTWRITEBYTECODE=1
 ${DATA_DIR}
+COPY --chown=10001:10001 . .
 USER 10001:10001
 ENTRYPOINT ["python3", "-u", "-m", "main"]
 `,
@@ -121,8 +127,8 @@ RUN ["go", "build", "-o", "server", "."]
 
 FROM scratch
 WORKDIR /app
-COPY --from=build /app/server .
 ${DATA_DIR}
+COPY --from=build /app/server .
 USER 10001:10001
 ENTRYPOINT ["./server"]
 `,
@@ -137,7 +143,7 @@ ENTRYPOINT ["./server"]
 FROM gcc:14 AS build
 WORKDIR /app
 ${DATA_DIR}
-COPY . .
+COPY --chown=10001:10001 . .
 # 2. How to build, such as ["javac", "Main.java"]. Delete it if there's nothing to build.
 RUN ["gcc", "-o", "server", "main.c"]
 USER 10001:10001

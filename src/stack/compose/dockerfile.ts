@@ -4,7 +4,10 @@ import { join, posix } from 'node:path';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Build, Service } from './model.ts';
 
-const COPIES_ALL = /^\s*COPY\s+(?:--chown\S+\s+)?\.\/?\s/im;
+const COPIES_ALL = /^\s*COPY\s+(?:--(?!from)\S+\s+)*\.\/?\s/im;
+
+/** A line that opens a here-document (`RUN <<EOF`), and the document, whose lines aren't instructions. */
+const HERE_DOCUMENT = /(<<-?["']?(\w+).*)[\s\S]*?^\s*\2\s*?$/gm;
 
 /** The lines from one FROM to the next, without their keywords. */
 export interface BuildStage {
@@ -19,13 +22,10 @@ export interface BuildStage {
   copies: string[];
 }
 
-/**
- * @returns at least one stage, in order
- * @throws UserError if the Dockerfile is missing
- */
-export async function readBuildStages({ context, dockerfile }: Omit<Build, 'args'>): Promise<BuildStage[]> {
+/** @throws UserError if it's missing */
+export function readDockerfile({ context, dockerfile }: Omit<Build, 'args'>): Promise<string> {
   const file = join(context, dockerfile);
-  const text = await readFile(file, 'utf8').catch((cause) => {
+  return readFile(file, 'utf8').catch((cause) => {
     throw new UserError(`${file} is missing.`, {
       code: 'dockerfile-missing',
       why: 'It says how to build and start a node.',
@@ -33,7 +33,59 @@ export async function readBuildStages({ context, dockerfile }: Omit<Build, 'args
       cause,
     });
   });
-  const lines = text.replace(/^\s*#.*\r?\n/gm, '').replace(/\\\r?\n/g, '');
+}
+
+/**
+ * @returns at least one stage, in order
+ * @throws UserError if the Dockerfile is missing
+ */
+export async function readBuildStages(build: Omit<Build, 'args'>): Promise<BuildStage[]> {
+  return parseStages(instructionsOf(await readDockerfile(build)));
+}
+
+/**
+ * The images that a build needs: those that it starts from, copies from, or mounts, and the one in `# syntax=`.
+ * @param args the values of its ARG lines
+ * @returns each image's name, by the word that stands for it in the Dockerfile: `$BASE` -> `node:24`
+ */
+export function neededImages(dockerfile: string, args: Build['args']): Map<string, string> {
+  const lines = instructionsOf(dockerfile);
+  const stages = parseStages(lines);
+  const values = { ...args };
+  const expand = (text: string) =>
+    text.replace(
+      /\$(\w+)|\$\{(\w+)(?::-([^}]*))?\}/g,
+      (all, plain, braced, fallback) => values[plain ?? braced] || fallback || all,
+    );
+  for (const [, name = '', value = ''] of lines.matchAll(/^\s*ARG\s+(\w+)=["']?([^\s"']*)/gim)) {
+    values[name] ??= expand(value);
+  }
+  const flags = lines.match(/^\s*(COPY|RUN)(\s+--\S+)+/gim) ?? [];
+  const sources = flags.join(' ').match(/(?<=\bfrom=)[^\s,]+/g) ?? [];
+  const syntax = dockerfile.match(/(?<=^#\s*syntax\s*=\s*)\S+/) ?? [];
+  const words = [...syntax, ...stages.map(({ image }) => image), ...sources];
+  const isStage = (word: string) =>
+    /^\d*$/.test(word) || stages.some(({ name }) => name?.toLowerCase() === word.toLowerCase());
+  // Only the engine knows the variables that are left, such as $TARGETARCH.
+  const isImage = (name: string) => name !== 'scratch' && !name.includes('$') && !isStage(name);
+  return new Map(words.filter((word) => isImage(expand(word))).map((word) => [word, expand(word)]));
+}
+
+/** The same Dockerfile with other images. @param images new names, by the words from `neededImages` */
+export function replaceImages(dockerfile: string, images: ReadonlyMap<string, string>): string {
+  const imageWord = /(?<=^\s*FROM\s+(?:--\S+\s+)*|[-,=]from=|^#\s*syntax\s*=\s*)[^\s,]+/gim;
+  return dockerfile.replace(imageWord, (word) => images.get(word) ?? word);
+}
+
+/** A Dockerfile with one instruction per line, and nothing else. */
+function instructionsOf(dockerfile: string): string {
+  return dockerfile
+    .replace(/^\s*#.*\r?\n/gm, '')
+    .replace(/\\\r?\n/g, '')
+    .replace(HERE_DOCUMENT, '$1');
+}
+
+function parseStages(lines: string): BuildStage[] {
   const parts = lines.split(/^(?=[ \t]*FROM\s)/im);
   return parts.slice(/^\s*FROM\s/i.test(lines) || parts.length === 1 ? 0 : 1).map((part) => {
     const all = (keyword: string, from = part) =>
@@ -42,7 +94,7 @@ export async function readBuildStages({ context, dockerfile }: Omit<Build, 'args
     const copy = COPIES_ALL.test(part) ? COPIES_ALL : /^\s*(?:COPY|ADD)\s/im;
     const [, ...afterCopy] = part.split(copy);
     const [workdir, entrypoint] = [all('WORKDIR').at(-1), all('ENTRYPOINT').at(-1)];
-    const steps = all('RUN', afterCopy.at(-1) ?? '');
+    const steps = all('RUN', afterCopy.at(-1) ?? '').map((step) => step.replace(/^(--\S+\s+)+/, ''));
     return { image, name, workdir, entrypoint, env: all('ENV'), steps, copies: all('COPY') };
   });
 }

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { usualEngineSockets } from '../../machine/engine-sockets.ts';
 import { readJson } from '../../machine/files/files.ts';
 import { homeFolder } from '../../machine/this-user.ts';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import { configFolder, type Environment, readClientConfig } from './client-config.ts';
 
 /** Certificates and key, in PEM format. */
 export interface EngineTls {
@@ -40,10 +39,9 @@ export async function engineAddresses(
   environment: Environment,
   platform?: NodeJS.Platform,
 ): Promise<EngineAddress[] | MissingContext> {
-  const directory = environment.DOCKER_CONFIG || join(homeOf(environment), '.docker');
+  const directory = configFolder(environment);
   if (environment.DOCKER_HOST) return [await fromDockerHost(environment.DOCKER_HOST, environment, directory)];
-  const current = await readJson<{ currentContext?: string }>(join(directory, 'config.json'), Boolean);
-  const context = environment.DOCKER_CONTEXT || current?.currentContext;
+  const context = environment.DOCKER_CONTEXT || (await readClientConfig(environment)).currentContext;
   if (!context || context === 'default') {
     return usualEngineSockets(homeOf(environment), environment.XDG_RUNTIME_DIR, platform).map((url) => ({
       url,

@@ -1,10 +1,6 @@
 import type Dockerode from 'dockerode';
-import {
-  type EngineAddress,
-  type Environment,
-  engineAddresses,
-  type MissingContext,
-} from './engine-address.ts';
+import type { Environment } from './client-config.ts';
+import { type EngineAddress, engineAddresses, type MissingContext } from './engine-address.ts';
 
 /** A container engine that responded. */
 export interface Engine {
@@ -13,6 +9,8 @@ export interface Engine {
   product: 'Docker' | 'Podman';
   /** Human-readable: "Docker 20.10.24 at unix:///var/run/docker.sock". */
   description: string;
+  /** See `EngineAddress`. */
+  url: string;
   /** The host name for its published ports. */
   host: string;
   /** Whether its published ports are on this machine's loopback. */
@@ -87,6 +85,7 @@ async function connect(
     docker,
     product,
     description: `${product} ${version.Version.split('+')[0]} at ${address.url}`,
+    url: address.url,
     host: isLocal ? LOOPBACK : remoteHost,
     isLocal,
     architecture: version.Arch,

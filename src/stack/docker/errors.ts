@@ -1,5 +1,18 @@
 import { UserError } from '../../machine/user-error.ts';
 
+/** Docker can't do its job, and the learner's files aren't the reason. Local processes would still work. */
+export class DockerProblem extends UserError {}
+
+/** The result of the work, or undefined if it ends in a `DockerProblem`. */
+export async function unlessDockerFails<T>(work: Promise<T>): Promise<T | undefined> {
+  try {
+    return await work;
+  } catch (error) {
+    if (error instanceof DockerProblem) return undefined;
+    throw error;
+  }
+}
+
 /** The HTTP status of the engine's error, or undefined. */
 export function statusOf(error: unknown): number | undefined {
   return (error as { statusCode?: number } | undefined)?.statusCode;
@@ -41,7 +54,7 @@ export function isPortTaken(error: unknown): boolean {
 /**
  * Turns the engine's errors into messages for the user.
  * @param doing what dsc was doing: "starting node1"
- * @throws UserError with a code that starts with `docker-`
+ * @throws DockerProblem
  */
 export async function onEngine<T>(doing: string, work: () => Promise<T>): Promise<T> {
   try {
@@ -53,10 +66,12 @@ export async function onEngine<T>(doing: string, work: () => Promise<T>): Promis
 
 function explain(doing: string, error: unknown): unknown {
   if (error instanceof UserError || !(error instanceof Error)) return error;
-  const { code } = error as NodeJS.ErrnoException;
+  const { code, syscall = '' } = error as NodeJS.ErrnoException;
+  // These are about a file that dsc was reading, not about the engine's socket.
+  if (['open', 'scandir', 'stat', 'lstat', 'realpath'].includes(syscall)) return error;
   const message = messageOf(error);
   if (['ENOENT', 'ECONNREFUSED', 'ECONNRESET', 'EPIPE', 'EHOSTUNREACH'].includes(code ?? '')) {
-    return new UserError('The Docker engine has stopped responding.', {
+    return new DockerProblem('The Docker engine has stopped responding.', {
       code: 'docker-gone',
       why: `It disappeared while dsc was ${doing} (${code}).`,
       fix: 'Start Docker, and then run the command again.',
@@ -64,7 +79,7 @@ function explain(doing: string, error: unknown): unknown {
     });
   }
   if (/no space left on device/i.test(message)) {
-    return new UserError("The Docker engine's disk is full.", {
+    return new DockerProblem("The Docker engine's disk is full.", {
       code: 'docker-disk-full',
       why: `The disk was full while dsc was ${doing}.`,
       fix: 'docker system df shows what takes up the space, and docker system prune frees some.',
@@ -72,7 +87,7 @@ function explain(doing: string, error: unknown): unknown {
     });
   }
   if (/non-overlapping IPv4 address pool|address pools have been fully subnetted/i.test(message)) {
-    return new UserError('The Docker engine has no addresses left for another network.', {
+    return new DockerProblem('The Docker engine has no addresses left for another network.', {
       code: 'docker-no-addresses',
       why: 'Too many networks are left over from earlier projects.',
       fix: 'dsc stop --all removes the ones that dsc created, and docker network prune removes all unused ones.',
@@ -80,7 +95,7 @@ function explain(doing: string, error: unknown): unknown {
     });
   }
   if (statusOf(error) === undefined) return error;
-  return new UserError(`Docker failed while dsc was ${doing}.`, {
+  return new DockerProblem(`Docker failed while dsc was ${doing}.`, {
     code: 'docker-failed',
     why: message,
     fix: 'dsc doctor checks the engine; dsc stop --all removes what dsc started.',
@@ -89,7 +104,7 @@ function explain(doing: string, error: unknown): unknown {
 }
 
 /** The engine's own message, without what dockerode adds to it. */
-function messageOf(error: Error): string {
+export function messageOf(error: Error): string {
   const json = (error as { json?: { message?: unknown } }).json;
   if (typeof json?.message === 'string') return json.message;
   return error.message.replace(/^\(HTTP code \d+\) [^-]*- /, '').trim();

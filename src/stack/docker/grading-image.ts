@@ -9,11 +9,12 @@ import { moduleExtension, packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { isLeftOut } from '../code-version.ts';
 import type { Report } from '../runtime.ts';
-import { ensureBaseImages, hasImage, OFFICIAL_IMAGES } from './base-images.ts';
+import { ensureBaseImages } from './base-images.ts';
+import { buildSharedImage } from './build.ts';
 import type { Engine } from './engine.ts';
 import { filesBelow, type ImageFile } from './image-files.ts';
-import { buildImage } from './images.ts';
-import { versionsOf } from './remove.ts';
+import { hasImage } from './listing.ts';
+import type { BaseLanguage } from './names.ts';
 
 /** Where dsc is in the image. Only root's group can open it, so live nodes can't import our solutions. */
 export const DSC_IN_IMAGE = 'opt/dsc';
@@ -24,25 +25,14 @@ const FOLDERS = [
 ];
 
 /** Large packages that a judge never loads. */
-const NOT_NEEDED = /^(@types\/.*|dockerode|highlight\.js|inquirer|open|ora)$/;
-
-/** A base image that's made from this machine has no mkfifo, and finds its packages only with PYTHONPATH. */
-const SET_UP = String.raw`import os, pathlib, runpy, shutil, site
-runpy.run_path("install_requirements.py", run_name="__main__")
-packages = pathlib.Path(site.getsitepackages()[0])
-packages.mkdir(parents=True, exist_ok=True)
-(packages / "dsc.pth").write_text(os.environ.get("PYTHONPATH", ""))
-if not shutil.which("mkfifo"):
-    mkfifo = pathlib.Path("/usr/local/bin/mkfifo")
-    mkfifo.write_text("#!/usr/local/bin/python3 -S\nimport os, sys\nfor name in sys.argv[1:]: os.mkfifo(name)")
-    mkfifo.chmod(0o755)
-`;
+const NOT_NEEDED = /^(@types\/.*|dockerode|highlight\.js|inquirer|open|ora|protobufjs)$/;
 
 export interface ImageOptions {
   withGo: boolean;
   /** The instructor's lines for the Dockerfile. */
   additions: string;
   report: Report;
+  warn(text: string): void;
   signal: AbortSignal;
 }
 
@@ -53,27 +43,28 @@ export interface ImageOptions {
  */
 export async function gradingImage(engine: Engine, options: ImageOptions): Promise<string> {
   const { withGo, additions, report, signal } = options;
-  const bases = await ensureBaseImages(engine, ['node', 'python', ...(withGo ? ['go'] : [])], report);
-  const go = `COPY --from=${bases.GO_IMAGE ?? OFFICIAL_IMAGES.go} /usr/local/go /usr/local/go
+  const languages: BaseLanguage[] = withGo ? ['node', 'python', 'go'] : ['node', 'python'];
+  const { variables: bases, warnings } = await ensureBaseImages(engine, languages, { report, signal });
+  for (const warning of warnings) options.warn(warning);
+  const go = `COPY --from=${bases.GO_IMAGE} /usr/local/go /usr/local/go
 ENV PATH=/usr/local/go/bin:$PATH GOROOT=/usr/local/go GOPROXY=off CGO_ENABLED=0 GOCACHE=/opt/go-cache
 RUN ["go", "build", "net/http", "encoding/json"]`;
-  const dockerfile = `FROM ${bases.PYTHON_IMAGE ?? OFFICIAL_IMAGES.python}
-COPY --from=${bases.NODE_IMAGE ?? OFFICIAL_IMAGES.node} /usr/local /usr/local
-COPY set_up.py ${DSC_IN_IMAGE}/python/solutions/*requirements.* /
-RUN ["python3", "set_up.py"]
+  const dockerfile = `FROM ${bases.PYTHON_IMAGE}
+COPY --from=${bases.NODE_IMAGE} /usr/local /usr/local
+COPY ${DSC_IN_IMAGE}/python/solutions/*requirements.* /
+RUN ["python3", "install_requirements.py"]
 ${withGo ? go : ''}
 ${additions}
 COPY opt /opt
 ENV ESBUILD_BINARY_PATH=/opt/esbuild DSC_READY_PYTHON=/usr/local/bin/python3
 `;
-  const own = [
-    { path: 'Dockerfile', text: dockerfile },
-    { path: 'set_up.py', text: SET_UP },
-    { path: `${DSC_IN_IMAGE}/package.json`, text: readFileSync(packagePath('package.json')) },
-  ];
+  const own = [{ path: `${DSC_IN_IMAGE}/package.json`, text: readFileSync(packagePath('package.json')) }];
   for (const folder of FOLDERS)
     own.push(...(await readFolder(packagePath(folder), `${DSC_IN_IMAGE}/${folder}`)));
-  const hash = own.reduce((sum, { path, text }) => sum.update(path).update(text), createHash('sha256'));
+  const hash = own.reduce(
+    (sum, { path, text }) => sum.update(path).update(text),
+    createHash('sha256').update(dockerfile),
+  );
   const name = `dsc-grade:${hash.digest('hex').slice(0, 12)}`;
   if (await hasImage(engine, name)) return name;
   report('building the image for grading (only once)');
@@ -83,20 +74,16 @@ ENV ESBUILD_BINARY_PATH=/opt/esbuild DSC_READY_PYTHON=/usr/local/bin/python3
     ...own,
     ...(await dependenciesOf(packagePath(), DSC_IN_IMAGE, new Map())),
   ];
-  const labels = { 'dsc.grade': '1' };
-  await buildImage(engine, files, {
+  await buildSharedImage(engine, name, files, {
     what: 'grading',
-    dockerfile: 'Dockerfile',
-    buildargs: {},
-    labels,
-    tags: [name],
-    cached: (await versionsOf(engine, 'dsc-grade')).flatMap(({ tags }) => tags),
+    labels: { 'dsc.grade': '1' },
+    dockerfile,
     signal,
   });
   return name;
 }
 
-/** Leaves the files' permissions behind, because they depend on this machine. */
+/** Reads the files right away, because the image's name depends on their content. */
 async function readFolder(folder: string, into: string) {
   const files = await filesBelow(folder, `${into}/`, isLeftOut);
   return files.flatMap((file) => ('from' in file ? { path: file.path, text: readFileSync(file.from) } : []));

@@ -1,164 +1,210 @@
+/**
+ * Stand-ins for the official images, made from this machine's own programs. They must never be kinder than the real
+ * ones: they have a shell and npm or pip, but neither the course's packages nor Python's bytecode.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readdir, readFile, realpath, stat } from 'node:fs/promises';
-import { basename, dirname, join, relative } from 'node:path';
+import { readdir, realpath, stat } from 'node:fs/promises';
+import { basename, delimiter, dirname, join, relative } from 'node:path';
 import { execa } from 'execa';
-import { nodePackages } from '../../course/workspace/node-packages.ts';
+import { pythonEnvironment } from '../../machine/python.ts';
 import { fitsContainers } from '../../machine/system.ts';
 import { UserError } from '../../machine/user-error.ts';
-import { filesBelow, type ImageFile } from './image-files.ts';
-import { sharedLibraries } from './shared-libraries.ts';
+import type { Report } from '../runtime.ts';
+import type { Engine } from './engine.ts';
+import { filesBelow, type ImageFile, tarOf } from './image-files.ts';
+import { hasImage } from './listing.ts';
+import { OperationFailed, readMessages } from './messages.ts';
+import type { BaseLanguage } from './names.ts';
+import { cannotMakeImage, sharedLibraries } from './shared-libraries.ts';
 
 /** Change this whenever the recipe below changes, so that older images are no longer used. */
-const RECIPE = 'recipe 3';
+const RECIPE = 'recipe 4';
 
 /** Where the host's libraries go. LD_LIBRARY_PATH points there. */
 const LIBRARIES = 'usr/local/lib/host';
 
-/** A base image made from this host's own programs, without a registry or package archive. */
-export interface HostImage {
+/** The programs that RUN lines use most, and mkfifo, which grading needs. */
+const UTILITIES = ['sh', 'env', 'cat', 'chmod', 'chown', 'cp', 'ln', 'ls', 'mkdir', 'mkfifo', 'mv', 'rm'];
+
+/** ldd doesn't list these: the C library loads some at run time, and Python's packages expect the others. */
+const UNLISTED_LIBRARIES = [
+  'libnss_dns.so.2',
+  'libnss_files.so.2',
+  'libresolv.so.2',
+  'libgcc_s.so.1',
+  'libpthread.so.0',
+  'libdl.so.2',
+  'librt.so.1',
+  'libstdc++.so.6',
+];
+
+const BASE_ENVIRONMENT = {
+  PATH: '/usr/local/go/bin:/usr/local/bin:/usr/bin:/bin',
+  LD_LIBRARY_PATH: `/${LIBRARIES}`,
+};
+
+interface HostImage {
   /** `dsc-base-node:24.1.0-1a2b3c`. The same inputs give the same name. */
   name: string;
   environment: Record<string, string>;
   files(): Promise<ImageFile[]>;
 }
 
-/** Contains the Node that runs dsc, its libraries, the packages that nodes import, and little else. */
-export async function hostNodeImage(): Promise<HostImage> {
+/**
+ * Makes a language's stand-in, unless the engine has it.
+ * @returns its name
+ * @throws UserError if this machine lacks the language, or its programs can't run in the engine's containers
+ */
+export async function ensureHostImage(
+  engine: Engine,
+  language: BaseLanguage,
+  report: Report,
+  signal?: AbortSignal,
+): Promise<string> {
+  requireSameSystem(engine.architecture);
+  const describe = { node: hostNodeImage, python: hostPythonImage, go: hostGoImage }[language];
+  const { name, environment, files } = await describe(report);
+  if (await hasImage(engine, name)) return name;
+  report(`making a base image from this machine's ${language} (only once)`);
+  const variables = Object.entries(environment).map((pair) => `ENV ${pair.join('=')}`);
+  const response = await engine.docker.importImage(tarOf(await files()), {
+    // The tag is part of `repo`, because Podman ignores a separate one.
+    repo: name,
+    changes: [...variables, `LABEL dsc.base=${language}`],
+    ...(signal && { abortSignal: signal }),
+  });
+  try {
+    for await (const _progress of readMessages(response)) signal?.throwIfAborted();
+  } catch (error) {
+    throw error instanceof OperationFailed ? cannotMakeImage(error.message) : error;
+  }
+  return name;
+}
+
+/** Contains the Node that runs dsc, and npm. */
+async function hostNodeImage(): Promise<HostImage> {
   const node = await realpath(process.execPath);
-  const version = process.versions.node;
-  const packages = nodePackages();
   return {
-    name: `dsc-base-node:${version}-${await fingerprint([node, ...packages.values()])}`,
+    name: `dsc-base-node:${process.versions.node}-${await fingerprint(node)}`,
     environment: BASE_ENVIRONMENT,
     files: async () => [
-      ...(await systemFiles()),
+      ...systemFiles(),
       { path: 'usr/local/bin/node', from: node },
-      ...(await libraryFiles([node], [node])),
-      ...(
-        await Promise.all(
-          // In the root folder, because Node looks for packages in all parent folders.
-          [...packages].map(([name, from]) => filesBelow(from, `node_modules/${name}/`, () => false)),
-        )
-      ).flat(),
+      ...(await libraryFiles(node)),
+      ...(await npmFiles()),
     ],
   };
 }
 
+/** None if this machine has no npm. Only packages that the learner adds need it. */
+async function npmFiles(): Promise<ImageFile[]> {
+  const folders = [dirname(process.execPath), ...(process.env.PATH ?? '').split(delimiter)];
+  const npm = folders.map((folder) => join(folder, '../lib/node_modules/npm')).find(existsSync);
+  if (!npm) return [];
+  const into = 'usr/local/lib/node_modules/npm/';
+  const files = await filesBelow(npm, into, (_name, path) => path === 'docs' || path === 'man');
+  return [...files, launcher('npm', `node /${into}bin/npm-cli.js`)];
+}
+
+/** A program that passes its arguments to `command`. */
+function launcher(name: string, command: string): ImageFile {
+  return { path: `usr/local/bin/${name}`, text: `#!/bin/sh\nexec ${command} "$@"\n`, mode: 0o755 };
+}
+
 /**
- * Contains this machine's Go, and a shell for RUN lines. There's no C compiler.
+ * Contains this machine's Go. There's no C compiler.
  * @throws UserError if Go isn't installed
  */
-export async function hostGoImage(): Promise<HostImage> {
+async function hostGoImage(): Promise<HostImage> {
   const { stdout, failed } = await execa('go', ['env', 'GOROOT', 'GOVERSION'], { reject: false });
   if (failed) throw new UserError("Go isn't installed on this machine, either.", { code: 'no-base-image' });
   const [root = '', version = ''] = stdout.split('\n');
   const isUnneeded = (name: string, path: string) =>
     /^(api|doc|test|src\/cmd)$/.test(path) || name === 'testdata';
   return {
-    name: `dsc-base-go:${/[\d.]+/.exec(version)}-${await fingerprint([root])}`,
-    environment: { ...BASE_ENVIRONMENT, PATH: '/usr/local/go/bin:/bin', GOROOT: '/usr/local/go' },
+    name: `dsc-base-go:${/[\d.]+/.exec(version)}-${await fingerprint(root)}`,
+    environment: { ...BASE_ENVIRONMENT, GOROOT: '/usr/local/go' },
     files: async () => [
-      ...(await systemFiles()),
+      ...systemFiles(),
       ...(await filesBelow(root, 'usr/local/go/', isUnneeded)),
       // These include the C library, which a distribution's `go` can need, too.
-      ...(await libraryFiles(['/bin/sh'], ['/bin/sh'])),
-      { path: 'bin/sh', from: '/bin/sh' },
+      ...(await libraryFiles('/bin/sh')),
     ],
   };
 }
 
-const BASE_ENVIRONMENT = {
-  PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
-  LD_LIBRARY_PATH: `/${LIBRARIES}`,
-};
-
 interface PythonPaths {
   executable: string;
   version: string;
-  minor: string;
   prefix: string;
   stdlib: string;
   platstdlib: string;
-  packages: string[];
+  /** The folder of that package. */
+  pip: string;
 }
 
 const ASK_PYTHON = `
-import json, os, sys, sysconfig
+import json, os, pip, sys, sysconfig
 base = {"base": sys.base_prefix, "platbase": sys.base_exec_prefix,
         "installed_base": sys.base_prefix, "installed_platbase": sys.base_exec_prefix}
 print(json.dumps({
     "executable": os.path.realpath(sys.executable),
-    "version": "%d.%d.%d" % sys.version_info[:3], "minor": "%d.%d" % sys.version_info[:2],
+    "version": "%d.%d.%d" % sys.version_info[:3],
     "prefix": sys.base_prefix,
     "stdlib": sysconfig.get_path("stdlib", vars=base), "platstdlib": sysconfig.get_path("platstdlib", vars=base),
-    "packages": sorted({sysconfig.get_path("purelib"), sysconfig.get_path("platlib")}),
+    "pip": os.path.dirname(pip.__file__),
 }))`;
 
-/** Parts of the standard library that nodes don't import, and packages installed in the host's Python. */
+/** Parts of the standard library that nodes don't import, the host's own packages, and its ban on using pip. */
 const STDLIB_LEFT_OUT =
-  /^(test|tests|idlelib|idle_test|ensurepip|tkinter|turtledemo|lib2to3|site-packages|dist-packages|config-.*)$/;
+  /^(test|tests|idlelib|idle_test|ensurepip|tkinter|turtledemo|lib2to3|site-packages|dist-packages|config-.*|EXTERNALLY-MANAGED)$/;
 
-/** Packages that are only there to install others. */
-const PACKAGES_LEFT_OUT =
-  /^(pip|setuptools|wheel|_distutils_hack|pkg_resources|distutils-precedence\.pth)(-.*)?$/;
+/** Where pip goes. Each distribution's Python looks for packages somewhere else, so PYTHONPATH points here. */
+const PIP_FOLDER = 'usr/local/lib/pip';
 
-/**
- * Contains a virtual environment's interpreter, its standard library, and the packages in that environment.
- * @param venvPython absolute path of the environment's python3
- */
-export async function hostPythonImage(venvPython: string): Promise<HostImage> {
-  const { stdout } = await execa(venvPython, ['-c', ASK_PYTHON]);
+/** Contains this machine's Python, its standard library, and pip. */
+async function hostPythonImage(report: Report): Promise<HostImage> {
+  const { stdout } = await execa(await pythonEnvironment(report), ['-c', ASK_PYTHON]);
   const python = JSON.parse(stdout) as PythonPaths;
-  const packages = `usr/local/lib/python${python.minor}/site-packages/`;
   return {
-    name: `dsc-base-python:${python.version}-${await fingerprint([python.executable, ...python.packages])}`,
-    environment: { ...BASE_ENVIRONMENT, PYTHONPATH: `/${packages.slice(0, -1)}` },
-    files: () => pythonFiles(python, packages),
+    name: `dsc-base-python:${python.version}-${await fingerprint(python.executable)}`,
+    environment: { ...BASE_ENVIRONMENT, PYTHONPATH: `/${PIP_FOLDER}` },
+    files: () => pythonFiles(python),
   };
 }
 
-async function pythonFiles(python: PythonPaths, packages: string): Promise<ImageFile[]> {
+async function pythonFiles(python: PythonPaths): Promise<ImageFile[]> {
+  const isBytecode = (name: string) => name === '__pycache__';
+  const isUnneeded = (name: string) => isBytecode(name) || STDLIB_LEFT_OUT.test(name) || name.endsWith('.a');
   const trees = [...new Set([python.stdlib, python.platstdlib])].map((from) =>
-    filesBelow(from, `usr/local/${relative(python.prefix, from)}/`, unwanted(STDLIB_LEFT_OUT)),
+    filesBelow(from, `usr/local/${relative(python.prefix, from)}/`, isUnneeded),
   );
-  const installed = python.packages.map((from) => filesBelow(from, packages, unwanted(PACKAGES_LEFT_OUT)));
-  const modules = (await Promise.all([...trees, ...installed])).flat();
+  const modules = (await Promise.all(trees)).flat();
   const binaries = modules.flatMap((file) =>
     'from' in file && /\.so(\.|$)/.test(file.path) ? file.from : [],
   );
-  const own = [python.stdlib, python.platstdlib, ...python.packages];
   return [
-    ...(await systemFiles()),
-    { path: `usr/local/bin/python${python.minor}`, from: python.executable },
+    ...systemFiles(),
     { path: 'usr/local/bin/python3', from: python.executable },
+    launcher('python', 'python3'),
+    launcher('pip', 'python3 -m pip'),
     ...modules,
-    ...(await libraryFiles([python.executable], [python.executable, ...binaries], own)),
+    ...(await filesBelow(python.pip, `${PIP_FOLDER}/pip/`, isBytecode)),
+    ...(await libraryFiles(python.executable, binaries)),
   ];
 }
 
 /**
- * Keeps compiled modules, which halve startup time. The archive preserves file times, so the modules stay
- * valid.
+ * Finds the shared libraries of a program, of its modules, and of the `UTILITIES`.
+ * @throws UserError if the program lacks one. Modules can.
  */
-function unwanted(names: RegExp): (name: string) => boolean {
-  return (name) => names.test(name) || /\.(a|exe)$|\.opt-\d\.pyc$/.test(name);
-}
-
-/**
- * Finds the shared libraries of programs and modules.
- * @param programs files that must have all their libraries; other files can lack some
- * @param files the programs and modules whose libraries are needed
- * @param own folders that are already in the image
- */
-async function libraryFiles(programs: string[], files: string[], own: string[] = []): Promise<ImageFile[]> {
-  const [strict, all] = await Promise.all([sharedLibraries(programs), sharedLibraries(files)]);
-  const libraries = [...new Map([...all.libraries, ...strict.libraries])].filter(
-    ([, from]) => !own.some((folder) => from.startsWith(`${folder}/`)),
-  );
-  // The C library loads these at run time, to resolve DNS names and stop threads, so ldd doesn't list them.
+async function libraryFiles(program: string, modules: string[] = []): Promise<ImageFile[]> {
+  const strict = await sharedLibraries([program]);
+  const others = await sharedLibraries([...modules, ...utilities()]);
+  const libraries = [...new Map([...others.libraries, ...strict.libraries])];
   const beside = dirname(strict.libraries.get('libc.so.6') ?? '/lib');
-  for (const name of ['libnss_dns.so.2', 'libnss_files.so.2', 'libresolv.so.2', 'libgcc_s.so.1']) {
+  for (const name of UNLISTED_LIBRARIES) {
     const from = join(beside, name);
     if (!libraries.some(([present]) => present === name) && existsSync(from)) libraries.push([name, from]);
   }
@@ -169,49 +215,44 @@ async function libraryFiles(programs: string[], files: string[], own: string[] =
   ];
 }
 
-/** What programs expect on any system: users, name resolution, certificates, and temporary folders. */
-async function systemFiles(): Promise<ImageFile[]> {
+/** The paths of the `UTILITIES`. Scripts expect some in each of these folders. */
+function utilities(): string[] {
+  return UTILITIES.flatMap((name) => [`/bin/${name}`, `/usr/bin/${name}`]).filter(existsSync);
+}
+
+/** What programs expect on any system: utilities, users, name resolution, certificates, and temporary folders. */
+function systemFiles(): ImageFile[] {
   const certificates = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt'];
   const bundle = certificates.find((file) => existsSync(file));
   return [
     {
       path: 'etc/passwd',
-      text: 'root:x:0:0:root:/root:/sbin/nologin\nnode:x:10001:10001:node:/tmp:/sbin/nologin\n',
+      text: 'root:x:0:0:root:/root:/sbin/nologin\n',
     },
-    { path: 'etc/group', text: 'root:x:0:\nnode:x:10001:\n' },
+    { path: 'etc/group', text: 'root:x:0:\n' },
     { path: 'etc/nsswitch.conf', text: 'passwd: files\ngroup: files\nhosts: files dns\n' },
     { path: 'root', directory: true, mode: 0o700 },
     { path: 'tmp', directory: true, mode: 0o1777 },
     { path: 'var/tmp', directory: true, mode: 0o1777 },
     { path: 'run', directory: true },
+    ...utilities().map((from) => ({ path: from.slice(1), from })),
     ...(bundle ? [{ path: 'etc/ssl/certs/ca-certificates.crt', from: bundle }] : []),
   ];
 }
 
-/**
- * A hash that changes when a program is replaced or a package is installed, but not when the same packages are installed
- * again, or somewhere else.
- */
-async function fingerprint(paths: readonly string[]): Promise<string> {
-  const hash = createHash('sha256').update(RECIPE);
-  for (const path of paths) {
-    const found = await stat(path);
-    const content = found.isDirectory() ? (await readdir(path)).sort().join() : found.size;
-    // Node's packages have their version in a file, and Python's in the names.
-    const about = await readFile(join(path, 'package.json'), 'utf8').catch(() => '');
-    hash.update(`\n${basename(path)} ${content} ${about}`);
-  }
-  return hash.digest('hex').slice(0, 12);
+/** A hash that changes when a program or its folder is replaced, but not when the same one is installed elsewhere. */
+async function fingerprint(path: string): Promise<string> {
+  const found = await stat(path);
+  const content = found.isDirectory() ? (await readdir(path)).sort().join() : found.size;
+  return createHash('sha256').update(`${RECIPE} ${content}`).digest('hex').slice(0, 12);
 }
 
 /** @throws UserError if this host's programs can't run in the engine's containers */
-export function requireSameSystem(engineArchitecture: string): void {
-  const own = { x64: 'amd64', arm64: 'arm64', arm: 'arm' }[process.arch as string] ?? process.arch;
-  const why = !fitsContainers
-    ? 'That works only on Linux.'
-    : own !== engineArchitecture
-      ? `The engine runs ${engineArchitecture} containers, but this machine's programs are for ${own}.`
-      : undefined;
-  if (!why) return;
-  throw new UserError("dsc can't make a base image from this machine.", { code: 'no-base-image', why });
+function requireSameSystem(engineArchitecture: string): void {
+  if (!fitsContainers) throw cannotMakeImage('That works only on Linux');
+  const own = process.arch.replace('x64', 'amd64');
+  if (own === engineArchitecture) return;
+  throw cannotMakeImage(
+    `The engine runs ${engineArchitecture} containers, but this machine's programs are for ${own}`,
+  );
 }

@@ -1,9 +1,10 @@
 import { createReadStream } from 'node:fs';
 import { lstat, readdir, realpath, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { type Pack, pack } from 'tar-stream';
+import { isExecutable } from '../../machine/system.ts';
 
 /** An entry in an image or a build context. By default, root owns it. */
 export type ImageFile = { path: string; uid?: number } & (
@@ -20,7 +21,7 @@ export function tarOf(files: readonly ImageFile[]): Readable {
 }
 
 async function fill(archive: Pack, files: readonly ImageFile[]): Promise<void> {
-  for (const file of files) {
+  for (const file of withParents(files)) {
     const owner = { name: file.path, uid: file.uid ?? 0, gid: file.uid ?? 0 };
     if ('from' in file) await addFile(archive, file.from, owner);
     else if ('text' in file) archive.entry({ ...owner, mode: file.mode ?? 0o644 }, file.text);
@@ -29,10 +30,21 @@ async function fill(archive: Pack, files: readonly ImageFile[]): Promise<void> {
   archive.finalize();
 }
 
+/** Adds the folders that aren't listed. Otherwise, each engine would make up its own permissions for them. */
+function* withParents(files: readonly ImageFile[], listed = new Set(['.'])): Generator<ImageFile> {
+  for (const file of files) {
+    const parent = posix.dirname(file.path);
+    if (!listed.has(parent)) yield* withParents([{ path: parent, directory: true }], listed);
+    listed.add(file.path);
+    yield file;
+  }
+}
+
 async function addFile(archive: Pack, from: string, owner: { name: string; uid: number; gid: number }) {
   const path = await realpath(from);
   const { size, mtime, mode } = await stat(path);
-  const entry = archive.entry({ ...owner, size, mtime, mode: mode & 0o777 });
+  // Nodes run as another user, who has to read the file whatever this user's umask is.
+  const entry = archive.entry({ ...owner, size, mtime, mode: isExecutable(mode) ? 0o755 : 0o644 });
   // The header has the size, so don't read more even if the file is growing.
   const content = size === 0 ? Readable.from([]) : createReadStream(path, { end: size - 1 });
   await pipeline(content, entry as unknown as NodeJS.WritableStream);

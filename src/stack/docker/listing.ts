@@ -1,5 +1,6 @@
 import type Dockerode from 'dockerode';
 import type { Engine } from './engine.ts';
+import { unless } from './errors.ts';
 import { ROLE_LABEL, SERVICE_LABEL } from './names.ts';
 
 // Everything that dsc looks up in an engine is listed here, and checked again, because what's found might be deleted
@@ -51,6 +52,11 @@ export async function listImages({ docker }: Engine, labels: Labels): Promise<Li
       .filter((tag) => tag !== '<none>:<none>')
       .map((tag) => tag.replace(/^(docker\.io\/library|localhost)\//, '')),
   }));
+}
+
+export async function hasImage({ docker }: Engine, name: string): Promise<boolean> {
+  // 400: that isn't a valid name.
+  return (await unless([400, 404], docker.getImage(name).inspect())) !== undefined;
 }
 
 function has(labels: Labels): (object: { Labels?: Record<string, string> | null | undefined }) => boolean {

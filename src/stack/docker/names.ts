@@ -6,6 +6,18 @@ import type { ComposeModel, Service } from '../compose/model.ts';
 /** Compose uses this label only to recognize containers that very old versions of Compose created. */
 const COMPOSE_VERSION = '2.0.0';
 
+/** The default images of the Dockerfiles and Compose files. */
+export const OFFICIAL_IMAGES = {
+  node: 'node:24-bookworm-slim',
+  python: 'python:3.13-slim-bookworm',
+  go: 'golang:1.26-bookworm',
+} as const;
+
+export type BaseLanguage = keyof typeof OFFICIAL_IMAGES;
+
+/** The base images that dsc makes. No registry has them. */
+export const MADE_BY_DSC = /^dsc-(base|packages)-/;
+
 /** Names of Docker objects. Containers, images, and volumes are named as in Compose v2. */
 export const names = {
   container: (project: string, service: string) => `${project}-${service}-1`,

@@ -1,51 +1,87 @@
+/** A base image with the course's packages. All sessions share it, so the packages are fetched only once. */
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
 import { nodePackages } from '../../course/workspace/node-packages.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { UserError } from '../../machine/user-error.ts';
+import { downloadWheels } from '../../machine/python.ts';
 import type { Report } from '../runtime.ts';
-import { ensureBaseImages, OFFICIAL_IMAGES, PACKAGE_LISTS, packageImage } from './base-images.ts';
+import { buildSharedImage } from './build.ts';
 import type { Engine } from './engine.ts';
 import { filesBelow, type ImageFile } from './image-files.ts';
-import { buildImage } from './images.ts';
+import { hasImage } from './listing.ts';
+import type { BaseLanguage } from './names.ts';
 
-/**
- * Gets a base image that has the course's packages. The official ones don't, so each new stack would download them.
- * @throws UserError if the image or the packages aren't available
- */
-export async function fetchImage(
-  engine: Engine,
-  language: keyof typeof PACKAGE_LISTS,
-  report: Report,
-  signal?: AbortSignal,
-): Promise<void> {
-  const isOfficial = Object.keys(await ensureBaseImages(engine, [language], report)).length === 0;
-  if (!isOfficial) return;
-  const what = OFFICIAL_IMAGES[language];
-  report(`adding the course's packages to ${what}`);
-  const { steps, files } = language === 'node' ? await nodeRecipe() : pythonRecipe();
-  const dockerfile = { path: 'Dockerfile', text: [`FROM ${what}`, ...steps].join('\n') };
-  const names = { tags: [await packageImage(language)], labels: { 'dsc.packages': language } };
-  const options = { what, dockerfile: dockerfile.path, buildargs: {}, ...names, signal };
-  await buildImage(engine, [dockerfile, ...files], options).catch((error: unknown) => {
-    if (!(error instanceof UserError) || error.code !== 'build-failed') throw error;
-    throw new UserError(`The course's packages couldn't be added to ${what}.`, {
-      code: error.code,
-      why: error.why ?? '',
-      fix: 'Check that containers can reach the network, or start your nodes with --runtime process.',
-    });
-  });
+/** Change this whenever the recipes below change, so that older images are no longer used. */
+const RECIPE_VERSION = '2';
+
+/** The files that list the packages that nodes import. Programs in Go need none. */
+const PACKAGE_LISTS = { node: 'solutions/package.json', python: 'python/solutions/requirements.txt' };
+
+/** The official image has no bytecode, and nodes can't write any. Without this, they'd compile these at every start. */
+const COMPILE_IMPORTS = 'import asyncio, aiohttp.web, websockets.asyncio.server';
+
+/** The lines of a Dockerfile after FROM, and the files that they copy. */
+interface Recipe {
+  steps: string[];
+  files: ImageFile[];
 }
 
-type Recipe = { steps: string[]; files: ImageFile[] };
+/** The name that `addPackages` returns. */
+export async function packageImageName(language: BaseLanguage, base: string): Promise<string> {
+  if (language === 'go') return base;
+  const list = await readFile(packagePath(PACKAGE_LISTS[language]));
+  const hash = createHash('sha256').update(RECIPE_VERSION).update(base).update(list).digest('hex');
+  return `dsc-packages-${language}:${hash.slice(0, 12)}`;
+}
 
+/**
+ * Builds the image, unless it exists.
+ * @param base an image that the engine has, and whose tag begins with its language's version
+ * @returns the new image's name
+ * @throws BuildFailed; the signal's reason
+ */
+export async function addPackages(
+  engine: Engine,
+  language: BaseLanguage,
+  base: string,
+  report: Report,
+  signal?: AbortSignal,
+): Promise<string> {
+  const name = await packageImageName(language, base);
+  if (await hasImage(engine, name)) return name;
+  report("adding the course's packages to the base image (only once)");
+  const { steps, files } =
+    language === 'node' ? await nodeRecipe() : await pythonRecipe(engine, base, signal);
+  const dockerfile = [`FROM ${base}`, ...steps].join('\n');
+  const options = { what: "the course's packages", labels: { 'dsc.packages': language }, dockerfile, signal };
+  await buildSharedImage(engine, name, files, options);
+  return name;
+}
+
+/** dsc has these packages itself. They go in the root folder, because Node searches all parent folders. */
 async function nodeRecipe(): Promise<Recipe> {
   const trees = [...nodePackages()].map(([name, from]) => filesBelow(from, `packages/${name}/`, () => false));
   return { steps: ['COPY packages /node_modules'], files: (await Promise.all(trees)).flat() };
 }
 
-function pythonRecipe(): Recipe {
-  const pip = ['python3', '-m', 'pip', 'install', '--no-cache-dir', '-r', '/requirements.txt'];
+/**
+ * This machine's pip downloads the packages, because only it knows about a company's mirror and certificates. The
+ * image's pip downloads whatever is still missing, through Docker's proxy.
+ */
+async function pythonRecipe(engine: Engine, base: string, signal: AbortSignal | undefined): Promise<Recipe> {
+  const version = /:(\d+\.\d+)/.exec(base)?.[1] ?? '';
+  const wheels = await downloadWheels({ version, architecture: engine.architecture }, signal);
+  const install =
+    'python3 -m pip install -q --no-cache-dir --disable-pip-version-check -f /wheels -r /wheels/requirements.txt';
   return {
-    steps: ['COPY requirements.txt /', `RUN ${JSON.stringify(pip)}`],
-    files: [{ path: 'requirements.txt', from: packagePath(PACKAGE_LISTS.python) }],
+    steps: [
+      'COPY wheels /wheels',
+      `RUN ${install} --no-index 2>/dev/null || ${install} --retries 1`,
+      `RUN python3 -c "${COMPILE_IMPORTS}"`,
+    ],
+    files: [
+      { path: 'wheels/requirements.txt', from: packagePath(PACKAGE_LISTS.python) },
+      ...[...wheels].map(([name, text]) => ({ path: `wheels/${name}`, text })),
+    ],
   };
 }

@@ -11,8 +11,8 @@ const REMOVAL_MS = 30_000;
 const ROUNDS = 5;
 
 /**
- * Removes everything with dsc's or Compose's labels for a project, including what earlier or interrupted
- * commands left behind.
+ * Removes the containers, networks, and volumes with dsc's or Compose's labels for a project, including what earlier
+ * or interrupted commands left behind.
  */
 export async function removeProject(engine: Engine, project: string): Promise<void> {
   const { docker } = engine;
@@ -38,7 +38,11 @@ export async function removeProject(engine: Engine, project: string): Promise<vo
     // reuses it.
     if (isLast) break;
   }
-  const images = await listImages(engine, [`dsc.project=${project}`]);
+}
+
+/** Removes the images that dsc or Compose built for a project. The base images and the build cache stay. */
+export async function removeProjectImages(engine: Engine, project: string): Promise<void> {
+  const images = await listImages(engine, [`${PROJECT_LABEL}=${project}`]);
   // If someone has given an image another name, it stays under that name.
   const isOwn = (tag: string) => tag.startsWith(`${project}-`);
   await removeImages(
@@ -60,7 +64,7 @@ const SHARED_IMAGES = {
 };
 
 /** The versions of a shared image, newest first, each with only the tags that dsc gave it. */
-export async function versionsOf(engine: Engine, name: keyof typeof SHARED_IMAGES): Promise<ListedImage[]> {
+async function versionsOf(engine: Engine, name: keyof typeof SHARED_IMAGES): Promise<ListedImage[]> {
   return (await listImages(engine, [SHARED_IMAGES[name]]))
     .map((image) => ({ ...image, tags: image.tags.filter((tag) => tag.startsWith(`${name}:`)) }))
     .filter(({ tags }) => tags.length > 0)

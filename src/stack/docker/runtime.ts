@@ -27,7 +27,7 @@ import { DockerLogArchive } from './log-archive.ts';
 import { followLog, readLog, readNewest, type StampedLine } from './logs.ts';
 import { dscLabels, names, PROJECT_LABEL, ROLE_LABEL, SERVICE_LABEL, volumeLabels } from './names.ts';
 import { hostUrl, placeInDocker, publishAddress } from './place.ts';
-import { removeContainer, removeProject } from './remove.ts';
+import { removeContainer, removeProject, removeProjectImages } from './remove.ts';
 import { waitForWire, wireDefinition, wireImage } from './wire.ts';
 
 /** How often `logs` checks whether a node has been started again, ms. */
@@ -65,9 +65,10 @@ export class DockerRuntime implements Runtime {
   }
 
   prepare(model: ComposeModel, report: Report, signal?: AbortSignal): Promise<void> {
-    return onEngine('building the images', () =>
-      prepareImages(this.#engine, model, this.#labels, report, signal),
-    );
+    return onEngine('building the images', async () => {
+      await prepareImages(this.#engine, model, this.#labels, report, signal);
+      await wireImage(this.#engine, model, signal);
+    });
   }
 
   place(model: ComposeModel, named: NamedLink[]): Promise<Placement> {
@@ -295,6 +296,7 @@ export class DockerRuntime implements Runtime {
     return onEngine('removing the nodes', async () => {
       this.#network = undefined;
       await removeProject(this.#engine, this.#project);
+      await removeProjectImages(this.#engine, this.#project);
       await this.#earlier.clear();
     });
   }

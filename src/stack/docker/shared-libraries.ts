@@ -17,7 +17,8 @@ export interface SharedLibraries {
 export async function sharedLibraries(files: readonly string[]): Promise<SharedLibraries> {
   const found: SharedLibraries = { libraries: new Map(), loader: undefined };
   const listed = await execa('ldd', files, { reject: false, env: { LC_ALL: 'C' } });
-  if (listed.failed && listed.exitCode === undefined) throw cannot('this machine has no ldd', listed.cause);
+  if (listed.failed && listed.exitCode === undefined)
+    throw cannotMakeImage('This machine has no ldd', listed.cause);
   if (
     /not a dynamic executable|statically linked/.test(listed.stdout + listed.stderr) &&
     files.length === 1
@@ -34,12 +35,13 @@ export async function sharedLibraries(files: readonly string[]): Promise<SharedL
     else if (!found.libraries.has(name)) found.libraries.set(name, path);
   }
   const missing = /^\s+(\S+) => not found/m.exec(files.length === 1 ? listed.stdout : '');
-  if (missing) throw cannot(`${files[0]} needs ${missing[1]}, which isn't on this machine`);
+  if (missing) throw cannotMakeImage(`${files[0]} needs ${missing[1]}, which isn't on this machine`);
   return found;
 }
 
-function cannot(why: string, cause?: unknown): UserError {
-  return new UserError("dsc can't make a base image from this machine.", {
+/** @param why a sentence without its period */
+export function cannotMakeImage(why: string, cause?: unknown): UserError {
+  return new UserError("dsc can't make a stand-in from this machine's programs.", {
     code: 'no-base-image',
     why: `${why}.`,
     cause,

@@ -2,18 +2,18 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Dockerode from 'dockerode';
-import { UserError } from '../../machine/user-error.ts';
 import type { ComposeModel } from '../compose/model.ts';
 import type { Placement } from '../runtime.ts';
 import type { WireClient } from '../wire/client.ts';
 import type { WireConfig } from '../wire/protocol.ts';
-import { hasImage, OFFICIAL_IMAGES } from './base-images.ts';
+import { buildSharedImage } from './build.ts';
 import { CAPPED_LOG } from './definition.ts';
 import type { Engine } from './engine.ts';
+import { DockerProblem } from './errors.ts';
 import { filesBelow, type ImageFile } from './image-files.ts';
-import { buildImage } from './images.ts';
+import { hasImage } from './listing.ts';
 import { readLog } from './logs.ts';
-import { names, ROLE_LABEL } from './names.ts';
+import { names, OFFICIAL_IMAGES, ROLE_LABEL } from './names.ts';
 
 /** The wire runs from source in a checkout, and as compiled code in the published package. */
 const EXTENSION = import.meta.filename.slice(-3);
@@ -25,7 +25,7 @@ const WIRE_WITHIN_MS = 20_000;
  * Builds the wire's image, unless this version already exists. All projects share it.
  * @returns its name
  */
-export async function wireImage(engine: Engine, model: ComposeModel): Promise<string> {
+export async function wireImage(engine: Engine, model: ComposeModel, signal?: AbortSignal): Promise<string> {
   const base =
     model.services.map(({ build }) => build?.args.NODE_IMAGE).find((image) => image) ?? OFFICIAL_IMAGES.node;
   const files = await filesBelow(
@@ -46,18 +46,12 @@ export async function wireImage(engine: Engine, model: ComposeModel): Promise<st
   for (const file of files) if ('from' in file) hash.update(file.path).update(await readFile(file.from));
   const name = `dsc-wire:${hash.digest('hex').slice(0, 12)}`;
   if (await hasImage(engine, name)) return name;
-  const context: ImageFile[] = [
-    { path: 'Dockerfile', text: dockerfile },
-    { path: 'package.json', text: '{ "type": "module" }\n' },
-    ...files,
-  ];
-  const labels = { 'dsc.wire': '1' };
-  await buildImage(engine, context, {
+  const context: ImageFile[] = [{ path: 'package.json', text: '{ "type": "module" }\n' }, ...files];
+  await buildSharedImage(engine, name, context, {
     what: 'the wire',
-    dockerfile: 'Dockerfile',
-    buildargs: {},
-    labels,
-    tags: [name],
+    labels: { 'dsc.wire': '1' },
+    dockerfile,
+    signal,
   });
   return name;
 }
@@ -95,7 +89,7 @@ export function wireDefinition(
   return { ...definition, Labels: { ...options.labels, [ROLE_LABEL]: 'wire', 'dsc.hash': hash } };
 }
 
-/** @throws UserError `docker-wire` with the wire's output if it exits or doesn't respond */
+/** @throws DockerProblem `docker-wire` with the wire's output if it exits or doesn't respond */
 export async function waitForWire(container: Dockerode.Container, wire: WireClient): Promise<void> {
   const deadline = performance.now() + WIRE_WITHIN_MS;
   while (!(await wire.alive())) {
@@ -105,10 +99,10 @@ export async function waitForWire(container: Dockerode.Container, wire: WireClie
       continue;
     }
     const printed = (await readLog(container)).map(({ text }) => text).filter((text) => text.trim() !== '');
-    throw new UserError("The proxy between the nodes didn't start.", {
+    throw new DockerProblem("The proxy between the nodes didn't start.", {
       code: 'docker-wire',
       why: [State.Running ? "It isn't responding." : 'It exited.', ...printed.slice(-15)].join('\n  '),
-      fix: 'dsc doctor checks the engine.',
+      fix: 'Restart Docker.',
     });
   }
 }

@@ -7,6 +7,10 @@ import { describeCodeError, foldFailures, type StartFailure } from './start-fail
 /** How many lines of a compiler's output are shown. Its first errors matter most. */
 const COMPILER_LINES = 60;
 
+/** What Go, npm, pip, Cargo, and Maven print if they can't reach their packages. */
+const NO_NETWORK =
+  /: (dial|proxyconnect) tcp\b|getaddrinfo E[A-Z_]+|failure in name resolution|Could not resolve host|x509: certificate/;
+
 /** Nodes couldn't be built, exited after they started, or never responded correctly to /health. The cause is in their code. */
 export class NodeDidNotStart extends UserError {
   /** At least one, in node order. */
@@ -49,6 +53,14 @@ export function didNotBuild(command: string, output: string): UserError {
   const lines = stripVTControlCharacters(output).trimEnd().split(/\r?\n/);
   const printed = lines.slice(0, COMPILER_LINES);
   if (lines.length > printed.length) printed.push(`(and ${lines.length - printed.length} more lines)`);
+  const offline = lines.find((line) => NO_NETWORK.test(line));
+  if (offline) {
+    return new UserError(`The build couldn't download what it needs (${command}).`, {
+      code: 'build-offline',
+      why: offline.trim(),
+      fix: 'Check your network and your proxy settings, and then run the command again.',
+    });
+  }
   const failure = {
     node: 'Your program',
     what: `doesn't build (${command})`,

@@ -1,9 +1,10 @@
 import { Readable } from 'node:stream';
 import { pack } from 'tar-stream';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { ensureBaseImages, hasImage } from '../../../src/stack/docker/base-images.ts';
+import { ensureBaseImages } from '../../../src/stack/docker/base-images.ts';
 import type { Engine } from '../../../src/stack/docker/engine.ts';
-import { hostNodeImage, requireSameSystem } from '../../../src/stack/docker/host-image.ts';
+import { ensureHostImage } from '../../../src/stack/docker/host-image.ts';
+import { hasImage } from '../../../src/stack/docker/listing.ts';
 import { readLog } from '../../../src/stack/docker/logs.ts';
 import { removeOldImages } from '../../../src/stack/docker/remove.ts';
 import { requireEngine, uniqueProject } from './docker-stack.ts';
@@ -33,58 +34,39 @@ async function runLockedDown(image: string, command: string[]) {
 }
 
 describe('a base image', () => {
-  test('runs Node 22 or newer, which runs TypeScript', async () => {
-    const { NODE_IMAGE = 'node:24-bookworm-slim' } = await ensureBaseImages(engine, ['node'], () => {});
-    const code = 'const n: number = 1; console.log(process.version, require("node:os").tmpdir())';
-    const { exitCode, output } = await runLockedDown(NODE_IMAGE, [
-      'node',
-      '--input-type=commonjs-typescript',
-      '-e',
-      code,
-    ]);
-    expect(output).toMatch(/^v2[2-9]\.\d+\.\d+ \/tmp$/);
-    expect(exitCode).toBe(0);
+  const report = () => {};
+
+  test("runs TypeScript, with the course's packages", async () => {
+    const { variables } = await ensureBaseImages(engine, ['node'], { report });
+    const code = 'const name: string = require("ws").name; console.log(name)';
+    const command = ['node', '--input-type=commonjs-typescript', '-e', code];
+    expect(await runLockedDown(variables.NODE_IMAGE!, command)).toEqual({ exitCode: 0, output: 'WebSocket' });
   });
 
-  test('runs Python 3.11 or newer with its standard library', async () => {
-    const { PYTHON_IMAGE = 'python:3.13-slim-bookworm' } = await ensureBaseImages(
-      engine,
-      ['python'],
-      () => {},
-    );
-    const code = 'import asyncio, hashlib, json, ssl, sqlite3, sys, zlib; print(sys.version_info >= (3, 11))';
-    expect(await runLockedDown(PYTHON_IMAGE, ['python3', '-c', code])).toEqual({
+  test("runs Python 3.11 or newer, with its standard library and the course's packages", async () => {
+    const { variables } = await ensureBaseImages(engine, ['python'], { report });
+    const code = 'import aiohttp, websockets, ssl, sqlite3, sys, zlib; print(sys.version_info >= (3, 11))';
+    expect(await runLockedDown(variables.PYTHON_IMAGE!, ['python3', '-c', code])).toEqual({
       exitCode: 0,
       output: 'True',
     });
   });
 
-  test('is created only once', async () => {
-    const first = await ensureBaseImages(engine, ['node'], () => {});
-    const steps: string[] = [];
-    expect(await ensureBaseImages(engine, ['node'], (step) => steps.push(step))).toEqual(first);
-    expect(steps).toEqual([]);
-  });
-
-  test('that dsc creates is named after its contents', async () => {
-    const { name } = await hostNodeImage();
-    expect(name).toMatch(/^dsc-base-node:\d+\.\d+\.\d+-[0-9a-f]{12}$/);
-    expect((await hostNodeImage()).name).toBe(name);
-  });
-
-  test("can't be created for an engine with another architecture", () => {
-    expect(() => requireSameSystem('s390x')).toThrow(
-      expect.objectContaining({ code: 'no-base-image', why: expect.stringContaining('s390x') }),
-    );
-  });
-
   test('that NODE_IMAGE names is used as it is', async () => {
-    process.env.NODE_IMAGE = 'example/own:1';
-    try {
-      expect(await ensureBaseImages(engine, ['node'], () => {})).toEqual({ NODE_IMAGE: 'example/own:1' });
-    } finally {
-      delete process.env.NODE_IMAGE;
-    }
+    const environment = { NODE_IMAGE: `${uniqueProject()}:own` };
+    await importImage(environment.NODE_IMAGE);
+    const { variables } = await ensureBaseImages(engine, ['node'], { report, environment });
+    await engine.docker.getImage(environment.NODE_IMAGE).remove();
+    expect(variables).toEqual(environment);
+  });
+
+  test("can't be made from this machine for an engine with another architecture", async () => {
+    await expect(ensureHostImage({ ...engine, architecture: 's390x' }, 'node', report)).rejects.toMatchObject(
+      {
+        code: 'no-base-image',
+        why: expect.stringContaining('s390x'),
+      },
+    );
   });
 });
 

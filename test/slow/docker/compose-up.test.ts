@@ -11,12 +11,12 @@ import { foreignProgram } from '../../support/foreign-program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { requireEngine } from './docker-stack.ts';
 
-test('after docker-compose up has replaced a container, dsc tells the truth about its nodes', async () => {
+test('after docker compose up has replaced a container, dsc tells the truth about its nodes', async () => {
   const folder = await temporaryFolder();
   const workspace = join(folder, 'course');
   const run = (command: string) => dsc([...command.split(' '), '--json'], workspace);
   const compose = (command: string) =>
-    execa('docker-compose', command.split(' '), {
+    execa('docker', ['compose', ...command.split(' ')], {
       cwd: join(workspace, 'compose', '00-messages'),
       env: TEST_ENVIRONMENT,
     });

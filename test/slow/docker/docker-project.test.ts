@@ -10,15 +10,12 @@ import { readCompose } from '../../../src/stack/compose/read-compose.ts';
 import { DockerRuntime } from '../../../src/stack/docker/runtime.ts';
 import { httpRequest } from '../../../src/stack/http.ts';
 import { findLinks } from '../../../src/stack/links.ts';
-import { COMPILED_PROGRAM, COMPILER_ERROR } from '../../support/compiled-program.ts';
-import { writeTree } from '../../support/course-fixture.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { COMPOSE_FILE, DockerProject, NODES, REPOSITORY } from './docker-stack.ts';
 
-/** Runs docker-compose as a learner might. */
+/** Runs docker compose as a learner might. */
 async function compose(project: DockerProject, ...args: string[]) {
-  return execa('docker-compose', ['-f', COMPOSE_FILE, ...args], { env: project.variables, all: true });
+  return execa('docker', ['compose', '-f', COMPOSE_FILE, ...args], { env: project.variables, all: true });
 }
 
 describe('a project', () => {
@@ -37,7 +34,7 @@ describe('a project', () => {
     await stack.remove();
   });
 
-  test('can be taken down with docker-compose, and then dsc removes the rest', async () => {
+  test('can be taken down with docker compose, and then dsc removes the rest', async () => {
     const stack = await project.stack();
     await stack.run(NODES);
     const down = await compose(project, 'down', '-v', '-t', '1');
@@ -50,7 +47,7 @@ describe('a project', () => {
     expect(await project.leftovers()).toEqual([]);
   });
 
-  test('that docker-compose started is recognized, and its nodes can be killed and started', async () => {
+  test('that docker compose started is recognized, and its nodes can be killed and started', async () => {
     await compose(project, 'up', '-d', '--build');
     const { runtime } = project;
     const model = await readCompose(COMPOSE_FILE, { environment: { ...process.env, ...project.variables } });
@@ -67,7 +64,6 @@ describe('a project', () => {
     await until(responds, { withinMs: 20_000, what: 'node1 to respond again' });
     await runtime.remove();
     expect(await project.leftovers()).toEqual([]);
-    await execa('docker', ['rmi', ...NODES.map((node) => `${project.project}_${node}`)]);
   });
 
   test('uses another port if its own is taken, and says so', async () => {
@@ -138,24 +134,6 @@ describe('a project', () => {
     }
   });
 
-  test("doesn't build on another project's layers, which that project could remove at any moment", async () => {
-    const other = await DockerProject.make();
-    try {
-      const layers = async (name: string) => {
-        const history = await project.engine.docker.getImage(name).history();
-        return (history as { Id: string }[]).map(({ Id }) => Id).filter((id) => id !== '<missing>');
-      };
-      await other.stack();
-      await project.stack();
-      const base = await layers(project.variables.NODE_IMAGE!);
-      const [own, others] = await Promise.all([project, other].map((one) => layers(`${one.project}-node1`)));
-      expect(own!.length).toBeGreaterThan(base.length);
-      expect(own!.filter((id) => others!.includes(id))).toEqual(base);
-    } finally {
-      await other.remove();
-    }
-  });
-
   test.each([
     ['a missing file', 'FROM scratch\nCOPY nowhere.ts /\n', 'nowhere.ts'],
     ['an unknown instruction', 'FROM scratch\nFETCH x\n', 'FETCH'],
@@ -174,23 +152,6 @@ describe('a project', () => {
     expect(await project.leftovers()).toEqual([]);
   });
 
-  test("builds a compiled program, reuses that stage after it's removed, and shows a compiler's error", async () => {
-    const folder = await temporaryFolder();
-    await writeTree(folder, COMPILED_PROGRAM);
-    const code = { NODE1_CODE: folder, NODE2_CODE: folder, NODE3_CODE: folder };
-    const stage = project.engine.docker.getImage(`dsc-build:${project.project}-node1-build`);
-    await (await project.stack(code)).remove();
-    const { Id } = await stage.inspect();
-    const stack = await project.stack(code);
-    expect((await stage.inspect()).Id).toBe(Id);
-    await stack.run(['node1']);
-    expect(await stack.health('node1', 20_000)).toMatchObject({ source: 'one' });
-    await writeFile(join(folder, 'source.txt'), 'wrong');
-    await expect(stack.prepare(() => {})).rejects.toMatchObject(COMPILER_ERROR);
-    await stack.remove();
-    await stage.remove();
-  });
-
   test('without a Dockerfile is explained', async () => {
     const variables = { NODE1_CODE: join(project.home, 'nowhere') };
     await expect(project.stack(variables)).rejects.toMatchObject({ code: 'dockerfile-missing' });
@@ -202,9 +163,11 @@ describe('a project', () => {
     const stack = await project.stack();
     const model = stack.model;
     const runtime = project.runtime;
-    const starting = NODES.map((_, index) => runtime.start(model, model.services[index]!, stack.placement));
+    const starting = Promise.allSettled(
+      model.services.map((service) => runtime.start(model, service, stack.placement)),
+    );
     await new DockerRuntime(project.engine, project.project, project.home).remove();
-    await Promise.allSettled(starting);
+    await starting;
     await new DockerRuntime(project.engine, project.project, project.home).remove();
     expect(await project.leftovers()).toEqual([]);
   });

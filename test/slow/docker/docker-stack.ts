@@ -40,7 +40,7 @@ export class DockerProject {
     this.ports = ports;
     this.runtime = new DockerRuntime(engine, this.project, home);
     this.variables = {
-      ...images,
+      ...images.variables,
       COMPOSE_PROJECT_NAME: this.project,
       ...Object.fromEntries(ports.map((port, index) => [`NODE${index + 1}_PORT`, String(port)])),
     };
@@ -48,7 +48,7 @@ export class DockerProject {
 
   static async make(): Promise<DockerProject> {
     const engine = await requireEngine();
-    const images = await ensureBaseImages(engine, ['node'], () => {});
+    const images = await ensureBaseImages(engine, ['node'], { report: () => {} });
     const home = await mkdtemp(join(tmpdir(), 'dsc-docker-'));
     return new DockerProject(engine, images, home, await freePorts(3));
   }
@@ -63,31 +63,34 @@ export class DockerProject {
     });
   }
 
-  /** The names of the project's containers, networks, volumes, and images. */
-  async leftovers(): Promise<string[]> {
-    const { docker } = this.engine;
-    const found = await Promise.all(
-      [`dsc.project=${this.project}`, `com.docker.compose.project=${this.project}`].map(async (label) => {
-        const filters = { label: [label] };
-        const [containers, networks, volumes, images] = await Promise.all([
-          docker.listContainers({ all: true, filters }),
-          docker.listNetworks({ filters }),
-          docker.listVolumes({ filters }),
-          docker.listImages({ filters }),
-        ]);
-        return [
-          ...containers.flatMap(({ Names }) => Names),
-          ...networks.map(({ Name }) => Name),
-          ...(volumes.Volumes ?? []).map(({ Name }) => Name),
-          ...images.map(({ Id, RepoTags }) => RepoTags?.[0] ?? Id),
-        ];
-      }),
-    );
-    return [...new Set(found.flat())].sort();
+  leftovers(): Promise<string[]> {
+    return leftoversOf(this.engine, this.project);
   }
 
   async remove(): Promise<void> {
     await this.runtime.remove();
     await rm(this.home, { recursive: true, force: true });
   }
+}
+
+/** The names of a project's containers, networks, volumes, and images. */
+export async function leftoversOf({ docker }: Engine, project: string): Promise<string[]> {
+  const found = await Promise.all(
+    [`dsc.project=${project}`, `com.docker.compose.project=${project}`].map(async (label) => {
+      const filters = { label: [label] };
+      const [containers, networks, volumes, images] = await Promise.all([
+        docker.listContainers({ all: true, filters }),
+        docker.listNetworks({ filters }),
+        docker.listVolumes({ filters }),
+        docker.listImages({ filters }),
+      ]);
+      return [
+        ...containers.flatMap(({ Names }) => Names),
+        ...networks.map(({ Name }) => Name),
+        ...(volumes.Volumes ?? []).map(({ Name }) => Name),
+        ...images.map(({ Id, RepoTags }) => RepoTags?.[0] ?? Id),
+      ];
+    }),
+  );
+  return [...new Set(found.flat())].sort();
 }

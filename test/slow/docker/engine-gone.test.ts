@@ -51,12 +51,16 @@ test("when Docker stops during dsc verify, it's the machine's fault, and dsc cle
   expect(started.exitCode).toBe(0);
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
 
-  const verifying = execa(process.execPath, [packagePath('bin', 'dsc.js'), 'verify', '1', '--all'], {
-    cwd: workspace,
-    env: { ...TEST_ENVIRONMENT, ...env },
-    reject: false,
-    stdin: 'ignore',
-  });
+  const verifying = execa(
+    process.execPath,
+    [packagePath('bin', 'dsc.js'), 'verify', '1', '--all', '--live'],
+    {
+      cwd: workspace,
+      env: { ...TEST_ENVIRONMENT, ...env },
+      reject: false,
+      stdin: 'ignore',
+    },
+  );
   let output = '';
   verifying.stdout.on('data', (text) => {
     output += text;
@@ -72,6 +76,11 @@ test("when Docker stops during dsc verify, it's the machine's fault, and dsc cle
   const doctor = await dsc(['doctor'], workspace, env);
   expect(doctor.exitCode).toBe(3);
   expect(doctor.stdout).toContain('has stopped responding');
+
+  // The session goes on without Docker.
+  const without = await dsc(['verify', '--live', '--only', 'echo-comes-back', '--json'], workspace, env);
+  expect(json(without).runtime).toBe('process');
+  expect(json(await dsc(['start', '--json'], workspace, env)).runtime).toBe('process');
 
   await door.open();
   expect((await dsc(['start', 'session-1', '--runtime', 'docker'], workspace, env)).exitCode).toBe(0);

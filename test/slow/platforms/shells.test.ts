@@ -28,7 +28,7 @@ const SHELLS = {
 };
 
 /** Stand-ins for the programs in the commands, which print their arguments. */
-const PROGRAMS = ['npx', 'npm', 'node', 'git', 'docker', 'docker-compose'];
+const PROGRAMS = ['npx', 'npm', 'node', 'git', 'docker'];
 
 /** @returns for each command, the program and the arguments that it got */
 async function argumentsIn(shell: keyof typeof SHELLS, commands: readonly string[]): Promise<string[][]> {

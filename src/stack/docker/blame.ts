@@ -1,0 +1,61 @@
+/** Decides whether the learner can have caused a failed build. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { providedDockerfiles } from '../../course/workspace/empty-programs.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { UserError } from '../../machine/user-error.ts';
+import { readBuildStages } from '../compose/dockerfile.ts';
+import type { Build } from '../compose/model.ts';
+import { didNotBuild } from '../startup/node-did-not-start.ts';
+import { BuildFailed } from './build.ts';
+import type { PullFailed } from './pull.ts';
+
+/** Besides the Dockerfile, these files decide how an image is built. */
+const BUILD_FILES = ['.dockerignore', 'package.json', 'requirements.txt'];
+
+/**
+ * @returns NodeDidNotStart if the code doesn't compile; an error that names the files that aren't as dsc provides them;
+ *   or if there are none, the same error
+ */
+export async function blameBuild(error: BuildFailed | PullFailed, build: Build): Promise<UserError> {
+  const { message, code, why = '' } = error;
+  if (error instanceof BuildFailed) {
+    const command = await compilerCommand(error.step.instruction, build);
+    if (command) return didNotBuild(command, error.step.output.trim() ? error.step.output : why);
+  }
+  const changed = await changedFiles(build);
+  if (changed.length === 0) return error;
+  const fix = `The cause might be a change to ${changed.join(' or ')} in ${build.context}. If it isn't: ${error.fix} Or use --runtime process.`;
+  return new UserError(message, { code, why, fix, cause: error });
+}
+
+/** The command in an instruction, if that's one of the RUN lines that work on the code. */
+async function compilerCommand(instruction: string, build: Build): Promise<string | undefined> {
+  const steps = (await readBuildStages(build)).flatMap((stage) => stage.steps);
+  const shown = withoutLayout(instruction.replace(/^RUN(\s+--\S+)*/i, 'RUN'));
+  const step = steps.find((each) => {
+    // BuildKit shows variables with their values, and here-documents with their first line.
+    const [start = '', ...variable] = withoutLayout(`RUN ${each}`).split(/\$|(?<=<<)/);
+    return variable.length > 0 ? shown.startsWith(start) : shown === start;
+  });
+  return step?.replace(/^\["|"\]$/g, '').replace(/",\s*"/g, ' ');
+}
+
+async function changedFiles({ context, dockerfile }: Build): Promise<string[]> {
+  const read = async (path: string) => withoutLayout(await readFile(path, 'utf8').catch(() => ''));
+  const changed: string[] = [];
+  for (const name of [dockerfile, ...BUILD_FILES]) {
+    const provided = [
+      await read(packagePath('solutions', name)),
+      await read(packagePath('python/solutions', name)),
+    ];
+    if (name === dockerfile) provided.push(...providedDockerfiles().map(withoutLayout));
+    if (!provided.includes(await read(join(context, name)))) changed.push(name);
+  }
+  return changed;
+}
+
+/** Comments, formatters, and line endings don't count as changes. */
+function withoutLayout(text: string): string {
+  return text.replace(/^\s*#(?!\s*syntax=).*/gm, '').replace(/\s/g, '');
+}

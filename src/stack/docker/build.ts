@@ -1,0 +1,116 @@
+import { stripVTControlCharacters } from 'node:util';
+import type Dockerode from 'dockerode';
+import { neededImages } from '../compose/dockerfile.ts';
+import type { Report } from '../runtime.ts';
+import { buildNetwork } from './build-network.ts';
+import type { Engine } from './engine.ts';
+import { DockerProblem, messageOf, statusOf } from './errors.ts';
+import { type FailedStep, findFailedStep } from './failed-step.ts';
+import { type ImageFile, tarOf } from './image-files.ts';
+import { hasImage } from './listing.ts';
+import { withLocalAliases } from './local-aliases.ts';
+import { type EngineMessage, OperationFailed, readMessages } from './messages.ts';
+import { requireImage } from './pull.ts';
+
+/** How many lines of a failed step's output to show. */
+const SHOWN_LINES = 8;
+
+/**
+ * The builder's version. With the string '2', dockerode would also open a session for logins, and leave it open if the
+ * build is canceled. dsc needs none, because it pulls images before it builds.
+ */
+const BUILDKIT = 2;
+
+export interface BuildOptions {
+  /** What's being built, for error messages. */
+  what: string;
+  /** At least one. */
+  tags: readonly string[];
+  labels: Record<string, string>;
+  /** Its text. */
+  dockerfile: string;
+  buildargs?: Record<string, string>;
+  /** The stage to stop at. */
+  target?: string;
+  report?: Report;
+  signal?: AbortSignal | undefined;
+}
+
+/** A build failed. Until a caller knows better, that's not the learner's fault. */
+export class BuildFailed extends DockerProblem {
+  readonly step: FailedStep;
+
+  /** @param reason the engine's words */
+  constructor(what: string, reason: string, step: FailedStep) {
+    const printed = stripVTControlCharacters(step.output).match(/.*\S.*/g) ?? [];
+    super(`The image for ${what} couldn't be built.`, {
+      code: 'build-failed',
+      why: [reason.trim(), ...printed.slice(-SHOWN_LINES)].join('\n  '),
+      fix: "Check your network, Docker's proxy settings, and its free space (docker system df).",
+    });
+    this.step = step;
+  }
+}
+
+/**
+ * Pulls the images that a Dockerfile needs, and builds it: with BuildKit, as `docker build` does, or with Podman's builder.
+ * @throws BuildFailed; PullFailed; the signal's reason
+ */
+export async function buildImage(engine: Engine, files: ImageFile[], options: BuildOptions): Promise<void> {
+  const { what, tags, dockerfile, buildargs = {}, report = () => {}, signal } = options;
+  const images = neededImages(dockerfile, buildargs);
+  for (const image of images.values()) await requireImage(engine, image, report, signal);
+  report(`building the image for ${what}`);
+  if (engine.product === 'Podman') return requestBuild(engine, files, options);
+  await withLocalAliases(engine, { dockerfile, images, tag: tags[0]! }, (dockerfile) =>
+    requestBuild(engine, files, { ...options, dockerfile }),
+  );
+}
+
+async function requestBuild(engine: Engine, files: ImageFile[], options: BuildOptions): Promise<void> {
+  const { what, tags, labels, dockerfile, buildargs, target, signal } = options;
+  const network = await buildNetwork(engine.url, process.env);
+  // The engine accepts several tags, although dockerode's types don't.
+  const request = {
+    labels,
+    ...(target && { target }),
+    ...network,
+    ...(engine.product === 'Docker' && { version: BUILDKIT }),
+    ...(signal && { abortSignal: signal }),
+    buildargs: { ...network.buildargs, ...buildargs },
+    t: tags,
+    forcerm: true,
+  } as unknown as Dockerode.ImageBuildOptions;
+  const context = [
+    ...files.filter(({ path }) => path !== 'Dockerfile'),
+    { path: 'Dockerfile', text: dockerfile },
+  ];
+  const messages: EngineMessage[] = [];
+  try {
+    const response = await engine.docker.buildImage(tarOf(context), request);
+    for await (const message of readMessages(response)) messages.push(message);
+  } catch (error) {
+    signal?.throwIfAborted();
+    // 400: the engine can't parse the Dockerfile.
+    if (!(error instanceof OperationFailed) && statusOf(error) !== 400) throw error;
+    throw new BuildFailed(what, messageOf(error as Error), findFailedStep(messages));
+  }
+}
+
+/**
+ * Builds an image that all projects share, and whose name has a hash of its content. If two commands do that at the
+ * same moment, the engine can refuse the second, which then uses the first one's image.
+ * @throws like `buildImage`
+ */
+export async function buildSharedImage(
+  engine: Engine,
+  name: string,
+  files: ImageFile[],
+  options: Omit<BuildOptions, 'tags'>,
+): Promise<void> {
+  try {
+    await buildImage(engine, files, { ...options, tags: [name] });
+  } catch (error) {
+    if (!(error instanceof BuildFailed && (await hasImage(engine, name)))) throw error;
+  }
+}
