@@ -1,6 +1,7 @@
 /**
  * Runs the tests in some folders, and ends with a line `N passed, N failed`.
- *   node scripts/test.ts <folder...> [--every n]
+ *   node scripts/test.ts <folder...> [--every n] [--docker only|none]
+ * `--docker` runs only the files that need an engine, or only the others.
  * `--every 4` runs a quarter of the files in test/slow/e2e (accuracy/shard.ts says which). If this machine lacks what a
  * file needs, the file is left out, with a note. With DSC_REQUIRE_ALL=1, that's a failure, and so is a skipped test.
  */
@@ -23,9 +24,11 @@ interface Need {
   missing(): Promise<string | undefined> | string | undefined;
 }
 
+const NEEDS_ENGINE = /^test\/slow\/.*\bdocker\b/;
+
 const NEEDS: readonly Need[] = [
   {
-    files: /^test\/slow\/.*\bdocker\b/,
+    files: NEEDS_ENGINE,
     async missing() {
       const engine = await findEngine(process.env);
       return engine.found ? undefined : `a Docker engine (${engine.why})`;
@@ -36,23 +39,32 @@ const NEEDS: readonly Need[] = [
     missing: () => (findChromium() ? undefined : 'Chromium (on PATH, or in DSC_CHROMIUM)'),
   },
   {
-    files: /\/platforms\/(podman|second-user)\./,
+    files: /\/platforms\/(podman|second-user|bad-networks|older-engines)\./,
     missing: () => (process.getuid?.() === 0 ? undefined : 'root'),
   },
   programs(/\/platforms\/podman\./, 'podman'),
   programs(/\/platforms\/shells\./, 'pwsh', 'zsh'),
   programs(/\/platforms\/other-laptops\./, 'micromamba'),
   programs(/\/platforms\/windows\./, 'wine', 'ld', 'micromamba'),
-  programs(/\/docker\/(compose-up|docker-project|docker-runtime)\./, 'docker', 'docker-compose'),
+  programs(/\/platforms\/(bad-networks|older-engines)\./, 'apt-get', 'dockerd', 'go', 'ip', 'micromamba'),
+  {
+    files: /\/docker\/(builds|compose-up|docker-project|docker-runtime)\./,
+    async missing() {
+      const { failed } = await execa({ reject: false })`docker compose version`;
+      return failed ? 'docker compose' : undefined;
+    },
+  },
   programs(/\/browser\/page-judge\./, 'firefox'),
   programs(/\/process\/top\./, 'tmux'),
 ];
 
 const { values: args, positionals: folders } = parseArgs({
-  options: { every: { type: 'string', default: '1' } },
+  options: { every: { type: 'string', default: '1' }, docker: { type: 'string' } },
   allowPositionals: true,
 });
-const wanted = filesIn(folders, Number(args.every));
+const wanted = filesIn(folders, Number(args.every)).filter(
+  (file) => args.docker !== (NEEDS_ENGINE.test(file) ? 'none' : 'only'),
+);
 const leftOut = await impossibleHere(wanted);
 const results = await runVitest(wanted.filter((file) => !leftOut.has(file)));
 

@@ -17,14 +17,14 @@ concurrency:
 jobs:
   tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    timeout-minutes: 60
     env:
       DSC_REQUIRE_ALL: "1"
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends docker-compose tmux zsh
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends tmux zsh
       # Some tests fill a disk or lower a limit in a user namespace of their own, which Ubuntu restricts.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci

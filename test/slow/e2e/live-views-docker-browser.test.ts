@@ -7,7 +7,6 @@ import { bookSource, buildBook } from '../../../src/book/mdbook/mdbook.ts';
 import { serveBook } from '../../../src/book/server/serve.ts';
 import { WorkspaceBackend } from '../../../src/cli/session/panel-backend.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
-import { findEngine } from '../../../src/stack/docker/engine.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { visit } from '../../support/live-page.ts';
@@ -71,10 +70,9 @@ const ON_PROCESSES = SYSTEMS.flatMap((system) => LANGUAGES.map((language) => ({ 
 const IN_CONTAINERS = ON_PROCESSES.filter(
   ({ system: { session }, language: [lang] }) => session === (lang === 'py' ? 2 : 10),
 );
-const engine = await findEngine(process.env);
 const RUNTIMES = [
-  { runtime: 'process', views: ON_PROCESSES, skip: false },
-  { runtime: 'docker', views: IN_CONTAINERS, skip: !engine.found },
+  { runtime: 'process', views: ON_PROCESSES },
+  { runtime: 'docker', views: IN_CONTAINERS },
 ];
 
 let book = '';
@@ -91,15 +89,13 @@ afterAll(async () => {
   await rm(book, { recursive: true, force: true });
 });
 
-describe.each(RUNTIMES)('on $runtime', ({ runtime, views, skip }) => {
+describe.each(RUNTIMES)('on $runtime', ({ runtime, views }) => {
   for (const {
     system,
     language: [lang, language],
   } of views) {
     const { session, asks, title, shows } = system;
-    test(`session ${session} in ${lang}: the panel shows it at work, and a node's death`, {
-      skip,
-    }, async () => {
+    test(`session ${session} in ${lang}: the panel shows it at work, and a node's death`, async () => {
       const folder = await temporaryFolder();
       const workspace = join(folder, 'course');
       const start = [
