@@ -10,10 +10,9 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { cpus, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../src/machine/package-root.ts';
-import { until } from '../src/machine/wait.ts';
 import { findEngine } from '../src/stack/docker/engine.ts';
 import { median } from './median.ts';
-import { DSC, inWorkspace, timed } from './workspace.ts';
+import { DSC, timed } from './workspace.ts';
 
 const RESULTS = packagePath('bench/RESULTS.md');
 const engine = await findEngine(process.env);
@@ -87,59 +86,11 @@ async function startUp(): Promise<void> {
   }
 }
 
-/** Starting and stopping the three nodes of session 1, compared with docker-compose. */
+/** Starting, verifying, and stopping in Docker, compared with Compose. */
 async function stack(): Promise<void> {
-  if (!engine.found || spawnSync('docker-compose', ['--version']).status !== 0) return;
-  await inWorkspace({ runtime: 'docker' }, async (workspace) => {
-    const { createSessionStack } = await import('../src/stack/session-stack.ts');
-    const { loadLesson } = await import('../src/course/lessons/sessions.ts');
-    const { sessionTarget } = await import('../src/cli/session/session-target.ts');
-    const target = sessionTarget(workspace, await loadLesson(1), ['typescript']);
-    const folder = join(workspace, 'compose', '00-messages');
-    const compose = (...args: string[]) => {
-      const began = performance.now();
-      const result = spawnSync('docker-compose', args, { cwd: folder, encoding: 'utf8' });
-      if (result.status !== 0) throw new Error(`docker-compose ${args.join(' ')}: ${result.stderr}`);
-      return performance.now() - began;
-    };
-    spawnSync(process.execPath, [DSC, 'stop'], { cwd: workspace });
-    compose('build');
-    const up: [number, number][] = [];
-    const down: [number, number][] = [];
-    for (let round = 0; round < 5; round++) {
-      const ours = performance.now();
-      const stack = await createSessionStack({ ...target, runtime: 'docker', report: () => {} });
-      await stack.run(stack.services, {}, { fresh: true });
-      const ready = performance.now();
-      await stack.remove();
-      const gone = performance.now();
-      const theirUp = compose('up', '-d') + (await untilHealthy(folder));
-      up.push([ready - ours, theirUp]);
-      down.push([gone - ready, compose('down', '-v')]);
-    }
-    const describe = (pairs: [number, number][]) =>
-      `${median(pairs.map(([a, b]) => a / b)).toFixed(2)} (${median(pairs.map(([a]) => a)).toFixed(0)} ms / ${median(pairs.map(([, b]) => b)).toFixed(0)} ms)`;
-    rows.push(
-      `| three nodes and the wire to all-ready, images cached / docker-compose \`up -d\` until healthy | ${describe(up)} | <= 0.6 |`,
-    );
-    rows.push(`| down / docker-compose \`down -v\` | ${describe(down)} | <= 0.55 |`);
-  });
-}
-
-async function untilHealthy(folder: string): Promise<number> {
-  const began = performance.now();
-  const ids = spawnSync('docker-compose', ['ps', '-q'], { cwd: folder, encoding: 'utf8' })
-    .stdout.trim()
-    .split('\n');
-  const looked = () =>
-    spawnSync('docker', ['inspect', '-f', '{{.State.Health.Status}}', ...ids], { encoding: 'utf8' })
-      .stdout.trim()
-      .split('\n');
-  await until(() => looked().every((status) => status === 'healthy'), {
-    withinMs: 60_000,
-    what: 'healthy nodes',
-  });
-  return performance.now() - began;
+  if (!engine.found || spawnSync('docker', ['compose', 'version']).status !== 0) return;
+  const { measureStack } = await import('./stack.ts');
+  rows.push(...(await measureStack()));
 }
 
 /** How soon the loop responds to a save. */
