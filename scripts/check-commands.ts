@@ -18,10 +18,7 @@ const NOTE = /Unix\s+shell/;
  * even there, because PowerShell removes the quotes before it calls npx.cmd. The reader replaces `<token>`.
  */
 const WORD = /(?:[\p{L}\p{N}_./:=%-]|"[^"$`\\!|&^<>%]+"|<[a-z ]+>)+/u.source;
-const PORTABLE = new RegExp(
-  `^(?:npx|npm|node|git|cd|docker|docker-compose)(?: (?!=|--(?: |$))${WORD})*$`,
-  'u',
-);
+const PORTABLE = new RegExp(`^(?:npx|npm|node|git|cd|docker)(?: (?!=|--(?: |$))${WORD})*$`, 'u');
 
 /** Tells a command in a sentence from other code, such as `MODE=ap` or `curl -d`. */
 const INLINE =
@@ -60,7 +57,8 @@ export function commandsOn(page: string): Command[] {
     );
     const line = page.slice(0, index).split('\n').length;
     const found = (text: string, below = 0) => ({
-      text,
+      // After `npm link`, a bare `dsc` is as good as `npx dsc`.
+      text: section.includes('`npm link`') ? withNpx(text) : text,
       line: line + below,
       isInline: Boolean(span),
       hasNote: NOTE.test(section),
