@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 function install(): void {
   const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
   if (Object.keys(dependencies).every(isThere)) return;
-  const options = ['--omit=dev', '--no-package-lock', '--no-audit', '--no-fund'];
+  const options = ['--omit=dev', '--no-package-lock', '--no-audit', '--no-fund', '--fetch-retries=1'];
   const { error, status } = spawnSync('npm', ['install', ...options], { stdio: 'inherit' });
   if (error) console.error('This base image has no npm to install your packages. Use --runtime process.');
   process.exitCode = status ?? 1;

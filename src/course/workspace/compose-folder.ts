@@ -39,7 +39,7 @@ export function describeIgnored({ place, text, why }: IgnoredLine): string {
 /**
  * Writes the project's name and the folder of each service's code to `.env`, next to the Compose file, where
  * Compose finds it. Keeps the learner's own lines.
- * @param images the variables that name the base images
+ * @param images the variables that name the base images. Only those that dsc made are written, because Compose finds the others.
  * @returns the learner's changes to dsc's lines, which have no effect
  */
 export async function writeComposeEnvironment(
@@ -65,16 +65,19 @@ export async function writeComposeEnvironment(
   const isNote = (line: string) => line.startsWith(NOTE);
   const setsOneOf = (names: object) => (line: string) => Object.hasOwn(names, nameOf(line));
   const ours = linesFor(variables);
-  const all = [noteOn(ours), ...ours, ...linesFor(images)];
+  const made = Object.fromEntries(Object.entries(images).filter(([, image]) => image.startsWith('dsc-')));
+  const isOutdated = (line: string) => setsOneOf(images)(line) && line.includes('=dsc-');
+  const all = [noteOn(ours), ...ours, ...linesFor(made)];
   const theirs = present.filter(
-    (line) => line.trim() !== '' && !isNote(line) && !setsOneOf({ ...variables, ...images })(line),
+    (line) =>
+      line.trim() !== '' && !isNote(line) && !isOutdated(line) && !setsOneOf({ ...variables, ...made })(line),
   );
   await atomicWrite(file, `${[...all, ...theirs].join('\n')}\n`);
 
   const before = present.filter(setsOneOf(variables));
   const note = present.find(isNote);
   const edited = note === undefined || (HAS_CHECKSUM.test(note) && note !== noteOn(before)) ? before : [];
-  const chosen = present.filter((line) => setsOneOf(images)(line) && !line.includes('=dsc-'));
+  const chosen = present.filter((line) => setsOneOf(made)(line) && !isOutdated(line));
   return [...edited, ...chosen]
     .filter((line) => !all.includes(line))
     .map((text) => ({

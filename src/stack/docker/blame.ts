@@ -1,6 +1,6 @@
 /** Decides whether the learner can have caused a failed build. */
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { providedDockerfiles } from '../../course/workspace/empty-programs.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
@@ -42,7 +42,6 @@ async function compilerCommand(instruction: string, build: Build): Promise<strin
 }
 
 async function changedFiles({ context, dockerfile }: Build): Promise<string[]> {
-  const read = async (path: string) => withoutLayout(await readFile(path, 'utf8').catch(() => ''));
   const changed: string[] = [];
   for (const name of [dockerfile, ...BUILD_FILES]) {
     const provided = [
@@ -53,6 +52,18 @@ async function changedFiles({ context, dockerfile }: Build): Promise<string[]> {
     if (!provided.includes(await read(join(context, name)))) changed.push(name);
   }
   return changed;
+}
+
+/** What matters to a build in one of those files. Empty if it doesn't exist. */
+async function read(path: string): Promise<string> {
+  const text = await readFile(path, 'utf8').catch(() => '');
+  if (basename(path) !== 'package.json') return withoutLayout(text);
+  // In a course folder, dsc adds other fields itself.
+  try {
+    return JSON.stringify(JSON.parse(text).dependencies ?? {});
+  } catch {
+    return text;
+  }
 }
 
 /** Comments, formatters, and line endings don't count as changes. */

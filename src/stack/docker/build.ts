@@ -43,13 +43,19 @@ export class BuildFailed extends DockerProblem {
   /** @param reason the engine's words */
   constructor(what: string, reason: string, step: FailedStep) {
     const printed = stripVTControlCharacters(step.output).match(/.*\S.*/g) ?? [];
+    // For a RUN line, the engine only repeats the whole command.
+    const summary = printed.length > 0 ? `${shorten(step.instruction)} failed:` : reason.trim();
     super(`The image for ${what} couldn't be built.`, {
       code: 'build-failed',
-      why: [reason.trim(), ...printed.slice(-SHOWN_LINES)].join('\n  '),
+      why: [summary, ...printed.slice(-SHOWN_LINES)].join('\n  '),
       fix: "Check your network, Docker's proxy settings, and its free space (docker system df).",
     });
     this.step = step;
   }
+}
+
+function shorten(instruction: string): string {
+  return instruction.replace(/(?<=^.{50}).{4,}/s, '...');
 }
 
 /**

@@ -84,10 +84,15 @@ describe('the registry', () => {
     const env = { NODE_IMAGE: 'node:24' };
     expect(await expectNodes('process', '', env)).toMatch(/wants you to log in \(401\).*docker login/s);
     await shell(`docker login --username ${ACCOUNT.username} --password ${ACCOUNT.password}`);
+    // Now the image arrives, but our unchanged Dockerfile can't install its package.
+    setNetwork('needs-login', 'unreachable');
+    expect(await expectNodes('process', '', env)).toMatch(/couldn't be built.*403/s);
+    setNetwork('needs-login');
     await expectNodes('docker', '', env);
     setNetwork('unreachable', 'unreachable');
     await expectNodes('docker', '', env);
     expect(rig.internet.requests).toEqual([]);
+    expect(await readFile(join(course, 'compose/00-messages/.env'), 'utf8')).not.toContain('node:24');
   });
 
   test.each(['unreachable', 'cuts-off'] as const)(
