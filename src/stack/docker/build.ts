@@ -11,6 +11,7 @@ import { hasImage } from './listing.ts';
 import { withLocalAliases } from './local-aliases.ts';
 import { type EngineMessage, OperationFailed, readMessages } from './messages.ts';
 import { requireImage } from './pull.ts';
+import { removeImages } from './remove.ts';
 
 /** How many lines of a failed step's output to show. */
 const SHOWN_LINES = 8;
@@ -96,11 +97,21 @@ async function requestBuild(engine: Engine, files: ImageFile[], options: BuildOp
     const response = await engine.docker.buildImage(tarOf(context), request);
     for await (const message of readMessages(response)) messages.push(message);
   } catch (error) {
+    await removeUnfinished(engine, messages).catch(() => {});
     signal?.throwIfAborted();
     // 400: the engine can't parse the Dockerfile.
     if (!(error instanceof OperationFailed) && statusOf(error) !== 400) throw error;
     throw new BuildFailed(what, messageOf(error as Error), findFailedStep(messages));
   }
+}
+
+/** Removes the layers that Podman leaves after a failed build. They have no label, so nothing could find them later. */
+async function removeUnfinished(engine: Engine, messages: readonly EngineMessage[]): Promise<void> {
+  const output = messages.map(({ stream }) => stream ?? '').join('');
+  const lastLayer = output.match(/(?<=^--> )[0-9a-f]+$/gm)?.at(-1);
+  if (!lastLayer) return;
+  const { RepoTags } = await engine.docker.getImage(lastLayer).inspect();
+  if (!RepoTags?.length) await removeImages(engine, [lastLayer]);
 }
 
 /**

@@ -145,7 +145,8 @@ export class DockerContainers {
    */
   async #exitedAt(container: Dockerode.Container): Promise<number> {
     const details = await unless([404], container.inspect());
-    if (!details) return performance.now();
+    // Podman can take seconds to tell its time.
+    if (!details || this.#engine.product === 'Podman') return performance.now();
     const { SystemTime } = await this.#docker.info();
     const agoMs = Date.parse(SystemTime) - Date.parse(details.State.FinishedAt);
     return performance.now() - (agoMs || 0);

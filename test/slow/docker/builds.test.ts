@@ -75,6 +75,7 @@ test("neither a compiler's error nor a broken Dockerfile removes the running nod
   await writeFile(join(folder, 'source.txt'), 'wrong');
   await expect(stack.prepare(() => {})).rejects.toMatchObject(COMPILER_ERROR);
   await expect(project.stack()).rejects.toMatchObject(COMPILER_ERROR);
+  await writeFile(join(folder, 'source.txt'), 'two');
   await appendFile(join(folder, 'Dockerfile'), 'FETCH x\n');
   await expect(project.stack()).rejects.toMatchObject({
     code: 'build-failed',

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { writeFile } from 'node:fs/promises';
+import { appendFile, writeFile } from 'node:fs/promises';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -108,6 +108,10 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
   await run('chaos heal');
   expect(await quota()).toMatch(/^(-1|max)/);
   expect(await run('status')).toMatchObject({ wired: true, faults: [] });
+
+  // A failed build is explained, and leaves no layers behind.
+  await appendFile(join(workspace, 'typescript/Dockerfile'), 'RUN ["node", "-e", "throw 6 * 7"]\n');
+  expect((await dsc(['start'], workspace, env)).stderr).toMatch(/doesn't build.*\b42\b/s);
 
   await run('stop --all');
   const inAMonth = Date.now() / 1000 + 30 * 24 * 3600;
