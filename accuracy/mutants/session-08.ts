@@ -4,7 +4,7 @@ const ELECTION = 'consensus/election.ts';
 const LEADER = 'consensus/leader.ts';
 const CORE = 'consensus/core.ts';
 const FOLLOWER = 'consensus/follower.ts';
-const REPLICATION = 'consensus/replication.ts';
+const HEARTBEAT = 'consensus/heartbeat.ts';
 const SHELL = 'consensus/shell.ts';
 const QUORUM = 'consensus/quorum.ts';
 
@@ -261,7 +261,7 @@ export const typescript: Mutant[] = [
     id: 'follows-old-leaders',
     mistake: 'follows the leader of an earlier term',
     chapter: 'consensus/12-raft-algorithm.md#terms',
-    file: REPLICATION,
+    file: HEARTBEAT,
     replace: [['  if (term < node.currentTerm) return { success: false, matchIndex: 0 };\n', '']],
   },
   {
@@ -313,7 +313,7 @@ export const typescript: Mutant[] = [
     id: 'old-leader-resets-the-timer',
     mistake: 'resets its timer when it hears from the leader of an earlier term',
     chapter: 'consensus/13-raft-leader-election.md#what-resets-the-timer',
-    file: REPLICATION,
+    file: HEARTBEAT,
     replace: [
       [
         '  if (term < node.currentTerm) return { success: false, matchIndex: 0 };\n',

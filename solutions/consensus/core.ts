@@ -1,10 +1,13 @@
 import { Effects } from './effects.ts';
 import { becomeFollower, onElectionTimeout, onRequestVote, onRequestVoteResponse } from './election.ts';
 import { checkQuorum } from './follower.ts';
+// @since 9
+// ~ import { onAppendEntries } from './heartbeat.ts';
+// @end
 import { noteResponse, propose, sendToAll } from './leader.ts';
 import type { Command, RaftMessage } from './messages.ts';
 import { confirmReads, linearizableRead } from './reads.ts';
-import { onAppendEntries, onAppendEntriesResponse } from './replication.ts';
+import { onAppendEntries, onAppendEntriesResponse } from './replication.ts'; // @since 9
 import type { RaftState } from './state.ts';
 
 export { createState } from './state.ts';

@@ -1,5 +1,8 @@
 from dataclasses import dataclass
 
+# @since 9
+# ~ from consensus.heartbeat import on_append_entries
+# @end
 from consensus.effects import Effects
 from consensus.election import (
     become_follower,
@@ -19,7 +22,7 @@ from consensus.messages import (
     RequestVoteResponse,
 )
 from consensus.reads import confirm_reads, linearizable_read
-from consensus.replication import on_append_entries, on_append_entries_response
+from consensus.replication import on_append_entries, on_append_entries_response  # @since 9
 from consensus.state import RaftState
 
 

@@ -10,6 +10,7 @@ def on_append_entries(
 ) -> AppendEntriesResponse:
     """The leader sends a heartbeat. Before session 9, leaders don't add entries to their logs, so
     there's little to compare: a node accepts only entries that follow the last one in its log.
+    From session 9 on, `replication.py` takes this file's place.
     """
     data = message.data
     if message.term < node.current_term:

@@ -6,7 +6,8 @@ import type { RaftState } from './state.ts';
 
 /**
  * The leader sends a heartbeat. Before session 9, leaders don't add entries to their logs, so there's little
- * to compare: a node accepts only entries that follow the last one in its log.
+ * to compare: a node accepts only entries that follow the last one in its log. From session 9 on,
+ * `replication.ts` takes this file's place.
  */
 export function onAppendEntries(
   node: RaftState,
