@@ -166,8 +166,11 @@ async function missingModule({ groups: [name = ''], code }: Found): Promise<Caus
     return { fix: await whatIsThere(join(code.folder, first, ...rest.slice(0, -1)), '.py', code) };
   }
   const requirements = `${basename(code.folder)}/requirements.txt`;
+  const pip = inEnvironment('.venv', 'pip');
+  // Git ignores .venv, so a clone of the course folder has none.
+  const before = existsSync(join(code.folder, '..', pip)) ? '' : 'run npx dsc start to get .venv, and then ';
   return {
-    fix: `If the name is right, install it: ${inEnvironment('.venv', 'pip')} install ${name} (and for Docker, add it to ${requirements})`,
+    fix: `If the name is right, ${before}install it: ${pip} install ${name} (and for Docker, add it to ${requirements})`,
   };
 }
 
