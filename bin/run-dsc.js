@@ -16,13 +16,29 @@ try {
   const dsc = find() ?? getAgain();
   import(pathToFileURL(join(dsc, 'bin', 'dsc.js')).href);
 } catch (error) {
-  const what = `This course folder needs dsc${wanted.version ? ` ${wanted.version}` : ''}, which isn't here.`;
-  const why = error.stderr?.toString().trim() || error.message;
-  const fix = `Run the command again, or tell this folder where dsc is. For a clone: node <clone>/bin/dsc.js verify
-       For a tarball: npx --package <tarball> dsc verify`;
-  const json = JSON.stringify({ error: { code: 'dsc-missing', what, why, fix } });
-  console.error(process.argv.includes('--json') ? json : `✖ ${what}\n  Why: ${why}\n  Fix: ${fix}`);
+  const problem = explain(error);
+  const text = `✖ ${problem.what}\n  Why: ${problem.why}\n  Fix: ${problem.fix}`;
+  console.error(process.argv.includes('--json') ? JSON.stringify({ error: problem }) : text);
   process.exitCode = 3;
+}
+
+function explain(error) {
+  const manifest = attempt(() => fs.readFileSync(join(course, 'dsc.json'), 'utf8')) ?? '';
+  if (/^(<{7}|>{7})/m.test(manifest)) {
+    return {
+      code: 'merge-conflict',
+      what: 'dsc.json has a merge conflict.',
+      why: "Git couldn't combine two versions of this file, so it kept both.",
+      fix: 'Keep the newer side, and delete the lines with <<<<<<<, =======, and >>>>>>>.',
+    };
+  }
+  return {
+    code: 'dsc-missing',
+    what: `This course folder needs dsc${wanted.version ? ` ${wanted.version}` : ''}, which isn't here.`,
+    why: error.stderr?.toString().trim() || error.message,
+    fix: `Run the command again, or tell this folder where dsc is. For a clone: node <clone>/bin/dsc.js verify
+       For a tarball: npx --package <tarball> dsc verify`,
+  };
 }
 
 /** Finds dsc on this machine, even if it or the course folder has been moved or renamed. */

@@ -1,4 +1,4 @@
-import { cp, readFile, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
@@ -16,7 +16,7 @@ test('from scratch has its own folder and progress, and judges only the program 
   await start(guided, '1');
   const guidedFiles = async () => [
     await readTree(join(guided, 'typescript')),
-    await readFile(join(guided, 'dsc.json'), 'utf8'),
+    await readFile(join(guided, 'dsc-progress.jsonl'), 'utf8'),
   ];
   const before = await guidedFiles();
 
@@ -45,9 +45,8 @@ test('a program goes with the learner, and only --fresh replaces it, with a back
   expect(json(await start(own, '6', '--lang', 'ts')).languages).toEqual(['typescript']);
   expect(await readTree(join(own, 'consensus'))).toEqual(program);
 
-  // Without its progress, the folder must not become a guided one.
-  await writeFile(join(own, 'dsc.json'), '<<<<<<< HEAD');
-  expect((await dsc(['list'], own)).stderr).toContain("couldn't be read");
+  // Without its dsc.json, the folder must not become a guided one.
+  await rm(join(own, 'dsc.json'));
   const again = json(await start(own, '10', '--lang', 'other', '--fresh'));
   expect(again).toMatchObject({ fromScratch: true, languages: ['other'] });
   expect(Object.values(await readTree(join(own, 'backups')))).toContain('mine');

@@ -58,3 +58,10 @@ test("a course's dsc command doesn't run a dsc that's older than the folder", as
   const { beside } = await clone('2.0.0');
   expect(await call(beside)).toMatchObject({ exitCode: 3, stdout: '' });
 });
+
+test("a course's dsc command names a conflict that keeps it from finding dsc", async () => {
+  const { beside } = await clone();
+  await rm(join(beside, '.dsc'), { recursive: true });
+  await writeTree(beside, { 'dsc.json': '{\n<<<<<<< HEAD\n' });
+  expect((await call(beside)).stderr).toContain('dsc.json has a merge conflict');
+});

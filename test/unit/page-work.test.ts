@@ -87,10 +87,10 @@ test('brought code gets the rest of its session, and what it replaces is backed 
       ...(await read({})),
       files: new Map([[path, { text, lesson: await loadLesson(1), language: 'python' }]]),
     });
-  expect(await bring('first')).toBeUndefined();
+  expect(await bring('first')).toEqual([]);
   expect(await readdir(join(folder, 'python/messaging'))).toContain('main.py');
   await scaffold(folder, await loadLesson(1), ['python']);
-  const backup = await bring('second');
+  const [backup] = await bring('second');
   expect(await readFile(join(folder, backup!, path), 'utf8')).toBe('first');
   expect(await readFile(join(folder, path), 'utf8')).toBe('second');
 });

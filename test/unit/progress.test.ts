@@ -1,9 +1,16 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { recordOrigin } from '../../src/course/workspace/dsc-origin.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../src/course/workspace/progress.ts';
+import {
+  type Change,
+  nextChange,
+  replay,
+  type SessionProgress,
+} from '../../src/course/workspace/progress-log.ts';
 import { createWorkspace, findWorkspace, requireWorkspace } from '../../src/course/workspace/workspace.ts';
-import { writeTree } from '../support/course-fixture.ts';
+import { readTree, writeTree } from '../support/course-fixture.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 test('the next command reads what the last one wrote', async () => {
@@ -13,44 +20,90 @@ test('the next command reads what the last one wrote', async () => {
     sessionProgress(progress, 2).hints['late-complete'] = 1;
   });
   const progress = await readProgress(folder);
-  expect(progress).toMatchObject({ format: 1, languages: ['python'], session: 2 });
+  expect(progress).toMatchObject({ format: 2, languages: ['python'], session: 2 });
   expect(progress.sessions['2']).toMatchObject({ runs: 0, hints: { 'late-complete': 1 } });
 });
 
 test("simultaneous writers don't lose updates", async () => {
   const folder = await createWorkspace(await temporaryFolder(), ['typescript']);
   await Promise.all(
-    Array.from({ length: 20 }, () =>
+    Array.from({ length: 20 }, (_, index) =>
       updateProgress(folder, (progress) => {
-        sessionProgress(progress, 1).runs += 1;
+        sessionProgress(progress, 1).hints[index] = 1;
       }),
     ),
   );
-  expect((await readProgress(folder)).sessions['1']?.runs).toBe(20);
+  expect(Object.keys((await readProgress(folder)).sessions['1']!.hints)).toHaveLength(20);
 });
 
 test("a newer dsc's file is refused and left unchanged", async () => {
   const folder = await temporaryFolder();
-  const text = '{"format":2,"languages":"new"}';
+  const text = '{"format":3,"languages":"new"}';
   await writeFile(join(folder, 'dsc.json'), text);
-  const refused = { code: 'progress-newer', why: expect.stringContaining('format 2') };
+  const refused = { code: 'progress-newer', why: expect.stringContaining('format 3') };
   await expect(readProgress(folder)).rejects.toMatchObject(refused);
   await expect(updateProgress(folder, () => {})).rejects.toMatchObject(refused);
   expect(await readFile(join(folder, 'dsc.json'), 'utf8')).toBe(text);
 });
 
+const CONFLICT = '<<<<<<< HEAD\r\n{}\r\n=======\r\n{}\r\n>>>>>>> main\r\n';
+
 test.each([
-  ['half a file', '{"format":1,"langua'],
-  ['nothing', ''],
-  ['something else', '[1,2]'],
-  ['fields of the wrong kind', '{"format":1,"languages":[],"session":0,"sessions":{},"shipped":{}}'],
-])('with %s, progress is reset, and the old file is kept', async (_name, text) => {
+  ['dsc.json', '{"format":1,"langua', 'progress-damaged'],
+  ['dsc.json', '', 'progress-damaged'],
+  ['dsc.json', '[1,2]', 'progress-damaged'],
+  ['dsc.json', '{"format":1,"languages":[],"session":0,"sessions":{},"shipped":{}}', 'progress-damaged'],
+  ['dsc.json', CONFLICT, 'merge-conflict'],
+  ['dsc-progress.jsonl', '{"at":"2026-12-17","sessions":7}', 'progress-damaged'],
+  ['dsc-progress.jsonl', CONFLICT, 'merge-conflict'],
+])('%s with %j is reported, and left unchanged', async (name, text, code) => {
   const folder = await temporaryFolder();
-  await writeTree(folder, { 'dsc.json': text, 'python/main.py': '' });
-  await expect(readProgress(folder)).rejects.toMatchObject({ code: 'progress-damaged' });
-  const kept = (await readdir(folder)).find((name) => name.startsWith('dsc.json.damaged-'));
-  expect(await readFile(join(folder, kept!), 'utf8')).toBe(text);
-  expect(await readProgress(folder)).toMatchObject({ languages: ['python'], session: 0 });
+  await writeTree(folder, { [name]: text });
+  await expect(readProgress(folder)).rejects.toMatchObject({ code });
+  await expect(updateProgress(folder, () => {})).rejects.toMatchObject({ code });
+  expect(await readTree(folder)).toEqual({ [name]: text });
+});
+
+test('format 1 stays until an upgrade, which keeps all of its progress', async () => {
+  const folder = await temporaryFolder();
+  const at = '2026-12-17T10:00:00.000Z';
+  const old = {
+    languages: ['python'],
+    sessions: {
+      1: { startedAt: at, passedAt: at, passedIn: ['py'], stepsDone: 2, runs: 7, hints: { a: 2 } },
+    },
+    quizzes: { one: { right: 2, of: 6 } },
+    exercises: { '1.1': at },
+    shipped: { 'README.md': 'hash' },
+  };
+  await writeTree(folder, { 'dsc.json': JSON.stringify({ format: 1, session: 1, ...old }) });
+  await updateProgress(folder, (progress) => {
+    progress.session = 2;
+  });
+  expect(JSON.parse(await readFile(join(folder, 'dsc.json'), 'utf8'))).toMatchObject({ format: 1, ...old });
+  await recordOrigin(folder);
+  expect(await readProgress(folder)).toMatchObject({ format: 2, session: 2, ...old });
+});
+
+test("two machines' logs add up to the best of both, in either order", () => {
+  const change = (at: string, session: number, own: Partial<SessionProgress>, right: number): Change => ({
+    at,
+    session,
+    sessions: { 1: { startedAt: at, passedAt: at, runs: 0, hints: {}, ...own } },
+    quizzes: { one: { right, of: 6 } },
+  });
+  const log = [
+    change('2026-12-17', 3, { passedIn: ['ts'], stepsDone: 3, hints: { a: 2 } }, 5),
+    change('2999-01-01', 2, { passedIn: ['py'], stepsDone: 1, hints: { a: 1, b: 1 } }, 4),
+  ];
+  expect(replay(log.toReversed())).toEqual(replay(log));
+  expect(replay(log)).toMatchObject({
+    session: 2,
+    sessions: { 1: { passedAt: '2026-12-17', passedIn: ['ts', 'py'], stepsDone: 3, hints: { a: 2, b: 1 } } },
+    quizzes: { one: { right: 5 } },
+  });
+  // The other machine's clock is far ahead.
+  expect(replay([...log, nextChange(log, { ...replay(log), session: 4 })!]).session).toBe(4);
 });
 
 test('a workspace is found from any folder in it, and from the folder above the default one', async () => {

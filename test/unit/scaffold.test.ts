@@ -2,9 +2,10 @@ import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { solutionOf } from '../../src/course/derive/derive-tree.ts';
 import type { Language } from '../../src/course/lessons/languages.ts';
-import { loadLesson } from '../../src/course/lessons/sessions.ts';
-import { readProgress } from '../../src/course/workspace/progress.ts';
+import { loadLesson, loadLessons } from '../../src/course/lessons/sessions.ts';
+import { readProgress, updateProgress } from '../../src/course/workspace/progress.ts';
 import { reset, scaffold } from '../../src/course/workspace/scaffold.ts';
 import { createWorkspace, projectName } from '../../src/course/workspace/workspace.ts';
 import { readTree, SOURCE, writeTree } from '../support/course-fixture.ts';
@@ -28,7 +29,7 @@ async function course(languages: Language[] = ['typescript']) {
 test('the first start writes the starter, the Compose file, and the editor settings', async () => {
   const { start, read, workspace } = await course();
   const written = await start(1);
-  expect(written).toMatchObject({ updated: [], kept: [], beside: [] });
+  expect(written).toMatchObject({ updated: [], kept: [], backup: undefined });
   expect(written.created).toContain('typescript/messaging/retry.ts');
   expect(await read('typescript/messaging/retry.ts')).toContain('not implemented: backoff');
   expect(await read('compose/00-messages/docker-compose.yml')).toBe(
@@ -70,75 +71,96 @@ test("the learner's code is kept when the session is started again", async () =>
   await start(1);
   await write('typescript/messaging/retry.ts', '// mine\n');
   const written = await start(1);
-  expect(written).toMatchObject({ created: [], updated: [], beside: [] });
+  expect(written).toMatchObject({ created: [], updated: [], backup: undefined });
   expect(await read('typescript/messaging/retry.ts')).toBe('// mine\n');
 });
 
 test("the learner's code stays in the next session, without a solution next to it", async () => {
   const { start, read, write, workspace } = await course();
   await start(4);
-  await write('typescript/store/replicated/write.ts', '// mine\n');
+  await write('typescript/store/replicated/write.ts', 'mine();\n');
   const written = await start(5);
   expect(written.created).toContain('typescript/store/replicated/acknowledge.ts');
   expect(written.updated).toEqual(['typescript/store/main.ts', 'typescript/store/replicated/vote.ts']);
-  expect(written.beside).toEqual([]);
-  expect(await read('typescript/store/replicated/write.ts')).toBe('// mine\n');
+  expect(written.backup).toBeUndefined();
+  expect(await read('typescript/store/replicated/write.ts')).toBe('mine();\n');
   const files = ['acknowledge.ts', 'vote.ts', 'write.ts'];
   expect(await readdir(join(workspace, 'typescript/store/replicated'))).toEqual(files);
 });
 
-test('if the learner and the course both changed a file, the new version is put next to it, once', async () => {
+test("a provided file that can't be merged is replaced, and the learner's goes to a backup", async () => {
   const { start, read, write } = await course();
   await start(1);
   await write('typescript/main.ts', '// main, with my logging\n');
-  expect((await start(2)).beside).toEqual([
-    { file: 'typescript/main.ts', newFile: 'typescript/main.new.ts' },
-  ]);
-  expect(await read('typescript/main.ts')).toBe('// main, with my logging\n');
-  expect(await read('typescript/main.new.ts')).toBe('// main, second version\n');
-  expect((await start(2)).beside).toEqual([]);
-});
-
-test('a file that was there before dsc is never overwritten', async () => {
-  const { start, read, workspace } = await course();
-  await writeTree(workspace, { 'typescript/shared/trace.ts': '// mine\n', 'README.md': 'mine' });
-  const written = await start(1);
-  expect(written.beside.map(({ newFile }) => newFile)).toEqual([
-    'typescript/shared/trace.new.ts',
-    'README.new.md',
-  ]);
-  expect(await read('typescript/shared/trace.ts')).toBe('// mine\n');
-  expect(await read('README.md')).toBe('mine');
-});
-
-test("a new version next to a file isn't overwritten, either", async () => {
-  const { start, read, workspace } = await course();
-  await writeTree(workspace, { 'README.md': 'mine', 'README.new.md': 'mine too' });
-  const written = await start(1);
-  expect(written.beside).toEqual([{ file: 'README.md', newFile: 'README.new-2.md' }]);
-  expect(await read('README.new.md')).toBe('mine too');
-});
-
-test("reset moves the system's files to a dated backup and writes the starter again", async () => {
-  const { start, reset, read, write, workspace } = await course();
-  await start(1);
-  await write('typescript/messaging/retry.ts', '// mine, of session 1\n');
-  await start(2);
-  await write('typescript/workqueue/broker.ts', '// mine\n');
-  await write('typescript/workqueue/notes.ts', '// my own file\n');
-  await write('typescript/main.ts', '// broken\n');
-  const { backup } = await reset(2);
-  expect(backup).toMatch(/^backups\/\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d/);
-  expect(await readTree(join(workspace, backup!))).toEqual({
-    'typescript/main.ts': '// broken\n',
-    'typescript/workqueue/broker.ts': '// mine\n',
-    'typescript/workqueue/main.ts': SOURCE['solutions/workqueue/main.ts'],
-    'typescript/workqueue/notes.ts': '// my own file\n',
-  });
-  expect(await readdir(join(workspace, 'typescript/workqueue'))).toEqual(['broker.ts', 'main.ts']);
-  expect(await read('typescript/workqueue/broker.ts')).toContain('not implemented: lease');
+  expect((await start(1)).kept).toContain('typescript/main.ts');
+  const { replaced, backup } = await start(2);
+  expect(replaced).toEqual(['typescript/main.ts']);
   expect(await read('typescript/main.ts')).toBe('// main, second version\n');
-  expect(await read('typescript/messaging/retry.ts')).toBe('// mine, of session 1\n');
+  expect(await read(`${backup}/typescript/main.ts`)).toBe('// main, with my logging\n');
+});
+
+test("going back keeps the shared code of later systems, and a solution that's the same as ours", async () => {
+  const { start, read, write } = await course();
+  await start(4);
+  await write('typescript/store/replicated/vote.ts', '// vote: solved\n');
+  for (const session of [5, 4, 1]) await start(session);
+  expect(await read('typescript/main.ts')).toBe('// main, second version\n');
+  expect(await read('typescript/store/replicated/vote.ts')).toBe('// vote: solved\n');
+  expect(await read('typescript/store/replicated/write.ts')).toContain('not implemented');
+});
+
+test("a repository's own README stays, and its .gitignore gets our lines", async () => {
+  const { start, read, workspace } = await course();
+  await writeTree(workspace, { '.gitignore': 'secrets', 'README.md': 'mine' });
+  await start(1);
+  expect(await read('README.md')).toBe('mine');
+  expect(await read('.gitignore')).toMatch(/^secrets\n.*\n\.dsc\/\n/s);
+});
+
+test("an upgrade reaches every system and language, and merges into the learner's files", async () => {
+  const { start, read, write, workspace, source } = await course();
+  const release = (name: string) =>
+    writeTree(source, {
+      'python/solutions/Dockerfile': `FROM ${name}\nCOPY . .\n`,
+      'solutions/messaging/retry.ts': `${name}();\n\n${SOURCE['solutions/messaging/retry.ts']}`,
+    });
+  await release('older');
+  await start(1);
+  await scaffold(workspace, await loadLesson(2), ['python'], { source });
+  await writeTree(workspace, { 'python/workqueue/broker.py': '' });
+  await write('python/Dockerfile', 'FROM older\nCOPY . .\nENV MINE=1\n');
+  await write('typescript/messaging/retry.ts', 'older();\n\nmine();\n');
+  await updateProgress(workspace, (progress) => {
+    progress.dsc = { version: '0.0.1', from: 'unknown' };
+  });
+  await release('newer');
+  await start(4);
+  expect(await read('python/Dockerfile')).toBe('FROM newer\nCOPY . .\nENV MINE=1\n');
+  expect(await read('typescript/messaging/retry.ts')).toBe('newer();\n\nmine();\n');
+});
+
+test("no session provides a file that's an exercise in a later one", async () => {
+  const provided = new Set<string>();
+  for (const { number, exercises } of await loadLessons()) {
+    expect(exercises.filter(({ file }) => provided.has(`${file}.ts`))).toEqual([]);
+    for (const path of (await solutionOf('typescript', number)).keys()) provided.add(path);
+  }
+});
+
+test("reset moves only the session's exercises to a dated backup, and writes their starters again", async () => {
+  const { start, reset, read, workspace } = await course();
+  await start(5);
+  const own = 'typescript/store/replicated/acknowledge.ts';
+  const others = {
+    'typescript/store/replicated/vote.ts': 'mine();\n',
+    'typescript/store/notes.ts': '// mine\n',
+  };
+  await writeTree(workspace, { ...others, [own]: 'mine();\n' });
+  const { backup } = await reset(5);
+  expect(backup).toMatch(/^backups\/\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d/);
+  expect(await readTree(join(workspace, backup!))).toEqual({ [own]: 'mine();\n' });
+  expect(await read(own)).toContain('not implemented: acknowledge');
+  expect(await readTree(workspace)).toMatchObject(others);
 });
 
 test('a fresh start does the same, and two within a second get separate backups', async () => {

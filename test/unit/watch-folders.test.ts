@@ -2,6 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { Saves } from '../../src/cli/loop/saves.ts';
 import { watchFolders } from '../../src/cli/loop/watch-folders.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { until } from '../../src/machine/wait.ts';
@@ -150,20 +151,25 @@ test('from scratch, a folder that comes later is watched for sources in any lang
   const watching = await watchFolders([folder], { changed, polls: () => {} }, true);
   onTestFinished(() => watching.close());
   for (const name of ['data', 'target']) await mkdir(join(folder, name), { recursive: true });
-  const sources = ['main.go', 'go.mod', 'Makefile', 'package.json', 'data/disk.rs'].map((name) =>
+  const sources = ['main.go', 'go.mod', 'Makefile', 'config.json', 'server', 'data/disk.rs'].map((name) =>
     join(folder, name),
   );
-  for (const name of [
-    '4913',
-    'main.go~',
-    'debug.log',
-    'Main.class',
-    'target/made.rs',
-    'state.json',
-    'data/wal',
-  ])
+  for (const name of ['main.go~', 'debug.log', 'Main.class', 'target/made.rs'])
     await writeFile(join(folder, name), '');
   for (const file of sources) await writeFile(file, '');
   await until(() => sources.every((file) => seen.has(file)), { ...WITHIN, what: 'the sources' });
   expect([...seen].sort()).toEqual(sources.sort());
+});
+
+test("any change is a save, unless it isn't clearly code and also came during the latest run", async () => {
+  const script = join(await temporaryFolder(), 'server');
+  await writeFile(script, '#!/bin/sh\n');
+  const saves = new Saves();
+  saves.beginRun();
+  expect(saves.among(['state.json', 'wal', 'main.go', script])).toEqual(['main.go', script]);
+  expect(saves.endRun()).toEqual(['state.json', 'wal']);
+  expect(saves.among(['state.json', 'config.json'])).toEqual(['config.json']);
+  saves.beginRun();
+  saves.endRun();
+  expect(saves.among(['state.json'])).toEqual(['state.json']);
 });

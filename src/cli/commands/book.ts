@@ -96,7 +96,7 @@ async function placeToRead(
     const found = await findCheck(results.latest, lesson.number).catch(() => undefined);
     if (found) return found.check.chapter;
   }
-  return lesson.chapters.find((page) => !quizzes?.[basename(page, '.md')]) ?? lesson.chapters[0]!;
+  return lesson.chapters.find((page) => !quizzes[basename(page, '.md')]) ?? lesson.chapters[0]!;
 }
 
 async function build(context: Context): Promise<void> {

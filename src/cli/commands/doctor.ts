@@ -18,6 +18,7 @@ import { unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { findStack, findTarget, openStack } from '../session/session-target.ts';
+import { requireUsableCode } from '../session/usable-code.ts';
 
 const ENOUGH_MEMORY_MB = 700;
 const ENOUGH_DISK_MB = 2_000;
@@ -126,7 +127,9 @@ async function course(folder: string): Promise<Finding[]> {
     const text = `stopped ${remains.join(', ')}, because the record of what's running here was damaged`;
     return [{ subject: 'Course', state: 'note', text, fix: 'dsc start starts the nodes again.' }];
   }
-  const stack = await findStack(await findTarget(folder));
+  const target = await findTarget(folder);
+  await requireUsableCode(target);
+  const stack = await findStack(target);
   if (!stack) return [good('Course', `${folder}; no nodes running`)];
   const standing = await stack.faults.ledger();
   if (standing.length === 0) return [good('Course', `${folder}; ${stack.project} on ${stack.runtimeName}`)];

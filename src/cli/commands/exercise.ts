@@ -47,7 +47,7 @@ async function list(
   context: Context,
 ): Promise<void> {
   const experiments = await loadExperiments(lesson.number);
-  const { exercises = {} } = await readProgress(workspace);
+  const { exercises } = await readProgress(workspace);
   if (json) {
     const rows = experiments.map(({ exercise, task }) => ({
       exercise,

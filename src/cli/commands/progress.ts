@@ -1,12 +1,14 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
-import { type Progress, readProgress, type SessionProgress } from '../../course/workspace/progress.ts';
+import { type Progress, readProgress } from '../../course/workspace/progress.ts';
+import type { SessionProgress } from '../../course/workspace/progress-log.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
 import { renderTable } from '../output/table.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { readResults } from '../verify/saved-results.ts';
 
 /** The width of the table without the titles, and the minimum width of the titles. */
 const OTHER_COLUMNS = 62;
@@ -16,6 +18,8 @@ const LEAST_TITLE = 16;
 export async function run(options: OptionsOf<'progress'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const progress = await readProgress(workspace);
+  const { runs = {} } = (await readResults(workspace)) ?? {};
+  for (const [session, own] of Object.entries(progress.sessions)) own.runs += runs[session] ?? 0;
   const lessons = await loadLessons();
   if (options.json) {
     const rows = lessons.map(({ number, title }) => ({
@@ -23,7 +27,7 @@ export async function run(options: OptionsOf<'progress'>, context: Context): Pro
       title,
       ...progress.sessions[number],
     }));
-    const { languages, fromScratch = false, session, quizzes = {}, exercises = {} } = progress;
+    const { languages, fromScratch = false, session, quizzes, exercises } = progress;
     context.print(
       JSON.stringify(
         { workspace, fromScratch, languages, session, sessions: rows, quizzes, exercises },
@@ -67,7 +71,7 @@ function row(session: number, title: string, own: SessionProgress): string[] {
 }
 
 /** The best results in the quizzes of the session's chapters, added up. */
-function quizOf({ chapters }: Lesson, { quizzes = {} }: Progress): string {
+function quizOf({ chapters }: Lesson, { quizzes }: Progress): string {
   const scores = chapters.flatMap((page) => quizzes[page.replace(/^.*\/|\.md$/g, '')] ?? []);
   if (scores.length === 0) return '-';
   const sum = (values: number[]) => values.reduce((total, each) => total + each, 0);

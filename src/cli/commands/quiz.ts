@@ -181,7 +181,6 @@ function item(lead: string, markdown: string, { paint, width }: Page): string {
 /** Keeps the best result. */
 async function remember(workspace: string, { name }: Chapter, { right, of }: Score): Promise<void> {
   await updateProgress(workspace, (progress) => {
-    progress.quizzes ??= {};
     if ((progress.quizzes[name]?.right ?? -1) < right) progress.quizzes[name] = { right, of };
   });
 }

@@ -1,11 +1,12 @@
 import { chooseSession, loadLesson } from '../../course/lessons/sessions.ts';
+import { exercisePaths } from '../../course/workspace/code-files.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
-import { unbroken } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { describeChangedFiles, someOf } from '../session/changed-files.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
 
 /** `dsc reset`: moves the learner's code for a session to a dated backup, and restores its starter. */
@@ -15,24 +16,28 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
   const number = chooseSession(options.session, session);
   const lesson = await loadLesson(number);
   if (!(await mayWriteFiles(workspace, options.yes, context))) return ExitCode.ok;
-  const folders = fromScratch
-    ? `your whole ${lesson.system} program`
-    : [...new Set(languages)].map((language) => `${language}/${lesson.system}`).join(' and ');
+  const work = fromScratch ? `your whole ${lesson.system} program` : someOf(exercisePaths(lesson, languages));
   if (
     !options.yes &&
-    !(await agreed(`Move ${folders} to a backup and start session ${number} over?`, context))
+    !(await agreed(`Move ${work} to a backup and start session ${number} over?`, context))
   ) {
     context.print('Nothing was changed.');
     return ExitCode.ok;
   }
-  const { reset } = await import('../../course/workspace/scaffold.ts');
-  const { backup } = await withLock(workspace, 'reset', () => reset(workspace, lesson));
+  const { editedProvidedFiles, reset } = await import('../../course/workspace/scaffold.ts');
+  const written = await withLock(workspace, 'reset', () => reset(workspace, lesson));
   context.say(
-    backup ? `Your files are in ${unbroken(`${workspace}/${backup}`)}` : 'You had no files to move.',
+    ...describeChangedFiles(written, workspace),
     fromScratch
       ? `Your ${lesson.system} program is empty again.`
       : `Session ${number} is back to its starter code.`,
   );
+  const edited = await editedProvidedFiles(workspace, lesson);
+  if (edited.length > 0) {
+    context.say(
+      `Your changes to ${someOf(edited)} are still there. To get a provided file back, delete it, and run npx dsc start.`,
+    );
+  }
   return ExitCode.ok;
 }
 

@@ -20,6 +20,7 @@ import { heightOf, row, seconds, section } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
+import { requireUsableCode } from '../session/usable-code.ts';
 import { recordDamage } from '../verify/damage.ts';
 import { planVerify, requireCode, useLanguages } from '../verify/plan.ts';
 import { EXIT_CODES } from '../verify/present.ts';
@@ -49,7 +50,10 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
   const find = options.solution ? solutionTarget : findTarget;
   const target = await find(context.cwd, options.session);
   useLanguages(target, options.lang);
-  if (!options.solution) requireCode(target);
+  if (!options.solution) {
+    requireCode(target);
+    await requireUsableCode(target);
+  }
   if (target.liveLanguage) {
     throw new UserError('Only TypeScript and Python can be simulated.', {
       code: 'not-simulated',
@@ -109,6 +113,7 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
   const { session, lang, json, seed = 1 } = options;
   const wanted = options.function ?? session!;
   const { target, functions } = await planVerify({ session, check: [wanted], lang }, context.cwd);
+  await requireUsableCode(target);
   const name = functions.find(({ id }) => sameName(id, wanted))?.id;
   if (!name || options.solution || options.seeds !== undefined) {
     throw new UserError('That only works for one of your functions, without --seeds and --solution.', {

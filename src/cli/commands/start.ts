@@ -40,11 +40,13 @@ import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
+import { describeChangedFiles } from '../session/changed-files.ts';
 import { chosenRuntime, rememberRuntime } from '../session/chosen-runtime.ts';
 import { linkPython } from '../session/link-python.ts';
 import { codeFolders, otherLanguage, type SessionTarget, sessionTarget } from '../session/session-target.ts';
 import { parseSettings } from '../session/settings.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
+import { requireNoConflicts } from '../session/usable-code.ts';
 import { type BookBeside, nextSteps, welcome } from '../session/welcome.ts';
 import { ignoredByStart } from '../verify/learners-compose.ts';
 
@@ -102,11 +104,13 @@ async function withPageWork(options: OptionsOf<'start'>, { cwd }: Context): Prom
 /** @returns what to tell the learner */
 async function bringIn(brought: BroughtWork, workspace: string, { cwd }: Context): Promise<string[]> {
   const { writePageWork } = await import('../../course/workspace/page-work.ts');
-  const backup = await writePageWork(workspace, brought);
+  const backups = await writePageWork(workspace, brought);
   const { files, leftOut } = brought;
   return [
     `Your code from the book: ${[...files.keys()].join(', ') || 'none yet'}`,
-    ...(backup ? [`The files that it replaced are in ${shownPath(cwd, join(workspace, backup))}`] : []),
+    ...backups.map(
+      (backup) => `The files that it replaced are in ${shownPath(cwd, join(workspace, backup))}`,
+    ),
     ...(leftOut.length > 0
       ? [`Left out, because this dsc has no such exercises: ${leftOut.join(', ')}`]
       : []),
@@ -122,6 +126,7 @@ async function startInWorkspace(
   progress: ProgressLine,
 ): Promise<ExitCode> {
   const { workspace, lesson, languages, liveLanguage, home } = target;
+  if (!options.fresh && !options.solution) await requireNoConflicts(target);
   if (options.brought) {
     // That's said right away, because this code might keep the nodes from starting.
     const notes = await bringIn(options.brought, workspace, context);
@@ -132,6 +137,12 @@ async function startInWorkspace(
     fresh: options.fresh === true,
     liveLanguage,
   });
+  const changes = describeChangedFiles(written, shownPath(context.cwd, workspace));
+  if (changes.length > 0 && !options.json) {
+    // If the nodes don't start, this might be the reason.
+    progress.stop();
+    context.say(...changes, '');
+  }
   const settings = await parseSettings(options.set ?? [], target.composeFile);
   if (languages.includes('python')) await linkPython(workspace, progress.step);
   let notes: string[] = [];
@@ -187,7 +198,8 @@ async function startInWorkspace(
     );
   const book = options.book ? await serveBeside(target, progress) : undefined;
   progress.stop();
-  if (options.json) context.print(JSON.stringify({ ...describe(target, stack), warnings, book: book?.url }));
+  const files = { merged: written.merged, replaced: written.replaced, backup: written.backup ?? null };
+  if (options.json) context.print(JSON.stringify({ ...describe(target, stack), files, warnings, book: book?.url }));
   else {
     const goesOn = Boolean(context.env.DSC_IN_LOOP) && (await findWorkspace(context.cwd)) === workspace;
     context.print(...nextSteps(firstPage(target), goesOn ? undefined : here, book, context));

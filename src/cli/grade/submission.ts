@@ -14,7 +14,7 @@ import type { Program } from './protocol.ts';
 const LIMITS = { entries: 20_000, fileBytes: 1_000_000, bytes: 10_000_000 };
 
 /** dsc uses its own. */
-const IGNORED = /^(dsc\.json|run-dsc\.js|(docker-)?compose\.ya?ml|__MACOSX)$/;
+const IGNORED = /^(dsc\.json|dsc-progress\.jsonl|run-dsc\.js|(docker-)?compose\.ya?ml|__MACOSX)$/;
 
 export interface Submission {
   /** One for each language that the learner has worked in. Empty if there's no code. */

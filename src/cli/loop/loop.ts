@@ -2,7 +2,8 @@ import { basename, join } from 'node:path';
 import { findServer, pageAddress, replayAddress } from '../../book/server/served-book.ts';
 import { spellTrack } from '../../course/lessons/languages.ts';
 import { loadLessons, titleOf } from '../../course/lessons/sessions.ts';
-import { PROGRESS_FILE } from '../../course/workspace/progress.ts';
+import { MANIFEST_FILE } from '../../course/workspace/progress.ts';
+import { LOG_FILE } from '../../course/workspace/progress-log.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
@@ -34,6 +35,7 @@ import {
   verdictLines,
   worksLine,
 } from './pages.ts';
+import { Saves } from './saves.ts';
 import { appendedLines, type Frame, type Terminal, wholeScreen } from './terminal.ts';
 import { watchFolders } from './watch-folders.ts';
 
@@ -104,6 +106,7 @@ class Loop {
   #cancel = new AbortController();
   #runs: Promise<void> = Promise.resolve();
   #polling: string[] = [];
+  readonly #saves = new Saves();
 
   constructor(target: SessionTarget, judge: Judge, context: Context) {
     this.#target = target;
@@ -118,15 +121,19 @@ class Loop {
     const folders = fromScratch
       ? (await loadLessons()).map(({ system }) => join(workspace, system))
       : Object.values(code);
-    const progressFile = join(workspace, PROGRESS_FILE);
+    const progressFiles = [MANIFEST_FILE, LOG_FILE].map((name) => join(workspace, name));
     const files = await watchFolders(
-      [...new Set(folders), progressFile],
+      [...new Set(folders), join(workspace, 'compose'), ...progressFiles],
       {
         changed: (paths) => {
-          const [saved, ...others] = paths.filter((path) => path !== progressFile);
+          const own = paths.filter((path) => !progressFiles.includes(path));
+          const [saved, ...others] = this.#saves.among(own);
           const what = saved && others.length === 0 ? basename(saved) : 'Your files';
           if (saved || paths.length === 0) this.#again('saved', `${what} changed.`);
-          else this.#try(() => this.#followSession());
+          if (own.length === paths.length) return;
+          // The error might have been a conflict in one of those files.
+          if (!saved && this.#state.error) this.#again('arrived');
+          this.#try(() => this.#followSession());
         },
         polls: (why) => this.#polling.push(`Your files are polled instead of watched: ${why}.`),
       },
@@ -223,6 +230,7 @@ class Loop {
           this.#update(state, { busy: `${text.replace(/^./, (letter) => letter.toUpperCase())} ...` }),
         stderr: { write: (text) => void state.notes.push(text.trimEnd()) },
       });
+      this.#saves.beginRun();
       await this.#try(async () => {
         this.#functions ??= ownFunctions(this.#target);
         const functions = await this.#functions;
@@ -231,6 +239,12 @@ class Loop {
         );
         if (state.judged?.result.passed) state.step = await currentStep(this.#target, this.#context);
       }, signal);
+      const [ignored] = this.#saves.endRun();
+      if (ignored) {
+        state.notes.push(
+          `${basename(ignored)} changed during this run, so dsc takes it for your nodes' data. If you edit it, press c to check again.`,
+        );
+      }
       if (!signal.aborted) this.#update(state, { busy: undefined });
     });
   }
@@ -321,7 +335,7 @@ class Loop {
     return {
       title: `Session ${number}${place.join('')} · ${title}`,
       body,
-      fromEnd: !page && Boolean(step || endsWithVerdict),
+      fromEnd: !page && Boolean(error || step || endsWithVerdict),
       busy,
       keys: [...this.#keys().map(([name, does]): [string, string] => [name, does]), ['q', 'quit']],
     };
@@ -331,19 +345,14 @@ class Loop {
   #keys(): Key[] {
     const context = this.#context;
     const state = this.#state;
-    const { judged, step, page, damage, busy, error } = state;
+    const { judged, step, page, damage } = state;
     const check = judged && firstToExplain(judged.result.results);
     const keys: Key[] = [];
     if (page) keys.push(['b', 'back', () => this.#update(state, { page: undefined })]);
     else if (step) {
       if (step.enter) keys.push(['Enter', step.enter.label, { foreground: step.enter.run }]);
       if (step.skip) keys.push(['s', 'skip', () => step.skip!().then(() => this.#followSession())]);
-    } else if (!busy && (error || !check?.failure || judged?.plan.isResumed))
-      keys.push([
-        'Enter',
-        judged?.plan.isResumed ? 'check from stage 1' : 'check again',
-        () => this.#again('asked'),
-      ]);
+    }
     if (judged && check?.failure && !check.failure.notStarted) {
       const id = subjectOf(judged.result)!;
       const isOwn = judged.plan.functions.some((each) => each.id === id);
@@ -385,6 +394,7 @@ class Loop {
     if (page?.name !== 'list')
       keys.push(['l', 'list', () => this.#open('list', () => listLines(this.#target, context))]);
     else if (context.isTTY) keys.push(['o', 'other session', { foreground: chooseSession }]);
+    keys.push(['c', judged?.plan.isResumed ? 'check from stage 1' : 'check', () => this.#again('asked')]);
     return keys;
   }
 

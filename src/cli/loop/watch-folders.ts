@@ -1,4 +1,4 @@
-import { basename, relative, sep } from 'node:path';
+import { relative, sep } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
 import { isRemote } from '../../machine/files/files.ts';
 import { isSource } from '../../stack/code-version.ts';
@@ -12,17 +12,8 @@ const SETTLE_MS = 30;
 /** How often to poll files if the system doesn't report changes, in ms. */
 const POLL_EVERY_MS = 300;
 
-/** The files that make up a node's code. Editors use other names for backups and swap files. */
-const SOURCE = /(\.([cm]?[jt]s|py|json|toml|txt)|Dockerfile)$/;
-
 /** Folders that programs write to: packages, compiled code, a node's data. */
 const IGNORED = new Set(['node_modules', '__pycache__', 'data']);
-
-/** What a node might write next to its code, such as `state.json`, `wal`, or `log.node1`. That must not start a run. */
-const NODES_FILE =
-  /^[^A-Z.][^.]*$|\.(\w*json\w*|txt|csv|dat|data|db|sqlite|bin|wal|state|snap|snapshot|pickle|pkl|pid|lock|new|old|(node|chat|worker)?\d+)(-\w+)?$/;
-const MANIFEST =
-  /^(package|tsconfig|deno|composer|requirements|CMakeLists)\.|^(makefile|justfile|dune|dune-project|run|build|start)$/;
 
 export interface FolderListener {
   /** Called with the absolute paths of the changed files whenever some were saved, added, or removed. */
@@ -43,12 +34,14 @@ export async function watchFolders(
   anyLanguage = false,
 ): Promise<{ close(): Promise<void> }> {
   const changes = new Set<string>();
+  const added = new Set<string>();
   let settling: NodeJS.Timeout | undefined;
   const settle = () => {
     clearTimeout(settling);
     settling = setTimeout(() => {
-      listener.changed([...changes]);
+      if (changes.size > 0) listener.changed([...changes]);
       changes.clear();
+      added.clear();
     }, SETTLE_MS);
   };
 
@@ -65,11 +58,11 @@ export async function watchFolders(
       });
       watcher.on('ready', resolve);
       watcher.on('all', (event, file) => {
-        const name = basename(file);
-        const isOwn =
-          anyLanguage && (!NODES_FILE.test(name) || MANIFEST.test(name) || folders.includes(file));
-        if (event.endsWith('Dir') || !(anyLanguage ? isOwn : SOURCE.test(name))) return;
-        changes.add(file);
+        if (event.endsWith('Dir')) return;
+        if (event === 'add' && !changes.has(file)) added.add(file);
+        // Tools write under a temporary name first, and such a file is gone again at once.
+        if (event === 'unlink' && added.delete(file)) changes.delete(file);
+        else changes.add(file);
         settle();
       });
       watcher.on('error', (error) => {
@@ -77,7 +70,7 @@ export async function watchFolders(
         void watcher.close();
         listener.polls(reason(error as NodeJS.ErrnoException));
         // Some changes might have been missed in between, so report a change without naming files.
-        resolve(open('polling').then(ready ? settle : undefined));
+        resolve(open('polling').then(ready ? () => listener.changed([]) : undefined));
       });
     });
 
@@ -99,7 +92,7 @@ function isIgnored(folders: readonly string[], path: string, anyLanguage: boolea
   if (folder === undefined) return false;
   const inside = relative(folder, path);
   const isSkipped = (name: string) => name.startsWith('.') || (!anyLanguage && IGNORED.has(name));
-  return inside.split(sep).some(isSkipped) || (anyLanguage && !isSource(inside));
+  return inside.split(sep).some(isSkipped) || !isSource(inside);
 }
 
 function reason({ code, message }: NodeJS.ErrnoException): string {

@@ -50,7 +50,7 @@ function addCourseCommands(add: Add) {
       .addOption(runtimeOption())
       .option('--dir <folder>', 'your course folder, or where to create it (default: ./dsc-course)')
       .option('--yes', 'skip all questions')
-      .option('--fresh', 'move your code for this system to a backup and start over')
+      .option('--fresh', 'move your code for this session to a backup and start over')
       .option('--solution', "run our solution, to try things before you've written your code")
       .addOption(settingOption('change a setting of the nodes, such as MODE=ap'))
       .option('--no-book', "don't serve the book beside your nodes")

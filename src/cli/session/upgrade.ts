@@ -7,7 +7,7 @@ import type { Context } from '../context.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 
 const USE_ITS_OWN = "In the course folder, npx dsc runs the folder's own version.";
-const WHAT_CHANGES = "An upgrade replaces only the files that you haven't changed.";
+const WHAT_CHANGES = 'An upgrade keeps a copy of every file of yours that it changes.';
 
 /** If the course folder is from another version of dsc, says so on stderr. */
 export async function mentionOtherVersion(context: Context): Promise<void> {
@@ -17,9 +17,7 @@ export async function mentionOtherVersion(context: Context): Promise<void> {
   if (!versions) return;
   // `npx dsc` might be the old one.
   const dsc = `node ${shellWord(packagePath('bin', 'dsc.js'))}`;
-  const next = versions.folderIsOlder
-    ? `To upgrade it: ${unbroken(`${dsc} start session-${versions.session}`)}`
-    : USE_ITS_OWN;
+  const next = versions.folderIsOlder ? `To upgrade it: ${unbroken(`${dsc} start`)}` : USE_ITS_OWN;
   context.stderr.write(`${paragraph('', `${compared(versions)} ${next}`, context.widthOfErrors)}\n`);
 }
 

@@ -50,16 +50,8 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
     paint.dim(paragraph('', [spellTrack(started), notes.join(' ')].filter(Boolean).join(' · '), width)),
     '',
   ];
-  const path = (...parts: string[]) => unbroken(join(here, ...parts));
   for (const note of fromScratch ? [] : await languageNotes(started))
     lines.push(paragraph('', note, width), '');
-  if (written.backup)
-    lines.push(paragraph('', `Your earlier files are in ${path(written.backup)}`, width), '');
-  for (const { newFile } of written.beside) {
-    lines.push(
-      paragraph('', `The course has a newer version of a file that you changed: ${path(newFile)}`, width),
-    );
-  }
   for (const line of written.ignored) lines.push(paint.yellow(paragraph('', describeIgnored(line), width)));
   if (written.ignored.length > 0) lines.push('');
   if (stack) lines.push(...nodeLines(stack, started, page), '');

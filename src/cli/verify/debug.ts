@@ -27,6 +27,7 @@ import { printable } from '../output/printable.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { runInForeground } from '../program/interruption.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { requireUsableCode } from '../session/usable-code.ts';
 import { type Plan, planVerify } from './plan.ts';
 import { EXIT_CODES } from './present.ts';
 import { readResults } from './saved-results.ts';
@@ -50,6 +51,7 @@ export async function debug(
   workers: Workers,
 ): Promise<ExitCode> {
   const plan = await planVerify(options, context.cwd);
+  if (!plan.solution) await requireUsableCode(plan.target);
   if (plan.functions.length === 0) throw notAFunction(plan);
   const { lesson, workspace, code } = plan.target;
   const { failed } = (await readResults(workspace)) ?? {};

@@ -103,11 +103,9 @@ async function afterPassing(target: SessionTarget, context: Context): Promise<st
 /** Saves the results for `dsc list`, `dsc hint`, and `dsc progress`. */
 async function remember(result: VerifyResult, { target, whole }: Plan): Promise<void> {
   await keepResults(target.workspace, result.session, result.results, whole, result.notJudged, result.seed);
-  if (!whole) return;
+  if (!whole || !result.passed) return;
   await updateProgress(target.workspace, (progress) => {
     const session = sessionProgress(progress, result.session);
-    session.runs += 1;
-    if (!result.passed) return;
     session.passedAt ??= new Date().toISOString();
     session.passedIn = [...new Set([...(session.passedIn ?? []), spellLanguages(nodeLanguages(target))])];
   });

@@ -18,6 +18,8 @@ export interface Results {
   session: number;
   /** By session and check, in the order of the checks: a verdict, or why there's none. */
   sessions: Record<string, Record<string, Standing | Pick<NotJudged, 'reason' | 'why'>>>;
+  /** How many times each session was verified as a whole. */
+  runs?: Record<string, number>;
   /** The hints whose nudges were shown with this session's latest failures, by check. */
   hints?: Record<string, Hints>;
   /** The check or function that the last run's report was about, if one failed or isn't written yet. */
@@ -46,7 +48,7 @@ export async function keepResults(
   notJudged: readonly NotJudged[] = [],
   seed = 0,
 ): Promise<void> {
-  const { sessions = {}, hints: before, session: last } = (await readResults(workspace)) ?? {};
+  const { sessions = {}, runs = {}, hints: before, session: last } = (await readResults(workspace)) ?? {};
   const verdicts = Object.fromEntries([
     ...results.map((result) => [result.id, standingOf(result)]),
     ...notJudged.map(({ id, reason, why }) => [id, { reason, why }]),
@@ -60,6 +62,7 @@ export async function keepResults(
   const kept: Results = {
     session,
     sessions: { ...sessions, [session]: whole ? verdicts : { ...sessions[session], ...verdicts } },
+    runs: whole ? { ...runs, [session]: (runs[session] ?? 0) + 1 } : runs,
     hints: {
       ...Object.fromEntries(stillFailing),
       // If two failures have the same culprit, the first one was shown.

@@ -27,6 +27,7 @@ import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { openStack, type SessionTarget } from '../session/session-target.ts';
+import { requireUsableCode } from '../session/usable-code.ts';
 import { type CheckedNodes, prepareNodes, putBack, solutionNodes } from './checked-nodes.ts';
 import { type Checklist, startChecklist } from './checklist.ts';
 import type { Plan } from './plan.ts';
@@ -78,6 +79,7 @@ export async function verifyOnce(
   { threads, beforeLive = async () => true, onNodes }: OnceOptions,
 ): Promise<VerifyResult> {
   const { target, solution } = plan;
+  if (!solution) await requireUsableCode(target);
   if (target.liveLanguage === 'other' && isEmptyProgram(target.workspace, target.lesson.system)) {
     throw new UserError("dsc doesn't know how to start your program yet.", {
       code: 'no-code',

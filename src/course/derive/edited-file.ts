@@ -36,6 +36,40 @@ export function upToDate({ text, starter }: EditedFile, current: string): string
   return lines.join('\n');
 }
 
+/**
+ * Like `upToDate`, but with all the changes of both sides.
+ * @returns undefined if the result might not work: if two changes touch each other, if one side uses a name that the
+ * other has removed, or if both introduce the same name
+ */
+export function mergeIfSafe(edited: EditedFile, current: string): string | undefined {
+  const theirs = sideOf(edited.starter, edited.text);
+  const ours = sideOf(edited.starter, current);
+  const touch = (one: Change, other: Change) => one.from <= other.to && other.from <= one.to;
+  if (ours.changes.some((our) => theirs.changes.some((their) => touch(our, their)))) return undefined;
+  if (ours.addedOrRemoved.some((word) => theirs.used.has(word))) return undefined;
+  if (theirs.addedOrRemoved.some((word) => ours.used.has(word))) return undefined;
+  return upToDate(edited, current);
+}
+
+/** The names, keywords, and numbers in code, in order, without comments and docstrings. */
+export function wordsOf(code: string): string[] {
+  return code.replace(COMMENT, '').match(/\w+/g) ?? [];
+}
+
+const COMMENT = /(?<=^|\s)(\/\/.*|# .*|\/\*[\s\S]*?\*\/|"""[\s\S]*?""")/g;
+
+/** One side of a merge: its changes, the words in them, and the words that only one of the two texts has. */
+function sideOf(before: string, after: string) {
+  const all = changes(before, after);
+  const old = new Set(wordsOf(before));
+  const present = new Set(wordsOf(after));
+  return {
+    changes: all,
+    used: new Set(all.flatMap(({ added }) => wordsOf(added.join('\n')))),
+    addedOrRemoved: [...old, ...present].filter((word) => old.has(word) !== present.has(word)),
+  };
+}
+
 /** Replaces the lines from `from` up to `to`, counted from 0. */
 interface Change {
   from: number;

@@ -1,49 +1,36 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readFile } from 'node:fs/promises';
+import { copyFile, mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { dateStamp } from '../../machine/files/date-stamp.ts';
 import { move } from '../../machine/files/files.ts';
-import type { Lesson } from '../lessons/lesson.ts';
-import { loadLessons } from '../lessons/sessions.ts';
-import type { GivenFile } from './write-files.ts';
 
-/**
- * Moves a system's code, and other files that the learner changed, into `backups/<date and time>/`, under the
- * same paths. The code of other systems stays where it is.
- * @param files the files that will be written again
- * @returns the backup's path in the workspace, or undefined if there was nothing to move
- */
-export async function backUp(
-  workspace: string,
-  lesson: Lesson,
-  files: readonly GivenFile[],
-): Promise<string | undefined> {
-  const systems = new Set<string>((await loadLessons()).map(({ system }) => system));
-  const paths = new Set<string>();
-  for (const file of files) {
-    const [top = '', system = ''] = file.path.split('/');
-    if (system === lesson.system) paths.add(`${top}/${system}`);
-    else if (!systems.has(system) && (await differs(workspace, file))) paths.add(file.path);
+/** A folder, `backups/<date and time>/`, that keeps files under their paths in the workspace. */
+export class Backup {
+  readonly #workspace: string;
+  /** Its path in the workspace. Undefined until something is in it. */
+  folder: string | undefined;
+
+  constructor(workspace: string) {
+    this.#workspace = workspace;
   }
-  return moveToBackup(workspace, [...paths]);
-}
 
-/** Like `backUp`, for any paths in the workspace. */
-export async function moveToBackup(workspace: string, paths: string[]): Promise<string | undefined> {
-  const present = paths.filter((path) => existsSync(join(workspace, path)));
-  if (present.length === 0) return undefined;
-  const backup = freeName(workspace);
-  for (const path of present) {
-    const target = join(workspace, backup, path);
+  /** Keeps a copy of a file that's about to be overwritten. */
+  async copy(path: string): Promise<void> {
+    await copyFile(join(this.#workspace, path), await this.#placeFor(path));
+  }
+
+  /** Moves a file or folder here, if it exists. */
+  async move(path: string): Promise<void> {
+    const from = join(this.#workspace, path);
+    if (existsSync(from)) await move(from, await this.#placeFor(path));
+  }
+
+  async #placeFor(path: string): Promise<string> {
+    this.folder ??= freeName(this.#workspace);
+    const target = join(this.#workspace, this.folder, path);
     await mkdir(dirname(target), { recursive: true });
-    await move(join(workspace, path), target);
+    return target;
   }
-  return backup;
-}
-
-async function differs(workspace: string, file: GivenFile): Promise<boolean> {
-  const present = await readFile(join(workspace, file.path)).catch(() => undefined);
-  return present !== undefined && !present.equals(file.content);
 }
 
 /** A name that's unique even if two backups are made in the same second. */

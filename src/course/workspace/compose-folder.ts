@@ -19,8 +19,8 @@ export function composeFile(root: string, lesson: Lesson): string {
 
 /** A session's Compose file, to be written into a workspace. */
 export async function composeFiles(source: string, lesson: Lesson): Promise<GivenFile[]> {
-  const content = await readFile(composeFile(source, lesson));
-  return [{ path: `compose/${lesson.stack}/docker-compose.yml`, content }];
+  const content = await readFile(composeFile(source, lesson), 'utf8');
+  return [{ path: `compose/${lesson.stack}/docker-compose.yml`, content, role: { kind: 'provided' } }];
 }
 
 /** A line that the learner changed but dsc ignores. */

@@ -20,14 +20,14 @@ export async function withDscCommand(files: readonly GivenFile[]): Promise<Given
     const folder = /^(.*\/|)package\.json$/.exec(file.path)?.[1];
     if (folder === undefined) return file;
     // npx fails on a package without a name.
-    const manifest = { name: 'my-nodes', ...JSON.parse(file.content.toString()), bin: { dsc: LAUNCHER } };
+    const manifest = { name: 'my-nodes', ...JSON.parse(file.content), bin: { dsc: LAUNCHER } };
     const up = folder.replace(/[^/]+/g, '..');
     const script = up
       ? `#!/usr/bin/env node\n// Makes \`npx dsc\` work in this folder, too. Your nodes don't use it.\nimport '${up}${LAUNCHER}';\n`
       : launcher;
     return [
-      { ...file, content: Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`) },
-      { path: folder + LAUNCHER, content: Buffer.from(script), mode: 0o755 },
+      { path: file.path, role: file.role, content: `${JSON.stringify(manifest, null, 2)}\n` },
+      { path: folder + LAUNCHER, content: script, role: file.role, mode: 0o755 },
     ];
   });
 }

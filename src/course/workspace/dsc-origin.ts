@@ -5,8 +5,7 @@ import { join, relative, resolve, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { readJson } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { type DscOrigin, PROGRESS_FILE, type Progress, updateProgress } from './progress.ts';
-import { stateFolder } from './workspace.ts';
+import { type DscOrigin, FORMAT, MANIFEST_FILE, type Progress, updateProgress } from './progress.ts';
 
 export interface Versions {
   /** The version of dsc that set up the workspace. */
@@ -14,15 +13,13 @@ export interface Versions {
   /** The version that's running. */
   running: string;
   folderIsOlder: boolean;
-  /** The session that the workspace is in. */
-  session: number;
 }
 
 /** @returns undefined if the workspace is from this release of dsc, or doesn't say */
 export async function otherVersion(workspace: string): Promise<Versions | undefined> {
-  // Unlike readProgress, this leaves a damaged file alone.
-  const progress = await readJson<Progress>(
-    join(workspace, PROGRESS_FILE),
+  // Unlike readProgress, this doesn't fail on a damaged file.
+  const progress = await readJson<Pick<Progress, 'dsc'>>(
+    join(workspace, MANIFEST_FILE),
     ({ dsc }) => typeof dsc.version === 'string',
   );
   if (!progress?.dsc) return undefined;
@@ -30,11 +27,12 @@ export async function otherVersion(workspace: string): Promise<Versions | undefi
   const { version: running } = await manifestOf(packagePath());
   const release = (version: string) => version.split('-')[0]!;
   const order = release(folder).localeCompare(release(running), 'en', { numeric: true });
-  return order === 0 ? undefined : { folder, running, folderIsOlder: order < 0, session: progress.session };
+  return order === 0 ? undefined : { folder, running, folderIsOlder: order < 0 };
 }
 
 /**
- * Writes into `dsc.json` which dsc this is, and how to get it again.
+ * Writes into `dsc.json` which dsc this is, and how to get it again, and upgrades its format. Another copy of the
+ * same version changes nothing, or two machines would keep overwriting each other's entry.
  * @param root dsc's root folder
  */
 export async function recordOrigin(workspace: string, root = packagePath()): Promise<void> {
@@ -43,9 +41,11 @@ export async function recordOrigin(workspace: string, root = packagePath()): Pro
   const origin = isClone
     ? await cloneOrigin(root, workspace)
     : await packageOrigin(root, `${name}@${version}`);
-  const tellsNothingNew = origin.from === 'unknown' || root.startsWith(stateFolder(workspace) + sep);
   await updateProgress(workspace, (progress) => {
-    if (progress.dsc?.version !== version || !tellsNothingNew) progress.dsc = { version, ...origin };
+    const { dsc, format } = progress;
+    const canBeFetched = dsc?.hash !== undefined && format === FORMAT;
+    if (dsc?.version !== version || (origin.hash && !canBeFetched)) progress.dsc = { version, ...origin };
+    progress.format = FORMAT;
   });
 }
 

@@ -1,13 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { installNodePackages, installTypes, nodePackagePath } from './node-packages.ts';
+import { LOG_FILE } from './progress-log.ts';
 import type { GivenFile } from './write-files.ts';
 
 /** Settings for editors and git, and a README. */
 export async function editorFiles(fromScratch = false): Promise<GivenFile[]> {
   const versionOf = async (name: string) =>
     JSON.parse(await readFile(join(nodePackagePath(name), 'package.json'), 'utf8')).version as string;
-  const files = {
+  const provided = {
     'package.json': json({
       name: 'dsc-course',
       private: true,
@@ -18,26 +19,30 @@ export async function editorFiles(fromScratch = false): Promise<GivenFile[]> {
         '@types/ws': await versionOf('@types/ws'),
       },
     }),
+  };
+  const optional = {
     'tsconfig.json': json({
       ...TSCONFIG,
       ...(fromScratch ? { exclude: ['backups'] } : { include: ['typescript'] }),
     }),
     'pyproject.toml': fromScratch ? PYPROJECT.replace(/^.*"python"\]\n/gm, '') : PYPROJECT,
-    '.gitignore': GITIGNORE,
-    // With other line endings, every file in a clone would look as if the learner had changed it.
-    '.gitattributes': '* text=auto eol=lf\n',
     'README.md': fromScratch ? README_FROM_SCRATCH : README,
+    // These let VS Code debug `dsc verify --debug`, in either language.
+    ...(!fromScratch && { '.vscode/launch.json': json(LAUNCH), '.vscode/debug_dsc.py': DEBUG_DSC }),
   };
-  return [...asFiles(files), ...(fromScratch ? [] : debuggerFiles())];
+  const lists = {
+    '.gitignore': GITIGNORE,
+    '.gitattributes': `* text=auto eol=lf\n${LOG_FILE} merge=union\n`,
+  };
+  return [
+    ...asFiles(provided, { kind: 'provided' }),
+    ...asFiles(optional, { kind: 'optional' }),
+    ...asFiles(lists, { kind: 'list' }),
+  ];
 }
 
-/** Lets VS Code debug `dsc verify --debug`, in either language. */
-export function debuggerFiles(): GivenFile[] {
-  return asFiles({ '.vscode/launch.json': json(LAUNCH), '.vscode/debug_dsc.py': DEBUG_DSC });
-}
-
-function asFiles(texts: Record<string, string>): GivenFile[] {
-  return Object.entries(texts).map(([path, text]) => ({ path, content: Buffer.from(text) }));
+function asFiles(texts: Record<string, string>, role: GivenFile['role']): GivenFile[] {
+  return Object.entries(texts).map(([path, content]) => ({ path, content, role }));
 }
 
 /**
@@ -129,10 +134,15 @@ venv = ".venv"
 [tool.ruff]
 src = ["python"]
 line-length = 110
+
+[tool.ruff.lint]
+# Starters import what you'll need, so imports that are still unused have to stay.
+unfixable = ["F401"]
 `;
 
+/** `.venv` is a link, which a pattern that ends in a slash wouldn't match. */
 const GITIGNORE = `node_modules/
-.venv/
+.venv
 __pycache__/
 .dsc/
 *.dsc-tmp
@@ -147,9 +157,9 @@ const README = `# My distributed systems course
 | --- | --- |
 | \`typescript/\`, \`python/\` | your nodes' code; the functions that you'll write say \`not implemented\` |
 | \`compose/\` | the Docker Compose file of each system, which \`dsc start\` runs with your changes |
-| \`dsc.json\` | your progress, and which dsc made this folder; keep it with the code |
+| \`dsc-progress.jsonl\`, \`dsc.json\` | your progress, and which dsc made this folder; keep them with the code |
 | \`run-dsc.js\` | what \`npx dsc\` runs here; if dsc is gone, it gets the same one again |
-| \`backups/\` | what \`dsc reset\` and \`dsc start --fresh\` moved out of the way |
+| \`backups/\` | your version of every file that dsc has replaced or merged |
 | \`.dsc/\` | logs and data of running nodes |
 
 | command | what it does |
@@ -169,7 +179,7 @@ const README = `# My distributed systems course
 
 const README_FROM_SCRATCH = `# My distributed systems, from scratch
 
-Each system's program has a folder here, such as \`consensus/\`, and dsc never changes it. \`dsc.json\` has your progress.
+Each system's program has a folder here, such as \`consensus/\`, and dsc never changes it. \`dsc-progress.jsonl\` has your progress.
 
 Run \`npx dsc\` in this folder to see what to build next. \`npx dsc book from-scratch\` explains the rest.
 `;

@@ -2,16 +2,17 @@
 
 import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
+import { readText } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { deriveTree } from '../derive/derive-tree.ts';
 import { type PageWork, upToDate } from '../derive/edited-file.ts';
 import { exerciseFile, LANGUAGES, type Language } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
-import { moveToBackup } from './backup.ts';
-import { readProgress } from './progress.ts';
+import { Backup } from './backup.ts';
+import { readProgress, updateProgress } from './progress.ts';
 import { scaffold } from './scaffold.ts';
 import { sha256 } from './write-files.ts';
 
@@ -76,17 +77,23 @@ function parse(json: string): PageWork | undefined {
 
 /**
  * Writes the files, and sets up their sessions if they're new here. The caller holds the workspace's lock.
- * @returns the backup's path in the workspace, if the learner had written something else in any of them
+ * @returns the backups' paths in the workspace, if that changed anything that the learner had written
  */
-export async function writePageWork(workspace: string, { files }: BroughtWork): Promise<string | undefined> {
-  const changed: string[] = [];
+export async function writePageWork(workspace: string, { files }: BroughtWork): Promise<string[]> {
+  const backup = new Backup(workspace);
+  const others: (string | undefined)[] = [];
   for (const [path, { text, lesson, language }] of files) {
-    if (!existsSync(join(workspace, path))) await scaffold(workspace, lesson, [language]);
+    const file = join(workspace, path);
+    if (!existsSync(file)) others.push((await scaffold(workspace, lesson, [language])).backup);
     const { shipped } = await readProgress(workspace);
-    const present = await readFile(join(workspace, path));
-    if (String(present) !== text && sha256(present) !== shipped[path]) changed.push(path);
+    const present = (await readText(file)) ?? text;
+    if (present !== text && sha256(present) !== shipped[path]) await backup.copy(path);
+    await atomicWrite(file, text);
+    // The text is based on today's starter, whatever dsc had written there before.
+    const starter = await deriveTree(language, { session: lesson.number, kind: 'starter' });
+    await updateProgress(workspace, (progress) => {
+      progress.shipped[path] = sha256(starter.get(posix.relative(language, path))!);
+    });
   }
-  const backup = await moveToBackup(workspace, changed);
-  for (const [path, { text }] of files) await atomicWrite(join(workspace, path), text);
-  return backup;
+  return [backup.folder, ...others].filter((folder) => folder !== undefined);
 }

@@ -1,28 +1,22 @@
 import { existsSync, globSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
-import { dateStamp } from '../../machine/files/date-stamp.ts';
-import { move } from '../../machine/files/files.ts';
+import { readText } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { UserError } from '../../machine/user-error.ts';
-import { LANGUAGES, type Language } from '../lessons/languages.ts';
-import type { Score } from '../lessons/quiz.ts';
-
-export interface SessionProgress {
-  /** ISO 8601, like all times here. */
-  startedAt: string;
-  /** When all its checks first passed. */
-  passedAt?: string;
-  /** The languages of the nodes that passed, as learners type them: `ts`, `ts,py`. Missing in older files. */
-  passedIn?: string[];
-  /** How many of the steps after the pass are done or skipped. */
-  stepsDone?: number;
-  /** How many times it was verified. */
-  runs: number;
-  /** How many hints were shown for each check. */
-  hints: Record<string, 1 | 2>;
-}
+import { LANGUAGES } from '../lessons/languages.ts';
+import { refuseConflictMarkers } from './conflict-markers.ts';
+import {
+  type Change,
+  isChange,
+  isRecord,
+  LOG_FILE,
+  type LoggedProgress,
+  nextChange,
+  replay,
+  type SessionProgress,
+} from './progress-log.ts';
 
 /** Which dsc set up a workspace. `bin/run-dsc.js` uses this to get the same one again. */
 export interface DscOrigin {
@@ -37,62 +31,68 @@ export interface DscOrigin {
   folder?: string;
 }
 
-/** The contents of `dsc.json`, which learners keep with their code and can take to another machine. */
-export interface Progress {
-  format: 1;
+/** The contents of `dsc.json`. Only an upgrade changes them. */
+interface Manifest {
+  /** In format 1, the progress is in this file, too. It stays there until an upgrade, so that the folder's own dsc can read it. */
+  format: 1 | 2;
   /** Missing until a session's files have been written. */
   dsc?: DscOrigin;
   /** In such a folder, the learner writes whole programs (`empty-programs.ts`). */
   fromScratch?: true;
-  /** The language of each service, in order. From scratch, the language in which dsc shows its own code. */
-  languages: Language[];
-  /** The most recently started session, or 0 if there's none yet. */
-  session: number;
-  sessions: Record<string, SessionProgress>;
-  /** The best result in each chapter's quiz, by the chapter's name. */
-  quizzes?: Record<string, Score>;
-  /** When `dsc exercise` first saw the outcome of each exercise. */
-  exercises?: Record<string, string>;
-  /** SHA-256 of each file as dsc wrote it, by its path in the workspace. Shows which files the learner changed. */
-  shipped: Record<string, string>;
 }
 
-export const PROGRESS_FILE = 'dsc.json';
+/** What learners keep with their code, and can take to another machine. */
+export type Progress = Manifest & LoggedProgress;
+
+export const MANIFEST_FILE = 'dsc.json';
+
+/** The format that this dsc upgrades folders to. */
+export const FORMAT = 2;
 
 /**
- * Writing `dsc.json` takes a few milliseconds. If another dsc command takes longer than this, something is
+ * Writing progress takes a few milliseconds. If another dsc command takes longer than this, something is
  * wrong.
  */
 const WAIT_FOR_WRITER_MS = 10_000;
 
+const RENAME_IT = 'rename it, and run dsc start';
+
 /**
- * Reads `dsc.json`. If it's missing, returns empty progress.
+ * Reads `dsc.json` and the log of progress, and never changes them. If they're missing, returns empty progress.
  * @param workspace absolute path
- * @throws UserError `progress-newer` if a newer dsc wrote the file, or `progress-damaged` if it can't be
- *   read; before throwing, a damaged file is moved aside and replaced with a new one
+ * @throws UserError `progress-newer` if a newer dsc wrote them, `merge-conflict`, or `progress-damaged`
  */
 export async function readProgress(workspace: string): Promise<Progress> {
-  const file = join(workspace, PROGRESS_FILE);
-  const read = async () =>
-    existsSync(file) ? parse(await readFile(file, 'utf8'), file) : emptyProgress(workspace);
-  // Reads again with the lock held, because another dsc command might have just moved the file aside.
-  return (await read()) ?? locked(workspace, async () => (await read()) ?? putAside(workspace));
+  const stored = (await readManifest(workspace)) ?? inferManifest(workspace);
+  const log = await readLog(workspace);
+  if (stored.format === 1) {
+    const everything = { ...stored, at: new Date().toISOString() };
+    if (!isChange(everything)) throw damaged(MANIFEST_FILE, RENAME_IT);
+    log.push(everything);
+  }
+  const progress = { ...stored, ...replay(log) };
+  if (progress.languages.length === 0) progress.languages = languagesIn(workspace);
+  if (progress.languages.length === 0) progress.languages = ['typescript'];
+  return progress;
 }
 
 /**
- * Changes `dsc.json` under a lock, so that two running commands don't lose each other's changes. Creates the file if
- * it's missing.
+ * Changes the progress under a lock, so that two running commands don't lose each other's changes. Writes a file only
+ * if it's missing, or something in it has changed.
  * @returns the new progress
  * @throws UserError like `readProgress`
  */
 export function updateProgress(workspace: string, change: (progress: Progress) => void): Promise<Progress> {
   return locked(workspace, async () => {
-    const file = join(workspace, PROGRESS_FILE);
-    const text = existsSync(file) ? await readFile(file, 'utf8') : undefined;
-    const progress = text === undefined ? emptyProgress(workspace) : parse(text, file);
-    if (!progress) return putAside(workspace);
+    const before = await readProgress(workspace);
+    const progress = structuredClone(before);
     change(progress);
-    await write(workspace, progress);
+    // The log comes first, so that a crash during an upgrade loses nothing.
+    if (progress.format === FORMAT) await appendToLog(workspace, progress);
+    const file = join(workspace, MANIFEST_FILE);
+    if (!existsSync(file) || !isDeepStrictEqual(manifestOf(before), manifestOf(progress))) {
+      await write(file, `${JSON.stringify(manifestOf(progress), null, 2)}\n`);
+    }
     return progress;
   });
 }
@@ -109,71 +109,80 @@ function locked<T>(workspace: string, work: () => Promise<T>): Promise<T> {
   return withLock(workspace, 'writing dsc.json', work, options);
 }
 
-async function write(workspace: string, progress: Progress): Promise<void> {
-  const file = join(workspace, PROGRESS_FILE);
+async function write(file: string, text: string): Promise<void> {
   await removeLeftovers(file);
-  await atomicWrite(file, `${JSON.stringify(progress, null, 2)}\n`);
+  await atomicWrite(file, text);
 }
 
-/** @returns undefined if the file is damaged */
-function parse(text: string, file: string): Progress | undefined {
-  let value: unknown;
+function manifestOf(progress: Progress): object {
+  const { format, dsc, fromScratch } = progress;
+  return format === 1 ? progress : { format, dsc, fromScratch };
+}
+
+async function appendToLog(workspace: string, progress: Progress): Promise<void> {
+  const log = await readLog(workspace);
+  const change = nextChange(log, progress);
+  if (!change) return;
+  const lines = [...log, change].map((each) => `${JSON.stringify(each)}\n`);
+  await write(join(workspace, LOG_FILE), lines.join(''));
+}
+
+async function readManifest(workspace: string): Promise<Manifest | undefined> {
+  const file = join(workspace, MANIFEST_FILE);
+  const text = await readText(file);
+  if (text === undefined) return undefined;
+  refuseConflictMarkers(MANIFEST_FILE, text, 'Keep the newer side');
+  const value = parseJson(text);
+  if (!isRecord(value) || typeof value.format !== 'number') throw damaged(MANIFEST_FILE, RENAME_IT);
+  if (value.format !== 1 && value.format !== FORMAT) throw newer(file, value.format);
+  return { ...value, format: value.format };
+}
+
+async function readLog(workspace: string): Promise<Change[]> {
+  const text = (await readText(join(workspace, LOG_FILE))) ?? '';
+  refuseConflictMarkers(LOG_FILE, text, 'Keep both sides');
+  return text.split('\n').flatMap((line, index) => {
+    if (line.trim() === '') return [];
+    const value = parseJson(line);
+    if (!isChange(value)) throw damaged(LOG_FILE, `delete line ${index + 1}`);
+    return [value];
+  });
+}
+
+function parseJson(text: string): unknown {
   try {
-    value = JSON.parse(text);
+    return JSON.parse(text);
   } catch {
     return undefined;
   }
-  if (!isRecord(value) || typeof value.format !== 'number') return undefined;
-  if (value.format > 1) throw newer(file, value.format);
-  return isProgress(value) ? value : undefined;
 }
 
-function isProgress(value: Record<string, unknown>): value is Record<string, unknown> & Progress {
-  const { languages, session, sessions, shipped } = value;
-  return (
-    Array.isArray(languages) &&
-    languages.length > 0 &&
-    languages.every((language) => LANGUAGES.includes(language)) &&
-    typeof session === 'number' &&
-    isRecord(sessions) &&
-    Object.values(sessions).every(
-      (entry) => isRecord(entry) && typeof entry.runs === 'number' && isRecord(entry.hints),
-    ) &&
-    isRecord(shipped)
-  );
+function languagesIn(workspace: string): Progress['languages'] {
+  return LANGUAGES.filter((language) => existsSync(join(workspace, language)));
 }
 
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-/** Infers the track and the languages from the folders that exist. */
-function emptyProgress(workspace: string): Progress {
-  const found = LANGUAGES.filter((language) => existsSync(join(workspace, language)));
-  const languages: Language[] = found.length > 0 ? found : ['typescript'];
+/** Infers the track from the folders that exist. */
+function inferManifest(workspace: string): Manifest {
   const fromScratch =
-    found.length === 0 &&
-    existsSync(join(workspace, '.dsc')) &&
+    languagesIn(workspace).length === 0 &&
+    ['.dsc', LOG_FILE].some((name) => existsSync(join(workspace, name))) &&
     globSync('*/Dockerfile', { cwd: workspace }).length > 0;
-  return { format: 1, ...(fromScratch && { fromScratch }), languages, session: 0, sessions: {}, shipped: {} };
+  return { format: FORMAT, ...(fromScratch && { fromScratch }) };
 }
 
-/** Moves the damaged file aside, writes a new one, and throws. The caller holds the lock. */
-async function putAside(workspace: string): Promise<never> {
-  const kept = `${PROGRESS_FILE}.damaged-${dateStamp()}`;
-  await move(join(workspace, PROGRESS_FILE), join(workspace, kept));
-  await write(workspace, emptyProgress(workspace));
-  throw new UserError(`${PROGRESS_FILE} couldn't be read, so your progress was reset.`, {
+/** @param repair what to do without git, as the end of a sentence */
+function damaged(name: string, repair: string): UserError {
+  return new UserError(`${name} couldn't be read.`, {
     code: 'progress-damaged',
-    why: `The file is damaged, so dsc moved it to ${join(workspace, kept)}. Your code is untouched.`,
-    fix: "Run the command again; dsc verify will count what you've already solved.",
+    why: "The file is damaged. dsc hasn't changed it, or your code.",
+    fix: `If it's in git, run git restore ${name} in the course folder. Otherwise, ${repair}.`,
   });
 }
 
 function newer(file: string, format: number): UserError {
   return new UserError('This workspace needs a newer dsc.', {
     code: 'progress-newer',
-    why: `${file} has format ${format}; this dsc knows only format 1, so it leaves the file alone.`,
+    why: `${file} has format ${format}, which this dsc doesn't know, so it leaves the file alone.`,
     fix: "In the course folder, npx dsc runs the folder's own version.",
   });
 }

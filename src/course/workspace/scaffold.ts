@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
+import { cp, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { readText } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { deriveTree } from '../derive/derive-tree.ts';
-import type { Language, LiveLanguage } from '../lessons/languages.ts';
-import { exerciseFile, splitLanguages } from '../lessons/languages.ts';
+import { LANGUAGES, type Language, type LiveLanguage, splitLanguages } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
-import { backUp, moveToBackup } from './backup.ts';
+import { Backup } from './backup.ts';
+import { codeFiles, exercisePaths } from './code-files.ts';
 import {
   composeFile,
   composeFiles,
@@ -17,14 +17,14 @@ import {
 } from './compose-folder.ts';
 import { rememberInstallation, withDscCommand } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
-import { debuggerFiles, editorFiles, fillNodeModules } from './editor-files.ts';
+import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { programLanguage, writeEmptyProgram } from './empty-programs.ts';
-import { readProgress, updateProgress } from './progress.ts';
+import { FORMAT, type Progress, readProgress, updateProgress } from './progress.ts';
 import { stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
 
 export interface ScaffoldOptions {
-  /** Moves the learner's files for the session's system to a backup first. */
+  /** Moves the files that the learner writes in this session to a backup first. From scratch, that's the whole program. */
   fresh?: boolean;
   /** From scratch: the language of a new program, if it isn't one of `languages`. */
   liveLanguage?: LiveLanguage | undefined;
@@ -33,15 +33,22 @@ export interface ScaffoldOptions {
 }
 
 export interface Scaffolded extends WrittenFiles {
-  /** The backup's folder, if files were moved. */
-  backup?: string;
+  /** The backup's folder, if anything is in it. */
+  backup: string | undefined;
   /** The learner's changes that have no effect. */
   ignored: IgnoredLine[];
 }
 
+/** One system's code in one language, as of a session. */
+interface Part {
+  lesson: Lesson;
+  language: Language;
+}
+
 /**
- * Writes a session's files into a workspace: code in each language, the Compose file, and editor settings. Never
- * overwrites what the learner wrote. After a crash, a second call writes the rest. The caller holds the workspace's lock.
+ * Writes a session's files into a workspace: code in each language, the Compose file, and editor settings. Keeps
+ * a copy of whatever it changes that the learner wrote. After a crash, a second call writes the rest.
+ * The caller holds the workspace's lock.
  * @param languages the language of each service, in order
  */
 export async function scaffold(
@@ -51,44 +58,48 @@ export async function scaffold(
   options: ScaffoldOptions = {},
 ): Promise<Scaffolded> {
   const source = options.source ?? packagePath();
-  const { fromScratch } = await updateProgress(workspace, (progress) => {
+  const progress = await updateProgress(workspace, (progress) => {
     progress.languages = [...languages];
     progress.session = lesson.number;
   });
-  const code = fromScratch ? [] : await codeFiles(source, lesson, languages);
-  const course = [...code, ...(await composeFiles(source, lesson))];
-  const backup =
-    options.fresh &&
-    (await (fromScratch ? moveToBackup(workspace, [lesson.system]) : backUp(workspace, lesson, course)));
-  const written = await writeAll(
-    workspace,
-    await withDscCommand([...course, ...(await editorFiles(fromScratch))]),
-  );
+  const { fromScratch } = progress;
+  const isUpgrade = progress.format !== FORMAT || (await otherVersion(workspace)) !== undefined;
+  const parts = isUpgrade ? await presentParts(workspace, progress) : new Map<string, Part>();
+  for (const language of languages) parts.set(`${language}/${lesson.system}`, { lesson, language });
+  const files = await filesOf([...parts.values()], progress, source);
+
+  await mkdir(stateFolder(workspace), { recursive: true });
+  const backup = new Backup(workspace);
+  if (options.fresh) {
+    for (const path of fromScratch ? [lesson.system] : exercisePaths(lesson, languages))
+      await backup.move(path);
+  }
+  const written = await writeFiles(workspace, files, backup);
   if (fromScratch) {
     const language = options.liveLanguage ?? languages[0]!;
     written.created.push(...(await writeEmptyProgram(workspace, lesson.system, language)));
+  } else {
+    await updateProgress(workspace, ({ setUpFor }) => {
+      for (const [folder, part] of parts) setUpFor[folder] = part.lesson.number;
+    });
   }
   await recordOrigin(workspace);
   const ignored = await writeComposeEnvironment(workspace, lesson, languages);
   await fillNodeModules(workspace);
-  await mkdir(stateFolder(workspace), { recursive: true });
   await rememberInstallation(workspace);
-  return { ...written, ignored, ...(backup && { backup }) };
+  return { ...written, ignored, backup: backup.folder };
 }
 
 /**
  * Restores files that nodes need but a clone of the workspace lacks, because git ignores them. Writes the
- * Compose file and the debugger's settings only if they're missing.
- * In a copy of a workspace, writes `.env` again, because the copied one
+ * Compose file only if it's missing. In a copy of a workspace, writes `.env` again, because the copied one
  * names the original's Compose project. The caller holds the workspace's lock.
  * @returns the learner's changes that have no effect
  */
 export async function completeWorkspace(workspace: string, lesson: Lesson): Promise<IgnoredLine[]> {
   if (!existsSync(composeFile(workspace, lesson))) {
-    await writeAll(workspace, await composeFiles(packagePath(), lesson));
+    await cp(composeFile(packagePath(), lesson), composeFile(workspace, lesson));
   }
-  const missing = debuggerFiles().filter(({ path }) => !existsSync(join(workspace, path)));
-  if (missing.length > 0 && !(await readProgress(workspace)).fromScratch) await writeAll(workspace, missing);
   await fillNodeModules(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
   if (!(await otherVersion(workspace))) await rememberInstallation(workspace);
@@ -97,7 +108,7 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
 }
 
 /**
- * Moves the learner's files for a session's system to a dated backup and writes its starter again. The caller
+ * Moves the files that the learner writes in a session to a backup, and writes their starters again. The caller
  * holds the workspace's lock.
  */
 export async function reset(
@@ -111,41 +122,43 @@ export async function reset(
   return scaffold(workspace, lesson, languages, { ...options, liveLanguage, fresh: true });
 }
 
-async function codeFiles(
-  source: string,
-  lesson: Lesson,
-  languages: readonly Language[],
-): Promise<GivenFile[]> {
-  const lessons = await loadLessons();
-  const each = [...new Set(languages)].map((language) => starterFiles(source, lesson, language, lessons));
-  return (await Promise.all(each)).flat();
+/** The provided files that a session uses and the learner has changed, by their paths in the workspace. */
+export async function editedProvidedFiles(workspace: string, lesson: Lesson): Promise<string[]> {
+  const progress = await readProgress(workspace);
+  const parts = progress.languages.map((language) => ({ lesson, language }));
+  const edited: string[] = [];
+  for (const { path, content, role } of await filesOf(parts, progress, packagePath())) {
+    if (role.kind !== 'provided') continue;
+    if ((await readText(join(workspace, path))) !== content) edited.push(path);
+  }
+  return edited;
 }
 
-async function writeAll(workspace: string, files: readonly GivenFile[]): Promise<WrittenFiles> {
-  const { shipped } = await readProgress(workspace);
-  const written = await writeFiles(workspace, files, shipped);
-  await updateProgress(workspace, (progress) => Object.assign(progress.shipped, shipped));
-  return written;
+/** All the guided code in a workspace, by its folder. An upgrade covers all of it, because systems share files. */
+async function presentParts(workspace: string, { sessions, setUpFor }: Progress): Promise<Map<string, Part>> {
+  const parts = new Map<string, Part>();
+  for (const lesson of await loadLessons()) {
+    for (const language of LANGUAGES) {
+      const folder = `${language}/${lesson.system}`;
+      // Format 1 doesn't say, so there it's the system's highest session that was started.
+      const isSetUp = folder in setUpFor ? setUpFor[folder] === lesson.number : lesson.number in sessions;
+      const hasCode = exercisePaths(lesson, [language]).every((path) => existsSync(join(workspace, path)));
+      if (isSetUp && hasCode) parts.set(folder, { lesson, language });
+    }
+  }
+  return parts;
 }
 
-/**
- * A session's starter code in one language, as dsc writes it into a workspace.
- * @param source this package's root
- * @param lessons all lessons, because files with an exercise from any session belong to the learner
- */
-async function starterFiles(
-  source: string,
-  lesson: Lesson,
-  language: Language,
-  lessons: readonly Lesson[],
-): Promise<GivenFile[]> {
-  const exercises = new Set(
-    lessons.flatMap((each) => each.exercises).map((each) => exerciseFile(each.file, language)),
-  );
-  const tree = await deriveTree(language, { session: lesson.number, kind: 'starter' }, source);
-  return [...tree].map(([path, text]) => ({
-    path: `${language}/${path}`,
-    content: Buffer.from(text),
-    exercise: exercises.has(path),
-  }));
+/** Every file that these parts need, once. */
+async function filesOf(parts: readonly Part[], progress: Progress, source: string): Promise<GivenFile[]> {
+  const { fromScratch, setUpFor } = progress;
+  const furthest = Math.max(...Object.values(setUpFor), ...parts.map(({ lesson }) => lesson.number));
+  const files: GivenFile[] = [];
+  for (const { lesson, language } of parts) {
+    if (!fromScratch) files.push(...(await codeFiles(source, lesson, language, furthest)));
+    files.push(...(await composeFiles(source, lesson)));
+  }
+  files.push(...(await editorFiles(fromScratch)));
+  const byPath = new Map(files.map((file) => [file.path, file]));
+  return withDscCommand([...byPath.values()]);
 }

@@ -7,7 +7,8 @@ import { folderIdentity } from '../../machine/files/files.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Language } from '../lessons/languages.ts';
-import { PROGRESS_FILE, readProgress, updateProgress } from './progress.ts';
+import { MANIFEST_FILE, readProgress, updateProgress } from './progress.ts';
+import { LOG_FILE } from './progress-log.ts';
 
 /** The folder that `dsc start` creates in the current folder. */
 export const DEFAULT_FOLDER = 'dsc-course';
@@ -44,7 +45,7 @@ export async function findFromScratch(from: string): Promise<string | undefined>
 /** A folder that has lost its `dsc.json` can still be a workspace, and its nodes might be running. */
 function isWorkspace(directory: string): boolean {
   const has = (name: string) => existsSync(join(directory, name));
-  return has(PROGRESS_FILE) || (has('.dsc') && has('compose'));
+  return has(MANIFEST_FILE) || has(LOG_FILE) || (has('.dsc') && has('compose'));
 }
 
 /** @throws UserError `no-workspace` */
@@ -54,14 +55,14 @@ export async function requireWorkspace(from: string): Promise<string> {
   const own = await findFromScratch(from);
   throw new UserError("There's no course folder here.", {
     code: 'no-workspace',
-    why: `Neither ${resolve(from)} nor any folder above it has a ${PROGRESS_FILE}.`,
+    why: `Neither ${resolve(from)} nor any folder above it has a ${MANIFEST_FILE}.`,
     fix: own ? `cd ${shellWord(relative(from, own))}` : `dsc start session-1 makes one: ./${DEFAULT_FOLDER}`,
     exitCode: ExitCode.usage,
   });
 }
 
 /**
- * Creates a workspace that contains only `dsc.json`. If there already is one, sets its languages.
+ * Creates a workspace that has no files of any session yet, unless there already is one.
  * @returns its absolute path without symbolic links
  * @throws UserError `folder-in-use` if the folder contains another project
  */
@@ -78,7 +79,7 @@ export async function createWorkspace(
   await mkdir(directory, { recursive: true });
   const workspace = await realpath(directory);
   await updateProgress(workspace, (progress) => {
-    progress.languages = [...languages];
+    if (isNew) progress.languages = [...languages];
     if (isNew && fromScratch) progress.fromScratch = true;
   });
   return workspace;
@@ -106,7 +107,7 @@ export function projectName(workspace: string, system: string): string {
 function folderInUse(directory: string, taken: readonly string[]): UserError {
   return new UserError(`${resolve(directory)} belongs to another project.`, {
     code: 'folder-in-use',
-    why: `It has ${taken.join(', ')} but no ${PROGRESS_FILE}.`,
+    why: `It has ${taken.join(', ')} but no ${MANIFEST_FILE}.`,
     fix: `Give the course a folder of its own: --dir ${shellWord(join(directory, DEFAULT_FOLDER))}`,
     exitCode: ExitCode.usage,
   });

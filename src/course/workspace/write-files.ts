@@ -1,15 +1,21 @@
 import { createHash } from 'node:crypto';
-import { mkdir, readFile } from 'node:fs/promises';
-import { dirname, join, parse } from 'node:path';
+import { mkdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
+import { readJson, readText } from '../../machine/files/files.ts';
+import type { Backup } from './backup.ts';
+import { readProgress, updateProgress } from './progress.ts';
+import { install, type Outcome, type Role, reconcile } from './reconcile.ts';
+import { stateFolder } from './workspace.ts';
 
 /** A file that dsc puts into a workspace. */
 export interface GivenFile {
   /** Path in the workspace, with `/`. */
   path: string;
-  content: Buffer;
-  /** Whether the learner writes code in it. If so, dsc never puts a newer version next to theirs. */
-  exercise?: boolean;
+  content: string;
+  role: Role;
+  /** Its content in each session, if that can differ. */
+  versions?(): Promise<string[]>;
   /** Permissions, if it's a program. */
   mode?: number;
 }
@@ -17,74 +23,75 @@ export interface GivenFile {
 /** Paths in the workspace. */
 export interface WrittenFiles {
   created: string[];
-  /** Replaced by a newer version, because the learner hadn't changed them. */
+  /** Now in another version. The learner hadn't changed them. */
   updated: string[];
   /** Left as they were. */
   kept: string[];
-  /** Changed by both the learner and the course. The course's version is next to it, as `newFile`. */
-  beside: { file: string; newFile: string }[];
+  /** Now with the changes of both the learner and the course. The backup has the learner's version. */
+  merged: string[];
+  /** Now without the learner's changes. The backup has their version. */
+  replaced: string[];
 }
 
 /**
- * Writes files without ever overwriting a learner's work. Each file is written atomically, and after a crash, a second
- * call writes the rest.
- * @param shipped SHA-256 of each file as dsc last wrote it, by path; this function updates it
+ * Writes files, and first copies to the backup whatever the learner has changed in them. Each file is written
+ * atomically, and after a crash, a second call writes the rest. The state folder must exist.
  */
 export async function writeFiles(
   workspace: string,
   files: readonly GivenFile[],
-  shipped: Record<string, string>,
+  backup: Backup,
 ): Promise<WrittenFiles> {
-  const written: WrittenFiles = { created: [], updated: [], kept: [], beside: [] };
+  const { shipped } = await readProgress(workspace);
+  // The texts behind those hashes, by path. A later version of dsc needs them to merge.
+  const originalsFile = stateFolder(workspace, 'originals.json');
+  const areTexts = (value: object) => Object.values(value).every((text) => typeof text === 'string');
+  const originals = { ...(await readJson<Record<string, string>>(originalsFile, areTexts)) };
+  const written: WrittenFiles = { created: [], updated: [], kept: [], merged: [], replaced: [] };
   for (const file of files) {
-    const target = join(workspace, file.path);
+    const { path } = file;
+    const target = join(workspace, path);
     await mkdir(dirname(target), { recursive: true });
     await removeLeftovers(target);
-    const present = await readIfThere(target);
-    const given = sha256(file.content);
-    const before = shipped[file.path];
-    if (present === undefined) {
-      await atomicWrite(target, file.content, file.mode);
-      written.created.push(file.path);
-    } else if (sha256(present) === given) {
-      written.kept.push(file.path);
-    } else if (sha256(present) === before) {
-      await atomicWrite(target, file.content, file.mode);
-      written.updated.push(file.path);
-    } else if (given === before || file.exercise) {
-      written.kept.push(file.path);
-      continue;
-    } else {
-      written.beside.push({ file: file.path, newFile: await writeBeside(workspace, file) });
-    }
-    shipped[file.path] = given;
+    const outcome = await decide(file, await readText(target), shipped[path], originals[path]);
+    if (outcome.action === 'merged' || outcome.action === 'replaced') await backup.copy(path);
+    if (outcome.action !== 'kept') await atomicWrite(target, outcome.text, file.mode);
+    written[outcome.action].push(path);
+    if (outcome.base === undefined) continue;
+    shipped[path] = sha256(outcome.base);
+    originals[path] = outcome.base;
   }
+  await removeLeftovers(originalsFile);
+  await atomicWrite(originalsFile, JSON.stringify(originals));
+  await updateProgress(workspace, (progress) => Object.assign(progress.shipped, shipped));
   return written;
 }
 
-export function sha256(content: Uint8Array): string {
-  return createHash('sha256').update(content).digest('hex');
+/** The hash that `shipped` has for a text, in hex. */
+export function sha256(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
 }
 
-/** `node.ts` -> `node.new.ts`, or `node.new-2.ts` if that exists and differs. */
-async function writeBeside(workspace: string, file: GivenFile): Promise<string> {
-  const { dir, name, ext } = parse(file.path);
-  for (let number = 1; ; number++) {
-    const suffix = number === 1 ? 'new' : `new-${number}`;
-    const path = `${dir ? `${dir}/` : ''}${name}.${suffix}${ext}`;
-    const present = await readIfThere(join(workspace, path));
-    if (present?.equals(file.content)) return path;
-    if (present) continue;
-    await atomicWrite(join(workspace, path), file.content);
-    return path;
+/**
+ * @param shipped the hash of what dsc wrote last, on any machine
+ * @param remembered what it wrote last on this one
+ */
+async function decide(
+  file: GivenFile,
+  present: string | undefined,
+  shipped: string | undefined,
+  remembered: string | undefined,
+): Promise<Outcome> {
+  const { role } = file;
+  const wanted = file.content.replaceAll('\r\n', '\n');
+  if (present === undefined) return install('created', wanted);
+  if (present === wanted) {
+    // A learner's solution stays theirs, even if it's the same as ours.
+    const isSolved = role.kind === 'exercise' && wanted !== role.starter;
+    return isSolved ? { action: 'kept' } : { action: 'kept', base: wanted };
   }
-}
-
-async function readIfThere(file: string): Promise<Buffer | undefined> {
-  try {
-    return await readFile(file);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw error;
-  }
+  if (sha256(present) === shipped) return install('updated', wanted);
+  const versions = [wanted, ...((await file.versions?.()) ?? [])];
+  const original = [remembered, ...versions].find((text) => text !== undefined && sha256(text) === shipped);
+  return reconcile(role, { present, wanted, original, versions });
 }

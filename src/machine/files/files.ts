@@ -101,3 +101,13 @@ export async function writeTree(folder: string, tree: ReadonlyMap<string, string
 export function nameFile(error: unknown, file: string): unknown {
   return Object.assign(error as Error, { path: file, syscall: 'write' });
 }
+
+/** @returns a file's text with LF line endings and no byte order mark, or undefined if there's no such file */
+export async function readText(file: string): Promise<string | undefined> {
+  try {
+    return new TextDecoder().decode(await readFile(file)).replaceAll('\r\n', '\n');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
+  }
+}

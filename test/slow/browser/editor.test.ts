@@ -99,7 +99,7 @@ test('a reader gets a function wrong, keeps the promises, and continues on their
   expect(await readFile(join(workspace, 'typescript/messaging/inbox.ts'), 'utf8')).toBe(
     solution.get('messaging/inbox.ts'),
   );
-  expect(await readFile(join(workspace, 'dsc.json'), 'utf8')).not.toContain('passedAt');
+  expect(await readFile(join(workspace, 'dsc-progress.jsonl'), 'utf8')).not.toContain('passedAt');
 });
 
 test('code survives two tabs, a reset, and a newer book, and goes on into the next session', async () => {

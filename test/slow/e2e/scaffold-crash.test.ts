@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { readProgress } from '../../../src/course/workspace/progress.ts';
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
@@ -32,8 +33,8 @@ function crashAt(rename: number, when: 'before' | 'after', workspace: string, so
 
 /** Reads all files that must be the same after a crash, and leaves out times and paths. */
 async function laidFiles(workspace: string): Promise<Record<string, string>> {
-  const { 'dsc.json': progress, 'compose/00-messages/.env': _, ...files } = await readTree(workspace);
-  return { ...files, shipped: JSON.stringify(JSON.parse(progress!).shipped) };
+  const { 'dsc-progress.jsonl': _log, 'compose/00-messages/.env': _, ...files } = await readTree(workspace);
+  return { ...files, shipped: JSON.stringify((await readProgress(workspace)).shipped) };
 }
 
 test('a start that was killed at any step is completed by the next one', async () => {
@@ -53,7 +54,7 @@ test('a start that was killed at any step is completed by the next one', async (
       expect(killed || crashed.exitCode === 0, crashed.stderr).toBe(true);
       await createWorkspace(workspace, ['typescript']);
       const written = await scaffold(workspace, lesson, ['typescript'], { source });
-      expect(written.beside, workspace).toEqual([]);
+      expect(written.backup, workspace).toBeUndefined();
       expect(await laidFiles(workspace), workspace).toEqual(expected);
     }
   }

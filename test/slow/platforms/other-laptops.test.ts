@@ -59,7 +59,9 @@ test('in a clone with core.autocrlf, the starter fails, and the solution keeps a
 test('a course folder works with CRLF in all of its files', async () => {
   const course = await courseFolder(SESSION);
   await writeSolution(course, SESSION);
-  await execa({ cwd: course })`find typescript compose dsc.json -type f -exec sed -i ${'s/$/\\r/'} {} +`;
+  await execa({
+    cwd: course,
+  })`find typescript compose dsc.json dsc-progress.jsonl -type f -exec sed -i ${'s/$/\\r/'} {} +`;
   expect(promisesKept(await dsc(VERIFY, course))).toEqual(usual);
   expect((await dsc(['solution', '--diff'], course)).stdout).toContain('your files are the same');
 });

@@ -197,7 +197,7 @@ test('reset asks first, or needs --yes without a terminal, and then says where t
   expect(await readFile(file, 'utf8')).toBe('// mine\n');
   const { stdout, exitCode } = await dsc(['reset', '--yes'], join(workspace, 'typescript'));
   expect(exitCode).toBe(0);
-  const backup = /Your files are in (.*)/.exec(stdout)?.[1];
+  const backup = /Your earlier files are in (.*)/.exec(stdout)?.[1];
   expect(await readFile(join(backup!, 'typescript/messaging/retry.ts'), 'utf8')).toBe('// mine\n');
   expect(await readFile(file, 'utf8')).toBe(starter);
 });
@@ -296,4 +296,16 @@ test('an outdated Node is reported in one line', async () => {
 test('in a checkout, the pinned Node replaces an outdated one', async () => {
   const result = await execa(process.execPath, [...OLD, bin, 'lst'], { reject: false });
   expect(result).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('Did you mean: dsc list') });
+});
+
+test("verify doesn't blame the learner for another session's provided code, or for a conflict in it", async () => {
+  const workspace = await temporaryFolder();
+  for (const session of [3, 4]) await scaffold(workspace, await loadLesson(session), ['typescript']);
+  expect((await dsc(['verify', '3'], workspace)).stderr).toMatch(/set up for session 4.*start session-3/s);
+  await writeFile(join(workspace, 'typescript/store/main.ts'), '<<<<<<< HEAD\n');
+  for (const command of ['verify', 'start']) {
+    expect((await dsc([command], workspace)).stderr).toMatch(
+      /main.ts:1 has a merge conflict.*provided file/s,
+    );
+  }
 });

@@ -99,6 +99,7 @@ test.each(['tarball', 'registry'] as const)(
     const project = join(folder, 'a project');
     await writeTree(project, { 'package.json': '{}' });
     await run(project, 'npm', 'install', from === 'tarball' ? tarball : 'dsc');
+    await rm(join(workspace, 'dsc.json'));
     await recordOrigin(workspace, join(project, 'node_modules', 'dsc'));
     const { dsc: origin } = await readProgress(workspace);
     expect(origin).toMatchObject({
@@ -140,6 +141,7 @@ test("npx dsc gets a deleted clone back at the same commit, and dsc.json doesn't
   await execa('git', ['clone', upstream, clone]);
   const recordWith = async (remote: string) => {
     await execa('git', ['remote', 'set-url', 'origin', remote], { cwd: clone });
+    await rm(join(workspace, 'dsc.json'));
     await recordOrigin(workspace, clone);
     return (await readProgress(workspace)).dsc;
   };
@@ -147,6 +149,9 @@ test("npx dsc gets a deleted clone back at the same commit, and dsc.json doesn't
     source: 'https://example.com/dsc',
   });
   expect(await recordWith(upstream)).toMatchObject({ from: 'clone', source: upstream });
+  // Another laptop's copy of the same version doesn't take its place.
+  await execa('git', ['remote', 'set-url', 'origin', 'elsewhere'], { cwd: clone });
+  await recordOrigin(workspace, clone);
   await writeTree(upstream, smallDsc('99.0.0'));
   await commitAll(upstream);
   await rm(clone, { recursive: true });
@@ -166,9 +171,7 @@ test('a newer dsc says that the folder is older, and upgrades it only if the lea
   await writeFile(own, `${await readFile(own, 'utf8')}// mine\n`);
   expect(await dsc(['progress'], workspace)).toMatchObject({
     exitCode: 0,
-    stderr: expect.stringMatching(
-      /from dsc 0\.0\.9, which is older .* upgrade it: node .*dsc\.js.? start session-1$/,
-    ),
+    stderr: expect.stringMatching(/from dsc 0\.0\.9, which is older .* upgrade it: node .*dsc\.js.? start$/),
   });
   expect((await dsc(['progress', '--json'], workspace)).stderr).toBe('');
   const start = ['start', 'session-1', '--runtime', 'process'];

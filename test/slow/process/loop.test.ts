@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { commit, git } from '../../support/learner.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
@@ -114,4 +115,43 @@ test('with TERM=dumb, the loop only appends lines, and without a terminal, dsc v
     exitCode: 1,
     stdout: expect.stringContaining('✖ backoffMs('),
   });
+});
+
+test('the loop changes no tracked file, waits while there is a conflict, and takes no paste for keys', async () => {
+  const { workspace, write } = await startedCourse();
+  await commit(workspace);
+  const { type, shown, ended } = dscInTerminal([], workspace);
+  await shown('To write');
+  await write('return 1;');
+  await shown('d debug');
+  await git(workspace, 'stash');
+  await shown('To write');
+  await write('return 2;');
+  await shown('d debug');
+  expect(await git(workspace, 'status', '--porcelain')).toBe(' M typescript/messaging/retry.ts');
+
+  await commit(workspace);
+  await expect(git(workspace, 'stash', 'pop')).rejects.toThrow('CONFLICT');
+  await shown('retry.ts:42 has a merge conflict');
+  await git(workspace, 'reset', '--hard');
+  await shown('d debug');
+  await writeFile(join(workspace, 'dsc.json'), '<<<<<<< HEAD\n');
+  await shown('dsc.json:1 has a merge conflict');
+  type('l');
+  await shown('b back');
+  await git(workspace, 'restore', 'dsc.json');
+  await shown('d debug');
+
+  type('\x1b[200~quorum\x1b[201~l');
+  await shown('o other session');
+  type('c');
+  await shown('d debug');
+  type('q');
+  expect(
+    (await ended).stdout
+      .split('\x1b[?2004')
+      .slice(1)
+      .map((rest) => rest[0]),
+  ).toEqual(['h', 'l']);
+  expect(await git(workspace, 'status', '--porcelain')).toBe('');
 });

@@ -1,0 +1,46 @@
+import { closeSync, openSync, readSync } from 'node:fs';
+
+/** Files that no node writes. Others can be code, too. */
+const CODE =
+  /(\.([cm]?[jt]s|py|go|rs|java|kt|scala|cs|[ch](pp)?|cc|rb|php|exs?|erl|hs|ml|swift|zig|sh|toml|ya?ml)|Dockerfile|Makefile)$/;
+
+/**
+ * Tells a learner's saves from what nodes write next to their code, which would start one run after another. A name
+ * such as `config.json` doesn't show which it is. So every change is a save, unless the file also changed during the
+ * latest run and isn't clearly code.
+ */
+export class Saves {
+  readonly #data = new Set<string>();
+  #isRunning = false;
+
+  beginRun(): void {
+    this.#data.clear();
+    this.#isRunning = true;
+  }
+
+  /** @returns the files whose changes don't count until the next run */
+  endRun(): string[] {
+    this.#isRunning = false;
+    return [...this.#data];
+  }
+
+  /** @param changed absolute paths of files that have just changed */
+  among(changed: readonly string[]): string[] {
+    for (const file of changed) {
+      if (this.#isRunning && !CODE.test(file) && !isScript(file)) this.#data.add(file);
+    }
+    return changed.filter((file) => !this.#data.has(file));
+  }
+}
+
+function isScript(file: string): boolean {
+  const start = Buffer.alloc(2);
+  try {
+    const descriptor = openSync(file, 'r');
+    readSync(descriptor, start);
+    closeSync(descriptor);
+  } catch {
+    return false;
+  }
+  return start.toString() === '#!';
+}

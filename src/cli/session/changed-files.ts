@@ -1,0 +1,28 @@
+import { join } from 'node:path';
+import type { Scaffolded } from '../../course/workspace/scaffold.ts';
+import { unbroken } from '../output/paragraph.ts';
+
+/** After a formatter, there can be dozens. */
+const MOST_NAMED = 4;
+
+/**
+ * Sentences about what became of the files that the learner had changed. None if they're all as they were.
+ * @param here the course folder's path, as a person would type it
+ */
+export function describeChangedFiles({ merged, replaced, backup }: Scaffolded, here: string): string[] {
+  const sentences: string[] = [];
+  if (merged.length > 0) sentences.push(`dsc updated ${someOf(merged)}, and kept your changes.`);
+  if (replaced.length > 0) {
+    sentences.push(
+      `dsc replaced ${someOf(replaced)}. The course needs different code there, and your changes couldn't be merged into it.`,
+    );
+  }
+  if (backup) sentences.push(`Your earlier files are in ${unbroken(join(here, backup))}`);
+  return sentences;
+}
+
+/** `a, b, c, d, and 3 more` */
+export function someOf(paths: readonly string[]): string {
+  const more = paths.length > MOST_NAMED ? [`${paths.length - MOST_NAMED} more`] : [];
+  return new Intl.ListFormat('en').format([...paths.slice(0, MOST_NAMED), ...more]);
+}

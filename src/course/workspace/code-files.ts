@@ -1,0 +1,57 @@
+import { deriveTree } from '../derive/derive-tree.ts';
+import { inLanguage } from '../derive/stub.ts';
+import { loadTasks } from '../derive/tasks.ts';
+import { exerciseFile, type Language } from '../lessons/languages.ts';
+import type { Lesson } from '../lessons/lesson.ts';
+import { loadLessons } from '../lessons/sessions.ts';
+import type { Role } from './reconcile.ts';
+import type { GivenFile } from './write-files.ts';
+
+/**
+ * A session's starter code in one language, as dsc writes it into a workspace.
+ * @param source this package's root
+ * @param furthest the highest session that is set up there. The code that all systems share comes from that
+ * one, so that going back to one system doesn't break another.
+ */
+export async function codeFiles(
+  source: string,
+  lesson: Lesson,
+  language: Language,
+  furthest: number,
+): Promise<GivenFile[]> {
+  const lessons = await loadLessons();
+  const related = lessons.filter(({ system }) => system === lesson.system);
+  const tasks = await loadTasks(related);
+  const trees = new Map<number, Map<string, string>>();
+  const treeOf = async (session: number) => {
+    const tree = trees.get(session) ?? (await deriveTree(language, { session, kind: 'starter' }, source));
+    trees.set(session, tree);
+    return tree;
+  };
+  const roleOf = async (path: string): Promise<Role> => {
+    const own = tasks.filter(({ file }) => exerciseFile(file, language) === path);
+    const starter = own[0] && (await treeOf(own[0].session)).get(path);
+    if (starter === undefined) return { kind: 'provided' };
+    return { kind: 'exercise', starter, functions: own.map(({ name }) => inLanguage(name, language)) };
+  };
+
+  const files: GivenFile[] = [];
+  for (const [path, text] of await treeOf(lesson.number)) {
+    const isShared = !path.startsWith(`${lesson.system}/`);
+    const shared = isShared ? (await treeOf(furthest)).get(path) : undefined;
+    const versions = async () => {
+      const all = await Promise.all((isShared ? lessons : related).map(({ number }) => treeOf(number)));
+      return [...new Set(all.flatMap((tree) => tree.get(path) ?? []))];
+    };
+    files.push({ path: `${language}/${path}`, content: shared ?? text, role: await roleOf(path), versions });
+  }
+  return files;
+}
+
+/** The files that learners write in during a session, by their paths in a workspace. */
+export function exercisePaths({ exercises }: Lesson, languages: readonly Language[]): string[] {
+  const paths = languages.flatMap((language) =>
+    exercises.map(({ file }) => `${language}/${exerciseFile(file, language)}`),
+  );
+  return [...new Set(paths)];
+}

@@ -1,0 +1,138 @@
+/**
+ * Progress is stored as a log of changes, one on each line. Git's union merge keeps the lines of both sides, and their
+ * order in the file doesn't matter, so the progress of two machines merges without a conflict.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { LANGUAGES, type Language } from '../lessons/languages.ts';
+import type { Score } from '../lessons/quiz.ts';
+
+export const LOG_FILE = 'dsc-progress.jsonl';
+
+export interface SessionProgress {
+  /** ISO 8601, like all times here. */
+  startedAt: string;
+  /** When all its checks first passed. */
+  passedAt?: string;
+  /** The languages of the nodes that passed, as learners type them: `ts`, `ts,py`. Missing in older files. */
+  passedIn?: string[];
+  /** How many of the steps after the pass are done or skipped. */
+  stepsDone?: number;
+  /** The runs that an older dsc counted. Later ones are counted in `.dsc/`, which git ignores. */
+  runs: number;
+  /** How many hints were shown for each check. */
+  hints: Record<string, 1 | 2>;
+}
+
+/** What the log adds up to. Entries can be added and changed, but not removed. */
+export interface LoggedProgress {
+  /** The language of each service, in order. From scratch, the language in which dsc shows its own code. */
+  languages: Language[];
+  /** The most recently started session, or 0 if there's none yet. */
+  session: number;
+  sessions: Record<string, SessionProgress>;
+  /** The best result in each chapter's quiz, by the chapter's name. */
+  quizzes: Record<string, Score>;
+  /** When `dsc exercise` first saw the outcome of each exercise. */
+  exercises: Record<string, string>;
+  /** The session that each system's provided code is from, by its folder: `python/store`. */
+  setUpFor: Record<string, number>;
+  /** SHA-256 of each file as dsc wrote it, by its path in the workspace. Shows which files the learner changed. */
+  shipped: Record<string, string>;
+}
+
+/** One line of the log. */
+export interface Change extends Partial<LoggedProgress> {
+  at: string;
+}
+
+const TABLES = ['sessions', 'quizzes', 'exercises', 'setUpFor', 'shipped'] as const;
+
+/** Adds up the changes. What was achieved on any machine counts; for everything else, the latest change wins. */
+export function replay(log: readonly Change[]): LoggedProgress {
+  const progress: LoggedProgress = {
+    languages: [],
+    session: 0,
+    sessions: {},
+    quizzes: {},
+    exercises: {},
+    setUpFor: {},
+    shipped: {},
+  };
+  for (const change of log.toSorted((one, other) => Date.parse(one.at) - Date.parse(other.at))) {
+    progress.languages = change.languages ?? progress.languages;
+    progress.session = change.session ?? progress.session;
+    progress.sessions = combine(progress.sessions, change.sessions, combineSessions);
+    progress.quizzes = combine(progress.quizzes, change.quizzes, betterScore);
+    progress.exercises = { ...change.exercises, ...progress.exercises };
+    Object.assign(progress.setUpFor, change.setUpFor);
+    Object.assign(progress.shipped, change.shipped);
+  }
+  return structuredClone(progress);
+}
+
+/** @returns the line that brings the log up to this progress, or undefined if it's already there */
+export function nextChange(log: readonly Change[], progress: LoggedProgress): Change | undefined {
+  const before = replay(log);
+  const { languages, session } = progress;
+  const change: Partial<LoggedProgress> = {};
+  // These two go together, or a merge could pair a session with a language that has no code for it.
+  if (session !== before.session || !isDeepStrictEqual(languages, before.languages)) {
+    Object.assign(change, { session, languages });
+  }
+  for (const table of TABLES) {
+    const entries = Object.entries(progress[table]);
+    const changed = entries.filter(([key, value]) => !isDeepStrictEqual(value, before[table][key]));
+    if (changed.length > 0) change[table] = Object.fromEntries(changed);
+  }
+  if (Object.keys(change).length === 0) return undefined;
+  // It comes after every known change, even if another machine's clock is ahead.
+  const time = Math.max(Date.now(), ...log.map(({ at }) => Date.parse(at) + 1));
+  return { at: new Date(time).toISOString(), ...change };
+}
+
+/** Whether parsed JSON has the shape of a line of the log. */
+export function isChange(value: unknown): value is Change {
+  if (!isRecord(value)) return false;
+  const { at, languages = LANGUAGES, session = 0, sessions } = value;
+  return (
+    Number.isFinite(Date.parse(String(at))) &&
+    Array.isArray(languages) &&
+    languages.length > 0 &&
+    languages.every((language) => LANGUAGES.includes(language)) &&
+    typeof session === 'number' &&
+    TABLES.every((table) => value[table] === undefined || isRecord(value[table])) &&
+    Object.values(sessions ?? {}).every(
+      (entry) => isRecord(entry) && typeof entry.runs === 'number' && isRecord(entry.hints),
+    )
+  );
+}
+
+/** Whether parsed JSON is an object. */
+export function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function combine<T>(
+  earlier: Record<string, T>,
+  later: Record<string, T> | undefined,
+  ofBoth: (earlier: T, later: T) => T,
+): Record<string, T> {
+  const combined = { ...earlier };
+  for (const [key, value] of Object.entries(later ?? {})) {
+    const present = earlier[key];
+    combined[key] = present === undefined ? value : ofBoth(present, value);
+  }
+  return combined;
+}
+
+function combineSessions(earlier: SessionProgress, later: SessionProgress): SessionProgress {
+  const combined = { ...later, ...earlier };
+  combined.hints = combine(earlier.hints, later.hints, (one, other) => Math.max(one, other) as 1 | 2);
+  if (later.passedIn) combined.passedIn = [...new Set([...(earlier.passedIn ?? []), ...later.passedIn])];
+  if (later.stepsDone) combined.stepsDone = Math.max(earlier.stepsDone ?? 0, later.stepsDone);
+  return combined;
+}
+
+function betterScore(one: Score, other: Score): Score {
+  return other.right > one.right ? other : one;
+}

@@ -1,0 +1,100 @@
+/** Decides what becomes of a file that isn't the way dsc left it. */
+import { mergeIfSafe, wordsOf } from '../derive/edited-file.ts';
+
+/** What a file is for. It's the same in every session. */
+export type Role =
+  /** Nodes or dsc need the session's version. */
+  | { kind: 'provided' }
+  /** The learner writes these functions in it. */
+  | { kind: 'exercise'; functions: string[]; starter: string }
+  /** The course also works with the learner's own: a README, or an editor's settings. */
+  | { kind: 'optional' }
+  /** Each line stands alone, as in `.gitignore`. */
+  | { kind: 'list' };
+
+/** Versions of one file, all with LF line endings. */
+export interface Texts {
+  /** What's in the workspace. */
+  present: string;
+  /** What the session comes with. */
+  wanted: string;
+  /** What dsc wrote last. Undefined if that was another version of dsc, and this machine has no copy. */
+  original: string | undefined;
+  /** What any session comes with, including `wanted`. */
+  versions: string[];
+}
+
+/** `base` is the course's version that the file is based on afterward. */
+export type Outcome =
+  | { action: 'kept'; base?: string }
+  | { action: 'created' | 'updated' | 'merged' | 'replaced'; text: string; base: string };
+
+/** @returns `merged` or `replaced` if the learner's version has to go to a backup; `updated` if they wrote none of it */
+export function reconcile(role: Role, texts: Texts): Outcome {
+  const { present, wanted, original } = texts;
+  if (role.kind === 'exercise') return reconcileExercise(role, texts);
+  if (role.kind === 'provided') return reconcileProvided(texts);
+  if (original === wanted) return { action: 'kept', base: original };
+  if (role.kind === 'optional') return merged(original, present, wanted) ?? { action: 'kept' };
+  const lines = present.trimEnd().split('\n');
+  const missing = wanted.split('\n').filter((line) => line !== '' && !lines.includes(line));
+  if (missing.length === 0) return { action: 'kept', base: wanted };
+  return { action: 'merged', text: [...lines, ...missing, ''].join('\n'), base: wanted };
+}
+
+function reconcileProvided({ present, wanted, original, versions }: Texts): Outcome {
+  if (versions.includes(present)) return install('updated', wanted);
+  if (original === undefined) return install('replaced', wanted);
+  // Git, or an editor that still had the file open, can bring back another session's version.
+  const base = nearest(present, [original, ...versions]);
+  if (base === wanted) return { action: 'kept', base };
+  return merged(base, present, wanted) ?? install('replaced', wanted);
+}
+
+function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, texts: Texts): Outcome {
+  const { present, wanted, original, versions } = texts;
+  if (present === starter) return install('updated', wanted);
+  const untouched = [starter, original].find((text) => text !== undefined && isSameCode(text, present));
+  if (untouched === wanted) return { action: 'kept', base: wanted };
+  if (untouched !== undefined) return install('replaced', wanted);
+
+  // It's the learner's work. Only a new version of the course can be a reason to change it.
+  if (original === undefined) {
+    const words = wordsOf(present);
+    return functions.every((name) => words.includes(name)) ? { action: 'kept' } : install('replaced', wanted);
+  }
+  const current = nearest(original, versions);
+  const kept: Outcome = { action: 'kept', base: original };
+  if (current === original) return kept;
+  const otherwise = isSameCode(original, current) ? kept : install('replaced', wanted);
+  return merged(original, present, current) ?? otherwise;
+}
+
+/** The outcome in which the file is exactly the course's text. */
+export function install(action: 'created' | 'updated' | 'replaced', text: string): Outcome {
+  return { action, text, base: text };
+}
+
+function merged(base: string | undefined, present: string, wanted: string): Outcome | undefined {
+  if (base === undefined) return undefined;
+  const text = mergeIfSafe({ text: present, starter: base }, wanted);
+  return text === undefined ? undefined : { action: 'merged', text, base: wanted };
+}
+
+/** Whether they have the same words, so that a formatter or a comment makes no difference. */
+function isSameCode(one: string, other: string): boolean {
+  return distance(one, other) === 0;
+}
+
+/** The first of the candidates that are most like the text. */
+function nearest(text: string, candidates: readonly string[]): string {
+  return candidates.reduce((best, each) => (distance(text, each) < distance(text, best) ? each : best));
+}
+
+/** How many words only one of them has. Their order doesn't count, because tools sort imports. */
+function distance(one: string, other: string): number {
+  const surplus = new Map<string, number>();
+  for (const word of wordsOf(one)) surplus.set(word, (surplus.get(word) ?? 0) + 1);
+  for (const word of wordsOf(other)) surplus.set(word, (surplus.get(word) ?? 0) - 1);
+  return [...surplus.values()].reduce((sum, count) => sum + Math.abs(count), 0);
+}
