@@ -196,10 +196,17 @@ async function startInWorkspace(
         context,
       )),
     );
+  if (written.replaced.length > 0 && context.isTTY && !options.json) {
+    // On a small screen, the details have scrolled away by now.
+    context.say(
+      context.paint.yellow('dsc replaced files that you had changed (see above). Yours are in backups/.'),
+    );
+  }
   const book = options.book ? await serveBeside(target, progress) : undefined;
   progress.stop();
   const files = { merged: written.merged, replaced: written.replaced, backup: written.backup ?? null };
-  if (options.json) context.print(JSON.stringify({ ...describe(target, stack), files, warnings, book: book?.url }));
+  if (options.json)
+    context.print(JSON.stringify({ ...describe(target, stack), files, warnings, book: book?.url }));
   else {
     const goesOn = Boolean(context.env.DSC_IN_LOOP) && (await findWorkspace(context.cwd)) === workspace;
     context.print(...nextSteps(firstPage(target), goesOn ? undefined : here, book, context));

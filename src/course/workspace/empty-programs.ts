@@ -36,10 +36,13 @@ export function programLanguage(workspace: string, system: SystemName): AnyLangu
 
 /** Whether the learner hasn't begun to write this system's program. */
 export function isEmptyProgram(workspace: string, system: SystemName): boolean {
-  const files = Object.entries(emptyProgram(system, programLanguage(workspace, system) ?? 'other'));
+  const language = programLanguage(workspace, system) ?? 'other';
+  const files = Object.entries(emptyProgram(system, language));
   const isOwn = (entry: string) =>
     !entry.startsWith('.') && !files.some(([name]) => name.split('/')[0] === entry);
   const isAsWritten = ([name, text]: [string, string]) => {
+    // It might be from another version of dsc, and without code, it makes no difference.
+    if (name === 'Dockerfile' && language !== 'other') return true;
     const file = join(workspace, system, name);
     return existsSync(file) && readFileSync(file, 'utf8') === text;
   };

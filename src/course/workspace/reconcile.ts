@@ -25,12 +25,12 @@ export interface Texts {
 }
 
 /** `base` is the course's version that the file is based on afterward. */
-export type Outcome =
+export type Reconciled =
   | { action: 'kept'; base?: string }
   | { action: 'created' | 'updated' | 'merged' | 'replaced'; text: string; base: string };
 
 /** @returns `merged` or `replaced` if the learner's version has to go to a backup; `updated` if they wrote none of it */
-export function reconcile(role: Role, texts: Texts): Outcome {
+export function reconcile(role: Role, texts: Texts): Reconciled {
   const { present, wanted, original } = texts;
   if (role.kind === 'exercise') return reconcileExercise(role, texts);
   if (role.kind === 'provided') return reconcileProvided(texts);
@@ -42,7 +42,7 @@ export function reconcile(role: Role, texts: Texts): Outcome {
   return { action: 'merged', text: [...lines, ...missing, ''].join('\n'), base: wanted };
 }
 
-function reconcileProvided({ present, wanted, original, versions }: Texts): Outcome {
+function reconcileProvided({ present, wanted, original, versions }: Texts): Reconciled {
   if (versions.includes(present)) return install('updated', wanted);
   if (original === undefined) return install('replaced', wanted);
   // Git, or an editor that still had the file open, can bring back another session's version.
@@ -51,7 +51,7 @@ function reconcileProvided({ present, wanted, original, versions }: Texts): Outc
   return merged(base, present, wanted) ?? install('replaced', wanted);
 }
 
-function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, texts: Texts): Outcome {
+function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, texts: Texts): Reconciled {
   const { present, wanted, original, versions } = texts;
   if (present === starter) return install('updated', wanted);
   const untouched = [starter, original].find((text) => text !== undefined && isSameCode(text, present));
@@ -64,18 +64,18 @@ function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, 
     return functions.every((name) => words.includes(name)) ? { action: 'kept' } : install('replaced', wanted);
   }
   const current = nearest(original, versions);
-  const kept: Outcome = { action: 'kept', base: original };
+  const kept: Reconciled = { action: 'kept', base: original };
   if (current === original) return kept;
   const otherwise = isSameCode(original, current) ? kept : install('replaced', wanted);
   return merged(original, present, current) ?? otherwise;
 }
 
 /** The outcome in which the file is exactly the course's text. */
-export function install(action: 'created' | 'updated' | 'replaced', text: string): Outcome {
+export function install(action: 'created' | 'updated' | 'replaced', text: string): Reconciled {
   return { action, text, base: text };
 }
 
-function merged(base: string | undefined, present: string, wanted: string): Outcome | undefined {
+function merged(base: string | undefined, present: string, wanted: string): Reconciled | undefined {
   if (base === undefined) return undefined;
   const text = mergeIfSafe({ text: present, starter: base }, wanted);
   return text === undefined ? undefined : { action: 'merged', text, base: wanted };

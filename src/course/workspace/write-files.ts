@@ -5,7 +5,7 @@ import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.t
 import { readJson, readText } from '../../machine/files/files.ts';
 import type { Backup } from './backup.ts';
 import { readProgress, updateProgress } from './progress.ts';
-import { install, type Outcome, type Role, reconcile } from './reconcile.ts';
+import { install, type Reconciled, type Role, reconcile } from './reconcile.ts';
 import { stateFolder } from './workspace.ts';
 
 /** A file that dsc puts into a workspace. */
@@ -81,7 +81,7 @@ async function decide(
   present: string | undefined,
   shipped: string | undefined,
   remembered: string | undefined,
-): Promise<Outcome> {
+): Promise<Reconciled> {
   const { role } = file;
   const wanted = file.content.replaceAll('\r\n', '\n');
   if (present === undefined) return install('created', wanted);
