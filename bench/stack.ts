@@ -55,27 +55,36 @@ async function measureIn(
     rounds.push({ start, oneCheck, wholeSession, stop, up, upAfterEdit, down, detached });
   }
   const comparisons = [
-    ['`dsc start` / `docker compose up --build --wait`', 'start', 'up', '< 1'],
-    ["`dsc start` / the same with `--detach`, which doesn't wait for the nodes", 'start', 'detached', ''],
-    ['after an edit: `dsc verify` of one live check / `up --build --wait`', 'oneCheck', 'upAfterEdit', '< 1'],
+    ['`dsc start` / `docker compose up --build --wait`', 'start', 'up', 1],
+    [
+      "`dsc start` / the same with `--detach`, which doesn't wait for the nodes",
+      'start',
+      'detached',
+      Infinity,
+    ],
+    ['after an edit: `dsc verify` of one live check / `up --build --wait`', 'oneCheck', 'upAfterEdit', 1],
     [
       'after an edit: `dsc verify` of all of session 1 / `up --build --wait`',
       'wholeSession',
       'upAfterEdit',
-      '< 1',
+      1,
     ],
-    ['`dsc stop` / `docker compose down --volumes`', 'stop', 'down', ''],
+    ['`dsc stop` / `docker compose down --volumes`', 'stop', 'down', Infinity],
   ] as const;
   const rows: string[] = [];
-  for (const [what, ours, theirs, budget] of comparisons) {
+  for (const [what, ours, theirs, limit] of comparisons) {
     const pairs = rounds.map((times): Pair => [times[ours], times[theirs]]);
-    rows.push(`| ${lang}, ${what} | ${formatRatio(pairs)} | ${budget} |`);
+    rows.push(
+      `| ${lang}, ${what} | ${formatRatio(pairs, limit)} | ${limit === Infinity ? '' : `< ${limit}`} |`,
+    );
   }
   return rows;
 }
 
-function formatRatio(pairs: readonly Pair[]): string {
+/** The ratio is bold if it isn't below the limit. */
+function formatRatio(pairs: readonly Pair[], limit: number): string {
   const ratio = median(pairs.map(([ours, theirs]) => ours / theirs));
   const ms = (side: 0 | 1) => median(pairs.map((pair) => pair[side])).toFixed(0);
-  return `${ratio.toFixed(2)} (${ms(0)} ms / ${ms(1)} ms)`;
+  const bold = ratio < limit ? '' : '**';
+  return `${bold}${ratio.toFixed(2)}${bold} (${ms(0)} ms / ${ms(1)} ms)`;
 }
