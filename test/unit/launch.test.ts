@@ -15,7 +15,7 @@ import { writtenSolution } from '../support/virtual-time.ts';
 
 /** Our solution for session 1, with another end of its Dockerfile, and other lines for node2 in its Compose file. */
 async function starting(lines: string, node2 = 'command: ["messaging"]', language: Language = 'typescript') {
-  const by = (text: string) => text.replace(/^ENTRYPOINT.*/m, lines);
+  const by = (text: string) => text.replace(/^ENTRYPOINT.*/ms, lines);
   const source = await writtenSolution(1, { languages: [language], change: { file: 'Dockerfile', by } });
   const composeFile = join(source.code[language], '..', 'docker-compose.yml');
   const ours = await readFile(source.composeFile, 'utf8');
