@@ -1,3 +1,4 @@
+import { parse } from 'node:path';
 import type { Service } from '../compose/model.ts';
 import type { Health } from '../health.ts';
 import type { ListenAddress, NodeState, Output, Runtime } from '../runtime.ts';
@@ -91,9 +92,15 @@ export function describeExit(state: NodeState): string {
   return state.exitCode === null ? '' : ` (exit code ${state.exitCode})`;
 }
 
-/** A node that exits without output usually called exit itself. Skips `main`, which always contains such a call. */
+/**
+ * A node that exits without output usually called exit itself. Skips `main`, which always contains such a call, and
+ * scripts that no other file mentions, because the node never loads those.
+ */
 async function exitIn(code: OwnCode): Promise<CodePlace | undefined> {
   const files = [...(await code.files('.ts')), ...(await code.files('.py'))];
-  const others = files.filter((file) => !/^main\.\w+$/.test(code.within(file)));
-  return code.search(others, (line) => /\b(process\.exit|sys\.exit|os\._exit)\(.*?\)/.exec(line)?.[0]);
+  const lines = (await Promise.all(files.map((file) => code.lines(file)))).flat();
+  const isMain = (file: string) => /^main\.\w+$/.test(code.within(file));
+  const isMentioned = (file: string) => lines.some((line) => line.includes(parse(file).name));
+  const modules = files.filter((file) => !isMain(file) && isMentioned(file));
+  return code.search(modules, (line) => /\b(process\.exit|sys\.exit|os\._exit)\(.*?\)/.exec(line)?.[0]);
 }
