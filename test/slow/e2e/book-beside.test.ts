@@ -76,7 +76,9 @@ test("if mdBook can't be installed, the pages stay plain and say why", async () 
     const [line = ''] = (await once(reader.stdout, 'data')).toString().split('\n');
     const page = () => text(line.replace('The book: ', ''));
     expect(await page()).toContain('Two pizzas');
-    await expect.poll(page).toMatch(/These pages are plain, .* mdBook .* couldn't be installed/);
+    await expect
+      .poll(page)
+      .toMatch(/These pages are plain\. mdBook .* couldn't be installed\. For the full book/);
   } finally {
     reader.kill('SIGINT');
   }
