@@ -29,8 +29,8 @@ async function listedRow(): Promise<string[]> {
   const deep = caught.filter(({ isDeep }) => isDeep);
   return [
     '[wrong](mutants), with one plausible mistake each',
-    spell(mutants.length),
-    `[${spell(caught.length)} are caught](results/mutants.json), ${spell(live.length)} of them only on live nodes, and ${spell(deep.length)} only from scratch`,
+    format(mutants.length),
+    `[${format(caught.length)} are caught](results/mutants.json), ${format(live.length)} of them only on live nodes, and ${format(deep.length)} only from scratch`,
     '`npm run mutants`',
   ];
 }
@@ -40,13 +40,13 @@ async function generatedRow(): Promise<string[]> {
   const total = (fate: keyof Fates) => fates.reduce((sum, each) => sum + each[fate], 0);
   const [caught, equivalent, survived] = [total('caught'), total('equivalent'), total('survived')];
   const results = [
-    `[${spell(caught)} are caught](results/generated.json)`,
-    `[${spell(equivalent)} make no difference](generated/equivalent.ts)`,
-    `and ${spell(survived)} survive`,
+    `[${format(caught)} are caught](results/generated.json)`,
+    `[${format(equivalent)} make no difference](generated/equivalent.ts)`,
+    `and ${format(survived)} survive`,
   ];
   return [
     '[changed by mutation testers](generated), in every line that learners write',
-    spell(caught + equivalent + survived),
+    format(caught + equivalent + survived),
     results.join(', '),
     '`npm run mutants -- --generate`',
   ];
@@ -56,10 +56,10 @@ async function correctRows(): Promise<string[][]> {
   const variants = (await Promise.all((await availableSessions()).map(variantsOf))).flat();
   const controls = new Set(CONTROLS.map(({ id }) => id));
   return [
-    ['[correct](variants), in other styles', spell(variants.length), 'all must pass', '`npm run variants`'],
+    ['[correct](variants), in other styles', format(variants.length), 'all must pass', '`npm run variants`'],
     [
       '[whole systems](controls), written from the contract alone',
-      spell(controls.size),
+      format(controls.size),
       'all must pass',
       '`npm run controls`',
     ],
@@ -67,6 +67,6 @@ async function correctRows(): Promise<string[][]> {
   ];
 }
 
-function spell(count: number): string {
+function format(count: number): string {
   return count.toLocaleString('en-US');
 }

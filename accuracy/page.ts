@@ -11,7 +11,7 @@ import { deriveTree } from '../src/course/derive/derive-tree.ts';
 import { loadTasks } from '../src/course/derive/tasks.ts';
 import { LANGUAGES } from '../src/course/lessons/languages.ts';
 import { loadLesson } from '../src/course/lessons/sessions.ts';
-import { spellName } from '../src/verify/functions/spell.ts';
+import { formatName } from '../src/verify/functions/names.ts';
 import { firstToExplain, type VerifyResult } from '../src/verify/verdict.ts';
 import { alteredCode, comparable, openPageJudge } from '../test/support/page-judge.ts';
 import { type Alteration, mutantsOf, nameOf, type Of, variantsOf } from './alteration.ts';
@@ -75,5 +75,5 @@ async function expectFirstFunction({ session, language }: Of<Alteration>): Promi
   const files = Object.fromEntries(await deriveTree(language, { session, kind: 'starter' }));
   const { result } = await page.ask('verify', { session, language, files, seed: 1 });
   const [task] = await loadTasks([await loadLesson(session)]);
-  deepEqual(firstToExplain(result.results)?.toWrite?.name, spellName(task!.name, language));
+  deepEqual(firstToExplain(result.results)?.toWrite?.name, formatName(task!.name, language));
 }

@@ -5,7 +5,7 @@
  * The default makes more than 100,000 runs. Exits with 1 if a run doesn't pass.
  */
 import { parseArgs } from 'node:util';
-import { type Language, parseLanguages, spellLanguages } from '../src/course/lessons/languages.ts';
+import { formatLanguages, type Language, parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { loadStages } from '../src/verify/load-checks.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
@@ -68,7 +68,7 @@ async function tryOut(
   { id, session, languages }: Solution & { id: string },
   workers: Workers,
 ): Promise<void> {
-  const name = `session ${session} ${spellLanguages(languages)} ${id}`;
+  const name = `session ${session} ${formatLanguages(languages)} ${id}`;
   const hasPython = languages.includes('python');
   const seeds = Math.ceil(Number(args.seeds) / (hasPython ? PYTHON_EVERY : 1));
   // Each solution has seeds of its own, because most of them would behave alike in the same world.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { languageOf, parseLanguages, spellLanguages } from '../../src/course/lessons/languages.ts';
+import { formatLanguages, languageOf, parseLanguages } from '../../src/course/lessons/languages.ts';
 
 test.each([
   ['ts', ['typescript']],
@@ -25,7 +25,7 @@ test('the last language repeats', () => {
 });
 
 test('a pattern can be typed again', () => {
-  expect(parseLanguages(spellLanguages(['typescript', 'python', 'typescript']))).toEqual([
+  expect(parseLanguages(formatLanguages(['typescript', 'python', 'typescript']))).toEqual([
     'typescript',
     'python',
     'typescript',

@@ -13,7 +13,7 @@ import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts'
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
-import { sameName } from '../../verify/functions/spell.ts';
+import { sameName } from '../../verify/functions/names.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { chapterLines } from '../output/chapter-lines.ts';

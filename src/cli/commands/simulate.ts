@@ -5,7 +5,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { sameName } from '../../verify/functions/spell.ts';
+import { sameName } from '../../verify/functions/names.ts';
 import { LOCAL } from '../../verify/local/platform.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import { DEEP } from '../../verify/seeds.ts';

@@ -8,7 +8,7 @@ import { chmod, chown, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Chalk } from 'chalk';
-import { spellLanguages } from '../../course/lessons/languages.ts';
+import { formatLanguages } from '../../course/lessons/languages.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { isEmptyProgram, programLanguage } from '../../course/workspace/empty-programs.ts';
@@ -20,7 +20,7 @@ import { withNpx } from '../../observe/model/with-npx.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../../verify/check.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
-import { spellName } from '../../verify/functions/spell.ts';
+import { formatName } from '../../verify/functions/names.ts';
 import { loadChecks, loadStages } from '../../verify/load-checks.ts';
 import { isLiveOnly } from '../../verify/pool/jobs.ts';
 import type { RunOptions } from '../../verify/run.ts';
@@ -58,7 +58,7 @@ async function judge(request: ActRequest): Promise<ActReport> {
     return { outcomes: forEach(() => 'broken'), feedback: 'Your program is still empty.' };
   const checks = (await (language ? loadChecks : loadStages)(session)).filter(({ id }) => ids.includes(id));
   const options = { ...target, checks, seed, all: true, onEvent() {}, signal: new AbortController().signal };
-  const spelled = (id: string) => (checks.some((check) => check.id === id) ? id : spellName(id, language!));
+  const spelled = (id: string) => (checks.some((check) => check.id === id) ? id : formatName(id, language!));
   const result = await (act === 'live' ? onLiveNodes(options) : inVirtualTime(options, ids.map(spelled)));
   const failures = whyNotStarted(result, checks);
   // Python can call the functions in other files, but a syntax error has to cost the same in both languages.
@@ -181,7 +181,7 @@ function explain(
   { lesson, fromScratch }: SessionTarget,
   { act, language }: ActRequest,
 ): string {
-  const lang = language && spellLanguages([language]);
+  const lang = language && formatLanguages([language]);
   const command = `dsc verify ${lesson.number}${lang ? ` --lang ${lang}` : ''}`;
   const lines = verifySummary(result, lesson, {
     paint: new Chalk({ level: 0 }),

@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path';
 import { findServer, pageAddress, replayAddress } from '../../book/server/served-book.ts';
-import { spellTrack } from '../../course/lessons/languages.ts';
+import { formatTrack } from '../../course/lessons/languages.ts';
 import { loadLessons, titleOf } from '../../course/lessons/sessions.ts';
 import { MANIFEST_FILE } from '../../course/workspace/progress.ts';
 import { LOG_FILE } from '../../course/workspace/progress-log.ts';
@@ -196,7 +196,7 @@ class Loop {
   async #followSession(): Promise<void> {
     const { lesson, workspace } = this.#target;
     const { target } = await this.#judge.plan(workspace);
-    if (target.lesson.number !== lesson.number || spellTrack(target) !== spellTrack(this.#target)) {
+    if (target.lesson.number !== lesson.number || formatTrack(target) !== formatTrack(this.#target)) {
       [this.#target, this.#functions] = [target, undefined];
       this.#state = { news: [], notes: [], busy: 'Checking your code' };
       this.#again('arrived');

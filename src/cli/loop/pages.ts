@@ -7,7 +7,7 @@ import { FIRST_FILES, isEmptyProgram } from '../../course/workspace/empty-progra
 import { shellWord } from '../../machine/shell-word.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
-import { sameName } from '../../verify/functions/spell.ts';
+import { sameName } from '../../verify/functions/names.ts';
 import { worksWords } from '../../verify/report/wording.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/verdict.ts';
 import { renderChecks, renderEntries } from '../commands/list.ts';

@@ -1,4 +1,4 @@
-import { LANGUAGE_NAMES, LANGUAGES, spellLanguages } from '../../course/lessons/languages.ts';
+import { formatLanguages, LANGUAGE_NAMES, LANGUAGES } from '../../course/lessons/languages.ts';
 import { chapterNumbers, loadLessons } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace, requireWorkspace } from '../../course/workspace/workspace.ts';
@@ -84,7 +84,7 @@ export async function courseFinished({ cwd, paint }: Pick<Context, 'cwd' | 'pain
   const other = !fromScratch && LANGUAGES.find((language) => !languages.includes(language));
   if (other) {
     rows.push([
-      `dsc start session-1 --lang ${spellLanguages([other])}`,
+      `dsc start session-1 --lang ${formatLanguages([other])}`,
       `the same course in ${LANGUAGE_NAMES[other]}`,
     ]);
   }

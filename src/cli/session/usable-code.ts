@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
-import { exerciseFile, spellLanguages } from '../../course/lessons/languages.ts';
+import { exerciseFile, formatLanguages } from '../../course/lessons/languages.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { exercisePaths } from '../../course/workspace/code-files.ts';
 import { refuseConflictMarkers } from '../../course/workspace/conflict-markers.ts';
@@ -24,7 +24,7 @@ export async function requireUsableCode(target: SessionTarget): Promise<void> {
     throw new UserError(`${join(language, lesson.system)} is set up for session ${session}.`, {
       code: 'other-session',
       why: `Its provided code doesn't call the functions of session ${lesson.number}.`,
-      fix: `dsc start session-${lesson.number} --lang ${spellLanguages(languages)}`,
+      fix: `dsc start session-${lesson.number} --lang ${formatLanguages(languages)}`,
       exitCode: ExitCode.usage,
     });
   }

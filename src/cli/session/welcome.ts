@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import {
   exerciseFile,
+  formatTrack,
   LANGUAGE_NAMES,
   type Language,
   languageOf,
   nodeLanguages,
-  spellTrack,
 } from '../../course/lessons/languages.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
@@ -47,7 +47,7 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
   const { paint, width } = page;
   const lines = [
     paint.bold(paragraph('', `Session ${lesson.number}: ${lesson.title}`, width)),
-    paint.dim(paragraph('', [spellTrack(started), notes.join(' ')].filter(Boolean).join(' · '), width)),
+    paint.dim(paragraph('', [formatTrack(started), notes.join(' ')].filter(Boolean).join(' · '), width)),
     '',
   ];
   for (const note of fromScratch ? [] : await languageNotes(started))

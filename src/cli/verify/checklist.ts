@@ -1,4 +1,4 @@
-import { spellTrack } from '../../course/lessons/languages.ts';
+import { formatTrack } from '../../course/lessons/languages.ts';
 import { LIVE_ONLY } from '../../verify/pool/jobs.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { type CheckResult, isNextStep } from '../../verify/verdict.ts';
@@ -50,7 +50,7 @@ export async function startChecklist(plan: Plan, context: Context): Promise<Chec
   const show = (event: VerifyEvent) => {
     if (event.type === 'started') {
       const { lesson } = target;
-      const about = `${spellTrack(target)} · seed ${event.seed}`;
+      const about = `${formatTrack(target)} · seed ${event.seed}`;
       if (isFirst) print(paint.bold(`Session ${lesson.number}: ${lesson.title}`), paint.dim(about));
       if (isFirst || !isBrief) print('');
       isFirst = false;

@@ -2,11 +2,11 @@ import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import {
+  formatLanguages,
   type Language,
   nodeLanguages,
   parseLanguages,
   parseProgramLanguage,
-  spellLanguages,
 } from '../../course/lessons/languages.ts';
 import { loadLessons, sessionNumber } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
@@ -164,7 +164,7 @@ export function requireCode({ code, languages, lesson, fromScratch }: SessionTar
   throw new UserError(`There's no code for session ${lesson.number} here yet.`, {
     code: 'no-code',
     why: `${folderOf(missing)} is missing.`,
-    fix: `dsc start session-${lesson.number} ${fromScratch ? '--from-scratch' : `--lang ${spellLanguages([missing])}`}`,
+    fix: `dsc start session-${lesson.number} ${fromScratch ? '--from-scratch' : `--lang ${formatLanguages([missing])}`}`,
     exitCode: ExitCode.usage,
   });
 }

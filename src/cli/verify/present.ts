@@ -1,7 +1,7 @@
 import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
-import { nodeLanguages, spellLanguages } from '../../course/lessons/languages.ts';
+import { formatLanguages, nodeLanguages } from '../../course/lessons/languages.ts';
 import { sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { atomicWrite, temporaryName } from '../../machine/files/atomic-write.ts';
 import { nameFile } from '../../machine/files/files.ts';
@@ -107,7 +107,7 @@ async function remember(result: VerifyResult, { target, whole }: Plan): Promise<
   await updateProgress(target.workspace, (progress) => {
     const session = sessionProgress(progress, result.session);
     session.passedAt ??= new Date().toISOString();
-    session.passedIn = [...new Set([...(session.passedIn ?? []), spellLanguages(nodeLanguages(target))])];
+    session.passedIn = [...new Set([...(session.passedIn ?? []), formatLanguages(nodeLanguages(target))])];
   });
 }
 

@@ -92,15 +92,15 @@ export function languageOf<Each extends AnyLanguage>(pattern: readonly Each[], i
 }
 
 /** The pattern as a learner would type it: `ts,py`. */
-export function spellLanguages(pattern: readonly AnyLanguage[]): string {
+export function formatLanguages(pattern: readonly AnyLanguage[]): string {
   return pattern
     .map((language) => ({ typescript: 'ts', python: 'py', go: 'go', other: 'other' })[language])
     .join(',');
 }
 
 /** For a heading: `ts,py`, or `go from scratch`. */
-export function spellTrack(nodes: Languages & { fromScratch?: boolean }): string {
-  return spellLanguages(nodeLanguages(nodes)) + (nodes.fromScratch ? ' from scratch' : '');
+export function formatTrack(nodes: Languages & { fromScratch?: boolean }): string {
+  return formatLanguages(nodeLanguages(nodes)) + (nodes.fromScratch ? ' from scratch' : '');
 }
 
 /** `messaging/retry` -> `messaging/retry.ts`, `work-queue/a-b` -> `work_queue/a_b.py`. */

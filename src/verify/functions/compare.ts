@@ -1,9 +1,9 @@
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Fact } from '../verdict.ts';
+import { type FormatOptions, formatError, formatValue, throwVerb } from './format-value.ts';
 import { type FunctionDescription, firstViolation, type Hint, type Violation } from './function-check.ts';
+import { formatName } from './names.ts';
 import { type CallResults, type Ended, mapFields, resultsOf } from './scenario.ts';
-import { spellName } from './spell.ts';
-import { type Spelling, spellError, spellValue, throwVerb } from './spell-value.ts';
 import { lastCallOf, type Telling, titleOf } from './story.ts';
 
 /** How much two results of a calculation can differ. */
@@ -58,8 +58,8 @@ export function findViolation(pair: Pair): Finding | undefined {
     if (violation)
       return {
         ...violation,
-        expected: spellSentence(violation.expected, language),
-        seen: spellSentence(violation.seen, language),
+        expected: formatSentence(violation.expected, language),
+        seen: formatSentence(violation.seen, language),
       };
     views.push(view(seen, scenario));
     difference = findDifference(views[0], views[1]);
@@ -77,8 +77,8 @@ export function findViolation(pair: Pair): Finding | undefined {
 }
 
 /** A rule's words in the learner's language, with long strings shortened. */
-function spellSentence(words: string, language: Spelling['language']): string {
-  return inLanguage(words, language).replace(/"([^"\\]*)"/g, (_, text) => spellValue(text, { language }));
+function formatSentence(words: string, language: FormatOptions['language']): string {
+  return inLanguage(words, language).replace(/"([^"\\]*)"/g, (_, text) => formatValue(text, { language }));
 }
 
 /** What the calls returned, the fields of the last one's arguments, which it may have changed, and what it called. */
@@ -134,7 +134,7 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
     views.map((view) => path.slice(0, end).reduce((value: any, key) => value?.[key], view));
   if (isOfCall) {
     const results = [pair.expected, pair.seen].map(({ calls }) => calls[about]!.returned);
-    const areShort = spellBoth(results, pair).every((text) => text.length <= WHOLE);
+    const areShort = formatBoth(results, pair).every((text) => text.length <= WHOLE);
     if (path[2] !== 'returned' || path.length === start || areShort) return describeCall(about, pair);
   }
   // A view can sort or filter a list, so a position in it means nothing to the learner. The items are shown instead.
@@ -143,16 +143,16 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
   const isInItem = list >= 0 && inner === list && list < path.length - 1;
   const end = isInItem || list < 0 ? path.length : list;
   const call = titleOf(about, pair);
-  const outer = spellPlace(path.slice(start, list < 0 ? end : list), language);
+  const outer = formatPlace(path.slice(start, list < 0 ? end : list), language);
   const whole = start === 0 ? outer : `${outer && `the field ${outer} in `}the result of ${call}`;
-  const place = isInItem ? `${spellPlace(path.slice(list + 1), language)} in an item of ${whole}` : whole;
+  const place = isInItem ? `${formatPlace(path.slice(list + 1), language)} in an item of ${whole}` : whole;
   const isOnly = scenario.calls.filter(({ probe }) => !probe).length === 1;
   const when = start > 0 ? '' : isOnly ? `after ${call}, ` : 'in the end, ';
   const values = valuesAt(end);
-  const [right, wrong] = spellBoth(values, pair);
+  const [right, wrong] = formatBoth(values, pair);
   const found = { about: start > 0 ? about : undefined };
   if (right.length + wrong.length <= IN_SENTENCE) {
-    const rows = isInItem ? rowsOf(spellBoth(valuesAt(list + 1), pair)) : [];
+    const rows = isInItem ? rowsOf(formatBoth(valuesAt(list + 1), pair)) : [];
     return { ...found, expected: `${when}${place} should be ${right}`, seen: `yours is ${wrong}`, rows };
   }
   const rows = rowsOf([right, wrong]);
@@ -169,19 +169,19 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
 }
 
 /** Fields are joined by dots. Some views name a place in words: `votedFor in what it wrote to disk`. */
-function spellPlace(path: readonly string[], language: Spelling['language']): string {
+function formatPlace(path: readonly string[], language: FormatOptions['language']): string {
   const words = path.findLastIndex((part) => part.includes(' '));
   const fields = path
     .slice(words + 1)
-    .map((part) => spellName(part, language))
+    .map((part) => formatName(part, language))
     .join('.');
   if (words < 0) return fields;
-  const places = [fields, inLanguage(path[words]!, language), spellPlace(path.slice(0, words), language)];
+  const places = [fields, inLanguage(path[words]!, language), formatPlace(path.slice(0, words), language)];
   return places.filter(Boolean).join(' in ');
 }
 
-function spellBoth([right, wrong]: readonly unknown[], { language }: Spelling): [string, string] {
-  return [spellValue(right, { language }, wrong), spellValue(wrong, { language }, right)];
+function formatBoth([right, wrong]: readonly unknown[], { language }: FormatOptions): [string, string] {
+  return [formatValue(right, { language }, wrong), formatValue(wrong, { language }, right)];
 }
 
 function rowsOf([right, wrong]: readonly [string, string]): Fact[] {
@@ -193,7 +193,7 @@ function rowsOf([right, wrong]: readonly [string, string]): Fact[] {
 
 function describeCrash(about: number, pair: Pair): Finding {
   const [verb, threw] = [throwVerb(pair), pair.seen.calls[about]!.threw!];
-  const error = spellError(threw, pair);
+  const error = formatError(threw, pair);
   const isShort = error.length <= IN_SENTENCE;
   return {
     about,
@@ -211,7 +211,7 @@ function describeCall(about: number, pair: Pair): Finding {
   // Code that gives up too early looks right if you don't know how long it waited.
   const isEarly = wrong.at! < right.at! - NOTICEABLE_MS;
   const when = ({ at }: Ended) => (isEarly ? ` after ${Math.round(at! - began)} ms` : '');
-  const [one, other] = [spellEnd(right, wrong, pair), spellEnd(wrong, right, pair)];
+  const [one, other] = [formatEnd(right, wrong, pair), formatEnd(wrong, right, pair)];
   const fits = one.text.length + other.text.length <= IN_SENTENCE;
   const isAlike = one.verb === other.verb && one.inShort === other.inShort;
   const [what, yours] = fits
@@ -228,11 +228,11 @@ function describeCall(about: number, pair: Pair): Finding {
 }
 
 /** How a call ended: the verb, what follows it, and a shorter way to say that. */
-function spellEnd({ returned, threw, at }: Ended, other: Ended, { language }: Spelling) {
+function formatEnd({ returned, threw, at }: Ended, other: Ended, { language }: FormatOptions) {
   if (at === undefined) return { verb: 'wait', text: 'forever', inShort: 'forever' };
   if (threw)
-    return { verb: throwVerb({ language }), text: spellError(threw, { language }), inShort: threw.error };
-  const text = spellValue(returned, { language }, other.returned);
+    return { verb: throwVerb({ language }), text: formatError(threw, { language }), inShort: threw.error };
+  const text = formatValue(returned, { language }, other.returned);
   const count =
     [returned, other.returned].every(Array.isArray) &&
     `${returned.length} item${returned.length === 1 ? '' : 's'}`;

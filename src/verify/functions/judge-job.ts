@@ -13,10 +13,10 @@ import { diagnose } from './diagnose.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { lookUpHint } from './hints.ts';
 import { type Counterexample, judgeFunction } from './judge-function.ts';
+import { formatName, sameName } from './names.ts';
 import { rebuild } from './prepare-functions.ts';
 import { PythonLibrary } from './python-library.ts';
 import { type Library, NotCallable } from './scenario.ts';
-import { sameName, spellName } from './spell.ts';
 import { TypeScriptLibrary } from './typescript-library.ts';
 
 const LEFTOVER: Hints = [
@@ -109,7 +109,7 @@ function explain(
     account,
     place: place
       ? `${join(code[language], place.file)}:${place.line}`
-      : `${path}:${definitionLine(lines, spellName(name, language)) || 1}`,
+      : `${path}:${definitionLine(lines, formatName(name, language)) || 1}`,
     timeline: { began: Date.now(), participants: [], rows: [], earlier: 0 },
     output: [],
     ...(unwritten && { unwritten: [unwritten] }),

@@ -7,7 +7,7 @@ import { importLessonModule, sessionFolder } from '../../course/lessons/sessions
 import { lessonsPath, moduleExtension } from '../../machine/package-root.ts';
 import type { FunctionCheck, FunctionDescription, HintTexts } from './function-check.ts';
 import { lookUpHint, parseHints } from './hints.ts';
-import { sameName, spellName } from './spell.ts';
+import { formatName, sameName } from './names.ts';
 
 /**
  * The functions that learners have written by the end of a session, in the order in which dsc judges them.
@@ -22,7 +22,7 @@ export async function loadFunctions(session: number, language: Language): Promis
   const hintTexts = await loadHints(session, functions);
   return functions.map((each) => ({
     ...each,
-    id: spellName(each.id, language),
+    id: formatName(each.id, language),
     promise: inLanguage(each.promise, language),
     hints: lookUpHint(hintTexts, `#${each.id}`).map((text) => inLanguage(text, language)) as [string, string],
     hintTexts,

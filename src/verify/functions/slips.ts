@@ -3,8 +3,8 @@ import { findFunction, type Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Versions } from './culprit.ts';
 import type { Hint } from './function-check.ts';
+import { sameName } from './names.ts';
 import type { CallResults, Scenario } from './scenario.ts';
-import { sameName } from './spell.ts';
 
 export interface Slip {
   hint: Hint;

@@ -1,7 +1,9 @@
 /** Tells a function's failure: the values that it was called with, and the events around the violation. */
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Account, Fact, StoryEvent } from '../verdict.ts';
+import { type FormatOptions, formatBriefly, formatError, formatValue, throwVerb } from './format-value.ts';
 import type { Facts, FunctionDescription, Violation } from './function-check.ts';
+import { formatName, sameName } from './names.ts';
 import {
   type Answer,
   type CallResults,
@@ -11,8 +13,6 @@ import {
   type Scenario,
   type Step,
 } from './scenario.ts';
-import { sameName, spellName } from './spell.ts';
-import { type Spelling, spellBriefly, spellError, spellValue, throwVerb } from './spell-value.ts';
 
 /** No story has more events, even where there's room for any number of lines. */
 const MAX_EVENTS = 40;
@@ -38,7 +38,7 @@ const MAX_PRINTED = 200;
 const STACK_FRAME = /^ +(at .*(:\d+:\d+|<anonymous>)\)?|File ".*", line \d+.*|[~^]+)$/;
 
 /** A scenario, what the learner's code did in it, and how to spell that. */
-export interface Telling extends Spelling {
+export interface Telling extends FormatOptions {
   check: Pick<FunctionDescription, 'id' | 'facts' | 'untold' | 'parameters'>;
   scenario: Scenario;
   seen: CallResults;
@@ -74,7 +74,7 @@ function namesakesOf(index: number, { scenario: { calls } }: Telling): number[] 
 
 function countedCall(index: number, telling: Telling): string {
   const all = namesakesOf(index, telling);
-  const name = spellName(telling.scenario.calls[index]!.name, telling.language);
+  const name = formatName(telling.scenario.calls[index]!.name, telling.language);
   return all.length > 1 && all.includes(index)
     ? `the ${ordinal(all.indexOf(index) + 1)} call of ${name}`
     : name;
@@ -91,26 +91,26 @@ function ordinal(n: number): string {
 function callOf(index: number, telling: Telling, named?: readonly Fact[]): { text: string; moved: Moved[] } {
   const { scenario, language, parameters } = telling;
   const { of, name, args } = scenario.calls[index]!;
-  const texts = args.map((arg) => spellBriefly(arg, telling));
+  const texts = args.map((arg) => formatBriefly(arg, telling));
   const moved: Moved[] = [];
   for (const n of [...args.keys()].sort((a, b) => texts[b]!.length - texts[a]!.length)) {
     const [arg, text] = [args[n], texts[n]!];
     const object = isSpecial(arg) && arg.$ === 'given' ? scenario.given![arg.name] : undefined;
     if (isSpecial(object) && object.$ === 'data')
-      moved[n] = { label: text, text: spellBriefly(object, telling), value: object };
-    const label = spellName(
+      moved[n] = { label: text, text: formatBriefly(object, telling), value: object };
+    const label = formatName(
       parameters?.[index]?.[n] || telling.check.parameters?.[n] || `arg${n + 1}`,
       language,
     );
     const isLong = texts.join(', ').length > ARGUMENTS_ROOM && text.length > label.length + LEAST_SAVING;
-    if (!isLong && text === spellValue(arg, { language })) continue;
+    if (!isLong && text === formatValue(arg, { language })) continue;
     if (holdsData(arg) && named?.every((each) => each.text !== text)) continue;
     if (holdsData(arg)) moved[n] = { label, text, value: arg };
     texts[n] = label;
   }
   // Without arguments, only its object says what a call is about: `bob1.silent_ms()`.
   const object = args.length === 0 && !of.includes('/') ? `${of}.` : '';
-  return { text: `${spellName(object + name, language)}(${texts.join(', ')})`, moved: moved.flat() };
+  return { text: `${formatName(object + name, language)}(${texts.join(', ')})`, moved: moved.flat() };
 }
 
 /** Whether there's anything to learn from a value: it's more than fakes, or a record that's yet to be filled. */
@@ -146,12 +146,12 @@ export function accountOf({ expected, about, facts = {} }: Violation, telling: T
   };
 }
 
-function factsOf(facts: Facts, spelling: Spelling): Fact[] {
+function factsOf(facts: Facts, options: FormatOptions): Fact[] {
   return Object.entries(facts).flatMap(([label, value]) => {
     if (value === undefined) return [];
     const text =
-      typeof value === 'string' ? inLanguage(value, spelling.language) : spellBriefly(value, spelling);
-    return { label: inLanguage(label, spelling.language), text };
+      typeof value === 'string' ? inLanguage(value, options.language) : formatBriefly(value, options);
+    return { label: inLanguage(label, options.language), text };
   });
 }
 
@@ -163,8 +163,8 @@ function createdFrom(telling: Telling): Fact[] {
     const data = all.filter(
       (arg) => arg instanceof Object && holdsData(arg) && (Symbol.iterator in arg || isRead(arg)),
     );
-    const text = data.map((arg) => spellBriefly(arg, telling)).join(', ');
-    return text ? { label: spellName(name, telling.language), text: `created with ${text}` } : [];
+    const text = data.map((arg) => formatBriefly(arg, telling)).join(', ');
+    return text ? { label: formatName(name, telling.language), text: `created with ${text}` } : [];
   });
 }
 
@@ -251,13 +251,13 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
     }
     let [text, result] = ['', ''];
     if (kind === 'print') text = `it prints: ${what.slice(0, MAX_PRINTED)}`;
-    else if (kind === 'fake') [text, result] = spellFake(seen.fakes[what]!, telling);
+    else if (kind === 'fake') [text, result] = formatFake(seen.fakes[what]!, telling);
     else {
       const { says } = scenario.calls[what]!;
       if (says) text = inLanguage(says, telling.language);
       else text = kind === 'end' ? countedCall(what, telling) : callOf(what, telling, telling.moved).text;
       const end =
-        (kind === 'end' || isWhole) && spellEnd(what, isWhole ? nextAt - at : 0, what === about, telling);
+        (kind === 'end' || isWhole) && formatEnd(what, isWhole ? nextAt - at : 0, what === about, telling);
       if (end) result = `${says ? ', which' : ''} ${end}`;
     }
     events.push({
@@ -278,19 +278,19 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
 }
 
 /** @param isWrong whether the violation is about this call */
-function spellEnd(index: number, tookMs: number, isWrong: boolean, telling: Storytelling): string {
+function formatEnd(index: number, tookMs: number, isWrong: boolean, telling: Storytelling): string {
   const { returned, threw } = telling.seen.calls[index]!;
   const later = tookMs < 1 ? '' : ` after ${Math.round(tookMs)} ms`;
-  if (threw) return `${throwVerb(telling)}s ${spellError(threw, telling)}${later}`;
+  if (threw) return `${throwVerb(telling)}s ${formatError(threw, telling)}${later}`;
   // Python can't tell a function that returns None from one that returns nothing.
   if ((returned ?? null) === null) return `returns nothing${later}`;
   const fields = new Set(telling.path);
-  return `returns ${isWrong ? spellBriefly(returned, { ...telling, fields }) : spellOutput(returned, telling)}${later}`;
+  return `returns ${isWrong ? formatBriefly(returned, { ...telling, fields }) : formatOutput(returned, telling)}${later}`;
 }
 
-function spellFake(call: FakeCall, telling: Storytelling): [text: string, result: string] {
-  const args = call.args.map((arg) => spellOutput(arg, telling));
-  const text = `it calls ${spellName(call.name, telling.language)}(${args.join(', ')})`;
+function formatFake(call: FakeCall, telling: Storytelling): [text: string, result: string] {
+  const args = call.args.map((arg) => formatOutput(arg, telling));
+  const text = `it calls ${formatName(call.name, telling.language)}(${args.join(', ')})`;
   if (call.isNeverAwaited) return [text, ', but never awaits it'];
   const { throws, returns, after, does } = answerTo(call, telling);
   const ms = after === 'timeout' ? Math.max(0, call.args.at(-1)) : after;
@@ -299,14 +299,14 @@ function spellFake(call: FakeCall, telling: Storytelling): [text: string, result
   const isDue = call.at + (ms ?? 0) <= (telling.seen.steps?.at(-1)?.[2] ?? 0) + 1;
   const which = (verb: string) => (isDue ? `, which ${verb}s` : `, which would ${verb}`);
   let result = later(which('take'));
-  if (throws) result = `${which(throwVerb(telling))} ${spellValue(throws, telling)}${later(' after')}`;
+  if (throws) result = `${which(throwVerb(telling))} ${formatValue(throws, telling)}${later(' after')}`;
   else if (returns !== undefined)
-    result = `${which('return')} ${spellBriefly(returns, telling)}${later(' after')}`;
+    result = `${which('return')} ${formatBriefly(returns, telling)}${later(' after')}`;
   if (!does) return [text, result];
-  const other = does.args.map((arg) => spellBriefly(arg, telling)).join(', ');
+  const other = does.args.map((arg) => formatBriefly(arg, telling)).join(', ');
   return [
     text,
-    `${result ? `${result}, and` : ', which'} calls ${spellName(does.name, telling.language)}(${other})`,
+    `${result ? `${result}, and` : ', which'} calls ${formatName(does.name, telling.language)}(${other})`,
   ];
 }
 
@@ -314,10 +314,10 @@ function answerTo({ serial, answer = -1 }: FakeCall, { answers }: Storytelling):
   return answers.get(serial)?.[answer] ?? {};
 }
 
-/** Spells what the learner's code has produced, with all its fields. An argument that it passes on has its name. */
-function spellOutput(value: unknown, { language, moved }: Storytelling): string {
+/** Formats what the learner's code has produced, with all its fields. An argument that it passes on has its name. */
+function formatOutput(value: unknown, { language, moved }: Storytelling): string {
   const argument = moved.find((each) => JSON.stringify(each.value) === JSON.stringify(value));
-  return argument?.label ?? spellValue(value, { language });
+  return argument?.label ?? formatValue(value, { language });
 }
 
 /** The answers of each fake, by its serial number. The list is empty if it only notes that it was called. */

@@ -45,7 +45,7 @@ export class TypeScriptLibrary implements Library {
   readonly #program: CompiledProgram;
   readonly #counter: Int32Array<ArrayBufferLike>;
   readonly #hanging: Hanging;
-  #stage: Stage | undefined;
+  #sandbox: Sandbox | undefined;
 
   /**
    * @param counter its first element is set to the current scenario's number, so that another thread can see
@@ -68,8 +68,8 @@ export class TypeScriptLibrary implements Library {
     const outcomes: CallResults[] = [];
     while (outcomes.length < calm.length) {
       // An uncaught error ends the process, so the next scenario needs a new one.
-      if (!this.#stage?.isAlive) this.#stage = await Stage.open(this.#program);
-      outcomes.push(...(await this.#stage.perform(calm.slice(outcomes.length), this.#counter)));
+      if (!this.#sandbox?.isAlive) this.#sandbox = await Sandbox.open(this.#program);
+      outcomes.push(...(await this.#sandbox.perform(calm.slice(outcomes.length), this.#counter)));
     }
     if (hangs >= 0) {
       const endless = this.#hanging.get(first + hangs) ?? true;
@@ -79,12 +79,12 @@ export class TypeScriptLibrary implements Library {
   }
 
   reset(): void {
-    this.#stage = undefined;
+    this.#sandbox = undefined;
   }
 }
 
 /** A process with a world of its own. */
-class Stage {
+class Sandbox {
   readonly #world = new World(SEED);
   readonly #process: NodeProcess;
   #require: Load = () => ({});
@@ -97,15 +97,15 @@ class Stage {
     this.#process = new NodeProcess(this.#world, 'node1', program, []);
   }
 
-  static async open(program: CompiledProgram): Promise<Stage> {
-    const stage = new Stage(program);
+  static async open(program: CompiledProgram): Promise<Sandbox> {
+    const sandbox = new Sandbox(program);
     const loaded = new Promise((resolve, reject) => {
-      stage.#process.after(0, () => stage.#process.load([], ENVIRONMENT).then(resolve, reject));
-      stage.#world.scheduler.after(FOREVER_MS, undefined, () => resolve(undefined));
+      sandbox.#process.after(0, () => sandbox.#process.load([], ENVIRONMENT).then(resolve, reject));
+      sandbox.#world.scheduler.after(FOREVER_MS, undefined, () => resolve(undefined));
     });
-    stage.#require = (await drive(stage.#world, loaded)) as Load;
-    if (!stage.#require) throw new NotCallable('a top-level await never ends');
-    return stage;
+    sandbox.#require = (await drive(sandbox.#world, loaded)) as Load;
+    if (!sandbox.#require) throw new NotCallable('a top-level await never ends');
+    return sandbox;
   }
 
   get isAlive(): boolean {
@@ -144,7 +144,7 @@ class Stage {
     this.#process.busyUntil = scheduler.now = 0;
     const seeded = seededRandom(SEED);
     this.#random = () => scenario.chance ?? seeded();
-    const performance = new Performance(scenario, (file) => this.#load(file), this.#process);
+    const performance = new ScenarioRun(scenario, (file) => this.#load(file), this.#process);
     const last = scenario.calls.findLast(({ at }) => at !== undefined)?.at ?? 0;
     const { output, printedAt } = this.#process;
     output.length = printedAt.length = 0;
@@ -159,7 +159,7 @@ class Stage {
 }
 
 /** A scenario in progress. */
-class Performance {
+class ScenarioRun {
   readonly outcome: CallResults & { steps: Step[]; read: string[] } = {
     calls: [],
     fakes: [],
@@ -313,12 +313,12 @@ class Performance {
     if (Array.isArray(value)) return value.map((item) => this.#make(item));
     if (value instanceof Set) return new Set([...value].map((item) => this.#make(item)));
     if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, this.#make(item)]));
-    if (isSpecial(value)) return this.#bringToLife(value);
+    if (isSpecial(value)) return this.#instantiate(value);
     const made = mapFields(value, (item) => this.#make(item));
     return this.#scenario.isWatched ? this.#watched(made) : made;
   }
 
-  #bringToLife(value: Special): unknown {
+  #instantiate(value: Special): unknown {
     if (value.$ === 'data') return this.#make(value.fields);
     if (value.$ === 'float') return value.value;
     if (value.$ === 'given') return this.#given.get(value.name);

@@ -32,7 +32,7 @@ function describeResponse(input: KeyValueInput, output: KeyValueOutput): string 
 const LONGEST_WORDS = 24;
 
 /**
- * Spells a value for people. Simple text has no quotes. Only the end of a long value is shown, because that's
+ * Formats a value for people. Simple text has no quotes. Only the end of a long value is shown, because that's
  * where appends differ.
  */
 export function words(value: unknown): string {

@@ -8,7 +8,7 @@ import { parseTrace } from '../../systems/trace-line.ts';
 import type { Broken } from '../check.ts';
 import type { Run } from '../run.ts';
 import type { CheckRecord, ClientMessage } from '../trial/check-record.ts';
-import { spellSettings } from '../trial/recorded-faults.ts';
+import { formatSettings } from '../trial/recorded-faults.ts';
 import type { StackTrial } from '../trial/trial.ts';
 import type { Failure, PromiseBroken } from '../verdict.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
@@ -59,7 +59,7 @@ export async function explain(
     ...(how.hints && { hints: how.hints }),
     evidence: [...trouble, ...(how.evidence ?? [])],
     ...(trouble.length === 0 && looksMissing(record) && { isMissing: true }),
-    settings: spellSettings(trial.settings),
+    settings: formatSettings(trial.settings),
     timeline: buildTimeline({
       began: record.began,
       nodes: stack.services,

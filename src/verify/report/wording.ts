@@ -36,11 +36,11 @@ export function violationWords({ expected, seen }: Failure): string {
 
 /** The time of each event. They're all empty if the story takes no time. */
 export function storyTimes(story: readonly StoryEvent[]): string[] {
-  return story.map(({ at }) => (story.at(-1)!.at < 1 ? '' : spellMs(at, ' ')));
+  return story.map(({ at }) => (story.at(-1)!.at < 1 ? '' : formatMs(at, ' ')));
 }
 
 /** Exact, but with days apart, because nobody can read 2592000001 ms: `30days+1ms`. */
-export function spellMs(ms: number, space = ''): string {
+export function formatMs(ms: number, space = ''): string {
   const [days, rest] = [Math.floor(ms / DAY_MS), Math.round(ms % DAY_MS)];
   if (days < 2) return `${Math.round(ms)}${space}ms`;
   return `${days}${space}days${rest === 0 ? '' : `+${rest}${space}ms`}`;

@@ -5,7 +5,7 @@ import type { Faults, VirtualFaults } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 
 /** `ELECTION_MIN_MS=150 ELECTION_MAX_MS=300` */
-export function spellSettings(settings: Readonly<Record<string, string>>): string {
+export function formatSettings(settings: Readonly<Record<string, string>>): string {
   return Object.entries(settings)
     .map(([name, value]) => `${name}=${value}`)
     .join(' ');
@@ -24,7 +24,7 @@ export function recordedFaults(stack: BareStack, record: CheckRecord): Faults {
       await faults.inject(fault, id);
     }),
     restart: async (node, options) => {
-      const how = [options?.wipe && 'empty data', spellSettings(options?.settings ?? {})].filter(Boolean);
+      const how = [options?.wipe && 'empty data', formatSettings(options?.settings ?? {})].filter(Boolean);
       record.restart(`${node} restarted${how.length > 0 ? ` with ${how.join(' and ')}` : ''}`, node);
       record.stopped.add(node);
       await stack.restart(node, options);

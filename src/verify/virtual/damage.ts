@@ -2,7 +2,7 @@
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
-import { sameName } from '../functions/spell.ts';
+import { sameName } from '../functions/names.ts';
 import { loadChecks } from '../load-checks.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 import type { Copies, Platform } from '../pool/platform.ts';

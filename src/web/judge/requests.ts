@@ -4,7 +4,7 @@ import { Queue } from '../../machine/queue.ts';
 import { eventsOf } from '../../observe/recording/simulated-run.ts';
 import { conclude } from '../../verify/decide.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
-import { sameName } from '../../verify/functions/spell.ts';
+import { sameName } from '../../verify/functions/names.ts';
 import { loadChecks } from '../../verify/load-checks.ts';
 import type { JobResult } from '../../verify/pool/jobs.ts';
 import { type Code, prepareCode } from '../../verify/pool/prepare.ts';

@@ -1,8 +1,8 @@
 import type { Language } from '../../course/lessons/languages.ts';
 import { EPOCH } from '../../simulator/index.ts';
-import { spellMs } from '../report/wording.ts';
+import { formatMs } from '../report/wording.ts';
+import { formatName } from './names.ts';
 import { isSpecial, type Special } from './scenario.ts';
-import { spellName } from './spell.ts';
 
 const PYTHON_WORDS: Record<string, string> = {
   null: 'None',
@@ -11,7 +11,7 @@ const PYTHON_WORDS: Record<string, string> = {
   false: 'False',
 };
 
-export interface Spelling {
+export interface FormatOptions {
   language: Language;
   /** The fields that matter. A record that has some of them is shown without its others. By default, all do. */
   fields?: ReadonlySet<string> | undefined;
@@ -36,68 +36,66 @@ const BRIEF = 56;
 const NEAR_START_MS = 1e10;
 
 /**
- * Spells a value in the learner's language.
+ * Formats a value in the learner's language.
  * @param other what it's compared with: of anything long, the part around the first difference is shown
  */
-export function spellValue(value: unknown, spelling: Spelling, other?: any): string {
-  if (typeof value === 'string') return spellString(value, other);
-  if (typeof value === 'number') return spellNumber(value);
+export function formatValue(value: unknown, options: FormatOptions, other?: any): string {
+  if (typeof value === 'string') return formatString(value, other);
+  if (typeof value === 'number') return formatNumber(value);
   if (typeof value !== 'object' || value === null)
-    return (spelling.language === 'python' && PYTHON_WORDS[String(value)]) || String(value);
-  if (Array.isArray(value) || value instanceof Set) return spellList([...value], spelling, other);
-  if (isSpecial(value)) return spellSpecial(value, spelling);
+    return (options.language === 'python' && PYTHON_WORDS[String(value)]) || String(value);
+  if (Array.isArray(value) || value instanceof Set) return formatList([...value], options, other);
+  if (isSpecial(value)) return formatSpecial(value, options);
   const all: [string, unknown][] = value instanceof Map ? [...value] : Object.entries(value);
-  const matter = all.filter(([key]) => spelling.fields?.has(key));
+  const matter = all.filter(([key]) => options.fields?.has(key));
   const shown = matter.length > 0 && !(value instanceof Map) ? matter : all;
   const differs = shown.findIndex(([key, item]) => other && !isSame(item, other[key]));
   const fields = around(shown, differs, ([key, item]) => {
-    const name = spellKey(key, value instanceof Map ? 'typescript' : spelling.language);
-    const text = spellValue(item, spelling, other?.[key]);
+    const name = formatKey(key, value instanceof Map ? 'typescript' : options.language);
+    const text = formatValue(item, options, other?.[key]);
     return isSpecial(item) && text === name ? name : `${name}: ${text}`;
   });
   return `{${[...fields, ...(shown.length < all.length ? ['...'] : [])].join(', ')}}`;
 }
 
-/** Spells a value with all its fields if it's short, and otherwise with those that matter. */
-export function spellBriefly(value: unknown, spelling: Spelling): string {
-  const whole = spellValue(value, { language: spelling.language });
-  return whole.length <= BRIEF ? whole : spellValue(value, spelling);
+/** Formats a value with all its fields if it's short, and otherwise with those that matter. */
+export function formatBriefly(value: unknown, options: FormatOptions): string {
+  const whole = formatValue(value, { language: options.language });
+  return whole.length <= BRIEF ? whole : formatValue(value, options);
 }
 
 /** An error as it was thrown: `HttpError {status: 409, code: "lease_lost"}`, or `TypeError: x is not a function`. */
-export function spellError(threw: { error: string; message: string }, spelling: Spelling): string {
+export function formatError(threw: { error: string; message: string }, options: FormatOptions): string {
   const { error, message, details: _, ...fields } = threw as Record<string, unknown> & typeof threw;
   if (Object.keys(fields).length === 0) return message ? `${error}: ${message}` : error;
-  return `${error} ${spellValue(message ? fields : { ...fields, message }, { language: spelling.language })}`;
+  return `${error} ${formatValue(message ? fields : { ...fields, message }, { language: options.language })}`;
 }
 
-export const throwVerb = ({ language }: Spelling): string => (language === 'python' ? 'raise' : 'throw');
+export const throwVerb = ({ language }: FormatOptions): string => (language === 'python' ? 'raise' : 'throw');
 
-function spellKey(key: string, language: Language): string {
+function formatKey(key: string, language: Language): string {
   if (language === 'python' && key === 'from') return 'from_';
-  if (CAMEL_CASE.test(key)) return spellName(key, language);
-  return /^\w+$/.test(key) ? key : spellString(key);
+  if (CAMEL_CASE.test(key)) return formatName(key, language);
+  return /^\w+$/.test(key) ? key : formatString(key);
 }
 
-function spellSpecial(value: Special, spelling: Spelling): string {
-  if (value.$ === 'float') return value.value.toFixed(spelling.language === 'python' ? 1 : 0);
-  if (value.$ === 'data') return spellValue(value.fields, spelling);
+function formatSpecial(value: Special, options: FormatOptions): string {
+  if (value.$ === 'float') return value.value.toFixed(options.language === 'python' ? 1 : 0);
+  if (value.$ === 'data') return formatValue(value.fields, options);
   if (value.$ === 'system') return `${value.name}${value.name === 'ENOSPC' ? ' (the disk is full)' : ''}`;
-  if (value.$ !== 'new') return spellName(value.name, spelling.language).replace(COMBINING, escaped);
-  return `${value.class.split('#')[1]}(${value.args.map((arg) => spellValue(arg, spelling)).join(', ')})`;
+  if (value.$ !== 'new') return formatName(value.name, options.language).replace(COMBINING, escaped);
+  return `${value.class.split('#')[1]}(${value.args.map((arg) => formatValue(arg, options)).join(', ')})`;
 }
 
-function spellList(items: any[], spelling: Spelling, other: any): string {
+function formatList(items: any[], options: FormatOptions, other: any): string {
   const terms = termsOf(items);
   const hasMoreToSay = Array.isArray(other)
     ? terms === termsOf(other) && !isSame(items, other)
-    : Object.keys(items[0] ?? {}).some(
-        (key) => !['index', 'term'].includes(key) && spelling.fields?.has(key),
-      );
-  if (terms && (spelling.fields || other) && !hasMoreToSay) return terms;
+    : Object.keys(items[0] ?? {}).some((key) => !['index', 'term'].includes(key) && options.fields?.has(key));
+  if (terms && (options.fields || other) && !hasMoreToSay) return terms;
   const differs = Array.isArray(other) ? items.findIndex((item, n) => !isSame(item, other[n])) : 0;
-  const spell = (item: unknown, n: number) => spellValue(item, spelling, other?.[n]);
-  return `[${around(items, differs < 0 ? items.length : differs, spell).join(', ')}]`;
+  const format = (item: unknown, n: number) => formatValue(item, options, other?.[n]);
+  return `[${around(items, differs < 0 ? items.length : differs, format).join(', ')}]`;
 }
 
 /** A log as a row of terms: `[entries 1-4 with terms 1 1 2 2]`. @returns undefined for any other list */
@@ -114,16 +112,16 @@ function termsOf(items: any[]): string | undefined {
   return `[entries ${spans.join(', ')}]`;
 }
 
-/** Spells all items of a short list, and of a long one, the few around a position. */
-function around<T>(items: readonly T[], at: number, spell: (item: T, index: number) => string): string[] {
-  if (items.length <= MAX_ITEMS) return items.map(spell);
+/** Formats all items of a short list, and of a long one, the few around a position. */
+function around<T>(items: readonly T[], at: number, format: (item: T, index: number) => string): string[] {
+  if (items.length <= MAX_ITEMS) return items.map(format);
   const start = Math.max(0, at - 1);
-  const shown = items.slice(start, start + 3).map((item, n) => spell(item, start + n));
+  const shown = items.slice(start, start + 3).map((item, n) => format(item, start + n));
   const more = (count: number) => (count > 0 ? [`... ${count} more`] : []);
   return [...more(start), ...shown, ...more(items.length - start - shown.length)];
 }
 
-function spellString(text: string, other?: unknown): string {
+function formatString(text: string, other?: unknown): string {
   const quoted = (part: string) => JSON.stringify(part).replace(COMBINING, escaped);
   if (text.length <= MAX_CHARACTERS) return quoted(text);
   let differs = 0;
@@ -138,9 +136,9 @@ function escaped(accent: string): string {
   return `\\u0${accent.charCodeAt(0).toString(16)}`;
 }
 
-function spellNumber(value: number): string {
+function formatNumber(value: number): string {
   const since = value - EPOCH;
-  if (Math.abs(since) < NEAR_START_MS) return `start${since < 0 ? '' : '+'}${spellMs(since)}`;
+  if (Math.abs(since) < NEAR_START_MS) return `start${since < 0 ? '' : '+'}${formatMs(since)}`;
   return Object.is(value, -0) ? '-0' : String(Math.round(value * 100) / 100);
 }
 

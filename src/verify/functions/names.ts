@@ -1,6 +1,6 @@
 import type { Language } from '../../course/lessons/languages.ts';
 
-export function spellName(name: string, language: Language): string {
+export function formatName(name: string, language: Language): string {
   if (language !== 'python') return name;
   // Other words with capitals aren't names from the code, but data, such as the room "R1".
   return name.replace(/\b[a-z][a-z\d]*(?:[A-Z][a-z\d]*)+\b/g, (word) =>
@@ -10,5 +10,5 @@ export function spellName(name: string, language: Language): string {
 
 /** Whether two names are the same, even if they're spelled for different languages. */
 export function sameName(one: string, other: string): boolean {
-  return spellName(one, 'python') === spellName(other, 'python');
+  return formatName(one, 'python') === formatName(other, 'python');
 }
