@@ -1,4 +1,4 @@
-import type { Benchmark, ClientSocket } from '../../src/verify/check.ts';
+import type { Benchmark, ClientSocket } from '../../src/verify/authoring.ts';
 import { ROOM_OF } from './servers.ts';
 
 const ROOM = ROOM_OF.chat1;

@@ -1,4 +1,4 @@
-import type { Trial, Waiting } from '../../src/verify/check.ts';
+import type { Trial, Waiting } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { history } from './history.ts';
 import { listedRoom, presenceOf } from './presence.ts';

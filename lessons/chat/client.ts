@@ -1,5 +1,10 @@
-import { describeFrame, runs } from '../../src/systems/chat/frames.ts';
-import type { ClientSocket, Frame, Trial } from '../../src/verify/check.ts';
+import {
+  type ClientSocket,
+  describeFrame,
+  type Frame,
+  runs,
+  type Trial,
+} from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import { type ChatMessage, fieldsOf, readMessage } from './message.ts';

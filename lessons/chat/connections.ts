@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { type Answer, create, fake, type Scenario } from '../../src/verify/functions/scenario.ts';
+import { type Answer, create, fake, type Scenario } from '../../src/verify/authoring.ts';
 import { similarNames } from '../shared/inputs.ts';
 
 /** The people in a scenario, and the rooms. */

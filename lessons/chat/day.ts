@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { below, type Dice, oneOf, shuffled, streamOf } from '../shared/dice.ts';
 import { padded, silence } from '../shared/swarm.ts';
 import type { ChatModel } from './chat-model.ts';

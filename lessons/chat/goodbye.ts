@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../shared/polite-end.ts';
 import type { ChatClient } from './client.ts';
 

@@ -1,5 +1,4 @@
-import { runs } from '../../src/systems/chat/frames.ts';
-import type { Trial } from '../../src/verify/check.ts';
+import { runs, type Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type ChatMessage, readMessage } from './message.ts';
 import { SERVERS } from './servers.ts';

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 
 /** Expects this server to return the chat page as HTML, and everything that the page loads. */
 export async function expectPage(trial: Trial, node: string): Promise<void> {

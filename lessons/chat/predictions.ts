@@ -1,5 +1,4 @@
-import { chatClient } from '../../src/systems/chat/client.ts';
-import type { Predict } from '../../src/verify/experiments/prediction.ts';
+import { chatClient, type Predict } from '../../src/verify/authoring.ts';
 import { OUTAGES, outageSince } from '../shared/outage.ts';
 
 /** In session 7, chat2 numbers the messages of this room. */

@@ -1,4 +1,4 @@
-import type { Frame } from '../../src/verify/check.ts';
+import type { Frame } from '../../src/verify/authoring.ts';
 import type { ChatMessage } from './message.ts';
 
 export interface Presence {

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { ChatClient } from './client.ts';
 import type { Server } from './servers.ts';
 

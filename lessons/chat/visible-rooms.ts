@@ -1,4 +1,4 @@
-import type { Evidence } from '../../src/verify/experiments/experiment.ts';
+import type { Evidence } from '../../src/verify/authoring.ts';
 
 /** A user that a server lists in a room. */
 export interface Visitor {

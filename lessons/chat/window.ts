@@ -1,5 +1,4 @@
-import { describeFrame, runs } from '../../src/systems/chat/frames.ts';
-import type { ClientSocket, Trial } from '../../src/verify/check.ts';
+import { type ClientSocket, describeFrame, runs, type Trial } from '../../src/verify/authoring.ts';
 import type { Draft, RoomRecord } from './room-record.ts';
 
 /** How many messages a join without `after` gets. */

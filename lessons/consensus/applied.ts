@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { SUBJECT } from '../shared/peer.ts';
 import { KeyValues } from './key-values.ts';
 import type { Command } from './messages.ts';

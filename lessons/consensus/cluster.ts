@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { LogCluster } from '../shared/cluster.ts';
 import { expectFigure3, type Statement } from '../shared/figure-3.ts';

@@ -1,4 +1,4 @@
-import type { CallOptions, NodeResponse, Trial } from '../../src/verify/check.ts';
+import type { CallOptions, NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { type Acknowledged, expectInLog } from '../shared/acknowledged.ts';
 import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';

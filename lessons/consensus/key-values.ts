@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { CallOptions, NodeResponse } from '../../src/verify/check.ts';
+import type { CallOptions, NodeResponse } from '../../src/verify/authoring.ts';
 import { decided } from '../shared/repeat-until.ts';
 import { StoreClient } from '../shared/store-client.ts';
 

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { headersOf, KeyValues, pathOf } from './key-values.ts';
 

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { type AppendOptions, Peer, SUBJECT } from '../shared/peer.ts';
 import type { Position } from '../shared/position.ts';
 import { RaftCluster } from './cluster.ts';

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { type CallResults, data, given, type Scenario } from '../../src/verify/functions/scenario.ts';
+import { type CallResults, data, given, type Scenario } from '../../src/verify/authoring.ts';
 import { int, mostly } from '../shared/inputs.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';

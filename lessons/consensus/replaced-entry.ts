@@ -1,4 +1,4 @@
-import type { NodeClient, Trial } from '../../src/verify/check.ts';
+import type { NodeClient, Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { SUBJECT } from '../shared/peer.ts';
 import { position } from '../shared/position.ts';

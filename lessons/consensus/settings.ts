@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 
 export const ELECTION_MIN_MS = 300;
 /** As short as possible, but on a busy machine, a late heartbeat must not start an election. */

@@ -1,4 +1,4 @@
-import type { Check } from '../../src/verify/check.ts';
+import type { Check } from '../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../shared/polite-end.ts';
 import { RaftCluster } from './cluster.ts';
 import { NODES } from './nodes.ts';

@@ -1,6 +1,6 @@
 /** A model of session 10's store, for bad days. */
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeResponse, Trial } from '../../src/verify/check.ts';
+import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { UNDECIDED } from '../shared/repeat-until.ts';

@@ -1,5 +1,4 @@
-import { isPreVote } from '../../src/systems/replicated-log.ts';
-import type { Trial } from '../../src/verify/check.ts';
+import { isPreVote, type Trial } from '../../src/verify/authoring.ts';
 import type { Message } from '../shared/cluster.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { SUBJECT } from '../shared/peer.ts';

@@ -5,7 +5,7 @@ import {
   type KeyValueOutput,
   MISMATCH,
   MISSING,
-} from '../../src/verify/trial/history.ts';
+} from '../../src/verify/authoring.ts';
 import type { Workload } from '../shared/histories.ts';
 import { pathOf } from './key-values.ts';
 

@@ -1,4 +1,4 @@
-import type { Benchmark } from '../../src/verify/check.ts';
+import type { Benchmark } from '../../src/verify/authoring.ts';
 import { Messages } from './messages.ts';
 import { NODES } from './settings.ts';
 

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../src/verify/experiments/experiment.ts';
+import type { Experiment } from '../../src/verify/authoring.ts';
 import { type Send, sendsIn } from './sends.ts';
 
 const ADD = 'dsc call node1 POST /send to=node2 type=add data.n:=1';

@@ -1,4 +1,4 @@
-import type { PuppetResponse, Trial } from '../../src/verify/check.ts';
+import type { PuppetResponse, Trial } from '../../src/verify/authoring.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
 import { type Envelope, Messages } from './messages.ts';

@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial } from '../../src/verify/check.ts';
+import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { brisk } from './settings.ts';
 

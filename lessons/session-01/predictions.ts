@@ -1,4 +1,4 @@
-import type { Predict } from '../../src/verify/experiments/prediction.ts';
+import type { Predict } from '../../src/verify/authoring.ts';
 import { count } from '../shared/count.ts';
 import type { InboxEntry } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import type { Evidence } from '../../src/verify/experiments/experiment.ts';
+import type { Evidence } from '../../src/verify/authoring.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { InboxEntry } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import type { Benchmark } from '../../src/verify/check.ts';
+import type { Benchmark } from '../../src/verify/authoring.ts';
 
 const ASK_EVERY_MS = 25;
 

@@ -1,4 +1,4 @@
-import type { Evidence, Experiment } from '../../src/verify/experiments/experiment.ts';
+import type { Evidence, Experiment } from '../../src/verify/authoring.ts';
 import { count } from '../shared/count.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { Task } from './queue.ts';

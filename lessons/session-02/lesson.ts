@@ -1,4 +1,4 @@
-import type { Lesson } from '../../src/course/lessons/lesson.ts';
+import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 2,

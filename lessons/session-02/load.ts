@@ -1,4 +1,4 @@
-import type { NodeClient, Trial } from '../../src/verify/check.ts';
+import type { NodeClient, Trial } from '../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 
 /** Clients that post tasks until they are stopped. */

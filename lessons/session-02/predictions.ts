@@ -1,4 +1,4 @@
-import type { Predict, ProbedCluster } from '../../src/verify/experiments/prediction.ts';
+import type { Predict, ProbedCluster } from '../../src/verify/authoring.ts';
 import { Attempts, OUTAGES } from '../shared/outage.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { Task } from './queue.ts';

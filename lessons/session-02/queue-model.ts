@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeResponse, Trial } from '../../src/verify/check.ts';
+import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';

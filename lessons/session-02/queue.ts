@@ -1,4 +1,4 @@
-import type { NodeClient, NodeResponse, Trial } from '../../src/verify/check.ts';
+import type { NodeClient, NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
 

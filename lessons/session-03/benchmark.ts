@@ -1,4 +1,4 @@
-import type { Benchmark } from '../../src/verify/check.ts';
+import type { Benchmark } from '../../src/verify/authoring.ts';
 import { NODES } from '../store/nodes.ts';
 import { refusing } from './settings.ts';
 

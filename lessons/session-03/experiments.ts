@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Evidence, Experiment } from '../../src/verify/experiments/experiment.ts';
+import type { Evidence, Experiment } from '../../src/verify/authoring.ts';
 
 /** The part of `GET /_ring` that matters here. */
 interface Ring {

@@ -1,4 +1,4 @@
-import type { MeasuredAnswer, Predict } from '../../src/verify/experiments/prediction.ts';
+import type { MeasuredAnswer, Predict } from '../../src/verify/authoring.ts';
 import { listOf } from '../shared/leader-predictions.ts';
 
 /** By this time, the owners have compared their data, ms. */

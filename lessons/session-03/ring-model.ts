@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type Operation, type Served, StoreModel, told } from '../store/store-model.ts';
 import { ringRule } from './ring-rule.ts';

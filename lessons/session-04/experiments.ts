@@ -1,4 +1,4 @@
-import type { Experiment } from '../../src/verify/experiments/experiment.ts';
+import type { Experiment } from '../../src/verify/authoring.ts';
 import { findTwoLeaders, type Reign, reignsIn, seconds } from '../shared/reigns.ts';
 import { areEqual, logsOf, sentEntries } from '../shared/sent-entries.ts';
 import type { LogEntry } from '../store/cluster.ts';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../src/verify/experiments/experiment.ts';
+import type { Experiment } from '../../src/verify/authoring.ts';
 import { visitorsIn } from '../chat/visible-rooms.ts';
 import { count } from '../shared/count.ts';
 import { seconds } from '../shared/reigns.ts';

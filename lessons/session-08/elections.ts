@@ -1,6 +1,5 @@
 /** A model of session 8's contract, for what figure 3 of the paper doesn't cover. */
-import { isPreVote } from '../../src/systems/replicated-log.ts';
-import type { Trial } from '../../src/verify/check.ts';
+import { isPreVote, type Trial } from '../../src/verify/authoring.ts';
 import type { RaftCluster } from '../consensus/cluster.ts';
 import { ELECTION_MAX_MS, electionMaxOf } from '../consensus/settings.ts';
 import type { Health } from '../shared/cluster.ts';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../src/verify/experiments/experiment.ts';
+import type { Experiment } from '../../src/verify/authoring.ts';
 import { count } from '../shared/count.ts';
 import { findTwoLeaders, reignsIn, seconds } from '../shared/reigns.ts';
 

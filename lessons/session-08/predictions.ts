@@ -1,4 +1,4 @@
-import type { Predict } from '../../src/verify/experiments/prediction.ts';
+import type { Predict } from '../../src/verify/authoring.ts';
 import { askWhoLeads, leaderOf, whoLeads } from '../shared/leader-predictions.ts';
 import { Attempts, OUTAGES } from '../shared/outage.ts';
 

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../src/verify/experiments/experiment.ts';
+import type { Experiment } from '../../src/verify/authoring.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { Position } from '../shared/position.ts';
 import { seconds } from '../shared/reigns.ts';

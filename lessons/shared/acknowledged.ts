@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import type { Position } from './position.ts';
 import { sentEntries } from './sent-entries.ts';

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 
 /** Clients that send one request after another until they are stopped. */
 export interface RunningClients {

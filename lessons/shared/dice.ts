@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 
 /** Where random numbers come from: a trial, or one of its streams. */
 export type Dice = Pick<Trial, 'random'>;

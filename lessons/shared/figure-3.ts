@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isPreVote } from '../../src/systems/replicated-log.ts';
-import type { Subject, Trial } from '../../src/verify/check.ts';
+import { isPreVote, type Subject, type Trial } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { parseJson } from './parse-json.ts';
 import type { Position } from './position.ts';

@@ -1,5 +1,13 @@
-import type { Broken, CallOptions, NodeClient, NodeResponse, Trial } from '../../src/verify/check.ts';
-import { KeyValueHistory, type KeyValueInput, type KeyValueOutput } from '../../src/verify/trial/history.ts';
+import {
+  type Broken,
+  type CallOptions,
+  KeyValueHistory,
+  type KeyValueInput,
+  type KeyValueOutput,
+  type NodeClient,
+  type NodeResponse,
+  type Trial,
+} from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { type RunningClients, startClients } from './clients.ts';
 import { tooBusy } from './too-busy.ts';

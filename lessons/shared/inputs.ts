@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { Scenario } from '../../src/verify/functions/scenario.ts';
+import type { Scenario } from '../../src/verify/authoring.ts';
 
 /** Whole numbers, both limits included. */
 export const int = (min: number, max: number) => fc.integer({ min, max: Math.max(min, max) });

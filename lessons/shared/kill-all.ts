@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 
 /** Kills all of these nodes at once, and then starts them again. Only what's on disk survives. */
 export async function killAll(trial: Trial, nodes: readonly string[]): Promise<void> {

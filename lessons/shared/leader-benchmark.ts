@@ -1,4 +1,4 @@
-import type { Benchmark } from '../../src/verify/check.ts';
+import type { Benchmark } from '../../src/verify/authoring.ts';
 import { Cluster } from './cluster.ts';
 
 const NODES = ['node1', 'node2', 'node3'];

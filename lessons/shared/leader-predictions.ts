@@ -1,10 +1,10 @@
-import type { NodeClient } from '../../src/verify/check.ts';
 import type {
   MeasuredAnswer,
+  NodeClient,
   Predict,
   PredictionQuestion,
   ProbedCluster,
-} from '../../src/verify/experiments/prediction.ts';
+} from '../../src/verify/authoring.ts';
 import { Attempts, OUTAGES } from './outage.ts';
 
 export interface Leadership {

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
 import { silence, slowDown } from './swarm.ts';
 

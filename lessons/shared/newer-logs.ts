@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { type Peer, SUBJECT } from './peer.ts';
 import { BEGINNING, type Position } from './position.ts';
 

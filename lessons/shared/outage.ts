@@ -1,4 +1,4 @@
-import type { MeasuredAnswer, ProbedCluster } from '../../src/verify/experiments/prediction.ts';
+import type { MeasuredAnswer, ProbedCluster } from '../../src/verify/authoring.ts';
 import { seconds } from './reigns.ts';
 
 /** The time from one attempt to the next, ms. */

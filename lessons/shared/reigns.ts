@@ -1,4 +1,4 @@
-import type { Evidence, Finding, NodeChange } from '../../src/verify/experiments/experiment.ts';
+import type { Evidence, Finding, NodeChange } from '../../src/verify/authoring.ts';
 
 /** A time during which a node considered itself the leader. */
 export interface Reign {

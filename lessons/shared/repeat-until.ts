@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial, Waiting } from '../../src/verify/check.ts';
+import type { NodeResponse, Trial, Waiting } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 
 /** Responses that say nothing about the key: the request had no effect (503), or may have had one (504). */

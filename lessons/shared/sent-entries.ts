@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Evidence } from '../../src/verify/experiments/experiment.ts';
+import type { Evidence } from '../../src/verify/authoring.ts';
 import { parseJson } from './parse-json.ts';
 import type { Position } from './position.ts';
 

@@ -1,5 +1,5 @@
 /** Small steps for those who build a node from scratch. */
-import type { Check, Trial } from '../../src/verify/check.ts';
+import type { Check, Trial } from '../../src/verify/authoring.ts';
 
 /** A check that only serves as a step. Its help is its section of the contract, which `order.ts` names. */
 export function step(check: Omit<Check, 'hints' | 'chapter'> & Partial<Pick<Check, 'hints'>>): Check {

@@ -1,4 +1,4 @@
-import type { CallOptions, NodeResponse, Trial } from '../../src/verify/check.ts';
+import type { CallOptions, NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { decided, UNDECIDED } from './repeat-until.ts';
 

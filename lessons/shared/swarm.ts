@@ -1,5 +1,5 @@
 /** What deep seeds can turn on in any system's bad day. With other seeds, none of this changes anything. */
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { below, oneOf, streamOf } from './dice.ts';
 
 /** Each is longer than a popular time for forgetting something: a minute, ten, an hour, and a day. */

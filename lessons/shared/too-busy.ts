@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 
 /** Ends the check without a verdict, because the right situation didn't arise. That's usually a busy machine. */
 export function tooBusy(trial: Trial, why: string): never {

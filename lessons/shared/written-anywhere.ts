@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import type { Cluster } from './cluster.ts';
 import type { StoreClient } from './store-client.ts';
 

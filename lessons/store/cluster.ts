@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { LogCluster } from '../shared/cluster.ts';
 import type { Position } from '../shared/position.ts';
 import { NODES } from './nodes.ts';

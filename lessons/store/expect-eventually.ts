@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { repeatUntil } from '../shared/repeat-until.ts';
 import { KeyValues } from './key-values.ts';
 

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 
 /** Sends a request, such as `GET /_ring`. The body of its response must have these fields, and can have others. */
 export async function expectFields(

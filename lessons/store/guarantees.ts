@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 
 /** The latest version of each key that one client has seen. It must never see an older one again. */
 export class Guarantees {

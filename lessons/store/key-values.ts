@@ -1,4 +1,4 @@
-import type { CallOptions } from '../../src/verify/check.ts';
+import type { CallOptions } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { decided } from '../shared/repeat-until.ts';
 import { StoreClient } from '../shared/store-client.ts';

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type Dice, oneOf } from '../shared/dice.ts';
 import { expectFigure3 } from '../shared/figure-3.ts';

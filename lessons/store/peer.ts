@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import { type Appended, type AppendOptions, Peer, SUBJECT } from '../shared/peer.ts';
 import type { Position } from '../shared/position.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';

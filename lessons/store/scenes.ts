@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { fake } from '../../src/verify/functions/scenario.ts';
+import { fake } from '../../src/verify/authoring.ts';
 import { json } from '../shared/inputs.ts';
 
 /** Not a whole number, so that nothing else happens at the same moment. */

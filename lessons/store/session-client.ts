@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial } from '../../src/verify/check.ts';
+import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { KeyValues, type RequestOptions } from './key-values.ts';
 
 /** A client that carries its session token from each response to the next request, whichever node that goes to. */

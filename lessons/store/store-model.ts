@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial } from '../../src/verify/check.ts';
+import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';

@@ -1,4 +1,4 @@
-import { DONE, found, MISSING } from '../../src/verify/trial/history.ts';
+import { DONE, found, MISSING } from '../../src/verify/authoring.ts';
 import type { Workload } from '../shared/histories.ts';
 import { pathOf } from './key-values.ts';
 

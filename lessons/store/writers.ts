@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/check.ts';
+import type { Trial } from '../../src/verify/authoring.ts';
 import type { Acknowledged } from '../shared/acknowledged.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { pathOf } from './key-values.ts';

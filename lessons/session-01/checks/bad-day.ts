@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
 import { oneOf } from '../../shared/dice.ts';
 import { Nemesis } from '../../shared/nemesis.ts';

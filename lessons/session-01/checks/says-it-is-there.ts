@@ -1,4 +1,4 @@
-import type { Check, NodeResponse, Trial } from '../../../src/verify/check.ts';
+import type { Check, NodeResponse, Trial } from '../../../src/verify/authoring.ts';
 import { brisk, NODES } from '../settings.ts';
 
 export const check: Check = {

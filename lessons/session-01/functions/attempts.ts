@@ -1,19 +1,17 @@
 /** The rules that `sendWithRetry` has to follow, from its first attempt to its end. */
 
 import {
+  type Answer,
+  type Call,
+  type CallResults,
+  type Ended,
+  type FakeCall,
   firstViolation,
   type Rule,
   type Rules,
+  type Scenario,
   type Violation,
-} from '../../../src/verify/functions/function-check.ts';
-import type {
-  Answer,
-  Call,
-  CallResults,
-  Ended,
-  FakeCall,
-  Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { named } from '../../shared/inputs.ts';
 import { GRAIN_MS } from './messages.ts';
 import { ceilingOf, type Timing } from './timing.ts';

@@ -1,10 +1,5 @@
 import * as fc from 'fast-check';
-import type {
-  FunctionDescription,
-  Hint,
-  Rule,
-  Violation,
-} from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription, Hint, Rule, Violation } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { ceilingOf, leavesTimingAlone, RETRY, type Timing, timing } from './timing.ts';
 

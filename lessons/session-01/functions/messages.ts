@@ -1,7 +1,7 @@
 /** Messages and refusals, for the functions of both the sender and the receiver. */
 
 import * as fc from 'fast-check';
-import { type Answer, create } from '../../../src/verify/functions/scenario.ts';
+import { type Answer, create } from '../../../src/verify/authoring.ts';
 import { json, refusalStatus } from '../../shared/inputs.ts';
 
 /** Clocks and timers count in whole ms. */

@@ -1,21 +1,19 @@
 import * as fc from 'fast-check';
 import {
-  type FunctionDescription,
-  firstViolationAmong,
-  type Hint,
-  type Rules,
-} from '../../../src/verify/functions/function-check.ts';
-import {
   type Answer,
   type Call,
   type CallResults,
   create,
   type Ended,
   type FakeCall,
+  type FunctionDescription,
   fake,
+  firstViolationAmong,
+  type Hint,
+  type Rules,
   resultsOf,
   type Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { ids, int, LONGEST_WAIT_MS, MONTH_MS, orRarely } from '../../shared/inputs.ts';
 import { GRAIN_MS, message, refusal, reply, unknownType } from './messages.ts';
 

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
   create,
+  type FunctionDescription,
   fake,
   type Scenario,
   type Special,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { followsTheRules } from './attempts.ts';
 import { message, refusal, reply, unknownType } from './messages.ts';

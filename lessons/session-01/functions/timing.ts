@@ -1,7 +1,7 @@
 /** The settings that `backoffMs` and `sendWithRetry` share. */
 
 import * as fc from 'fast-check';
-import type { Rule } from '../../../src/verify/functions/function-check.ts';
+import type { Rule } from '../../../src/verify/authoring.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 
 export const RETRY = 'messaging/retry';

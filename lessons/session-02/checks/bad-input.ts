@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
 import { brief } from '../../shared/brief.ts';
 import { Queue } from '../queue.ts';

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { CLOCK_GRAIN_MS, Queue } from '../queue.ts';
 import { repeated } from '../settings.ts';

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { failAfterEachMessage, type Operation } from '../../shared/power-failure.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';

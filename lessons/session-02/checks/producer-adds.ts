@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/check.ts';
+import type { Trial } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
 import { working } from '../settings.ts';

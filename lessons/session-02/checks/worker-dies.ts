@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { completion, deliveries, interruptWorker, seeAllWorkers } from '../deliveries.ts';
 import { Queue } from '../queue.ts';
 import { everyone, working } from '../settings.ts';

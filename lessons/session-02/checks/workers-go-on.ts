@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/check.ts';
+import type { Trial } from '../../../src/verify/authoring.ts';
 import { below } from '../../shared/dice.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 import { step } from '../../shared/stages.ts';

@@ -1,15 +1,15 @@
 /** A broker with a fake disk, and fixed lists of requests to it. */
 
-import type { Facts } from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
   create,
+  type Facts,
   fake,
   given,
   method,
   type Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { LONGEST_WAIT_MS, MONTH_MS } from '../../shared/inputs.ts';
 
 export const NOW = 1_700_000_000_000;

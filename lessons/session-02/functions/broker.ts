@@ -1,17 +1,15 @@
 /** How all of the broker's methods are judged. */
 
-import type {
-  FunctionDescription,
-  Hint,
-  HintFor,
-  Rules,
-} from '../../../src/verify/functions/function-check.ts';
 import {
   type CallResults,
   type Ended,
+  type FunctionDescription,
+  type Hint,
+  type HintFor,
+  type Rules,
   resultsOf,
   type Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { named } from '../../shared/inputs.ts';
 import { BRISK, diskOf, factsOf } from './broker-scenarios.ts';
 

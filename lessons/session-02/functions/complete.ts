@@ -1,4 +1,4 @@
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { orRarely } from '../../shared/inputs.ts';
 import { broker } from './broker.ts';
 import { amongMany, inSteps, NEXT_MONTH } from './broker-scenarios.ts';

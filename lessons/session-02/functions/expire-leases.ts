@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { broker } from './broker.ts';
 import { amongMany, BRISK, inSteps, LEASE } from './broker-scenarios.ts';
 import { requests } from './random-requests.ts';

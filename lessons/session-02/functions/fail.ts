@@ -1,4 +1,4 @@
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { broker } from './broker.ts';
 import { inSteps, type Method } from './broker-scenarios.ts';
 import { requests } from './random-requests.ts';

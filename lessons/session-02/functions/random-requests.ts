@@ -1,10 +1,5 @@
 import * as fc from 'fast-check';
-import {
-  type Answer,
-  type Call,
-  type Scenario,
-  systemError,
-} from '../../../src/verify/functions/scenario.ts';
+import { type Answer, type Call, type Scenario, systemError } from '../../../src/verify/authoring.ts';
 import { ids, int, json, lookalikes, mostly } from '../../shared/inputs.ts';
 import {
   BRISK,

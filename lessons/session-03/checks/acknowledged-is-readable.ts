@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
 import type { Entry } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { oneOf, shuffled } from '../../shared/dice.ts';
 import { killAll } from '../../shared/kill-all.ts';
 import { Nemesis } from '../../shared/nemesis.ts';

@@ -1,4 +1,4 @@
-import type { Check, NodeResponse, Trial } from '../../../src/verify/check.ts';
+import type { Check, NodeResponse, Trial } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
 import { NODES } from '../../store/nodes.ts';

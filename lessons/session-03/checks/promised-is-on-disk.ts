@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { killAll } from '../../shared/kill-all.ts';
 import { decided } from '../../shared/repeat-until.ts';
 import { NODES } from '../../store/nodes.ts';

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
 import { Store } from '../store.ts';

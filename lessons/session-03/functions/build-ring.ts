@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import type { CallResults } from '../../../src/verify/functions/scenario.ts';
+import type { CallResults, FunctionDescription } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { hash32, nodes, RING } from './inputs.ts';
 

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { COORDINATOR } from './inputs.ts';
 

@@ -1,6 +1,12 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import { type Answer, create, fake, given, type Scenario } from '../../../src/verify/functions/scenario.ts';
+import {
+  type Answer,
+  create,
+  type FunctionDescription,
+  fake,
+  given,
+  type Scenario,
+} from '../../../src/verify/authoring.ts';
 import { counter, int } from '../../shared/inputs.ts';
 import { DISK_MS, journal, trace, value } from '../../store/scenes.ts';
 import { COORDINATOR } from './inputs.ts';

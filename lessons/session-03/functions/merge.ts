@@ -1,5 +1,4 @@
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import { resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
 import { mostly } from '../../shared/inputs.ts';
 import { entries, MERGE } from './inputs.ts';
 

@@ -1,4 +1,4 @@
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { entries, MERGE } from './inputs.ts';
 
 export const newer: FunctionDescription = {

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import { resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { hash32, node, nodes, RING } from './inputs.ts';
 

@@ -1,17 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import {
-  type FunctionDescription,
-  firstViolation,
-  type Rules,
-} from '../../../src/verify/functions/function-check.ts';
-import {
   type Answer,
   type CallResults,
   type Ended,
+  type FunctionDescription,
+  firstViolation,
+  type Rules,
   resultsOf,
   type Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { change, isBefore } from '../../store/scenes.ts';
 import { changeRing, coordinating, coordinator, NEWCOMER, ownersIn } from './coordinator.ts';

@@ -1,4 +1,4 @@
-import type { Check } from '../../../src/verify/check.ts';
+import type { Check } from '../../../src/verify/authoring.ts';
 import { surviveBadDay } from '../../store/log-model.ts';
 import { NODES } from '../../store/nodes.ts';
 import { underNemesis } from '../../store/settings.ts';

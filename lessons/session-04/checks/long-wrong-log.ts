@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues, pathOf } from '../../store/key-values.ts';
 import { NODES, without } from '../../store/nodes.ts';

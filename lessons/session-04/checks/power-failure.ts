@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { type Acknowledged, expectOnDisks } from '../../shared/acknowledged.ts';
 import { failAfterEachMessage, failWithSlowDisks, type Operation } from '../../shared/power-failure.ts';
 import { StoreCluster } from '../../store/cluster.ts';

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { type Acknowledged, expectInLog } from '../../shared/acknowledged.ts';
 import { killAll } from '../../shared/kill-all.ts';
 import { StoreCluster } from '../../store/cluster.ts';

@@ -1,4 +1,4 @@
-import type { Check } from '../../../src/verify/check.ts';
+import type { Check } from '../../../src/verify/authoring.ts';
 import { expectWrittenAnywhere } from '../../shared/written-anywhere.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';

@@ -1,6 +1,13 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Hint } from '../../../src/verify/functions/function-check.ts';
-import { type Call, create, fake, given, resultsOf } from '../../../src/verify/functions/scenario.ts';
+import {
+  type Call,
+  create,
+  type FunctionDescription,
+  fake,
+  given,
+  type Hint,
+  resultsOf,
+} from '../../../src/verify/authoring.ts';
 import { counter, int } from '../../shared/inputs.ts';
 import { journal, trace } from '../../store/scenes.ts';
 import { node, settings } from './inputs.ts';

@@ -1,15 +1,16 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
   create,
+  type FunctionDescription,
   fake,
   given,
+  type Rules,
   resultsOf,
   type Scenario,
   systemError,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { DISK_MS, isBefore } from '../../store/scenes.ts';
 import { log, MANY } from './inputs.ts';

@@ -1,22 +1,20 @@
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import {
-  type FunctionDescription,
-  firstViolationAmong,
-  type Hint,
-  type Rules,
-} from '../../../src/verify/functions/function-check.ts';
-import {
   type Answer,
   type CallResults,
   data,
   type Ended,
   type FakeCall,
+  type FunctionDescription,
   fake,
+  firstViolationAmong,
   given,
+  type Hint,
+  type Rules,
   resultsOf,
   type Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { change, isBefore } from '../../store/scenes.ts';
 import { GRACE_MS, MANY, WRITE } from './inputs.ts';

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { StoreCluster } from '../../store/cluster.ts';

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/check.ts';
+import type { Trial } from '../../../src/verify/authoring.ts';
 import { decided } from '../../shared/repeat-until.ts';
 import { step } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { decided } from '../../shared/repeat-until.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { Guarantees } from '../../store/guarantees.ts';

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import type { Call } from '../../../src/verify/functions/scenario.ts';
+import type { Call, FunctionDescription } from '../../../src/verify/authoring.ts';
 import { log } from '../../session-04/functions/inputs.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
 import { commit, readingWeakly, viewOfReads, weakRead } from './reads.ts';

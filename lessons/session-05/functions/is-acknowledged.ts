@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
-import { fake, resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { type FunctionDescription, fake, type Rules, resultsOf } from '../../../src/verify/authoring.ts';
 import { GRACE_MS } from '../../session-04/functions/inputs.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 

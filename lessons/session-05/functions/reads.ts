@@ -1,16 +1,16 @@
 /** A node that serves reads, and how their results are compared. */
 
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
   type CallResults,
   create,
+  type FunctionDescription,
   fake,
   given,
   resultsOf,
   type Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { settings } from '../../session-04/functions/inputs.ts';
 import { journal } from '../../store/scenes.ts';
 

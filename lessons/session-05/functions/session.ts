@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Rules } from '../../../src/verify/functions/function-check.ts';
-import type { Call, Ended } from '../../../src/verify/functions/scenario.ts';
+import type { Call, Ended, FunctionDescription, Rules } from '../../../src/verify/authoring.ts';
 import { GRACE_MS, log, settings } from '../../session-04/functions/inputs.ts';
 import { int } from '../../shared/inputs.ts';
 import { commit, readingWeakly, viewOfReads, weakRead } from './reads.ts';

@@ -1,6 +1,11 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import { type Answer, fake, given, type Scenario } from '../../../src/verify/functions/scenario.ts';
+import {
+  type Answer,
+  type FunctionDescription,
+  fake,
+  given,
+  type Scenario,
+} from '../../../src/verify/authoring.ts';
 import { log, settings } from '../../session-04/functions/inputs.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { commit, READS, reading, viewOfReads } from './reads.ts';

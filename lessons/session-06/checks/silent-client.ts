@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { BEAT_MS, ChatClient } from '../../chat/client.ts';
 import { attentive } from '../../chat/heartbeats.ts';
 

@@ -1,8 +1,7 @@
 /** Many clients, and clients that read slowly. */
 
 import * as fc from 'fast-check';
-import type { Rule } from '../../../src/verify/functions/function-check.ts';
-import type { Answer, Call, CallResults, Scenario } from '../../../src/verify/functions/scenario.ts';
+import type { Answer, Call, CallResults, Rule, Scenario } from '../../../src/verify/authoring.ts';
 import { crowdOf, NAMES } from '../../chat/connections.ts';
 
 /** More members than code that limits them would expect. */

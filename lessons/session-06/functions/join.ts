@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { afterSilence, casts } from '../../chat/connections.ts';
 import { marked, mostly, withLongPause } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';

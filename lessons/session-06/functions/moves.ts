@@ -1,16 +1,17 @@
 /** Windows that join rooms and leave them. */
 
 import * as fc from 'fast-check';
-import type { FunctionDescription, Hint } from '../../../src/verify/functions/function-check.ts';
 import {
   type Call,
   type CallResults,
   create,
+  type FunctionDescription,
   fake,
   given,
+  type Hint,
   resultsOf,
   type Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { type Cast, connections, NAMES, windowIn } from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
 import { silenceOf, staysSilent } from './clients.ts';

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import type { CallResults } from '../../../src/verify/functions/scenario.ts';
+import type { CallResults, FunctionDescription } from '../../../src/verify/authoring.ts';
 import { afterSilence, CAST, casts, NAMES } from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import { given } from '../../../src/verify/functions/scenario.ts';
+import { type FunctionDescription, given } from '../../../src/verify/authoring.ts';
 import { CAST, connections, sendOf } from '../../chat/connections.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { always, amounts, silenceOf, waitingFor } from './clients.ts';

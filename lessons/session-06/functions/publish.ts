@@ -1,17 +1,15 @@
 import * as fc from 'fast-check';
 import {
-  type FunctionDescription,
-  firstViolationAmong,
-  type Rules,
-} from '../../../src/verify/functions/function-check.ts';
-import {
   type Answer,
   type Call,
   type CallResults,
+  type FunctionDescription,
   fake,
+  firstViolationAmong,
   given,
+  type Rules,
   type Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { CAST, connections, NAMES, sendOf, windowIn } from '../../chat/connections.ts';
 import {
   amounts,

@@ -1,16 +1,14 @@
 import * as fc from 'fast-check';
 import {
-  type FunctionDescription,
-  firstViolationAmong,
-  type Rules,
-} from '../../../src/verify/functions/function-check.ts';
-import {
   type Call,
   type CallResults,
+  type FunctionDescription,
   fake,
+  firstViolationAmong,
   given,
+  type Rules,
   type Scenario,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { CAST, connections, NAMES, sendOf, windowIn } from '../../chat/connections.ts';
 import { always, amounts, CROWD, forEach, givenUpIn, someWindows, waitingFor } from './clients.ts';
 

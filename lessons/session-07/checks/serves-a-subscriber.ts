@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/check.ts';
+import type { Trial } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectMessages } from '../../chat/message.ts';
 import { ROOM_OF } from '../../chat/servers.ts';

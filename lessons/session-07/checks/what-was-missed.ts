@@ -1,5 +1,4 @@
-import { runs } from '../../../src/systems/chat/frames.ts';
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import { type Check, runs, type Trial } from '../../../src/verify/authoring.ts';
 import { ChatClient, type Joined } from '../../chat/client.ts';
 import { expectHistory, readPage } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';

@@ -1,8 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import { runs } from '../../../src/systems/chat/frames.ts';
-import type { FunctionDescription, Hint, Rule } from '../../../src/verify/functions/function-check.ts';
-import { type Call, create, resultsOf, type Scenario } from '../../../src/verify/functions/scenario.ts';
+import {
+  type Call,
+  create,
+  type FunctionDescription,
+  type Hint,
+  type Rule,
+  resultsOf,
+  runs,
+  type Scenario,
+} from '../../../src/verify/authoring.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
 import { message } from './messages.ts';
 

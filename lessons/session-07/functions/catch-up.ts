@@ -1,22 +1,20 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import { runs } from '../../../src/systems/chat/frames.ts';
-import {
-  type FunctionDescription,
-  firstViolationAmong,
-  type Rules,
-} from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
   type CallResults,
   create,
   data,
+  type FunctionDescription,
   fake,
+  firstViolationAmong,
   given,
+  type Rules,
+  runs,
   type Scenario,
   systemError,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { CAST, type Cast, connections, crowdOf, sendOf, windowIn } from '../../chat/connections.ts';
 import { silenceOf, staysSilent } from '../../session-06/functions/clients.ts';
 import { int, LONGEST_WAIT_MS, mostly } from '../../shared/inputs.ts';

@@ -1,5 +1,4 @@
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import type { FunctionDescription, Scenario } from '../../../src/verify/authoring.ts';
 import { sendOf } from '../../chat/connections.ts';
 import { onPing as before } from '../../session-06/functions/on-ping.ts';
 

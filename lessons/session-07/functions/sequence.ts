@@ -1,16 +1,18 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Rule, Rules } from '../../../src/verify/functions/function-check.ts';
 import {
   type Answer,
   type Call,
   type CallResults,
   create,
+  type FunctionDescription,
   fake,
   given,
+  type Rule,
+  type Rules,
   resultsOf,
   type Scenario,
   systemError,
-} from '../../../src/verify/functions/scenario.ts';
+} from '../../../src/verify/authoring.ts';
 import { int, LONGEST_WAIT_MS, MONTH_MS, marked, similarNames } from '../../shared/inputs.ts';
 import { message, NOW } from './messages.ts';
 

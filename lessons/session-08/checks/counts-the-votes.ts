@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { divided } from '../../consensus/nodes.ts';
 import { CAMPAIGNING_MAX_MS, campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import type { AppendEntries } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { CAMPAIGNING_MIN_MS, campaigning } from '../../consensus/settings.ts';

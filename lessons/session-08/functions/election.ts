@@ -1,8 +1,7 @@
 /** Nodes and messages in an election. */
 
 import * as fc from 'fast-check';
-import type { Hint } from '../../../src/verify/functions/function-check.ts';
-import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import type { Hint, Scenario } from '../../../src/verify/authoring.ts';
 import { newcomer, type RaftNode, raftNode, termOfMessage } from '../../consensus/raft-nodes.ts';
 
 export const file = 'consensus/election';

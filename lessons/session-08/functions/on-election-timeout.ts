@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import { isPreVote } from '../../../src/systems/replicated-log.ts';
-import type { FunctionDescription, Hint, Rules } from '../../../src/verify/functions/function-check.ts';
+import { type FunctionDescription, type Hint, isPreVote, type Rules } from '../../../src/verify/authoring.ts';
 import { raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 import { count } from '../../shared/count.ts';
 import { int, mostly } from '../../shared/inputs.ts';

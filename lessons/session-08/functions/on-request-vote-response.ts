@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { type RaftNode, raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { anyNode, file, message } from './election.ts';

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import type { FunctionDescription, Scenario } from '../../../src/verify/authoring.ts';
 import {
   alsoInNewTerm,
   largeNode,

@@ -1,4 +1,4 @@
-import type { Check } from '../../../src/verify/check.ts';
+import type { Check } from '../../../src/verify/authoring.ts';
 import { expectMaybeWhenReplaced, unhurried } from '../../consensus/replaced-entry.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 

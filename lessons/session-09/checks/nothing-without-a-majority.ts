@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { tryCommand } from '../../consensus/commands.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { divided } from '../../consensus/nodes.ts';

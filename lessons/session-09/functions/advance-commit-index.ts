@@ -1,5 +1,4 @@
-import type { FunctionDescription, HintFor } from '../../../src/verify/functions/function-check.ts';
-import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import type { FunctionDescription, HintFor, Scenario } from '../../../src/verify/authoring.ts';
 import { largeNode, type RaftNode, raftNode } from '../../consensus/raft-nodes.ts';
 
 const advance = (node: RaftNode): Scenario => ({

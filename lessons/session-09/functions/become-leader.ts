@@ -1,4 +1,4 @@
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { raftCall, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 
 export const becomeLeader: FunctionDescription = {

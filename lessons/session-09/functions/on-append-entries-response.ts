@@ -1,6 +1,11 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, HintFor, Rule } from '../../../src/verify/functions/function-check.ts';
-import type { CallResults, Scenario } from '../../../src/verify/functions/scenario.ts';
+import type {
+  CallResults,
+  FunctionDescription,
+  HintFor,
+  Rule,
+  Scenario,
+} from '../../../src/verify/authoring.ts';
 import {
   afterCommitting,
   type RaftNode,

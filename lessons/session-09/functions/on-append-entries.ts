@@ -1,11 +1,14 @@
 import * as fc from 'fast-check';
-import type {
-  FunctionDescription,
-  Hint,
-  HintFor,
-  Rule,
-} from '../../../src/verify/functions/function-check.ts';
-import { type CallResults, data, given, type Scenario } from '../../../src/verify/functions/scenario.ts';
+import {
+  type CallResults,
+  data,
+  type FunctionDescription,
+  given,
+  type Hint,
+  type HintFor,
+  type Rule,
+  type Scenario,
+} from '../../../src/verify/authoring.ts';
 import {
   alsoInNewTerm,
   type Entry,

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES, SIZES } from '../../consensus/nodes.ts';

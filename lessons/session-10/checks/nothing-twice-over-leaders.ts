@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { startLedgerClients } from '../../consensus/ledger.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';

@@ -1,4 +1,4 @@
-import type { Check } from '../../../src/verify/check.ts';
+import type { Check } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';

@@ -1,5 +1,4 @@
-import type { FunctionDescription } from '../../../src/verify/functions/function-check.ts';
-import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import type { FunctionDescription, Scenario } from '../../../src/verify/authoring.ts';
 import type { RaftNode } from '../../consensus/raft-nodes.ts';
 import { becomeFollower as before } from '../../session-08/functions/become-follower.ts';
 

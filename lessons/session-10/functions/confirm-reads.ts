@@ -1,5 +1,4 @@
-import type { FunctionDescription, Hint, Rules } from '../../../src/verify/functions/function-check.ts';
-import type { Scenario } from '../../../src/verify/functions/scenario.ts';
+import type { FunctionDescription, Hint, Rules, Scenario } from '../../../src/verify/authoring.ts';
 import { noEffects, type RaftNode } from '../../consensus/raft-nodes.ts';
 import { busy, busyReader, READS, reading } from './readers.ts';
 

@@ -1,6 +1,11 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, HintFor } from '../../../src/verify/functions/function-check.ts';
-import { type CallResults, float, type Scenario } from '../../../src/verify/functions/scenario.ts';
+import {
+  type CallResults,
+  type FunctionDescription,
+  float,
+  type HintFor,
+  type Scenario,
+} from '../../../src/verify/authoring.ts';
 import { lookalikes, withLongPause } from '../../shared/inputs.ts';
 import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 

@@ -1,10 +1,11 @@
 import * as fc from 'fast-check';
 import {
+  type CallResults,
   type FunctionDescription,
   firstViolation,
   type Rules,
-} from '../../../src/verify/functions/function-check.ts';
-import type { CallResults, Scenario } from '../../../src/verify/functions/scenario.ts';
+  type Scenario,
+} from '../../../src/verify/authoring.ts';
 import { type RaftNode, raftCall } from '../../consensus/raft-nodes.ts';
 import { int } from '../../shared/inputs.ts';
 import { busyReader, READS, reading } from './readers.ts';

@@ -1,7 +1,7 @@
 /** Commands for the state machine, and how their results are compared. */
 
 import * as fc from 'fast-check';
-import { type Call, type CallResults, create, resultsOf } from '../../../src/verify/functions/scenario.ts';
+import { type Call, type CallResults, create, resultsOf } from '../../../src/verify/authoring.ts';
 import { json, mostly } from '../../shared/inputs.ts';
 
 export const MACHINE = 'consensus/state-machine';

@@ -1,0 +1,59 @@
+/** All that a lesson can import from dsc. docs/CONTRIBUTING.md explains how to add a check or a function. */
+
+export type { Lesson } from '../course/lessons/lesson.ts';
+export { chatClient } from '../systems/chat/client.ts';
+export { describeFrame, runs } from '../systems/chat/frames.ts';
+export { isPreVote } from '../systems/replicated-log.ts';
+export type {
+  Benchmark,
+  Broken,
+  CallOptions,
+  Check,
+  ClientSocket,
+  Frame,
+  NodeClient,
+  NodeResponse,
+  PuppetResponse,
+  Subject,
+  Trial,
+  Waiting,
+} from './check.ts';
+export type { Evidence, Experiment, Finding, NodeChange } from './experiments/experiment.ts';
+export type { MeasuredAnswer, Predict, PredictionQuestion, ProbedCluster } from './experiments/prediction.ts';
+export {
+  type Facts,
+  type FunctionDescription,
+  firstViolation,
+  firstViolationAmong,
+  type Hint,
+  type HintFor,
+  type Rule,
+  type Rules,
+  type Violation,
+} from './functions/function-check.ts';
+export {
+  type Answer,
+  type Call,
+  type CallResults,
+  create,
+  data,
+  type Ended,
+  type FakeCall,
+  fake,
+  float,
+  given,
+  method,
+  resultsOf,
+  type Scenario,
+  type Special,
+  systemError,
+} from './functions/scenario.ts';
+export {
+  DONE,
+  found,
+  KeyValueHistory,
+  type KeyValueInput,
+  type KeyValueOutput,
+  MISMATCH,
+  MISSING,
+} from './trial/history.ts';
