@@ -8,8 +8,10 @@
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
+import { GUIDED } from '../src/course/workspace/track.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
+import { outcomeWords } from '../src/verify/report/wording.ts';
 import { deepSeed } from '../src/verify/seeds.ts';
 import { type Simulation, simulate } from '../src/verify/virtual/bad-days.ts';
 import { type Alteration, mutantsOf, type Of, variantsOf } from './alteration.ts';
@@ -32,7 +34,7 @@ for (const { name, session, alteration } of chosen) {
   const { result, runs } = await tryOut(session, alteration);
   const [check] = result.results;
   if (result.verdict !== 'pass') broken += 1;
-  const why = check?.failure?.seen ?? check?.problem?.why;
+  const why = check && result.verdict !== 'pass' ? outcomeWords(check.outcome).at(-1) : undefined;
   const told =
     why === undefined ? 'passes' : `${result.verdict} with seed ${result.seed}: ${why.slice(0, 160)}`;
   console.log(`session ${session} ${name}: ${told} (${runs} runs in ${(result.ms / 1000).toFixed(1)} s)`);
@@ -59,6 +61,7 @@ function tryOut(session: number, alteration?: Of<Alteration>): Promise<Simulatio
       ...code,
       workers,
       firstSeed: args['from-scratch'] ? deepSeed(Number(args.seed)) : Number(args.seed),
+      track: GUIDED,
       seeds: Number(args.seeds),
       onProgress: () => {},
       signal: new AbortController().signal,

@@ -7,7 +7,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { FROM_SCRATCH } from '../src/course/workspace/track.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
+import { verdictOf } from '../src/verify/outcome.ts';
+import { evidenceOf, outcomeWords } from '../src/verify/report/wording.ts';
 import { sideBySide } from './batch.ts';
 import { CONTROLS } from './controls/index.ts';
 import { endSimulations, verifySolution } from './verify-solution.ts';
@@ -29,16 +32,16 @@ await sideBySide(chosen, async ({ id, session, code }) => {
     languages: ['typescript'],
     runtime: args.runtime === 'simulated' && isCompiled ? 'process' : (args.runtime as RuntimeName),
     code,
-    fromScratch: true,
+    track: FROM_SCRATCH,
     only: args.only,
     seed: Number(args.seed),
   });
-  const broken = results.filter(({ verdict }) => verdict !== 'pass');
+  const broken = results.filter(({ outcome }) => (verdictOf(outcome) ?? 'pass') !== 'pass');
   if (broken.length > 0) failed += 1;
   const verdict = broken.length === 0 ? `${results.length} checks pass` : 'FAILED';
   console.log(`session ${session} ${id}: ${verdict} in ${(ms / 1000).toFixed(1)} s`);
-  for (const { id, promise, failure, problem } of broken) {
-    const lines = failure ? [failure.expected, failure.seen, ...failure.evidence] : [problem!.why];
+  for (const { id, promise, outcome } of broken) {
+    const lines = [...outcomeWords(outcome), ...evidenceOf(outcome)];
     console.log([`  ${id}: ${promise}`, ...lines].join('\n    '));
   }
 });

@@ -7,6 +7,8 @@
 import { parseArgs } from 'node:util';
 import { packagePath } from '../src/machine/package-root.ts';
 import { loadChecks } from '../src/verify/load-checks.ts';
+import { isProblem, standingOf } from '../src/verify/outcome.ts';
+import { factsOf } from '../src/verify/result.ts';
 import type { VerifyEvent } from '../src/verify/run.ts';
 import { shard } from './shard.ts';
 import { verifySolution } from './verify-solution.ts';
@@ -49,7 +51,7 @@ for (let run = 0; run < Number(args.runs); run++) {
     seed: Number(args.seed) + run,
     onEvent: show,
   });
-  failed += results.filter((check) => check.verdict !== 'pass').length;
+  failed += results.filter(({ outcome }) => isProblem(outcome)).length;
   const seconds = (ms / 1000).toFixed(1);
   console.log(`run ${run + 1}: ${verdict} in ${seconds} s, seed ${seed}, patience ${patience.toFixed(1)}`);
 }
@@ -57,8 +59,9 @@ process.exitCode = failed > 0 || checks.length === 0 ? 1 : 0;
 
 function show(event: VerifyEvent): void {
   if (event.type !== 'check-finished') return;
-  const { id, verdict, ms, facts, failure, problem } = event.result;
-  console.log(`${verdict.padEnd(12)} ${id} ${(ms / 1000).toFixed(1)} s: ${facts[0] ?? ''}`);
-  if (failure) console.log(JSON.stringify({ ...failure, timeline: undefined }, null, 2));
-  if (problem) console.log(`  ${problem.why}`);
+  const { id, ms, outcome } = event.result;
+  console.log(
+    `${standingOf(outcome).padEnd(12)} ${id} ${(ms / 1000).toFixed(1)} s: ${factsOf({ outcome })[0] ?? ''}`,
+  );
+  if (isProblem(outcome)) console.log(JSON.stringify({ ...outcome, timeline: undefined }, null, 2));
 }

@@ -6,6 +6,7 @@
 import { parseArgs } from 'node:util';
 import { exerciseFile, LANGUAGES } from '../src/course/lessons/languages.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
+import { evidenceOf, outcomeWords } from '../src/verify/report/wording.ts';
 import { type Alteration, type Of, variantsOf } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import { CHOICE, choose } from './choose.ts';
@@ -46,13 +47,13 @@ await sideBySide(chosen, async (solution) => {
     seed: Number(args.seed),
     ...(id !== 'solution' && { alteration: solution }),
   });
-  const wrong = results.filter(({ verdict }) => verdict !== 'pass');
+  const wrong = results.filter(({ outcome }) => outcome.kind !== 'kept');
   if (wrong.length > 0) failed += 1;
   const verdict = wrong.length === 0 ? `${results.length} functions pass` : 'FAILED';
   console.log(`session ${session} ${language} ${id}: ${verdict} in ${(ms / 1000).toFixed(1)} s`);
-  for (const { id, failure, problem } of wrong) {
-    console.log(`  ${id}: ${failure ? `${failure.expected}, ${failure.seen}` : problem!.why}`);
-    for (const line of failure?.evidence ?? []) console.log(`    ${line}`);
+  for (const { id, outcome } of wrong) {
+    console.log(`  ${id}: ${outcomeWords(outcome).join(' ')}`);
+    for (const line of evidenceOf(outcome)) console.log(`    ${line}`);
   }
 });
 console.log(

@@ -15,8 +15,10 @@
  */
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
+import { FROM_SCRATCH, GUIDED, trackOf } from '../src/course/workspace/track.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
-import type { VerifyResult } from '../src/verify/verdict.ts';
+import { causeOf } from '../src/verify/outcome.ts';
+import type { VerifyResult } from '../src/verify/result.ts';
 import { type Mutant, mutantsOf, nameOf, type Of } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import type { Catch } from './catches.ts';
@@ -68,7 +70,12 @@ process.exitCode = survived > 0 && !args['from-scratch'] ? 1 : 0;
 async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
   const fromScratch = args['from-scratch'];
   if (args.runtime !== 'simulated' || fromScratch) {
-    return { check: await firstFailure(mutant, { runtime: args.runtime as RuntimeName, fromScratch }) };
+    return {
+      check: await firstFailure(mutant, {
+        runtime: args.runtime as RuntimeName,
+        track: trackOf({ fromScratch }),
+      }),
+    };
   }
   const before = catches.get(nameOf(mutant));
   if (!args.write && before && (await isStillCaught(mutant, before))) return before;
@@ -82,7 +89,7 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
     untilFailure: byFunction === undefined,
   });
   if (byFunction || check) return { function: byFunction, check };
-  const deep = await firstFailure(mutant, { runtime: 'simulated', fromScratch: true });
+  const deep = await firstFailure(mutant, { runtime: 'simulated', track: FROM_SCRATCH });
   if (deep) return { check: deep, isDeep: true };
   // Some bugs show up only on live nodes, and races don't show up every time. Learners run `dsc verify` more
   // than once, too.
@@ -95,7 +102,11 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
 
 async function showFailure(mutant: Of<Mutant>): Promise<void> {
   const before = catches.get(nameOf(mutant));
-  const how = { runtime: 'simulated', explains: true, fromScratch: before?.isDeep ?? false } as const;
+  const how = {
+    runtime: 'simulated',
+    explains: true,
+    track: before?.isDeep ? FROM_SCRATCH : GUIDED,
+  } as const;
   let result = await verifyMutant(mutant, { ...how, only: before?.function ?? before?.check });
   if (result.verdict !== 'fail') result = await verifyMutant(mutant, how);
   console.log(
@@ -107,7 +118,10 @@ async function showFailure(mutant: Of<Mutant>): Promise<void> {
 async function isStillCaught(mutant: Of<Mutant>, caught: Catch): Promise<boolean> {
   const { function: id, check, isLive, isDeep = false } = caught;
   const runtime = !id && isLive ? 'process' : 'simulated';
-  return (await firstFailure(mutant, { runtime, only: id ?? check, fromScratch: isDeep })) !== undefined;
+  return (
+    (await firstFailure(mutant, { runtime, only: id ?? check, track: isDeep ? FROM_SCRATCH : GUIDED })) !==
+    undefined
+  );
 }
 
 type How = Omit<VerifySolutionOptions, 'session' | 'languages'>;
@@ -116,7 +130,7 @@ type How = Omit<VerifySolutionOptions, 'session' | 'languages'>;
 async function firstFailure(mutant: Of<Mutant>, how: How): Promise<string | undefined> {
   const { results } = await verifyMutant(mutant, how);
   // A mistake that keeps the nodes from starting is caught without any check.
-  return results.find(({ failure }) => failure && !failure.notStarted)?.id;
+  return results.find(({ outcome }) => ['broken', 'wrong-function'].includes(causeOf(outcome).kind))?.id;
 }
 
 function verifyMutant(mutant: Of<Mutant>, how: How): Promise<VerifyResult> {

@@ -12,7 +12,8 @@ import { loadTasks } from '../src/course/derive/tasks.ts';
 import { LANGUAGES } from '../src/course/lessons/languages.ts';
 import { loadLesson } from '../src/course/lessons/sessions.ts';
 import { formatName } from '../src/verify/functions/names.ts';
-import { firstToExplain, type VerifyResult } from '../src/verify/verdict.ts';
+import { blameOf } from '../src/verify/outcome.ts';
+import { firstToExplain, type VerifyResult } from '../src/verify/result.ts';
 import { alteredCode, comparable, openPageJudge } from '../test/support/page-judge.ts';
 import { type Alteration, mutantsOf, nameOf, type Of, variantsOf } from './alteration.ts';
 import { CHOICE, choose } from './choose.ts';
@@ -65,7 +66,7 @@ async function compare(alteration: Of<Alteration>): Promise<string> {
   ]);
   const gist = ({ results }: VerifyResult) =>
     comparable(
-      args.exact ? results : results.map(({ id, verdict, failure }) => [id, verdict, failure?.place]),
+      args.exact ? results : results.map(({ id, outcome }) => [id, outcome.kind, blameOf(outcome)?.place]),
     );
   deepEqual(gist(result), gist(local));
   return `${result.verdict} ${firstToExplain(result.results)?.id ?? ''}`.trim();
@@ -75,5 +76,6 @@ async function expectFirstFunction({ session, language }: Of<Alteration>): Promi
   const files = Object.fromEntries(await deriveTree(language, { session, kind: 'starter' }));
   const { result } = await page.ask('verify', { session, language, files, seed: 1 });
   const [task] = await loadTasks([await loadLesson(session)]);
-  deepEqual(firstToExplain(result.results)?.toWrite?.name, formatName(task!.name, language));
+  const outcome = firstToExplain(result.results)?.outcome;
+  deepEqual(outcome?.kind === 'to-write' && outcome.name, formatName(task!.name, language));
 }

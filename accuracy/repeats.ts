@@ -70,8 +70,8 @@ async function record(times: number): Promise<string[]> {
   const runs = Array.from({ length: times }, async (_, index) => {
     if (index % OTHERS_EVERY === 0) await workers.judge({ id: 'bad-day', seed: SEED + 1 + index });
     const { ms: _ms, ...judged } = await workers.judge({ id: 'bad-day', seed: SEED, record: true });
-    if (judged.verdict !== 'pass')
-      throw new Error(`The bad day didn't pass: ${JSON.stringify(judged.failure)}`);
+    if (judged.outcome.kind !== 'kept')
+      throw new Error(`The bad day didn't pass: ${JSON.stringify(judged.outcome)}`);
     return createHash('sha256').update(JSON.stringify(judged)).digest('hex');
   });
   return Promise.all(runs);

@@ -2,7 +2,7 @@
 import { Chalk } from 'chalk';
 import { verifySummary } from '../src/cli/verify/verdict-text.ts';
 import { loadLesson } from '../src/course/lessons/sessions.ts';
-import type { VerifyResult } from '../src/verify/verdict.ts';
+import type { VerifyResult } from '../src/verify/result.ts';
 
 /** The smallest terminal that dsc is made for. */
 export const SCREEN = { width: 80, height: 24 };

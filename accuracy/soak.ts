@@ -11,6 +11,7 @@ import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
+import { isProblem } from '../src/verify/outcome.ts';
 import { burnEveryCore } from './burn-every-core.ts';
 import { shard, shareOf } from './shard.ts';
 import { verifySolution } from './verify-solution.ts';
@@ -66,7 +67,7 @@ async function soakOnce({ session, run }: { session: number; run: number }): Pro
   );
   if (verdict === 'pass' || (args.stop && verdict === 'inconclusive')) return;
   failures.push(`${name} seed ${seed}`);
-  const broken = results.filter((check) => check.verdict !== 'pass');
+  const broken = results.filter(({ outcome }) => isProblem(outcome));
   console.log(JSON.stringify(broken, null, 2));
 }
 

@@ -5,8 +5,10 @@
  * `--every 3` takes a third of them (shard.ts says which). Exits with 1 if a check doesn't pass.
  */
 import { parseArgs } from 'node:util';
+import { FROM_SCRATCH, GUIDED } from '../src/course/workspace/track.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
-import { LIVE_ONLY } from '../src/verify/pool/jobs.ts';
+import { isNotJudged } from '../src/verify/outcome.ts';
+import { outcomeWords } from '../src/verify/report/wording.ts';
 import { variantsOf } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import { CHOICE, choose } from './choose.ts';
@@ -22,19 +24,17 @@ await sideBySide(chosen, async (variant) => {
     languages: [language],
     runtime: args.runtime as RuntimeName,
     alteration: variant,
-    fromScratch: args['from-scratch'],
+    track: args['from-scratch'] ? FROM_SCRATCH : GUIDED,
   };
   const judged = await verifySolution(options);
-  const isLiveOnly = judged.results.some(({ problem }) => problem?.code === LIVE_ONLY);
-  const { results, notJudged, ms } = isLiveOnly
-    ? await verifySolution({ ...options, runtime: 'process' })
-    : judged;
+  const isLiveOnly = judged.results.some(({ outcome }) => isNotJudged(outcome, 'not-simulated'));
+  const { results, ms } = isLiveOnly ? await verifySolution({ ...options, runtime: 'process' }) : judged;
   // A promise that wasn't judged would keep a learner from passing, too.
-  const broken = [...results.filter(({ verdict }) => verdict !== 'pass'), ...notJudged];
+  const broken = results.filter(({ outcome }) => outcome.kind !== 'kept');
   if (broken.length > 0) failed += 1;
   const verdict = broken.length === 0 ? 'passes' : `FAILED by ${broken.map((check) => check.id).join(', ')}`;
   console.log(`session ${session} ${language} ${id}: ${verdict} in ${(ms / 1000).toFixed(1)} s`);
-  for (const { failure } of results) if (failure) console.log(`  ${failure.expected}\n  ${failure.seen}`);
+  for (const { outcome } of broken) console.log(`  ${outcomeWords(outcome).join(' ')}`);
 });
 console.log(`${chosen.length - failed} of ${chosen.length} variants pass`);
 await endSimulations();

@@ -1,16 +1,21 @@
 import { join } from 'node:path';
+import type { Track } from '../src/course/workspace/track.ts';
+import { GUIDED } from '../src/course/workspace/track.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../src/stack/session-stack.ts';
 import type { Check, Property } from '../src/verify/check.ts';
-import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { verifyLive } from '../src/verify/live-act.ts';
-import { loadChecks, loadStages } from '../src/verify/load-checks.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
+import type { VerifyResult } from '../src/verify/result.ts';
 import type { RunOptions, VerifyEvent } from '../src/verify/run.ts';
-import type { VerifyResult } from '../src/verify/verdict.ts';
+import { loadSuite } from '../src/verify/suite.ts';
 import { Reference } from '../src/verify/virtual/reference.ts';
-import { type SimulatedOptions, verifySimulated } from '../src/verify/virtual/virtual-act.ts';
+import {
+  type SimulatedOptions,
+  unlessSimulated,
+  verifySimulated,
+} from '../src/verify/virtual/virtual-act.ts';
 import { type Solution, withCode } from './solution.ts';
 
 export interface VerifySolutionOptions extends Solution {
@@ -24,8 +29,8 @@ export interface VerifySolutionOptions extends Solution {
   checks?: readonly Check[];
   /** Whether to judge the session's functions before the checks. Only in virtual time. Default: true. */
   functions?: boolean;
-  /** Whether to judge it like a program that's built from scratch: all stages, the deeper search, and no functions. */
-  fromScratch?: boolean;
+  /** Default: guided. */
+  track?: Track;
   /** The ids of the only functions and checks to judge. Default: all of them. */
   only?: string | string[] | undefined;
   /** How many inputs each function gets. Default: as many as in `dsc verify`. */
@@ -50,21 +55,22 @@ let clusters = 0;
  * @throws Error if the alteration doesn't fit the solution
  */
 export function verifySolution(options: VerifySolutionOptions): Promise<VerifyResult> {
-  const { session, languages, runtime, only, inputs, fromScratch = false } = options;
+  const { session, languages, runtime, only, inputs, track = GUIDED } = options;
   const isWanted = ({ id }: Property) => only === undefined || [only].flat().includes(id);
   return withCode(options, async (code, home) => {
+    const suite = await loadSuite(track, session, languages[0]);
     const run = {
       ...code,
-      checks: (options.checks ?? (await (fromScratch ? loadStages : loadChecks)(session))).filter(isWanted),
-      fromScratch,
+      checks: (options.checks ?? suite.checks).filter(isWanted),
+      track,
       seed: options.seed ?? 1,
       all: !options.untilFailure,
       onEvent: options.onEvent ?? (() => {}),
       signal: interruption.signal,
     };
     if (runtime === 'simulated') {
-      const hasFunctions = options.code === undefined && options.functions !== false && !fromScratch;
-      const functions = hasFunctions ? (await loadFunctions(session, languages[0]!)).filter(isWanted) : [];
+      const hasFunctions = options.code === undefined && options.functions !== false;
+      const functions = hasFunctions ? suite.functions.filter(isWanted) : [];
       const reference = options.explains ? new Reference(LOCAL) : undefined;
       return simulate({
         ...run,
@@ -100,7 +106,7 @@ async function simulate(options: Omit<SimulatedOptions, 'workers'>): Promise<Ver
   const workers = idle.pop() ?? new Workers(LOCAL, 1);
   threads.add(workers);
   try {
-    return await verifySimulated({ ...options, workers });
+    return (await unlessSimulated(options, LOCAL)) ?? (await verifySimulated({ ...options, workers }));
   } finally {
     idle.push(workers);
   }

@@ -9,9 +9,10 @@ import { formatLanguages, type Language, parseLanguages } from '../src/course/le
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { loadStages } from '../src/verify/load-checks.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
-import { LIVE_ONLY } from '../src/verify/pool/jobs.ts';
+import { standingOf } from '../src/verify/outcome.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
+import { outcomeWords } from '../src/verify/report/wording.ts';
 import { variantsOf } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import { CONTROLS } from './controls/index.ts';
@@ -76,14 +77,16 @@ async function tryOut(
   nextSeed += seeds;
   for (const check of await loadStages(session)) {
     for (let seed = first; seed < first + seeds; seed++) {
-      const { verdict, failure, problem } = await workers.judge({ id: check.id, seed });
-      if (problem?.code === LIVE_ONLY) return console.log(`${name}: ${problem.why}`);
+      const { outcome } = await workers.judge({ id: check.id, seed });
+      if (outcome.kind === 'not-judged') return console.log(`${name}: ${outcome.why}`);
       counts.runs += 1;
       if (hasPython) counts.inPython += 1;
-      if (verdict === 'pass') continue;
+      if (outcome.kind === 'kept') continue;
       counts.wrong += 1;
-      const why = failure ? `${failure.expected}; seen: ${failure.seen}` : problem!.why;
-      console.log(`${name}: ${check.id} with seed ${seed} ends in ${verdict.toUpperCase()}: ${why}`);
+      const why = outcomeWords(outcome).join(' ');
+      console.log(
+        `${name}: ${check.id} with seed ${seed} ends in ${standingOf(outcome).toUpperCase()}: ${why}`,
+      );
     }
   }
   console.log(`${name}: ${seeds} seeds from ${first} on (${counts.runs} runs so far)`);

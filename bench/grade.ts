@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import type { Grades } from '../src/cli/grade/reports.ts';
 import { solutionOf } from '../src/course/derive/derive-tree.ts';
 import { LANGUAGES } from '../src/course/lessons/languages.ts';
 import { createWorkspace } from '../src/course/workspace/workspace.ts';
+import type { Grades } from '../src/grade/reports.ts';
 import { createTemporaryFolder, removeFolder, writeTree } from '../src/machine/files/files.ts';
 import { writeSubmission } from '../test/support/submissions.ts';
 import { DSC } from './workspace.ts';

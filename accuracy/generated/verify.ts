@@ -1,5 +1,6 @@
 import { exerciseFile } from '../../src/course/lessons/languages.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
+import { isFailure } from '../../src/verify/outcome.ts';
 import type { Mutant, Of } from '../alteration.ts';
 import { sideBySide } from '../batch.ts';
 import { type Fates, updateFates } from '../results.ts';
@@ -51,7 +52,7 @@ async function fateOf(mutant: Of<Mutant>): Promise<Fate> {
   const first = changed.map(({ id }) => ({ checks: [], only: id }));
   for (const part of [...first, { checks: [] }, { functions: false }]) {
     const { results } = await verifySolution({ ...run, runtime: 'simulated', ...part });
-    if (results.some(({ failure }) => failure)) return 'caught';
+    if (results.some(({ outcome }) => isFailure(outcome))) return 'caught';
   }
   return 'survived';
 }

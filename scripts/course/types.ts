@@ -5,6 +5,7 @@ import { execa } from 'execa';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';
 import { editorFiles } from '../../src/course/workspace/editor-files.ts';
+import { GUIDED } from '../../src/course/workspace/track.ts';
 import { writeTree } from '../../src/machine/files/files.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { problemAt } from './problem-at.ts';
@@ -29,7 +30,7 @@ export async function checkTypes(starters: readonly Starter[]): Promise<Problem[
   const folderOf = ({ language, lesson }: Starter) => join(root, language, sessionFolder(lesson.number));
   try {
     for (const starter of starters) await writeTree(folderOf(starter), starter.files);
-    const config = (await editorFiles()).filter(({ path }) => path === 'tsconfig.json');
+    const config = (await editorFiles(GUIDED)).filter(({ path }) => path === 'tsconfig.json');
     await writeTree(root, new Map(config.map(({ path, content }) => [path, content])));
     await symlink(packagePath('node_modules'), join(root, 'node_modules'));
     const typescript = typeErrors('tsc', ['--pretty', 'false'], root);

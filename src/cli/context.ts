@@ -1,6 +1,6 @@
 import { Chalk, type ChalkInstance } from 'chalk';
+import { printable } from '../machine/printable.ts';
 import { paragraph } from './output/paragraph.ts';
-import { printable } from './output/printable.ts';
 import { Interruption } from './program/interruption.ts';
 
 /** A command's environment. Tests provide their own. */
@@ -33,8 +33,6 @@ export interface Context {
    * own.
    */
   readonly signal: AbortSignal;
-  /** If set, it's told about each step of a long operation, and nothing is printed about them. */
-  onStep?(text: string): void;
   /** Writes lines to stdout without wrapping them. Control characters become text: see `printable`. */
   print(...lines: string[]): void;
   /** Writes sentences to stdout, each on a line of its own that wraps at the terminal's width. */

@@ -1,4 +1,5 @@
-import { type Language, languageOf } from '../course/lessons/languages.ts';
+import type { NodeCode } from '../course/lessons/languages.ts';
+import { folderOfNode } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { codeVariable, composeFile, portVariable, serviceNames } from '../course/workspace/compose-folder.ts';
 import { packagePath } from '../machine/package-root.ts';
@@ -8,12 +9,8 @@ import type { Guest } from './process/runtime.ts';
 import type { Report, RuntimeName } from './runtime.ts';
 import { Stack } from './stack.ts';
 
-export interface SessionStackOptions {
+export interface SessionStackOptions extends NodeCode {
   lesson: Lesson;
-  /** The services' languages, in order. The last one applies to all remaining services. */
-  languages: readonly Language[];
-  /** Absolute path of each language's code. */
-  code: Readonly<Record<Language, string>>;
   /** Default: the course's Compose file. */
   composeFile?: string;
   /** See `Stack.settings`. */
@@ -37,12 +34,12 @@ export interface SessionStackOptions {
  * nodes. It replaces any earlier stack in that home folder; see `Stack.create`.
  */
 export async function createSessionStack(options: SessionStackOptions): Promise<Stack> {
-  const { lesson, languages, code, home, project, report, signal, settings = {} } = options;
+  const { lesson, home, project, report, signal, settings = {} } = options;
   const file = options.composeFile ?? composeFile(packagePath(), lesson);
   const services = await serviceNames(file);
   const variables: Record<string, string> = { COMPOSE_PROJECT_NAME: project };
   for (const [index, service] of services.entries()) {
-    variables[codeVariable(service)] = code[languageOf(languages, index)];
+    variables[codeVariable(service)] = folderOfNode(options, index);
     if (options.ownPorts) variables[portVariable(service)] = '0';
   }
   const model = await readCompose(file, { environment: { ...process.env, ...settings, ...variables } });

@@ -282,7 +282,7 @@ export interface Trial {
   readonly virtual: VirtualFaults | undefined;
   /**
    * Resolves as soon as the nodes have sent this many more requests, responses, and frames, and before the last one
-   * arrives. Nothing else happens until the check waits again. Only virtual time can do that, so the check needs `seeds`.
+   * arrives. Nothing else happens until the check waits again. Only virtual time can do that: see `Check.canRun`.
    */
   afterMessages(count: number): Promise<void>;
 
@@ -339,12 +339,13 @@ export interface Stage {
 
 /** A promise of the contract, and how to find out whether the nodes keep it. Its id is in kebab case. */
 export interface Check extends Property {
-  /**
-   * How many seeds `dsc verify` tries, if the seed decides what happens to the nodes. In virtual time, that
-   * takes just a moment. On live nodes, it would take minutes, so only a check with `deepSeeds` runs there.
-   */
+  /** Default: anywhere. A check that uses `afterMessages`, or that would take minutes in real time, is `virtual-only`. */
+  canRun?: 'anywhere' | 'virtual-only';
+  /** In a rough world, the seed can slow down the network and the disks, and a crash can tear a write. Default: calm. */
+  world?: 'calm' | 'rough';
+  /** How many seeds `dsc verify` tries in virtual time. Default: 1. */
   seeds?: number;
-  /** How many deep seeds a program that's built from scratch gets, in TypeScript: about ten seconds' worth. */
+  /** How many deep seeds a deep search tries in TypeScript: about ten seconds' worth. */
   deepSeeds?: number;
   /** The services of the stack that run during the check. All others are stopped. */
   services: readonly string[];

@@ -1,31 +1,40 @@
 /** The main decision of `dsc verify`: which checks go to live nodes, and which result counts. */
+import type { AnyLanguage } from '../course/lessons/languages.ts';
+import type { Track } from '../course/workspace/track.ts';
 import type { Check, Property } from './check.ts';
-import { isLiveOnly } from './pool/jobs.ts';
-import { NOT_REACHED } from './run.ts';
-import { type CheckResult, type NotJudged, type VerifyResult, verdictOf } from './verdict.ts';
+import type { NotJudged } from './outcome.ts';
+import { isNotJudged, isProblem, NOT_REACHED } from './outcome.ts';
+import type { CheckResult, VerifyResult } from './result.ts';
+import { notJudgedIn, overallVerdict } from './result.ts';
+import { resultOf } from './run.ts';
 
 /** What a learner wants judged. */
 export interface Wanted {
+  target: { track: Track; languages: readonly AnyLanguage[] };
   functions: readonly Property[];
   checks: readonly Check[];
   /** Whether these are all of the session's promises. */
   whole: boolean;
-  /** Whether live nodes are ruled out. */
-  onlySimulated: boolean;
-  /** From scratch, a program that can't be simulated can still pass. */
-  target?: { fromScratch?: boolean };
+  acts: 'both' | 'virtual' | 'live';
+  /** Whether to continue after a promise that isn't kept. */
+  all: boolean;
 }
 
 /** What's left for live nodes to do. */
 export interface LiveAct {
   checks: readonly Check[];
-  /** Whether the code has passed in virtual time, so that there's a verdict even if this act is put off. */
+  /** Whether the code has passed in virtual time, so that the learner already has good news. */
   canWait: boolean;
 }
 
-/** Whether live nodes can judge a check. Of those that need many seeds, they only try a few bad days. */
-export function canBeLive({ seeds, deepSeeds }: Check): boolean {
-  return seeds === undefined || deepSeeds !== undefined;
+const LEFT_OUT: NotJudged = {
+  kind: 'not-judged',
+  reason: 'left-out',
+  why: '--live leaves out what needs virtual time.',
+};
+
+export function canBeLive({ canRun }: Check): boolean {
+  return canRun !== 'virtual-only';
 }
 
 /**
@@ -36,85 +45,78 @@ export function canBeLive({ seeds, deepSeeds }: Check): boolean {
 export function decideLiveAct(wanted: Wanted, virtual: VerifyResult | undefined): LiveAct | undefined {
   const possible = wanted.checks.filter(canBeLive);
   if (!virtual) return { checks: possible, canWait: false };
-  if (wanted.onlySimulated || virtual.results.some((each) => each.verdict !== 'pass' && !isLiveOnly(each))) {
-    return undefined;
-  }
+  if (wanted.acts === 'virtual' || hasProblem(virtual)) return undefined;
   // If the nodes can't be simulated, live nodes get all they can judge. Otherwise, only the checks that need them.
-  const isSimulated = wanted.checks.every(({ id }) => isKept(entryOf(virtual, id)));
-  const checks = isSimulated ? possible.filter(({ live }) => live !== undefined) : possible;
+  const isSimulated = wanted.checks.every((check) => isKept(virtual, check));
+  const needed = isSimulated ? possible.filter(({ live }) => live !== undefined) : possible;
+  if (needed.length === 0) return undefined;
   // What live nodes can't show doesn't matter if virtual time has shown it.
-  const shown = ({ liveCannotShow: _, ...check }: Check) => check;
-  const rest = checks.map((check) => (isKept(entryOf(virtual, check.id)) ? shown(check) : check));
-  return checks.length > 0 ? { checks: rest, canWait: isSimulated } : undefined;
+  const withoutCaveat = ({ liveCannotShow: _, ...check }: Check) => check;
+  const checks = needed.map((check) => (isKept(virtual, check) ? withoutCaveat(check) : check));
+  return { checks, canWait: isSimulated };
 }
 
 /**
- * The result that counts. Every report is made from it, so this is where each wanted promise gets its one entry,
- * and where a session is passed.
- * @param virtual undefined if that act was left out; at least one of the two is given
+ * Combines the two acts into the result that every report is made from. Only this function passes a session.
+ * @throws RangeError if both acts were left out
  */
 export function conclude(
   wanted: Wanted,
   virtual: VerifyResult | undefined,
   live: VerifyResult | undefined,
 ): VerifyResult {
-  const entries = [...wanted.functions, ...wanted.checks].map((each) => {
-    const entry = decidingEntry(each, virtual, live);
-    const isExcused = wanted.target?.fromScratch && live && 'reason' in entry && entry.reason === 'code';
-    return isExcused ? excused(each, live) : entry;
+  const lastAct = live ?? virtual;
+  if (!lastAct) throw new RangeError('a result needs at least one act');
+  const { track, languages } = wanted.target;
+  const results = [...wanted.functions, ...wanted.checks].map((promise) => {
+    const result = decidingResult(resultIn(virtual, promise), resultIn(live, promise));
+    if (!result) return resultOf(promise, virtual ? NOT_REACHED : LEFT_OUT, languages);
+    const isExcused = live && track.simulation === 'optional' && isNotJudged(result.outcome, 'not-simulated');
+    if (!isExcused) return result;
+    // While the learner is stuck at a stage, the limits of later stages would only distract.
+    const isStuck = hasProblem(live) && !wanted.all;
+    return { ...result, outcome: isStuck ? NOT_REACHED : notShownLive(promise) };
   });
-  const results = entries.filter((entry) => 'verdict' in entry);
-  const notJudged = entries.filter((entry) => 'reason' in entry);
-  const verdict = verdictOf({ results, notJudged });
+  const verdict = overallVerdict(results);
   const acts = [virtual, live].flatMap((act) => act?.acts ?? []);
-  const needLive = wanted.checks.filter((check) => check.live && !live && isKept(entryOf(virtual, check.id)));
+  const needLive = live ? [] : wanted.checks.filter((check) => check.live && isKept(virtual, check));
   return {
-    ...(live ?? virtual!),
+    ...lastAct,
     verdict,
     passed: wanted.whole && verdict === 'pass' && virtual !== undefined && live !== undefined,
     ms: acts.reduce((sum, { ms }) => sum + ms, 0),
     results,
     acts,
-    notJudged,
     needLive: needLive.map(({ id }) => id),
-    notSimulated:
-      virtual?.acts.length === 0
-        ? virtual.notJudged[0]?.why
-        : virtual?.results.find(isLiveOnly)?.problem?.why,
+    notSimulated: virtual && notJudgedIn(virtual).find(({ reason }) => reason === 'not-simulated')?.why,
     ...(virtual?.comparison && { comparison: virtual.comparison }),
   };
 }
 
-type Entry = CheckResult | NotJudged;
-
-/** If a promise belongs to both acts, the live one decides, unless it didn't get that far. */
-function decidingEntry({ id, promise }: Property, virtual?: VerifyResult, live?: VerifyResult): Entry {
-  const [first, second] = [entryOf(virtual, id), entryOf(live, id)];
-  const reason = second && 'reason' in second ? second.reason : undefined;
-  if (reason === 'not-reached' && isKept(first)) return first;
-  if (second && !(reason === 'not-live' && first)) return second;
-  if (!virtual) return { id, promise, reason: 'left-out', why: '--live leaves out what needs virtual time.' };
-  if (!first) return { id, promise, ...NOT_REACHED };
-  if (!live || !('verdict' in first && isLiveOnly(first))) return first;
-  return { id, promise, reason: 'code', why: first.problem!.why, next: first.problem!.next };
+/** The outcome of a promise that only a simulation could confirm. */
+export function notShownLive({ liveCannotShow = 'what takes hundreds of runs' }: Partial<Check>): NotJudged {
+  return { kind: 'not-judged', reason: 'not-live', why: `Live nodes can't show ${liveCannotShow}.` };
 }
 
-/** A promise that only the simulation could have judged. That's not worth saying until live nodes keep the others. */
-function excused({ id, promise, liveCannotShow }: Property & Partial<Check>, live: VerifyResult): NotJudged {
-  if (live.results.some(({ verdict }) => verdict !== 'pass')) return { id, promise, ...NOT_REACHED };
-  const what = liveCannotShow ?? 'what takes hundreds of runs';
-  return {
-    id,
-    promise,
-    reason: 'not-live',
-    why: `Live nodes can't show ${what}.`,
-  };
+/** If a promise belongs to both acts, the live one decides, unless it has nothing to add. */
+function decidingResult(
+  virtual: CheckResult | undefined,
+  live: CheckResult | undefined,
+): CheckResult | undefined {
+  if (!virtual || !live) return live ?? virtual;
+  if (isNotJudged(live.outcome, 'not-live')) return virtual;
+  if (isNotJudged(live.outcome, 'not-reached') && virtual.outcome.kind === 'kept') return virtual;
+  return live;
 }
 
-function entryOf(act: VerifyResult | undefined, id: string): Entry | undefined {
-  return act && [...act.results, ...act.notJudged].find((entry) => entry.id === id);
+function resultIn(act: VerifyResult | undefined, { id }: Property): CheckResult | undefined {
+  return act?.results.find((result) => result.id === id);
 }
 
-function isKept(entry: Entry | undefined): entry is CheckResult & { verdict: 'pass' } {
-  return entry !== undefined && 'verdict' in entry && entry.verdict === 'pass';
+function isKept(act: VerifyResult | undefined, promise: Property): boolean {
+  return resultIn(act, promise)?.outcome.kind === 'kept';
+}
+
+function hasProblem({ results }: VerifyResult): boolean {
+  return results.some(({ outcome }) => isProblem(outcome));
 }

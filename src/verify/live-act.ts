@@ -1,19 +1,21 @@
-import { NOT_ON_THIS_SYSTEM } from '../machine/user-error.ts';
+import type { Track } from '../course/workspace/track.ts';
 import type { Stack } from '../stack/stack.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import type { Check } from './check.ts';
-import { canBeLive } from './decide.ts';
+import { canBeLive, notShownLive } from './decide.ts';
+import { verdictOf } from './outcome.ts';
 import { explainStart } from './report/explain.ts';
+import type { VerifyResult } from './result.ts';
 import { type Judge, type Judgment, judgeInOrder, type Run, type RunOptions } from './run.ts';
 import { deepSeed, trySeeds } from './seeds.ts';
 import { attemptCheck } from './trial/attempt.ts';
+import { CheckEnded, Inconclusive, PromiseBroken } from './trial/endings.ts';
 import { PORT_TAKEN } from './trial/other-causes.ts';
 import { MeasuredPatience, VIRTUAL_PATIENCE } from './trial/patience.ts';
-import { CheckEnded, Inconclusive, PromiseBroken, type VerifyResult } from './verdict.ts';
 
 const MAX_ATTEMPTS = 2;
 
-/** How many bad days a program that's built from scratch gets on live nodes. Each takes ten or twenty seconds. */
+/** How many bad days a deep search tries on live nodes. Each takes ten or twenty seconds. */
 const BAD_DAYS = 3;
 
 /**
@@ -24,24 +26,19 @@ const BAD_DAYS = 3;
  */
 export async function verifyLive(options: RunOptions & { stack: Stack }): Promise<VerifyResult> {
   const patience = new MeasuredPatience();
-  let before: Check | undefined;
+  const { track } = options;
+  /** The check that ran last, if its promise was kept. */
+  let previous: Check | undefined;
   const judge: Judge<Check> = {
     runtime: options.stack.runtimeName,
     patience,
-    async judge(check, earlier) {
-      const last = earlier.at(-1);
-      const passed = last?.verdict === 'pass' && last.id === before?.id ? before : undefined;
-      const run = { ...options, patience, keepsNodes: !options.fromScratch && canFollow(passed, check) };
-      before = check;
-      const judgment = await (check.deepSeeds ? runBadDays(check, run) : runCheck(check, run));
-      const { verdict, problem } = judgment;
-      if (verdict === 'pass' && check.liveCannotShow)
-        return { reason: 'not-live', why: `Live nodes can't show ${check.liveCannotShow}.` };
-      return problem?.code === NOT_ON_THIS_SYSTEM ? { reason: 'platform', why: problem.why } : judgment;
-    },
-    endsRun({ verdict, failure }) {
-      const isHopeless = verdict === 'environment' || failure?.notStarted !== undefined;
-      return isHopeless || (verdict !== 'pass' && !options.all);
+    async judge(check) {
+      const keepsNodes = track.work === 'functions' && canFollow(previous, check);
+      const run = { ...options, patience, keepsNodes };
+      const judgment = await (check.deepSeeds ? runBadDays(check, run, track) : runCheck(check, run));
+      const isKept = judgment.outcome.kind === 'kept';
+      previous = isKept ? check : undefined;
+      return isKept && check.liveCannotShow ? { outcome: notShownLive(check) } : judgment;
     },
   };
   process.on('unhandledRejection', forgetLateVerdict);
@@ -56,30 +53,30 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
 /** Whether a check can use another's nodes, which saves every guided pass some seconds. `live` checks edit no files. */
 function canFollow(before: Check | undefined, check: Check): boolean {
   const nodesOf = ({ services, settings }: Check) => JSON.stringify([services, settings]);
-  return Boolean(before?.live && check.live) && nodesOf(before!) === nodesOf(check);
+  if (!before?.live || !check.live) return false;
+  return nodesOf(before) === nodesOf(check);
 }
 
-/** From scratch, runs a check with one deep seed after another, until one doesn't pass. Guided code gets an ordinary day. */
-async function runBadDays(check: Check, run: Run): Promise<Judgment> {
+/** A deep search tries one deep seed after another, until one doesn't pass. Otherwise, there's one ordinary day. */
+async function runBadDays(check: Check, run: Run, { search }: Track): Promise<Judgment> {
   const began = performance.now();
-  const seeds = run.fromScratch
-    ? { first: deepSeed(run.seed), count: BAD_DAYS }
-    : { first: run.seed, count: 1 };
-  const { worst } = await trySeeds(seeds, (seed) => runCheck(check, { ...run, seed }));
+  const seeds =
+    search === 'deep' ? { first: deepSeed(run.seed), count: BAD_DAYS } : { first: run.seed, count: 1 };
+  const { worst } = await trySeeds(seeds, async (seed) => {
+    const judgment = await runCheck(check, { ...run, seed });
+    return { judgment, verdict: verdictOf(judgment.outcome) };
+  });
+  const { judgment } = worst;
   const days = seeds.count === 1 ? 'a bad day' : `${seeds.count} bad days`;
   const fact = `${days} on live nodes, where dsc can't vary the cluster's size, slow down disks, or skip time`;
-  return { ...worst, facts: [fact, ...worst.facts], ms: performance.now() - began };
+  if (judgment.outcome.kind === 'kept') judgment.outcome.facts.unshift(fact);
+  return { ...judgment, ms: performance.now() - began };
 }
 
 /** The result if the code doesn't even build. It's the first check that fails, like when a node exits at once. */
 export function notBuilt(error: NodeDidNotStart, options: RunOptions): Promise<VerifyResult> {
-  const failure = explainStart(error, Date.now());
-  const judge = async () => ({ verdict: 'fail' as const, ms: 0, attempts: 1, facts: [], failure });
-  return judgeInOrder(
-    options.checks,
-    { runtime: 'build', patience: VIRTUAL_PATIENCE, judge, endsRun: () => true },
-    options,
-  );
+  const judge = async () => explainStart(error);
+  return judgeInOrder(options.checks, { runtime: 'build', patience: VIRTUAL_PATIENCE, judge }, options);
 }
 
 /**
@@ -88,12 +85,14 @@ export function notBuilt(error: NodeDidNotStart, options: RunOptions): Promise<V
  */
 async function runCheck(check: Check, run: Run): Promise<Judgment> {
   const began = performance.now();
-  for (let attempt = 1; ; attempt++) {
+  for (let attempts = 1; ; attempts++) {
     run.patience.measure();
-    const outcome = await attemptCheck(check, attempt === 1 ? run : { ...run, keepsNodes: false });
-    const isOpen = outcome.verdict === 'inconclusive' || outcome.problem?.code === PORT_TAKEN;
-    if (isOpen && attempt < MAX_ATTEMPTS) continue;
-    return { ms: performance.now() - began, attempts: attempt, ...outcome };
+    const attempt = await attemptCheck(check, attempts === 1 ? run : { ...run, keepsNodes: false });
+    const { outcome } = attempt;
+    const mightChange =
+      outcome.kind === 'undecided' && (outcome.cause === 'situation' || outcome.code === PORT_TAKEN);
+    if (mightChange && attempts < MAX_ATTEMPTS) continue;
+    return { ...attempt, ms: performance.now() - began, attempts };
   }
 }
 

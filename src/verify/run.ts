@@ -1,16 +1,20 @@
-/** A run of checks, on simulated or live nodes: what it's given, what it reports, and its loop. */
-import { type Language, type Languages, nodeLanguages } from '../course/lessons/languages.ts';
+import type { NodeCode } from '../course/lessons/languages.ts';
+import { courseLanguages } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
+import type { Track } from '../course/workspace/track.ts';
 import type { BareStack } from '../stack/bare-stack.ts';
 import type { WireMessage } from '../stack/wire/protocol.ts';
 import type { NoteEvent } from '../systems/events.ts';
 import type { Check, Property, Simulation } from './check.ts';
+import type { Outcome, ToBuild, ToWrite } from './outcome.ts';
+import { blameOf, causeOf, NOT_REACHED } from './outcome.ts';
 import { helpWith } from './report/help.ts';
 import { findToWrite } from './report/to-write.ts';
+import { type CheckResult, overallVerdict, type VerifyResult } from './result.ts';
 import type { Patience } from './trial/patience.ts';
-import { type CheckResult, type NotJudged, type VerifyResult, verdictOf } from './verdict.ts';
 
 export type VerifyEvent =
+  /** An act begins. */
   | {
       type: 'started';
       session: number;
@@ -24,16 +28,17 @@ export type VerifyEvent =
   | { type: 'check-finished'; result: CheckResult }
   /** A fault or note from a check, as it happens. */
   | NoteEvent
+  /** Work between checks, in a few lowercase words. */
+  | { type: 'step'; text: string }
+  | { type: 'act-finished'; result: VerifyResult }
+  /** The last event, with the result of both acts together. */
   | { type: 'finished'; result: VerifyResult };
 
 /** The options for a run of checks, on simulated or live nodes. */
-export interface RunOptions extends Languages {
+export interface RunOptions extends NodeCode {
   lesson: Lesson;
   checks: readonly Check[];
-  /** Whether the learner writes the whole program, so that it has none of our functions or files. */
-  fromScratch?: boolean;
-  /** Absolute path of each language's code, so that errors can say where they are. */
-  code: Readonly<Record<Language, string>>;
+  track: Track;
   seed: number;
   /** Continue after the first check that doesn't pass. */
   all: boolean;
@@ -42,7 +47,7 @@ export interface RunOptions extends Languages {
 }
 
 /** A run on the nodes of a stack. */
-export interface Run extends RunOptions {
+export interface Run extends Pick<RunOptions, 'lesson' | 'seed' | 'onEvent' | 'signal'> {
   stack: BareStack;
   patience: Patience;
   /** Whether the check goes on with the nodes and the data of the one before. */
@@ -53,13 +58,16 @@ export interface Run extends RunOptions {
   onRequests?: (requests: WireMessage[]) => void;
 }
 
-/** The result of judging a promise. */
-export type Judgment = Omit<CheckResult, keyof Property>;
+/** One run of a check or a function. `judgeInOrder` decides whether its failure only means that code is missing. */
+export interface Attempt {
+  outcome: Exclude<Outcome, ToWrite | ToBuild>;
+  /** The ids of the exercises whose stubs were called. */
+  unwritten?: string[] | undefined;
+  /** Whether the nodes don't seem to know the request at all. */
+  looksMissing?: boolean;
+}
 
-/** Why a promise has no judgment. */
-export type NoJudgment = Omit<NotJudged, 'id' | 'promise'>;
-
-export const NOT_REACHED: NoJudgment = { reason: 'not-reached', why: "An earlier promise isn't kept yet." };
+export type Judgment = Attempt & Partial<Pick<CheckResult, 'ms' | 'attempts'>>;
 
 /** What differs between virtual time and live nodes. */
 export interface Judge<Judged extends Property> {
@@ -68,9 +76,7 @@ export interface Judge<Judged extends Property> {
   /** Whether a promise has to wait for a later run, given this run's results so far. */
   waits?(promise: Judged, earlier: readonly CheckResult[]): boolean;
   /** @param earlier the run's results so far */
-  judge(promise: Judged, earlier: readonly CheckResult[]): Promise<Judgment | NoJudgment>;
-  /** Whether the run ends with this result. */
-  endsRun(result: CheckResult): boolean;
+  judge(promise: Judged, earlier: readonly CheckResult[]): Promise<Judgment>;
 }
 
 /**
@@ -79,60 +85,100 @@ export interface Judge<Judged extends Property> {
  */
 export async function judgeInOrder<Judged extends Property>(
   promises: readonly Judged[],
-  { runtime, patience, waits, judge, endsRun }: Judge<Judged>,
+  { runtime, patience, waits, judge }: Judge<Judged>,
   options: RunOptions,
 ): Promise<VerifyResult> {
-  const { lesson, languages, code, seed, onEvent, signal } = options;
+  const { lesson, languages, seed, onEvent, signal } = options;
   const began = performance.now();
   const names = promises.map(({ id, promise }) => ({ id, promise }));
   onEvent({ type: 'started', session: lesson.number, runtime, seed, checks: names });
   const results: CheckResult[] = [];
-  const notJudged: NotJudged[] = [];
   let isOver = false;
   for (const each of promises) {
-    const { id, promise, chapter, stage } = each;
     if (isOver || waits?.(each, results)) {
-      notJudged.push({ id, promise, ...NOT_REACHED });
+      results.push(resultOf(each, NOT_REACHED, languages));
       continue;
     }
     signal.throwIfAborted();
-    onEvent({ type: 'check-started', id, promise });
-    const judgment = await judge(each, results);
-    if ('reason' in judgment) {
-      notJudged.push({ id, promise, ...judgment });
-      continue;
-    }
-    const { failure } = judgment;
-    const result: CheckResult = {
-      id,
-      promise,
-      chapter: failure?.chapter ?? chapter,
-      hints: helpWith(each, failure, languages),
-      ...(stage && { stage }),
-      ...judgment,
-    };
-    const toWrite = failure?.unwritten && (await findToWrite(failure.unwritten, { lesson, languages, code }));
-    if (toWrite) result.toWrite = toWrite;
+    onEvent({ type: 'check-started', id: each.id, promise: each.promise });
+    const { ms = 0, attempts = 1, ...attempt } = await judge(each, results);
+    const outcome = await classify(attempt, each, options);
+    const result = { ...resultOf(each, outcome, languages), ms, attempts };
     results.push(result);
     onEvent({ type: 'check-finished', result });
-    isOver = endsRun(result);
+    isOver = endsRun(result, options);
   }
   const ms = performance.now() - began;
+  const judged = results.filter(({ outcome }) => outcome.kind !== 'not-judged');
   const result: VerifyResult = {
     session: lesson.number,
     title: lesson.title,
     runtime,
-    languages: [...nodeLanguages(options)],
+    languages: [...languages],
     seed,
-    verdict: verdictOf({ results, notJudged }),
+    verdict: overallVerdict(results),
     passed: false,
     ms,
     patience: patience.factor,
     results,
-    acts: [{ runtime, checks: results.length, ms }],
-    notJudged,
+    acts: [{ runtime, checks: judged.length, ms }],
     needLive: [],
   };
-  onEvent({ type: 'finished', result });
+  onEvent({ type: 'act-finished', result });
   return result;
+}
+
+/** Gives a promise its outcome, along with the hints and the chapter that fit it. */
+export function resultOf(
+  property: Property,
+  outcome: Outcome,
+  languages: NodeCode['languages'],
+): CheckResult {
+  const { id, promise, stage } = property;
+  const cause = causeOf(outcome);
+  const chapter = outcome.kind === 'to-write' ? outcome.chapter : blameOf(outcome)?.culprit?.chapter;
+  return {
+    id,
+    promise,
+    chapter: chapter ?? property.chapter,
+    hints: helpWith(property, 'hints' in cause ? cause : undefined, courseLanguages(languages)),
+    ...(stage && { stage }),
+    outcome,
+    ms: 0,
+    attempts: 0,
+  };
+}
+
+/** Code that doesn't exist yet hasn't failed. */
+async function classify(
+  { outcome, unwritten, looksMissing }: Attempt,
+  { stage }: Property,
+  options: RunOptions,
+): Promise<Outcome> {
+  if (stage && looksMissing && (outcome.kind === 'broken' || outcome.kind === 'not-started')) {
+    return { kind: 'to-build', cause: outcome };
+  }
+  const toWrite = unwritten && (await findToWrite(unwritten, options));
+  return toWrite ?? outcome;
+}
+
+function endsRun({ id, outcome }: CheckResult, { checks, all }: RunOptions): boolean {
+  const position = checks.findIndex((check) => check.id === id);
+  const cause = causeOf(outcome);
+  switch (cause.kind) {
+    case 'kept':
+    case 'not-judged':
+      return false;
+    case 'to-write':
+      // Learners can write their functions in any order, so the other functions are still judged.
+      return !all && position >= 0;
+    case 'not-started':
+      // If the nodes started for the first check, only this check's services or settings might be affected.
+      return !all || position <= 0;
+    case 'undecided':
+      return !all || cause.cause === 'machine';
+    case 'wrong-function':
+    case 'broken':
+      return !all;
+  }
 }

@@ -1,4 +1,4 @@
-import type { Verdict } from './verdict.ts';
+import type { Verdict } from './outcome.ts';
 
 /** Seeds from this one on are deep: they can turn on more than a guided run has time for. See `Trial.turnsOn`. */
 export const DEEP = 1_000_000;
@@ -6,9 +6,12 @@ export const DEEP = 1_000_000;
 /** More than any check's `deepSeeds`, so that runs with neighboring seeds share no bad days. */
 const STRIDE = 31;
 
-/** The deep seed with which a run with this seed begins its deeper search. Seed 1 has the first turn, and 0 the last. */
+/** Maps an ordinary seed to the first of its own block of deep seeds. A seed that's already deep stays as it is. */
 export function deepSeed(seed: number): number {
-  return seed < DEEP ? DEEP + 1 + STRIDE * ((seed || DEEP) - 1) : seed;
+  if (seed >= DEEP) return seed;
+  // Blocks are counted from seed 1, so seed 0 wraps around to the end.
+  const block = (seed + DEEP - 1) % DEEP;
+  return DEEP + 1 + STRIDE * block;
 }
 
 export interface Seeds {
@@ -34,7 +37,7 @@ export interface Tried<Result> {
  * Judges one seed after another, until one doesn't pass. Seeds that have begun by then are finished, so a lower
  * seed is never missed, however long it takes.
  */
-export async function trySeeds<Result extends { verdict: Verdict }>(
+export async function trySeeds<Result extends { verdict: Verdict | undefined }>(
   { first, count, all = false, atOnce = 1 }: Seeds,
   judge: (seed: number) => Promise<Result>,
 ): Promise<Tried<Result>> {

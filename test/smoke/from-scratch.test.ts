@@ -22,9 +22,10 @@ test('from scratch has its own folder and progress, and judges only the program 
 
   const started = json(await start(guided, '1', '--from-scratch'));
   expect(started).toMatchObject({ workspace: own, fromScratch: true, nodes: {} });
-  expect(json(await dsc(['verify', '--json'], own)).results).toMatchObject([
-    { id: 'listens', verdict: 'fail' },
-  ]);
+  expect(json(await dsc(['verify', '--json'], own)).results[0]).toMatchObject({
+    id: 'listens',
+    verdict: 'unwritten',
+  });
 
   await cp(packagePath('accuracy', 'controls', 'messaging'), join(own, 'messaging'), { recursive: true });
   const verified = json(

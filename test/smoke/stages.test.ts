@@ -21,9 +21,9 @@ test("what isn't built yet is the next step, and only a bug gets a timeline", as
   };
 
   const listening = json(await verify(serving({}), '--json'));
-  expect(listening.results).toMatchObject([
+  expect(listening.results.slice(0, 2)).toMatchObject([
     { id: 'listens', verdict: 'pass' },
-    { id: 'health', stage: { number: 2, comesFirst: 8 }, failure: { isMissing: true } },
+    { id: 'health', stage: { number: 2, comesFirst: 8 }, outcome: { kind: 'to-build' } },
   ]);
 
   const health = { id: 'node1', status: 'ok' };

@@ -2,6 +2,7 @@ import type { SystemName } from '../../src/course/lessons/lesson.ts';
 import type { ClusterEvent, FaultView } from '../../src/observe/model/events.ts';
 import { definitionOf, type Fault } from '../../src/stack/faults/fault.ts';
 import type { SystemView } from '../../src/systems/systems.ts';
+import { BROKEN, KEPT } from './outcomes.ts';
 
 export type SystemKind = SystemView['kind'];
 
@@ -219,6 +220,7 @@ function madeUpVerify(now: number): ClusterEvent[] {
     event: at % 5 < 3 ? madeUpMessage(['node1', 'node3'], at, at * 150) : { type: 'note' },
   }));
   const failure = {
+    ...BROKEN,
     expected: 'a leader within two seconds',
     seen: 'no node led',
     evidence: ['node1 was follower in term 2', 'node3 was candidate in term 9'],
@@ -229,8 +231,8 @@ function madeUpVerify(now: number): ClusterEvent[] {
   return [
     verify(now - 8_000, { type: 'started', session: 8, runtime: 'process', seed: 1, checks }),
     verify(now - 7_900, { type: 'check-started', ...checks[0] }),
-    verify(now - 7_000, { type: 'check-finished', result: { ...result(0), verdict: 'pass' } }),
+    verify(now - 7_000, { type: 'check-finished', result: { ...result(0), outcome: KEPT } }),
     verify(now - 7_000, { type: 'check-started', ...checks[1] }),
-    verify(now - 2_000, { type: 'check-finished', result: { ...result(1), verdict: 'fail', failure } }),
+    verify(now - 2_000, { type: 'check-finished', result: { ...result(1), outcome: failure } }),
   ];
 }

@@ -110,7 +110,8 @@ export async function alteredCode(alteration: Of<Alteration>): Promise<ReadersCo
 /** Results without what differs between two machines: real times, and the code's folder. */
 export function comparable(results: unknown): unknown {
   const text = JSON.stringify(results, function (key, value) {
-    return (key === 'ms' && 'verdict' in this) || (key === 'began' && this.rows?.length === 0)
+    return (key === 'ms' && ('verdict' in this || 'outcome' in this)) ||
+      (key === 'began' && this.rows?.length === 0)
       ? undefined
       : value;
   });

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { LOCAL } from '../../src/verify/local/platform.ts';
+import { standingOf } from '../../src/verify/outcome.ts';
 import { Workers } from '../../src/verify/pool/workers.ts';
 
 const [file, ...seeds] = process.argv.slice(2);
@@ -12,6 +13,10 @@ const workers = new Workers(LOCAL, 1);
 workers.setUp(JSON.parse(await readFile(file!, 'utf8')));
 for (const seed of seeds.map(Number)) {
   const { ms: _, ...judged } = await workers.judge({ id: 'bad-day', seed, record: true });
-  console.log(seed, judged.verdict, createHash('sha256').update(JSON.stringify(judged)).digest('hex'));
+  console.log(
+    seed,
+    standingOf(judged.outcome),
+    createHash('sha256').update(JSON.stringify(judged)).digest('hex'),
+  );
 }
 await workers.close();

@@ -11,6 +11,6 @@ for (const [number, only, mutant] of process.argv.slice(2).map((name) => name.sp
   const alteration = mutants.find(({ id, language }) => id === mutant && language === 'typescript');
   const options = { session, alteration, only, functions: false };
   const { results } = await verifySolution({ ...options, languages: ['typescript'], runtime: 'simulated' });
-  console.log(JSON.stringify(results[0]!.failure));
+  console.log(JSON.stringify(results[0]!.outcome));
 }
 await endSimulations();

@@ -1,8 +1,9 @@
 import { expect } from 'vitest';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
-import type { VerifyResult } from '../../src/verify/verdict.ts';
+import type { VerifyResult } from '../../src/verify/result.ts';
 import { dsc, json, type Run } from './dsc.ts';
+import { outcomeAs } from './outcomes.ts';
 
 /** The session that tests run on other platforms. Its nodes use their disks, and its functions use the clock. */
 export const SESSION = 2;
@@ -12,10 +13,14 @@ export const VERIFY = ['verify', String(SESSION), '--runtime', 'process', '--see
 
 /** How many promises a run kept in each act. Expects that it left none out. */
 export function promisesKept(run: Run): { all: number; simulated: number; live: number } {
-  const { results, acts, notJudged } = json(run) as VerifyResult;
-  expect(results.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
-  expect(notJudged).toEqual([]);
-  expect(results.find(({ id }) => id === 'torn-record')?.facts.join()).toContain('half a record');
+  const { results, acts } = json(run) as VerifyResult;
+  expect(results.filter(({ outcome }) => outcome.kind !== 'kept')).toEqual([]);
+  expect(
+    outcomeAs(
+      'kept',
+      results.find(({ id }) => id === 'torn-record'),
+    ).facts.join(),
+  ).toContain('half a record');
   return { all: results.length, simulated: acts[0]!.checks, live: acts[1]!.checks };
 }
 

@@ -2,11 +2,12 @@ import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
+import { GUIDED } from '../../src/course/workspace/track.ts';
 import { ProcessRuntime } from '../../src/stack/process/runtime.ts';
 import { Stack } from '../../src/stack/stack.ts';
 import type { Check } from '../../src/verify/check.ts';
 import { verifyLive } from '../../src/verify/live-act.ts';
-import type { CheckResult } from '../../src/verify/verdict.ts';
+import type { CheckResult } from '../../src/verify/result.ts';
 import { writeSmallCluster } from './small-cluster.ts';
 
 /**
@@ -42,6 +43,7 @@ export async function verifyAll(
     lesson: await loadLesson(1),
     checks,
     stack,
+    track: GUIDED,
     languages: ['typescript'],
     seed: 1,
     all: true,

@@ -4,13 +4,15 @@ import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import type { Language } from '../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { composeFile } from '../../src/course/workspace/compose-folder.ts';
+import { GUIDED } from '../../src/course/workspace/track.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
+import type { Target } from '../../src/verify/engine.ts';
 import type { FunctionCheck } from '../../src/verify/functions/function-check.ts';
 import { LOCAL } from '../../src/verify/local/platform.ts';
 import type { Setup } from '../../src/verify/pool/jobs.ts';
 import { type Code, prepare } from '../../src/verify/pool/prepare.ts';
 import type { Workers } from '../../src/verify/pool/workers.ts';
-import type { VerifyResult } from '../../src/verify/verdict.ts';
+import type { VerifyResult } from '../../src/verify/result.ts';
 import { verifySimulated } from '../../src/verify/virtual/virtual-act.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
@@ -35,6 +37,7 @@ export function judgeFunctions(
   const signal = new AbortController().signal;
   return verifySimulated({
     ...code,
+    track: GUIDED,
     functions,
     checks: [],
     seed: 1,
@@ -49,7 +52,7 @@ export function judgeFunctions(
 export async function writtenSolution(
   session: number,
   { languages = ['typescript'], change }: Options = {},
-): Promise<Code> {
+): Promise<Code & Target> {
   const folder = await temporaryFolder();
   await writeSolution(folder, session);
   const code = { typescript: join(folder, 'typescript'), python: join(folder, 'python') };
@@ -60,6 +63,7 @@ export async function writtenSolution(
   const lesson = await loadLesson(session);
   return {
     lesson,
+    track: GUIDED,
     languages,
     code,
     composeFile: composeFile(packagePath(), lesson),

@@ -3,14 +3,19 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { verifySummary } from '../../src/cli/verify/verdict-text.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
+import { GUIDED, trackOf } from '../../src/course/workspace/track.ts';
 import { ClusterModel } from '../../src/observe/model/cluster-model.ts';
 import type { Check, Property } from '../../src/verify/check.ts';
 import { conclude, decideLiveAct, type Wanted } from '../../src/verify/decide.ts';
-import { LIVE_ONLY } from '../../src/verify/pool/jobs.ts';
+import type { NotJudged, Outcome, Verdict } from '../../src/verify/outcome.ts';
+import { isFailure, standingOf } from '../../src/verify/outcome.ts';
 import { junit } from '../../src/verify/report/reporters.ts';
-import { type Judgment, judgeInOrder, type NoJudgment } from '../../src/verify/run.ts';
+import type { VerifyResult } from '../../src/verify/result.ts';
+import { notJudgedIn } from '../../src/verify/result.ts';
+import type { Attempt } from '../../src/verify/run.ts';
+import { judgeInOrder } from '../../src/verify/run.ts';
 import { VIRTUAL_PATIENCE } from '../../src/verify/trial/patience.ts';
-import type { Verdict, VerifyResult } from '../../src/verify/verdict.ts';
+import { BROKEN, KEPT, TOO_BUSY } from '../support/outcomes.ts';
 
 const lesson = await loadLesson(1);
 
@@ -24,30 +29,32 @@ function checkOf(id: string, more: Partial<Check> = {}): Check {
 
 const ECHO = checkOf('echo');
 const SIGNAL = checkOf('signal', { live: 'It needs a real signal.' });
-const BAD_DAY = checkOf('bad-day', { seeds: 3 });
+const BAD_DAY = checkOf('bad-day', { canRun: 'virtual-only' });
 const SESSION: Wanted = {
   functions: [promiseOf('backoff')],
   checks: [ECHO, SIGNAL, BAD_DAY],
   whole: true,
-  onlySimulated: false,
+  acts: 'both',
+  all: false,
+  target: { track: GUIDED, languages: ['typescript'] },
 };
 
-type Word = Verdict | 'live only' | NoJudgment['reason'];
+type Word = Verdict | NotJudged['reason'];
 
 /** What an act says about each promise. */
 type Says = Record<string, Word>;
 
-function judgmentOf(word: Word): Judgment | NoJudgment {
-  const problem = { why: 'node1 starts a process (retry.ts:1).', next: 'Remove that line.' };
-  const judged = { ms: 1, attempts: 1, facts: [] };
-  const timeline = { began: 0, participants: [], rows: [], earlier: 0 };
-  const failure = { expected: 'one', seen: 'two', evidence: [], output: [], timeline };
-  if (word === 'pass') return { ...judged, verdict: word };
-  if (word === 'fail') return { ...judged, verdict: word, failure };
-  if (word === 'inconclusive' || word === 'environment') return { ...judged, verdict: word, problem };
-  if (word === 'live only')
-    return { ...judged, verdict: 'inconclusive', problem: { ...problem, code: LIVE_ONLY } };
-  return { reason: word, ...problem };
+function outcomeOf(word: Word): Attempt['outcome'] {
+  if (word === 'pass') return KEPT;
+  if (word === 'fail') return BROKEN;
+  if (word === 'environment') return TOO_BUSY;
+  if (word === 'inconclusive') return { ...TOO_BUSY, cause: 'situation' };
+  return {
+    kind: 'not-judged',
+    reason: word,
+    why: 'node1 starts a process (retry.ts:1).',
+    next: 'Remove that line.',
+  };
 }
 
 function actOf(runtime: string, says: Says, all = true): Promise<VerifyResult> {
@@ -58,36 +65,38 @@ function actOf(runtime: string, says: Says, all = true): Promise<VerifyResult> {
     {
       runtime,
       patience: VIRTUAL_PATIENCE,
-      judge: async ({ id }) => judgmentOf(says[id]!),
-      endsRun: ({ verdict, problem }) => !all && verdict !== 'pass' && problem?.code !== LIVE_ONLY,
+      judge: async ({ id }) => ({ outcome: outcomeOf(says[id]!) }),
     },
-    { lesson, checks: [], languages: ['typescript'], code, seed: 1, all, onEvent: () => {}, signal },
+    { lesson, checks: [], ...SESSION.target, code, seed: 1, all, onEvent: () => {}, signal },
   );
 }
 
-function saysOf({ results, notJudged }: VerifyResult): Says {
-  return Object.fromEntries([
-    ...results.map(({ id, verdict }) => [id, verdict]),
-    ...notJudged.map(({ id, reason }) => [id, reason]),
-  ]);
+function saysOf({ results }: VerifyResult): Record<string, string> {
+  const wordOf = (outcome: Outcome) => (outcome.kind === 'not-judged' ? outcome.reason : standingOf(outcome));
+  return Object.fromEntries(results.map(({ id, outcome }) => [id, wordOf(outcome)]));
 }
 
 const PASSED: Says = { backoff: 'pass', echo: 'pass', signal: 'pass', 'bad-day': 'pass' };
-const LEFT_SIMULATION: Says = { backoff: 'pass', echo: 'pass', signal: 'live only', 'bad-day': 'code' };
+const LEFT_SIMULATION: Says = {
+  backoff: 'pass',
+  echo: 'pass',
+  signal: 'not-simulated',
+  'bad-day': 'not-simulated',
+};
 const ON_WINDOWS: Says = { backoff: 'pass', echo: 'platform', signal: 'platform', 'bad-day': 'platform' };
 
 test.each<[string, Partial<Wanted>, Says | undefined, string[] | undefined, boolean?]>([
   // what happened, what was wanted, virtual time, the checks for live nodes, whether they can wait
   ['a pass', {}, PASSED, ['signal'], true],
   ['a pass of checks that need no live nodes', { checks: [ECHO] }, { echo: 'pass' }, undefined],
-  ['a pass with --simulated', { onlySimulated: true }, PASSED, undefined],
+  ['a pass with --simulated', { acts: 'virtual' }, PASSED, undefined],
   ['a broken promise', {}, { echo: 'fail' }, undefined],
   ['an inconclusive check', {}, { echo: 'inconclusive' }, undefined],
-  ['a problem of the machine', {}, { echo: 'live only', signal: 'environment' }, undefined],
+  ['a problem of the machine', {}, { echo: 'not-simulated', signal: 'environment' }, undefined],
   ['leaving the simulation', {}, LEFT_SIMULATION, ['echo', 'signal'], false],
-  ['leaving it with --simulated', { onlySimulated: true }, LEFT_SIMULATION, undefined],
-  ['leaving it, and a broken promise', {}, { echo: 'live only', signal: 'fail' }, undefined],
-  ['leaving it on a bad day alone', { checks: [BAD_DAY] }, { 'bad-day': 'live only' }, undefined],
+  ['leaving it with --simulated', { acts: 'virtual' }, LEFT_SIMULATION, undefined],
+  ['leaving it, and a broken promise', {}, { echo: 'not-simulated', signal: 'fail' }, undefined],
+  ['leaving it on a bad day alone', { checks: [BAD_DAY] }, { 'bad-day': 'not-simulated' }, undefined],
   ["a platform that can't simulate", {}, ON_WINDOWS, ['echo', 'signal'], false],
   ['--live', {}, undefined, ['echo', 'signal'], false],
 ])('which checks go to live nodes after %s', async (_, wanted, virtual, checks, canWait) => {
@@ -118,27 +127,27 @@ test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed
     { echo: 'fail' },
   ],
   ["a platform's limit excuses the bad day", ON_WINDOWS, LIVE, 'session passed', { 'bad-day': 'platform' }],
-  ["a line of code doesn't", LEFT_SIMULATION, LIVE, 'inconclusive', { 'bad-day': 'code' }],
+  ["a line of code doesn't", LEFT_SIMULATION, LIVE, 'inconclusive', { 'bad-day': 'not-simulated' }],
   [
     'not even if it affects nothing else',
-    { ...PASSED, 'bad-day': 'live only' },
+    { ...PASSED, 'bad-day': 'not-simulated' },
     LIVE,
     'inconclusive',
-    { 'bad-day': 'code' },
+    { 'bad-day': 'not-simulated' },
   ],
   [
     "live nodes can judge what virtual time can't",
-    { ...PASSED, echo: 'live only' },
+    { ...PASSED, echo: 'not-simulated' },
     LIVE,
     'session passed',
     {},
   ],
   [
     "a function that can't be called keeps the session open",
-    { ...PASSED, backoff: 'code' },
+    { ...PASSED, backoff: 'not-callable' },
     LIVE,
     'inconclusive',
-    { backoff: 'code' },
+    { backoff: 'not-callable' },
   ],
 ])('%s', async (_, virtual, live, outcome, differences) => {
   const result = conclude(
@@ -153,7 +162,7 @@ test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed
 });
 
 const SYNCS = checkOf('syncs', { liveCannotShow: 'whether a node calls fsync' });
-const COMPILED: Says = { echo: 'code', syncs: 'code', 'bad-day': 'code' };
+const COMPILED: Says = { echo: 'not-simulated', syncs: 'not-simulated', 'bad-day': 'not-simulated' };
 const BLIND: Says = { echo: 'pass', syncs: 'not-live' };
 
 test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
@@ -166,11 +175,18 @@ test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
     'session passed',
     ['pass', 'not-live', 'not-live'],
   ],
-  ["in the guided track, they aren't", false, COMPILED, BLIND, 'inconclusive', ['pass', 'code', 'code']],
+  [
+    "in the guided track, they aren't",
+    false,
+    COMPILED,
+    BLIND,
+    'inconclusive',
+    ['pass', 'not-simulated', 'not-simulated'],
+  ],
   [
     'from scratch, a program can leave the simulation',
     true,
-    { echo: 'pass', syncs: 'live only', 'bad-day': 'code' },
+    { echo: 'pass', syncs: 'not-simulated', 'bad-day': 'not-simulated' },
     BLIND,
     'session passed',
     ['pass', 'not-live', 'not-live'],
@@ -184,18 +200,23 @@ test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
     ['pass', 'fail', 'not-reached'],
   ],
 ])('%s', async (_, fromScratch, virtual, live, outcome, entries) => {
-  const wanted = { ...SESSION, functions: [], checks: [ECHO, SYNCS, BAD_DAY], target: { fromScratch } };
+  const wanted = {
+    ...SESSION,
+    functions: [],
+    checks: [ECHO, SYNCS, BAD_DAY],
+    target: { ...SESSION.target, track: trackOf({ fromScratch }) },
+  };
   const result = conclude(wanted, await actOf('simulated', virtual), await actOf('process', live));
   expect(result.passed ? 'session passed' : result.verdict).toBe(outcome);
   expect(wanted.checks.map(({ id }) => saysOf(result)[id])).toEqual(entries);
-  if (result.passed) expect(result.notJudged[0]!.why).toContain('whether a node calls fsync');
+  if (result.passed) expect(notJudgedIn(result)[0]!.why).toContain('whether a node calls fsync');
 });
 
 test("what live nodes can't show matters only until virtual time has shown it", async () => {
   const wanted = { ...SESSION, checks: [{ ...SYNCS, live: 'It needs a real disk.' }] };
   const left = async (syncs: Word) =>
     decideLiveAct(wanted, await actOf('simulated', { syncs }))!.checks[0]!.liveCannotShow;
-  expect([await left('pass'), await left('live only')]).toEqual([undefined, SYNCS.liveCannotShow]);
+  expect([await left('pass'), await left('not-simulated')]).toEqual([undefined, SYNCS.liveCannotShow]);
 });
 
 const PAGE = {
@@ -222,10 +243,10 @@ const wordsFor = (ids: string[], ...rare: Word[]) => {
 test('whatever the acts say, and in every mode, every report accounts for each promise once', async () => {
   const ids = Object.keys(PASSED);
   const runs = fc.record({
-    mode: fc.constantFrom('both', 'simulated', 'live'),
+    mode: fc.constantFrom('both', 'virtual', 'live'),
     only: fc.option(fc.subarray(ids, { minLength: 1 }), { freq: 2 }),
     all: fc.boolean(),
-    inVirtual: wordsFor(ids, 'live only', 'code'),
+    inVirtual: wordsFor(ids, 'not-simulated', 'not-callable'),
     onLive: wordsFor(ids),
   });
   const property = fc.asyncProperty(runs, async ({ mode, only, all, inVirtual, onLive }) => {
@@ -235,7 +256,9 @@ test('whatever the acts say, and in every mode, every report accounts for each p
       functions: SESSION.functions.filter(isAsked),
       checks: SESSION.checks.filter(isAsked),
       whole: !only,
-      onlySimulated: mode === 'simulated',
+      acts: mode,
+      all,
+      target: SESSION.target,
     };
     const pick = (says: Says, some: readonly string[]) =>
       Object.fromEntries(some.map((id) => [id, says[id]!]));
@@ -243,16 +266,16 @@ test('whatever the acts say, and in every mode, every report accounts for each p
     const second = decideLiveAct(wanted, virtual)?.checks.map(({ id }) => id);
     const live = second && (await actOf('process', pick(onLive, second), all));
     const result = conclude(wanted, virtual, live);
-    const entries = [...result.results, ...result.notJudged];
+    const entries = result.results;
     expect(entries.map(({ id }) => id).sort()).toEqual(asked.toSorted());
 
     // A session is passed exactly if both acts ran, and each promise was kept or excused in the last act that had it.
     const isFine = (id: string) =>
       ['pass', 'platform'].includes((second?.includes(id) ? onLive : inVirtual)[id]!);
-    const wasBroken = [...(virtual?.results ?? []), ...(live?.results ?? [])].some(
-      ({ verdict }) => verdict === 'fail',
+    const wasBroken = [...(virtual?.results ?? []), ...(live?.results ?? [])].some(({ outcome }) =>
+      isFailure(outcome),
     );
-    const anyKept = result.results.length > 0;
+    const anyKept = result.results.some(({ outcome }) => outcome.kind !== 'not-judged');
     expect(result.passed).toBe(
       !only && mode === 'both' && live !== undefined && anyKept && ids.every(isFine),
     );
@@ -271,7 +294,7 @@ test('whatever the acts say, and in every mode, every report accounts for each p
     const text = verifySummary(result, lesson, { ...PAGE, whole: !only }).join('\n');
     expect(text.includes('session-2')).toBe(result.passed);
     if (!only && !result.passed) expect(text).not.toMatch(/All \d/);
-    for (const { id, reason } of result.notJudged) {
+    for (const { id, reason } of notJudgedIn(result)) {
       if (reason !== 'not-reached') expect(text).toMatch(new RegExp(`Not judged.*${id}`, 's'));
     }
     if (result.verdict === 'pass') return;

@@ -25,6 +25,7 @@ const READS: Readonly<Record<string, string>> = {
   'src/course/derive/': 'source code',
   'src/course/lessons/located-yaml.ts': 'errors of the YAML parser',
   'src/course/lessons/read-chapters.ts': 'answers of a quiz that depend on their order',
+  'src/grade/act.ts': 'errors of Node, Python, and Go',
   'src/machine/python.ts': 'what pip prints',
   'src/stack/docker/': 'what container engines and ldd print',
   'src/stack/startup/refused-by-machine.ts': 'errors of the system',
@@ -63,7 +64,7 @@ const PROSE = /[a-z]{2,} | [A-Z]?[a-z]{2,}(?![a-z=])/;
 
 function decisionsByProse(code: string, patterns = [...SOUGHT, COMPARED]): string[] {
   const texts = patterns.flatMap((pattern) => [...code.matchAll(pattern)].map(({ groups }) => groups!.text!));
-  return texts.filter((text) => PROSE.test(text.replace(/\$\{[^}]*\}|[()^$]/g, '')));
+  return texts.filter((text) => PROSE.test(text.replaceAll('\\s+', ' ').replace(/\$\{[^}]*\}|[()^$]/g, '')));
 }
 
 test.each([

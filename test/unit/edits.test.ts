@@ -1,7 +1,9 @@
 import { readFile, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Edits } from '../../src/cli/loop/edits.ts';
+import type { SavedFiles } from '../../src/cli/loop/edits.ts';
+import { editedFirst } from '../../src/cli/loop/edits.ts';
+import { readSavedFiles } from '../../src/cli/loop/snapshot.ts';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import { writeTree } from '../../src/machine/files/files.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
@@ -16,9 +18,15 @@ test.each([
     const folder = await temporaryFolder();
     await writeTree(folder, await deriveTree(language, { session: 2, kind: 'snapshot' }));
     const functions = await loadFunctions(2, language);
-    const edits = new Edits();
-    const order = () =>
-      edits.latestFirst(functions, { code: { typescript: folder, python: folder }, languages: [language] });
+    let files: SavedFiles = new Map();
+    const order = () => {
+      const before = files;
+      files = readSavedFiles(functions, {
+        code: { typescript: folder, python: folder },
+        languages: [language],
+      });
+      return editedFirst(functions, before, files);
+    };
     order();
     const path = join(folder, file);
     await writeFile(path, (await readFile(path, 'utf8')).replace(text, `${text} `));

@@ -14,7 +14,6 @@ import {
   systemError,
 } from '../../src/verify/functions/scenario.ts';
 import { accountOf, type Telling, titleOf } from '../../src/verify/functions/story.ts';
-import type { Failure } from '../../src/verify/verdict.ts';
 
 const send = (...args: unknown[]) => ({ of: 'messaging/retry', name: 'sendIt', args });
 
@@ -82,8 +81,8 @@ test.each([6, 9, 14, 30])('in %i lines, a long story still has its call and its 
   const attempt = fake('attempt', { throws: create('shared/rpc-client#NoAnswer', 'silence'), after: 1 });
   const fakes = Array.from({ length: 50_000 }, (_, n) => callOf(attempt, 10 * n));
   const account = calling({ calls: [send(attempt)] }, fakes, fakes[300]);
-  const failure = { expected: 'it should work', seen: "yours doesn't" } as Failure;
-  const lines = wrongFunction(failure, account, room, { width: 80, paint: new Chalk({ level: 0 }) });
+  const failure = { expected: 'it should work', seen: "yours doesn't", account };
+  const lines = wrongFunction(failure, room, { width: 80, paint: new Chalk({ level: 0 }) });
   expect(lines.length).toBeLessThanOrEqual(room);
   expect(lines[1]).toContain('| more');
   expect(lines[2]).toMatch(/ 0 ms {2}send_it\(attempt\) {2}\.\.\. \d+ more$/);

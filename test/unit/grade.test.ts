@@ -2,12 +2,14 @@ import { readFile, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { JSDOM } from 'jsdom';
 import { expect, test } from 'vitest';
-import { gradeSubmission, noVerdict } from '../../src/cli/grade/points.ts';
-import { type Outcome, parseReport } from '../../src/cli/grade/protocol.ts';
-import { writeReports } from '../../src/cli/grade/reports.ts';
-import { type Item, weigh } from '../../src/cli/grade/rubric.ts';
-import { readSubmission } from '../../src/cli/grade/submission.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
+import { GUIDED } from '../../src/course/workspace/track.ts';
+import { gradeSubmission, noVerdict, outOf } from '../../src/grade/points.ts';
+import type { Credit } from '../../src/grade/protocol.ts';
+import { parseReport } from '../../src/grade/protocol.ts';
+import { writeReports } from '../../src/grade/reports.ts';
+import { type Item, weigh } from '../../src/grade/rubric.ts';
+import { readSubmission } from '../../src/grade/submission.ts';
 import { writeTree } from '../../src/machine/files/files.ts';
 import { dsc } from '../support/dsc.ts';
 import { writeSubmission } from '../support/submissions.ts';
@@ -17,7 +19,7 @@ const ITEMS = Object.entries({ call: 'never', starts: 'always', quiet: 'can', di
   ([id, live]): Item => ({ id, promise: id, points: 1, live }),
 );
 const RUBRIC = weigh(ITEMS, ['starts'], new Map([['dies', 2.5]]));
-const SIGNS: Record<string, Outcome> = { '+': 'kept', '-': 'broken', '?': 'no-verdict', o: 'other-act' };
+const SIGNS: Record<string, Credit> = { '+': 'kept', '-': 'broken', '?': 'no-verdict', o: 'not-judged' };
 
 // Each word is one run of an act, with a sign for each promise. A dot means that it mustn't be asked for.
 test.each([
@@ -33,7 +35,7 @@ test.each([
   ['no verdict twice', '-+-? ...?', 'no-verdict', null],
   ['bad luck with live nodes', '++++ ..+- ...+', 'no-verdict', null],
   ["guided code that can't be simulated", 'oooo .+++', 'no-verdict', null],
-  ['a compiled program', 'oooo .+++', 'graded', 4.5],
+  ['a compiled program', 'oooo .+++', 'graded', 3.5],
   ['a compiled program with a bug', 'oooo .++- ...-', 'graded', 1],
 ])('%s', async (name, script, status, points) => {
   const runs = script.split(' ');
@@ -50,6 +52,8 @@ test.each([
     },
   );
   expect({ ...grade, runs }).toMatchObject({ status, points, runs: [] });
+  // What only a simulation can show is neither kept nor broken.
+  expect(outOf(grade, RUBRIC)).toBe(language ? 4.5 : 3.5);
 });
 
 test("no weight can give a starter points, and a box's report isn't trusted", () => {
@@ -85,7 +89,7 @@ test('helper files are taken, provided ones restored, and links and huge files n
   const own = { 'lib/helper.ts': 'own', 'main.ts': 'own', 'node_modules/a.js': 'own', big: 'x'.repeat(2e6) };
   await writeTree(code, new Map(Object.entries(own)));
   await symlink(join(code, 'lib'), join(code, 'link'), 'junction');
-  const { programs, notes } = await readSubmission(folder, await loadLesson(1), false);
+  const { programs, notes } = await readSubmission(folder, await loadLesson(1), GUIDED);
   expect(programs).toHaveLength(1);
   expect(programs[0]!.files.filter(([, content]) => atob(content) === 'own').map(([path]) => path)).toEqual([
     'lib/helper.ts',
@@ -99,7 +103,7 @@ test("a file from the book's editor is a submission", async () => {
   const work = JSON.stringify({ format: 'dsc-work-1', session: 1, language: 'python', files });
   await writeTree(folder, new Map([['dsc-work.json', work]]));
   for (const place of [folder, join(folder, 'dsc-work.json')]) {
-    const { programs } = await readSubmission(place, await loadLesson(1), false);
+    const { programs } = await readSubmission(place, await loadLesson(1), GUIDED);
     expect(atob(new Map(programs[0]!.files).get('messaging/retry.py')!)).toMatch(/^own$/m);
   }
 });

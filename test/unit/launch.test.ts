@@ -3,12 +3,11 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Language } from '../../src/course/lessons/languages.ts';
 import { programLanguage } from '../../src/course/workspace/empty-programs.ts';
+import type { Plan, Target } from '../../src/verify/engine.ts';
+import { Engine } from '../../src/verify/engine.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
 import { readLaunch } from '../../src/verify/local/launch.ts';
 import { LOCAL } from '../../src/verify/local/platform.ts';
-import type { Code } from '../../src/verify/pool/platform.ts';
-import { Workers } from '../../src/verify/pool/workers.ts';
-import { verifySimulated } from '../../src/verify/virtual/virtual-act.ts';
 import { writeTree } from '../support/course-fixture.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writtenSolution } from '../support/virtual-time.ts';
@@ -23,12 +22,13 @@ async function starting(lines: string, node2 = 'command: ["messaging"]', languag
   return { ...source, composeFile };
 }
 
-async function simulate(source: Code) {
-  const workers = new Workers(LOCAL, 1);
-  onTestFinished(() => workers.close());
+async function simulate(target: Target) {
+  const engine = new Engine({ ...LOCAL, processors: 1 });
+  onTestFinished(() => engine.close());
   const checks = (await loadChecks(1)).slice(0, 1);
   const { signal } = new AbortController();
-  return verifySimulated({ ...source, checks, seed: 1, all: false, onEvent() {}, signal, workers });
+  const plan: Plan = { target, functions: [], checks, seed: 1, all: false, whole: false, acts: 'virtual' };
+  return (await engine.verify(plan, { signal })).result;
 }
 
 const NODE = 'ENTRYPOINT ["node", "main.ts"]';
@@ -41,9 +41,11 @@ test.each([
   ["the Compose file's entrypoint", NODE, 'entrypoint: ["./server"]', 'node2 runs "./server'],
   ['another file for one node', NODE, 'entrypoint: node other.ts', 'main.ts, other.ts'],
 ])('with %s, the TypeScript beside it is not judged', async (_, lines, node2, why) => {
-  const { verdict, results, notJudged } = await simulate(await starting(lines, node2));
-  expect([verdict, results]).toEqual(['inconclusive', []]);
-  expect(notJudged).toMatchObject([{ reason: 'code', why: expect.stringContaining(why) }]);
+  const { verdict, results } = await simulate(await starting(lines, node2));
+  expect(verdict).toBe('inconclusive');
+  expect(results).toMatchObject([
+    { outcome: { reason: 'not-simulated', why: expect.stringContaining(why) } },
+  ]);
 });
 
 test("the program gets the arguments of the Dockerfile and of the learner's Compose file", async () => {

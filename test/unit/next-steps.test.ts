@@ -7,9 +7,11 @@ import { type SummaryOptions, verifySummary } from '../../src/cli/verify/verdict
 import type { Language } from '../../src/course/lessons/languages.ts';
 import { loadLesson, loadLessons } from '../../src/course/lessons/sessions.ts';
 import { updateProgress } from '../../src/course/workspace/progress.ts';
+import { GUIDED } from '../../src/course/workspace/track.ts';
 import type { Stack } from '../../src/stack/stack.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
-import type { VerifyResult } from '../../src/verify/verdict.ts';
+import type { VerifyResult } from '../../src/verify/result.ts';
+import { BROKEN, KEPT } from '../support/outcomes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const paint = new Chalk({ level: 0 });
@@ -63,16 +65,14 @@ const RESULT: VerifyResult = {
   acts: [],
   needLive: [],
   passed: true,
-  notJudged: [],
   results: [
     {
       id: 'echo-comes-back',
       promise: 'An echo comes back',
       chapter: 'fundamentals/02-message-passing.md',
-      verdict: 'pass',
+      outcome: KEPT,
       ms: 10,
       attempts: 1,
-      facts: [],
       hints: ['Look closer.', 'Look here.'],
     },
   ],
@@ -111,7 +111,11 @@ test.each(await loadLessons())(
   'a pass of session $number shows three facts, unless all are wanted',
   async (lesson) => {
     const checks = await loadChecks(lesson.number);
-    const results = checks.map(({ id }) => ({ ...RESULT.results[0]!, id, facts: [`fact of ${id}`] }));
+    const results = checks.map(({ id }) => ({
+      ...RESULT.results[0]!,
+      id,
+      outcome: { ...KEPT, facts: [`fact of ${id}`] },
+    }));
     const facts = (options: Partial<SummaryOptions>) =>
       verifySummary({ ...RESULT, results }, lesson, { ...OPTIONS, ...options }).filter((line) =>
         line.includes('fact of'),
@@ -129,6 +133,7 @@ test('the report on a broken promise fits the terminal from its timeline on, wit
   });
   const [check] = RESULT.results;
   const failure = {
+    ...BROKEN,
     expected: 'a reply',
     seen: 'nothing',
     evidence: [],
@@ -143,7 +148,7 @@ test('the report on a broken promise fits the terminal from its timeline on, wit
   const result: VerifyResult = {
     ...RESULT,
     verdict: 'fail',
-    results: [{ ...check!, verdict: 'fail', failure }],
+    results: [{ ...check!, outcome: failure }],
   };
   const report = async (height: number) =>
     verifySummary(result, await loadLesson(1), {
@@ -203,7 +208,7 @@ test.each<[string, number, Language[], string[], string]>([
     written,
     notes: [],
     solution: false,
-    fromScratch: false,
+    track: GUIDED,
   };
   const text = (await welcome({ ...started, languages: ['python'] }, { paint, width: Infinity })).join('\n');
   if (note) expect(text).toContain(note);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveBook } from '../../src/book/server/serve.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import type { CheckResult } from '../../src/verify/verdict.ts';
+import type { CheckResult } from '../../src/verify/result.ts';
 import { MadeUpCluster } from '../support/made-up-cluster.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

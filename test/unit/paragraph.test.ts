@@ -1,8 +1,8 @@
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
-import { CHAOS_USAGE } from '../../src/cli/faults/chaos-usage.ts';
 import { paragraph, unbroken } from '../../src/cli/output/paragraph.ts';
 import { row } from '../../src/cli/output/rows.ts';
+import { CHAOS_USAGE } from '../../src/session/faults/chaos-usage.ts';
 
 test('words wrap at the width, and line up behind the lead', () => {
   expect(paragraph('  Why: ', 'node2 did not answer, so nobody knows what it did.', 32)).toBe(

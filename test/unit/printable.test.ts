@@ -1,6 +1,6 @@
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
-import { printable } from '../../src/cli/output/printable.ts';
+import { printable } from '../../src/machine/printable.ts';
 
 const paint = new Chalk({ level: 1 });
 

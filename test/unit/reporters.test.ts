@@ -1,40 +1,14 @@
 import { JSDOM } from 'jsdom';
 import { expect, test } from 'vitest';
+import type { Property } from '../../src/verify/check.ts';
 import { junit } from '../../src/verify/report/reporters.ts';
-import type { VerifyResult } from '../../src/verify/verdict.ts';
+import type { VerifyResult } from '../../src/verify/result.ts';
+import { BROKEN, madeUpResult } from '../support/outcomes.ts';
 
 /** A failed check with this text in `seen`. */
 function failing(seen: string): VerifyResult {
-  const failure = {
-    expected: 'text',
-    seen,
-    evidence: [],
-    timeline: { began: 0, participants: [], rows: [], earlier: 0 },
-  };
-  const check = {
-    id: 'a',
-    promise: 'A promise',
-    chapter: '',
-    hints: ['', ''] as [string, string],
-    attempts: 1,
-    facts: [],
-    ms: 1,
-  };
-  return {
-    session: 1,
-    title: 'A session',
-    runtime: 'process',
-    languages: ['ts'],
-    seed: 1,
-    verdict: 'fail',
-    ms: 1,
-    patience: 1,
-    results: [{ ...check, verdict: 'fail', failure: { ...failure, output: [] } }],
-    acts: [],
-    needLive: [],
-    passed: false,
-    notJudged: [],
-  };
+  const check: Property = { id: 'a', promise: 'A promise', chapter: '', hints: ['', ''] };
+  return madeUpResult([check], { a: { ...BROKEN, seen } });
 }
 
 test('JUnit reports are well-formed XML, whatever a node prints', () => {

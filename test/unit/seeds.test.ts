@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Verdict } from '../../src/verify/outcome.ts';
 import { type Seeds, trySeeds } from '../../src/verify/seeds.ts';
-import type { Verdict } from '../../src/verify/verdict.ts';
 
 const VERDICTS: Record<number, Verdict> = { 3: 'inconclusive', 5: 'fail', 6: 'fail' };
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Job, JobResult } from '../../src/verify/pool/jobs.ts';
 import { shrink } from '../../src/verify/virtual/shrink.ts';
+import { BROKEN, KEPT } from '../support/outcomes.ts';
 
 const steps = Array.from({ length: 40 }, (_, index) => `step ${index + 1}`);
 
@@ -9,9 +10,8 @@ function runOf(needed: readonly string[], { only = steps }: Pick<Job, 'only'>): 
   const isBroken = needed.every((step) => only.includes(step));
   const happened = isBroken ? steps.slice(0, steps.indexOf(needed.at(-1)!) + 1) : steps;
   return {
-    verdict: isBroken ? 'fail' : 'pass',
+    outcome: isBroken ? BROKEN : KEPT,
     steps: happened,
-    facts: [],
     ms: 1,
     virtualMs: 1_000,
     events: [],
@@ -37,6 +37,6 @@ test('it gives up after a while, and keeps what it has found', async () => {
     return { ...runOf(['step 9'], job), virtualMs: 50_000 };
   });
   expect(runs).toBeLessThan(6);
-  expect(shortest.result.verdict).toBe('fail');
+  expect(shortest.result.outcome).toBe(BROKEN);
   expect(shortest.job).not.toEqual(failed.job);
 });

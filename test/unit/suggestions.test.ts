@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { nearest } from '../../src/cli/program/nearest.ts';
 import { buildProgram } from '../../src/cli/program/program.ts';
 import { suggestCommand } from '../../src/cli/program/suggest-command.ts';
+import { nearest } from '../../src/machine/nearest.ts';
 
 const program = buildProgram(async () => {});
 

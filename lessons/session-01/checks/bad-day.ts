@@ -32,6 +32,7 @@ export const check: Check = {
     'Every attempt to send a message uses the same id, and the inbox remembers that id as soon as the first one arrives.',
   ],
   chapter: 'fundamentals/02-message-passing.md#duplicates',
+  world: 'rough',
   seeds: 3,
   deepSeeds: 12,
   stands: 'It finds bugs that no other check looks for.',

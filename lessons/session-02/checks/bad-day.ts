@@ -25,6 +25,7 @@ export const check: Check = {
     'Follow the task in the timeline: who held it, until when, and what was on disk when the broker died?',
   ],
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
+  world: 'rough',
   seeds: 3,
   deepSeeds: 24,
   stands: 'It finds bugs that no other check looks for.',

@@ -10,7 +10,7 @@ import { WORKERS, working } from '../settings.ts';
 export const check = step({
   id: 'workers-go-on',
   promise: 'Whatever happens to nodes and links, the workers get every task done',
-  seeds: 1,
+  world: 'rough',
   deepSeeds: 6,
   services: ['broker', ...WORKERS],
   // On a slow disk, one lease after another runs out.

@@ -28,7 +28,7 @@ export const check: Check = {
     'In mode cp, can two majorities have no node in common? In mode ap, does every owner keep the same one of two writes?',
   ],
   chapter: 'data-store/05-cap-theorem.md#risk',
-  seeds: 1,
+  world: 'rough',
   deepSeeds: 12,
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,

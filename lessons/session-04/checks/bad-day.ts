@@ -12,7 +12,7 @@ export const check: Check = {
     'Find the entry in the timeline: which nodes had it on disk, and which leader came next?',
   ],
   chapter: 'data-store/06-replication.md#who-next',
-  seeds: 1,
+  world: 'rough',
   deepSeeds: 12,
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,

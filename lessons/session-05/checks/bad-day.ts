@@ -12,7 +12,7 @@ export const check: Check = {
     'For a strong read, look at what the leader confirms after the read arrives. For a session, look at how far the node has applied the log.',
   ],
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
-  seeds: 1,
+  world: 'rough',
   deepSeeds: 10,
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,

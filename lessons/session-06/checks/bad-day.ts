@@ -15,6 +15,7 @@ export const check: Check = {
     'A user is in a room as long as one of their connections is. What do join, leave, and onClose look at?',
   ],
   chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',
+  world: 'rough',
   seeds: 3,
   deepSeeds: 20,
   stands: 'It finds bugs that no other check looks for.',

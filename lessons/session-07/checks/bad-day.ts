@@ -17,7 +17,7 @@ export const check: Check = {
     "Show or acknowledge a message only once it's on disk, recognize repeated ones by their id, and continue where each reader left off.",
   ],
   chapter: 'real-time/10-chat-system.md#when-a-server-dies',
-  seeds: 1,
+  world: 'rough',
   deepSeeds: 12,
   stands: 'It finds bugs that no other check looks for.',
   services: SERVERS,

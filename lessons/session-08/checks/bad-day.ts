@@ -16,6 +16,7 @@ export const check: Check = {
     'Look at the votes in the timeline: who voted for whom, in which term, and what happened to that node in between?',
   ],
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',
+  world: 'rough',
   seeds: 2,
   deepSeeds: 21,
   stands: 'It finds bugs that no other check looks for.',

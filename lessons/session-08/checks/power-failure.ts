@@ -15,7 +15,8 @@ export const check: Check = {
     'Set effects.persist whenever currentTerm or votedFor changes. The provided shell then writes them to disk before anything is sent.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',
-  seeds: 1,
+  canRun: 'virtual-only',
+  world: 'rough',
   stands: 'It tries every moment, and the other checks only one.',
   services: NODES,
   // Few heartbeats, because it's the messages before them that matter.

@@ -16,7 +16,7 @@ export const check: Check = {
     'Find the entry in the timeline: which nodes had it on disk, who knew about that, and which leader came next?',
   ],
   chapter: 'consensus/14-log-replication.md#what-may-go-wrong',
-  seeds: 1,
+  world: 'rough',
   deepSeeds: 28,
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,

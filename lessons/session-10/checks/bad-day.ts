@@ -29,7 +29,7 @@ export const check: Check = {
     "Which node sent the wrong response? What hadn't it heard about yet, and how could it have found out?",
   ],
   chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
-  seeds: 1,
+  world: 'rough',
   deepSeeds: 24,
   stands: 'It finds bugs that no other check looks for.',
   services: NODES,

@@ -4,15 +4,18 @@ import { basename, join } from 'node:path';
 import type { TerminalReader } from '../../book/directives/directive.ts';
 import { bookSource, buildBook, buildMissingBook, renderedBook } from '../../book/mdbook/mdbook.ts';
 import { findPage } from '../../book/pages/list-pages.ts';
+import type { WorkspaceBackend } from '../../book/server/panel-backend.ts';
 import type { PlainBook } from '../../book/server/plain-book.ts';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { chapterNumbers, FROM_SCRATCH_PAGE, loadLesson } from '../../course/lessons/sessions.ts';
+import { chapterNumbers, loadLesson } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
+import { trackOf } from '../../course/workspace/track.ts';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import { readResults } from '../../session/saved-results.ts';
 import { sameName } from '../../verify/functions/names.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
@@ -21,8 +24,6 @@ import { printInPages } from '../output/pager.ts';
 import { unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
-import type { WorkspaceBackend } from '../session/panel-backend.ts';
-import { readResults } from '../verify/saved-results.ts';
 
 /** How often the server checks for a `dsc stop`, ms. */
 const LOOK_EVERY_MS = 1_000;
@@ -74,16 +75,14 @@ export async function run(options: OptionsOf<'book'>, context: Context): Promise
  * Once the learner has written some of the session's code, the section about what failed or comes next. Until then,
  * and after a pass, the first chapter whose quiz they haven't answered.
  */
-async function placeToRead(
-  workspace: string,
-  lesson: Lesson,
-  { quizzes, fromScratch }: Progress,
-): Promise<string> {
+async function placeToRead(workspace: string, lesson: Lesson, progress: Progress): Promise<string> {
   const results = await readResults(workspace);
-  if (fromScratch) {
+  const { quizzes } = progress;
+  const track = trackOf(progress);
+  if (track.suite === 'stages') {
     const { loadStages } = await import('../../verify/load-checks.ts');
     const stages = results?.session === lesson.number ? await loadStages(lesson.number) : [];
-    return stages.find(({ id }) => id === results?.latest)?.chapter ?? FROM_SCRATCH_PAGE;
+    return stages.find(({ id }) => id === results?.latest)?.chapter ?? track.firstPage(lesson);
   }
   const hasBegun = Object.entries(results?.sessions[lesson.number] ?? {}).some(
     ([id, verdict]) =>
@@ -91,7 +90,7 @@ async function placeToRead(
       lesson.exercises.some(({ symbol }) => sameName(symbol, id)),
   );
   if (hasBegun && results?.latest && results.session === lesson.number) {
-    const { findCheck } = await import('../verify/find-check.ts');
+    const { findCheck } = await import('../../session/find-check.ts');
     // The results might be from a dsc that had other checks.
     const found = await findCheck(results.latest, lesson.number).catch(() => undefined);
     if (found) return found.check.chapter;
@@ -225,6 +224,6 @@ async function plainBook(): Promise<PlainBook> {
 }
 
 async function clusterOf(workspace: string): Promise<WorkspaceBackend> {
-  const { WorkspaceBackend } = await import('../session/panel-backend.ts');
+  const { WorkspaceBackend } = await import('../../book/server/panel-backend.ts');
   return new WorkspaceBackend(workspace);
 }

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import { requireStack } from '../../session/session-target.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
 import { parseBody } from '../../systems/message.ts';
@@ -10,7 +11,6 @@ import { paragraph } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { parseItems } from '../program/request-items.ts';
 import { oldCodeNote } from '../session/old-code.ts';
-import { requireStack } from '../session/session-target.ts';
 
 /** Longer than any deadline or long poll of the course's nodes, ms. */
 const PATIENCE_MS = 60_000;

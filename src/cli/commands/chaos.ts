@@ -1,13 +1,13 @@
 import { randomInt } from 'node:crypto';
 import { ExitCode } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import { injectFault } from '../../session/faults/inject-fault.ts';
+import { randomFaults } from '../../session/faults/random-faults.ts';
+import { requireStack } from '../../session/session-target.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
 import type { Context } from '../context.ts';
-import { injectFault } from '../faults/inject-fault.ts';
-import { randomFaults } from '../faults/random-faults.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { requireStack } from '../session/session-target.ts';
 
 /**
  * Breaks something in the running stack, or heals it. With `--for`, the command undoes what it broke, no

@@ -1,8 +1,8 @@
 import type { CommandUnknownOpts } from 'commander';
 import { availableSessions, sessionFolder } from '../../course/lessons/sessions.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { CHAOS_USAGE } from '../../session/faults/chaos-usage.ts';
 import type { Context } from '../context.ts';
-import { CHAOS_USAGE } from '../faults/chaos-usage.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { buildProgram } from '../program/program.ts';
 

@@ -9,6 +9,8 @@ import { shellWord } from '../../machine/shell-word.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { startedWith } from '../../observe/model/with-npx.ts';
+import { findStack, findTarget, openStack } from '../../session/session-target.ts';
+import { requireUsableCode } from '../../session/usable-code.ts';
 import { findEngine } from '../../stack/docker/engine.ts';
 import { isInPlace, registeredStacks } from '../../stack/registry.ts';
 import { labeledProjects, removeRemains } from '../../stack/remove-stacks.ts';
@@ -17,8 +19,6 @@ import { type Finding, findingLines } from '../output/finding.ts';
 import { unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { findStack, findTarget, openStack } from '../session/session-target.ts';
-import { requireUsableCode } from '../session/usable-code.ts';
 
 const ENOUGH_MEMORY_MB = 700;
 const ENOUGH_DISK_MB = 2_000;

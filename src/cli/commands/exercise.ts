@@ -4,6 +4,7 @@ import { readProgress, updateProgress } from '../../course/workspace/progress.ts
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import { runFile, runIds } from '../../observe/recording/run-file.ts';
+import { findTarget, requireStack, type SessionTarget } from '../../session/session-target.ts';
 import type { Experiment, Finding } from '../../verify/experiments/experiment.ts';
 import { LiveEvidence } from '../../verify/experiments/live-evidence.ts';
 import { loadExperiments } from '../../verify/load-checks.ts';
@@ -11,7 +12,6 @@ import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { paragraph } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { findTarget, requireStack, type SessionTarget } from '../session/session-target.ts';
 
 /** With --watch, how often to look, ms. */
 const LOOK_AGAIN_MS = 1_000;
@@ -42,7 +42,7 @@ export async function run(options: OptionsOf<'exercise'>, context: Context): Pro
 }
 
 async function list(
-  { workspace, lesson, fromScratch }: SessionTarget,
+  { workspace, lesson, track }: SessionTarget,
   { json }: OptionsOf<'exercise'>,
   context: Context,
 ): Promise<void> {
@@ -63,7 +63,7 @@ async function list(
     const mark = exercises[exercise] ? paint.green('✔') : paint.dim('·');
     context.print(paragraph(`  ${mark} ${exercise.padEnd(5)} `, task, width));
   }
-  if (fromScratch)
+  if (track.work === 'program')
     context.say('', 'Some of these need your nodes to print a trace: dsc book every-node#trace');
   const next = experiments.find(({ exercise }) => !exercises[exercise]);
   if (!next) return context.say('', "You've done them all.");

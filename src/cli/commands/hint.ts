@@ -2,8 +2,11 @@ import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { dedent, findFunction } from '../../course/derive/our-versions.ts';
 import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
+import { trackOf } from '../../course/workspace/track.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { findCheck } from '../../session/find-check.ts';
+import { readResults } from '../../session/saved-results.ts';
 import type { Property } from '../../verify/check.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { helpWith } from '../../verify/report/help.ts';
@@ -12,8 +15,6 @@ import { inline } from '../output/inline.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { findCheck } from '../verify/find-check.ts';
-import { readResults } from '../verify/saved-results.ts';
 
 /**
  * `dsc hint`: gives a nudge, and the second time, says where to look. If the check has just failed, its report has
@@ -26,10 +27,10 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
     ? { session: await sessionMeant(workspace, options.check), id: options.check }
     : await firstFailing(workspace);
   if (!wanted) {
-    const { fromScratch } = await readProgress(workspace);
+    const { work } = trackOf(await readProgress(workspace));
     context.say(
       'No check failed in your last run.',
-      `Next: ${fromScratch ? 'npx dsc' : 'dsc solution --diff'}`,
+      `Next: ${work === 'program' ? 'npx dsc' : 'dsc solution --diff'}`,
     );
     return ExitCode.ok;
   }
@@ -64,7 +65,7 @@ export interface Hint {
 export async function takeHint(workspace: string, wanted: { session: number; id: string }): Promise<Hint> {
   const progress = await readProgress(workspace);
   const { languages } = progress;
-  const { session, check } = await findCheck(wanted.id, wanted.session, languages[0], progress.fromScratch);
+  const { session, check } = await findCheck(wanted.id, wanted.session, languages[0], trackOf(progress));
   const results = await readResults(workspace);
   const shown =
     results?.session === session ? (results.hints?.[wanted.id] ?? results.hints?.[check.id]) : undefined;
@@ -83,8 +84,9 @@ export async function takeHint(workspace: string, wanted: { session: number; id:
 /** Sessions have checks with the same name. A report's `dsc hint bad-day` is about the session that was verified. */
 async function sessionMeant(workspace: string, id: string): Promise<number> {
   const results = await readResults(workspace);
-  const hasFailed = results?.sessions[results.session]?.[id] === 'fail';
-  return hasFailed ? results.session : (await readProgress(workspace)).session;
+  const standing = results?.sessions[results.session]?.[id];
+  if (results && (standing === 'fail' || standing === 'unwritten')) return results.session;
+  return (await readProgress(workspace)).session;
 }
 
 async function firstFailing(workspace: string): Promise<{ session: number; id: string } | undefined> {

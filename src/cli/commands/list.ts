@@ -1,16 +1,18 @@
 import widthOf from 'fast-string-width';
 import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
+import { trackOf } from '../../course/workspace/track.ts';
 import { findFromScratch, findWorkspace } from '../../course/workspace/workspace.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import type { Standing } from '../../verify/verdict.ts';
+import type { Standing } from '../../verify/outcome.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { shownPath } from '../output/shown-path.ts';
+import { markOf } from '../output/standing.ts';
 import { renderTable } from '../output/table.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { type CourseEntry, courseEntries, nextStep } from '../session/course-entries.ts';
@@ -102,7 +104,11 @@ export async function renderChecks(session: number, context: Context): Promise<s
     `${paint.bold(checks[0]?.stage ? 'Stages' : 'Checks')} ${paint.dim(`(${verified ? 'in your last run' : 'not verified yet'})`)}`,
     ...checks.map(({ id, promise, verdict, stage }) => {
       const name = `${stage ? `${stage} `.padStart(3) : ''}${id.padEnd(column)}`;
-      return paragraph(`  ${markOf(verdict, context)} ${name}  `, inline(promise, paint), width);
+      return paragraph(
+        `  ${markOf(verdict ?? 'not-judged', context)} ${name}  `,
+        inline(promise, paint),
+        width,
+      );
     }),
     ...notJudgedSection(open, context),
   ];
@@ -113,22 +119,16 @@ async function checksOf(
   session: number,
   cwd: string,
 ): Promise<{ id: string; promise: string; stage?: number; verdict: Standing | null; why?: string }[]> {
-  const { loadProperties } = await import('../verify/find-check.ts');
-  const { readResults } = await import('../verify/saved-results.ts');
+  const { loadSuite, promisesOf } = await import('../../verify/suite.ts');
+  const { readResults } = await import('../../session/saved-results.ts');
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
   const progress = workspace ? await readProgress(workspace) : undefined;
-  const all = await loadProperties(session, progress?.languages[0], progress?.fromScratch);
+  const all = promisesOf(await loadSuite(trackOf(progress), session, progress?.languages[0]));
   return all.map(({ id, promise, stage }) => {
     const [saved, check] = [verdicts[id], { id, promise, ...(stage && { stage: stage.number }) }];
     if (typeof saved !== 'object') return { ...check, verdict: saved ?? null };
     // It goes without saying that stages wait for their turn.
     return { ...check, verdict: null, ...(!(stage && saved.reason === 'not-reached') && { why: saved.why }) };
   });
-}
-
-function markOf(verdict: Standing | null, { paint }: Context): string {
-  if (verdict === null || verdict === 'unwritten') return paint.dim('·');
-  if (verdict === 'pass') return paint.green('✔');
-  return verdict === 'fail' ? paint.red('✖') : paint.yellow('?');
 }

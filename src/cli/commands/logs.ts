@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import type { ChalkInstance } from 'chalk';
 import { ExitCode } from '../../machine/user-error.ts';
+import { requireStack } from '../../session/session-target.ts';
 import { parseTrace, traceWords } from '../../systems/trace-line.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { requireStack } from '../session/session-target.ts';
 
 /** `dsc logs`: shows the nodes' output, with each node's name in front. Trace lines become sentences. */
 export async function run(options: OptionsOf<'logs'>, context: Context): Promise<ExitCode> {

@@ -2,13 +2,14 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import type { SessionProgress } from '../../course/workspace/progress-log.ts';
+import { trackOf } from '../../course/workspace/track.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { readResults } from '../../session/saved-results.ts';
 import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
 import { renderTable } from '../output/table.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { readResults } from '../verify/saved-results.ts';
 
 /** The width of the table without the titles, and the minimum width of the titles. */
 const OTHER_COLUMNS = 62;
@@ -51,9 +52,8 @@ export async function run(options: OptionsOf<'progress'>, context: Context): Pro
       '',
     );
   }
-  context.print(
-    `You've passed ${passed} of ${lessons.length} sessions${progress.fromScratch ? ' from scratch' : ''}.`,
-  );
+  const sessions = `sessions ${trackOf(progress).label}`.trimEnd();
+  context.print(`You've passed ${passed} of ${lessons.length} ${sessions}.`);
   return ExitCode.ok;
 }
 

@@ -1,20 +1,22 @@
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
-import { placeOfRun, stepsOf } from '../../observe/model/replay.ts';
+import { placeOfRun } from '../../observe/model/replay.ts';
 import { checkResults, chosenCheck, listRuns, newestFailed, readRun } from '../../observe/recording/runs.ts';
-import type { CheckResult } from '../../verify/verdict.ts';
+import type { Outcome } from '../../verify/outcome.ts';
+import { causeOf, standingOf } from '../../verify/outcome.ts';
+import { evidenceOf, outcomeWords, STANDINGS } from '../../verify/report/wording.ts';
+import type { CheckResult } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { block, row, section } from '../output/rows.ts';
-import { shownPath } from '../output/shown-path.ts';
 import { renderTable } from '../output/table.ts';
 import { renderTimeline } from '../output/timeline.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { startFailures } from '../session/start-failures.ts';
 import { ReplayScreen } from '../top/replay-screen.ts';
-import { MARKS } from '../verify/verdict-text.ts';
+import { plainPage } from '../verify/verdict-text.ts';
 
 /** `dsc replay`: shows a check from a recorded run, step by step in a terminal and all at once elsewhere. */
 export async function run(options: OptionsOf<'replay'>, context: Context): Promise<ExitCode> {
@@ -23,10 +25,11 @@ export async function run(options: OptionsOf<'replay'>, context: Context): Promi
   const { id, events } = await findRun(workspace, options);
   const check = chosenCheck(events, options.check);
   if (!check) throw nothingToReplay(id, events, options.check);
+  const outcome = causeOf(check.outcome);
   if (options.json) {
     context.print(JSON.stringify({ run: id, check }));
-  } else if (context.isTTY && stepsOf(check).length > 0) {
-    await new ReplayScreen(id, check, events, context).run();
+  } else if (context.isTTY && outcome.kind === 'broken' && outcome.timeline.rows.length > 0) {
+    await new ReplayScreen(id, { ...check, outcome }, events, context).run();
   } else {
     context.print(...replayLines(`run ${id} · ${placeOfRun(events)}`, check, context));
   }
@@ -97,23 +100,42 @@ async function list(workspace: string, options: OptionsOf<'replay'>, context: Co
  */
 function replayLines(run: string, check: CheckResult, context: Context): string[] {
   const { paint, width } = context;
-  const promise = paragraph(`${MARKS[check.verdict]} `, inline(check.promise, paint), width);
-  const lines = [paint.bold(promise), paint.dim(run), ''];
-  const { failure, problem } = check;
-  if (failure?.notStarted) {
-    lines.push(
-      ...startFailures(failure.notStarted, { ...context, shownPath: (path) => shownPath(context.cwd, path) }),
-    );
-  } else if (failure) {
-    lines.push(row('Expected', failure.expected, context), row('Seen', failure.seen, context));
-    lines.push(...section('Evidence', failure.evidence, context));
-    lines.push(...block('Timeline', renderTimeline(failure.timeline, paint, width - 4), context));
-    lines.push(...block('The nodes printed', failure.output, context));
-  } else if (problem) {
-    lines.push(row('Why', problem.why, context), row('Next', problem.next, context));
-  } else {
-    lines.push("This check passed. dsc only records what happened to the nodes if a check doesn't pass.");
-    lines.push(...check.facts.map((fact) => paragraph('  ', fact, width)));
+  const promise = paragraph(
+    `${STANDINGS[standingOf(check.outcome)].mark} `,
+    inline(check.promise, paint),
+    width,
+  );
+  return [paint.bold(promise), paint.dim(run), '', ...outcomeLines(check.outcome, context)];
+}
+
+function outcomeLines(outcome: Outcome, context: Context): string[] {
+  const { paint, width } = context;
+  const inWords = outcomeWords(outcome).map((text) => paragraph('  ', text, width));
+  const evidence = section('Evidence', evidenceOf(outcome), context);
+  switch (outcome.kind) {
+    case 'kept':
+      return [
+        "This check passed. dsc only records what happened to the nodes if a check doesn't pass.",
+        ...inWords,
+      ];
+    case 'to-write':
+    case 'not-judged':
+      return inWords;
+    case 'to-build':
+      return outcomeLines(outcome.cause, context);
+    case 'not-started':
+      return startFailures(outcome.nodes, plainPage(context));
+    case 'wrong-function':
+      return [row('Expected', outcome.expected, context), row('Seen', outcome.seen, context), ...evidence];
+    case 'broken':
+      return [
+        row('Expected', outcome.expected, context),
+        row('Seen', outcome.seen, context),
+        ...evidence,
+        ...block('Timeline', renderTimeline(outcome.timeline, paint, width - 4), context),
+        ...block('The nodes printed', outcome.output, context),
+      ];
+    case 'undecided':
+      return [row('Why', outcome.why, context), row('Next', outcome.next, context)];
   }
-  return lines;
 }

@@ -1,6 +1,6 @@
 import { chooseSession, loadLesson } from '../../course/lessons/sessions.ts';
-import { exercisePaths } from '../../course/workspace/code-files.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
+import { exercisePaths, trackOf } from '../../course/workspace/track.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -12,11 +12,15 @@ import { mayWriteFiles } from '../session/upgrade.ts';
 /** `dsc reset`: moves the learner's code for a session to a dated backup, and restores its starter. */
 export async function run(options: OptionsOf<'reset'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
-  const { session, languages, fromScratch } = await readProgress(workspace);
+  const progress = await readProgress(workspace);
+  const { session, languages } = progress;
+  const isWholeProgram = trackOf(progress).work === 'program';
   const number = chooseSession(options.session, session);
   const lesson = await loadLesson(number);
   if (!(await mayWriteFiles(workspace, options.yes, context))) return ExitCode.ok;
-  const work = fromScratch ? `your whole ${lesson.system} program` : someOf(exercisePaths(lesson, languages));
+  const work = isWholeProgram
+    ? `your whole ${lesson.system} program`
+    : someOf(exercisePaths(lesson, languages));
   if (
     !options.yes &&
     !(await agreed(`Move ${work} to a backup and start session ${number} over?`, context))
@@ -28,7 +32,7 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
   const written = await withLock(workspace, 'reset', () => reset(workspace, lesson));
   context.say(
     ...describeChangedFiles(written, workspace),
-    fromScratch
+    isWholeProgram
       ? `Your ${lesson.system} program is empty again.`
       : `Session ${number} is back to its starter code.`,
   );

@@ -1,15 +1,23 @@
 import { join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
 import { writeSolution } from '../../course/derive/write-solution.ts';
+import { courseLanguages, isCourseLanguage } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { planVerify, requireCode, useLanguages } from '../../session/plan.ts';
+import { recordDamage } from '../../session/record-damage.ts';
+import { findTarget, type SessionTarget, solutionTarget } from '../../session/session-target.ts';
+import { requireUsableCode } from '../../session/usable-code.ts';
+import { recordVirtual } from '../../session/verify-session.ts';
 import { sameName } from '../../verify/functions/names.ts';
 import { LOCAL } from '../../verify/local/platform.ts';
 import { Workers } from '../../verify/pool/workers.ts';
+import { toJson } from '../../verify/report/reporters.ts';
+import type { VerifyResult } from '../../verify/result.ts';
+import { factsOf } from '../../verify/result.ts';
 import { DEEP } from '../../verify/seeds.ts';
-import type { VerifyResult } from '../../verify/verdict.ts';
 import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
 import type { NoDamage } from '../../verify/virtual/damage.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
@@ -17,15 +25,9 @@ import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { heightOf, row, seconds, section } from '../output/rows.ts';
-import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
-import { findTarget, type SessionTarget, solutionTarget } from '../session/session-target.ts';
-import { requireUsableCode } from '../session/usable-code.ts';
-import { recordDamage } from '../verify/damage.ts';
-import { planVerify, requireCode, useLanguages } from '../verify/plan.ts';
 import { EXIT_CODES } from '../verify/present.ts';
-import { recordVirtual } from '../verify/two-acts.ts';
-import { type SummaryOptions, verifySummary } from '../verify/verdict-text.ts';
+import { explainResult, plainPage, type SummaryOptions, verifySummary } from '../verify/verdict-text.ts';
 
 const SEEDS = 100;
 /** Without a terminal, reports progress after this many runs. */
@@ -54,7 +56,7 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
     requireCode(target);
     await requireUsableCode(target);
   }
-  if (target.liveLanguage) {
+  if (!target.languages.every(isCourseLanguage)) {
     throw new UserError('Only TypeScript and Python can be simulated.', {
       code: 'not-simulated',
       fix: `For bad days on live nodes: dsc verify ${target.lesson.number} bad-day --repeat 10`,
@@ -67,7 +69,7 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
     const { result, runs } = simulation;
     const isReplayable = result.verdict === 'fail' && !options.solution;
     const recorded = isReplayable ? await recordVirtual(simulation, target) : undefined;
-    if (options.json) context.print(JSON.stringify({ ...result, runs }));
+    if (options.json) context.print(JSON.stringify({ ...toJson(result), runs }));
     else context.print(...report(simulation, recorded, target.lesson, options, context));
     await context.written(); // A verdict that no one could read isn't a success.
     return EXIT_CODES[result.verdict];
@@ -77,7 +79,7 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
 }
 
 async function watched(
-  { lesson, languages, code, composeFile, fromScratch }: SessionTarget,
+  { lesson, languages, code, composeFile, track }: SessionTarget,
   options: OptionsOf<'simulate'>,
   context: Context,
 ): Promise<Simulation> {
@@ -89,10 +91,10 @@ async function watched(
   try {
     return await simulate({
       lesson,
-      languages,
+      languages: courseLanguages(languages),
       code,
       composeFile,
-      fromScratch,
+      track,
       workers,
       ...(!options.solution && { reference }),
       firstSeed: options.seed ?? DEEP,
@@ -118,16 +120,21 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
   if (!name || options.solution || options.seeds !== undefined) {
     throw new UserError('That only works for one of your functions, without --seeds and --solution.', {
       code: 'usage',
-      fix: target.fromScratch
-        ? `From scratch, dsc judges only whole nodes: dsc simulate ${target.lesson.number}`
-        : `dsc list ${target.lesson.number} shows the functions.`,
+      fix:
+        target.track.work === 'program'
+          ? `From scratch, dsc judges only whole nodes: dsc simulate ${target.lesson.number}`
+          : `dsc list ${target.lesson.number} shows the functions.`,
       exitCode: ExitCode.usage,
     });
   }
   const typed = { session: String(target.lesson.number), function: name, check: [name], lang };
   const progress = await ProgressLine.create(context, json);
-  progress.step(`looking for a cluster that ${name} breaks`);
-  const damage = await recordDamage(target, { name, seed, signal: context.signal }).finally(() =>
+  const searching = `looking for a cluster that ${name} breaks`;
+  progress.step(searching);
+  const onProgress = (run: number, of: number) => {
+    if (context.isTTY) progress.step(`${searching}: run ${run} of at most ${of}`);
+  };
+  const damage = await recordDamage(target, { name, seed, onProgress, signal: context.signal }).finally(() =>
     progress.stop(),
   );
   if (typeof damage === 'string') {
@@ -136,16 +143,15 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
     else context.print(why, row('Next', commandLine('verify', typed), context));
     return damage === 'passes' ? ExitCode.ok : ExitCode.inconclusive;
   }
-  const { result, sentence, run } = damage;
-  const { culprit } = result.results[0]!.failure!;
+  const { result, sentence, run, culprit } = damage;
   const headline = paragraph('', `Here's what your ${culprit} does: ${sentence}.`, context.width);
   const page = pageFor(result, run, commandLine('simulate', typed), options, context);
   // The sentence takes the place of the count of promises, at the end, where it's always on the screen.
   const height = page.height - heightOf([headline], context.width) + 1;
   const book = (await findServer(target.workspace))?.url;
-  const story = verifySummary(result, target.lesson, { ...page, own: true, height, book }).slice(0, -1);
-  if (json) context.print(JSON.stringify({ ...result, damage: sentence, run }));
-  else context.print(...story, context.paint.bold(headline));
+  const story = explainResult(result, target.lesson, { ...page, own: true, height, book });
+  if (json) context.print(JSON.stringify({ ...toJson(result), damage: sentence, run }));
+  else context.print('', ...story, '', context.paint.bold(headline));
   await context.written();
   return ExitCode.checksFailed;
 }
@@ -169,7 +175,7 @@ function report(
     const title = `Every promise was kept through ${days}, in ${seconds(result.ms)}.`;
     return [
       paint.green.bold(title),
-      ...section(`What happened with seed ${result.seed}`, result.results[0]!.facts, context),
+      ...section(`What happened with seed ${result.seed}`, result.results.flatMap(factsOf), context),
     ];
   }
   const command = commandLine('simulate', { session: String(lesson.number), solution, lang });
@@ -181,21 +187,15 @@ function pageFor(
   run: string | undefined,
   command: string,
   { lang }: OptionsOf<'simulate'>,
-  { paint, width, cwd, stdout }: Context,
+  context: Context,
 ): SummaryOptions {
   return {
-    paint,
-    width,
-    height: (stdout as NodeJS.WriteStream).rows || Infinity,
-    shownPath: (path) => shownPath(cwd, path),
+    ...plainPage(context),
+    height: (context.stdout as NodeJS.WriteStream).rows || Infinity,
     command,
     flags: { lang },
     sameRun: `--seed ${result.seed}`,
     own: false,
-    whole: true,
-    nodesRun: false,
-    next: [],
     run,
-    book: undefined,
   };
 }

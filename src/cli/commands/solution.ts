@@ -5,6 +5,7 @@ import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { type Language, parseLanguages } from '../../course/lessons/languages.ts';
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
+import { trackOf } from '../../course/workspace/track.ts';
 import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { removeFolder, writeTree } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -22,7 +23,7 @@ export async function run(options: OptionsOf<'solution'>, context: Context): Pro
   const workspace = await requireWorkspace(context.cwd);
   const progress = await readProgress(workspace);
   const lesson = await loadLesson(chooseSession(options.session, progress.session));
-  if (options.diff && progress.fromScratch) {
+  if (options.diff && trackOf(progress).work === 'program') {
     throw new UserError("Your program is your own design, so there's nothing to compare line by line.", {
       code: 'from-scratch',
       fix: `To read ours: dsc solution ${lesson.number}`,

@@ -1,18 +1,18 @@
 import { readdir } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
+import type { NodeCode } from '../../course/lessons/languages.ts';
 import {
   type AnyLanguage,
+  courseLanguages,
   LANGUAGE_NAMES,
   type Language,
-  nodeLanguages,
   parseLanguages,
   parseProgramLanguage,
-  splitLanguages,
 } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { FROM_SCRATCH_PAGE, loadLesson, parseSession } from '../../course/lessons/sessions.ts';
+import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { writeComposeEnvironment } from '../../course/workspace/compose-folder.ts';
-import { isEmptyProgram, programLanguage } from '../../course/workspace/empty-programs.ts';
+import { programLanguage } from '../../course/workspace/empty-programs.ts';
 import type { BroughtWork } from '../../course/workspace/page-work.ts';
 import {
   type Progress,
@@ -21,6 +21,7 @@ import {
   updateProgress,
 } from '../../course/workspace/progress.ts';
 import { scaffold } from '../../course/workspace/scaffold.ts';
+import { FROM_SCRATCH, trackOf } from '../../course/workspace/track.ts';
 import {
   createWorkspace,
   DEFAULT_FOLDER,
@@ -31,6 +32,17 @@ import {
 } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { chosenRuntime, rememberRuntime } from '../../session/chosen-runtime.ts';
+import { ignoredByStart } from '../../session/learners-compose.ts';
+import { linkPython } from '../../session/link-python.ts';
+import {
+  codeFolders,
+  otherLanguage,
+  type SessionTarget,
+  sessionTarget,
+} from '../../session/session-target.ts';
+import { parseSettings } from '../../session/settings.ts';
+import { requireNoConflicts } from '../../session/usable-code.ts';
 import { removeRemains } from '../../stack/remove-stacks.ts';
 import { createSessionStack } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
@@ -41,14 +53,8 @@ import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { describeChangedFiles } from '../session/changed-files.ts';
-import { chosenRuntime, rememberRuntime } from '../session/chosen-runtime.ts';
-import { linkPython } from '../session/link-python.ts';
-import { codeFolders, otherLanguage, type SessionTarget, sessionTarget } from '../session/session-target.ts';
-import { parseSettings } from '../session/settings.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
-import { requireNoConflicts } from '../session/usable-code.ts';
 import { type BookBeside, nextSteps, welcome } from '../session/welcome.ts';
-import { ignoredByStart } from '../verify/learners-compose.ts';
 
 type StartOptions = OptionsOf<'start'> & { brought?: BroughtWork };
 
@@ -61,7 +67,8 @@ export async function run(typed: OptionsOf<'start'>, context: Context): Promise<
   const nearest = found ?? around;
   const earlier = nearest === undefined ? undefined : await readProgress(nearest);
   const fromScratch = Boolean(options.fromScratch || earlier?.fromScratch);
-  if (fromScratch && options.brought) {
+  const track = trackOf({ fromScratch });
+  if (track.work === 'program' && options.brought) {
     throw new UserError("Code from the book can't go into a program from scratch.", {
       code: 'work-from-scratch',
       why: 'Its functions need the provided code of the guided sessions.',
@@ -76,14 +83,15 @@ export async function run(typed: OptionsOf<'start'>, context: Context): Promise<
   if (found && !(await mayWriteFiles(found, options.yes, context))) return ExitCode.ok;
   const directory =
     found ?? (around ? join(around, FROM_SCRATCH_FOLDER) : await chooseDirectory(options, context));
-  const chosen = fromScratch
-    ? [await chooseProgramLanguage(options, directory, lesson, earlier, context)]
-    : await chooseLanguages(options, earlier, context);
-  const { languages } = splitLanguages(chosen);
+  const chosen =
+    track.work === 'program'
+      ? [await chooseProgramLanguage(options, directory, lesson, earlier, context)]
+      : await chooseLanguages(options, earlier, context);
+  const languages = courseLanguages(chosen);
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
   const before = earlier?.languages ?? languages;
   const workspace = await createWorkspace(directory, languages, { fromScratch });
-  const target = sessionTarget(workspace, lesson, chosen, { fromScratch });
+  const target = sessionTarget(workspace, lesson, chosen, track);
   const progress = await ProgressLine.create(context, options.json);
   const work = () => startInWorkspace(target, before, options, context, progress);
   try {
@@ -125,7 +133,7 @@ async function startInWorkspace(
   context: Context,
   progress: ProgressLine,
 ): Promise<ExitCode> {
-  const { workspace, lesson, languages, liveLanguage, home } = target;
+  const { workspace, lesson, languages, track, home } = target;
   if (!options.fresh && !options.solution) await requireNoConflicts(target);
   if (options.brought) {
     // That's said right away, because this code might keep the nodes from starting.
@@ -133,10 +141,7 @@ async function startInWorkspace(
     if (!options.json) context.print(...notes.map((note) => paragraph('', note, context.width)), '');
   }
   progress.step("setting up the session's files");
-  const written = await scaffold(workspace, lesson, languages, {
-    fresh: options.fresh === true,
-    liveLanguage,
-  });
+  const written = await scaffold(workspace, lesson, languages, { fresh: options.fresh === true });
   const changes = describeChangedFiles(written, shownPath(context.cwd, workspace));
   if (changes.length > 0 && !options.json) {
     // If the nodes don't start, this might be the reason.
@@ -147,14 +152,14 @@ async function startInWorkspace(
   if (languages.includes('python')) await linkPython(workspace, progress.step);
   let notes: string[] = [];
   const warnings: string[] = [];
-  const code = options.solution ? await solutionCode(target) : target.code;
+  const solution = options.solution && (await solutionCode(target));
   const chosen = options.runtime === undefined ? await chosenRuntime(workspace) : undefined;
   let stack: Stack | undefined;
-  const hasNodes = options.solution || !target.fromScratch || !isEmptyProgram(workspace, lesson.system);
+  const hasNodes = options.solution || !track.isEmpty(workspace, lesson);
   const startNodes = async () => {
     stack = await createSessionStack({
       ...target,
-      code,
+      ...solution,
       settings,
       runtime: options.runtime ?? chosen,
       report: progress.step,
@@ -192,7 +197,7 @@ async function startInWorkspace(
   if (!options.json)
     context.print(
       ...(await welcome(
-        { ...target, before, here, stack, written, notes, solution: code !== target.code },
+        { ...target, before, here, stack, written, notes, solution: Boolean(solution) },
         context,
       )),
     );
@@ -209,7 +214,7 @@ async function startInWorkspace(
     context.print(JSON.stringify({ ...describe(target, stack), files, warnings, book: book?.url }));
   else {
     const goesOn = Boolean(context.env.DSC_IN_LOOP) && (await findWorkspace(context.cwd)) === workspace;
-    context.print(...nextSteps(firstPage(target), goesOn ? undefined : here, book, context));
+    context.print(...nextSteps(track.firstPage(lesson), goesOn ? undefined : here, book, context));
   }
   return ExitCode.ok;
 }
@@ -220,11 +225,11 @@ async function recordStart({ workspace, lesson }: SessionTarget): Promise<void> 
 }
 
 /** Writes the session's solution to a folder of its own, away from the learner's code. */
-async function solutionCode({ workspace, lesson }: SessionTarget): Promise<SessionTarget['code']> {
+async function solutionCode({ workspace, lesson, languages }: SessionTarget): Promise<NodeCode> {
   const folder = stateFolder(workspace, 'given-nodes');
   const { writeSolution } = await import('../../course/derive/write-solution.ts');
   await writeSolution(folder, lesson.number);
-  return codeFolders(folder);
+  return { languages: courseLanguages(languages), code: codeFolders(folder) };
 }
 
 async function chooseDirectory(options: OptionsOf<'start'>, context: Context): Promise<string> {
@@ -301,9 +306,6 @@ async function askLanguage<Value extends string>(
   return language as Value;
 }
 
-const firstPage = ({ lesson, fromScratch }: SessionTarget) =>
-  fromScratch ? FROM_SCRATCH_PAGE : lesson.chapters[0]!;
-
 /** Serves the book with the nodes next to the text. If that fails, the nodes keep running. */
 async function serveBeside(target: SessionTarget, progress: ProgressLine): Promise<BookBeside> {
   progress.step('serving the book');
@@ -311,7 +313,7 @@ async function serveBeside(target: SessionTarget, progress: ProgressLine): Promi
   const { pageAddress } = await import('../../book/server/served-book.ts');
   try {
     const { url } = await serveInBackground(target.workspace);
-    return { url: pageAddress(url, firstPage(target)) };
+    return { url: pageAddress(url, target.track.firstPage(target.lesson)) };
   } catch (error) {
     return { why: (error as Error).message };
   }
@@ -321,8 +323,8 @@ function describe(target: SessionTarget, stack: Stack | undefined) {
   return {
     session: target.lesson.number,
     workspace: target.workspace,
-    fromScratch: target.fromScratch,
-    languages: nodeLanguages(target),
+    fromScratch: target.track === FROM_SCRATCH,
+    languages: target.languages,
     runtime: stack?.runtimeName ?? null,
     project: target.project,
     nodes: stack?.placement.nodes ?? {},

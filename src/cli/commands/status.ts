@@ -1,5 +1,6 @@
-import { titleOf } from '../../course/lessons/sessions.ts';
+import { titleOf } from '../../course/workspace/track.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { requireStack } from '../../session/session-target.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { NodeState } from '../../stack/runtime.ts';
@@ -7,7 +8,6 @@ import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { oldCodeNote } from '../session/old-code.ts';
-import { requireStack } from '../session/session-target.ts';
 
 /** `dsc status`: shows the state of each node, and the faults in force. */
 export async function run(options: OptionsOf<'status'>, context: Context): Promise<ExitCode> {

@@ -5,12 +5,12 @@ import { findWorkspace, requireWorkspace, stateFolder } from '../../course/works
 import { removeFolder } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { findContainers, findTarget, openStack } from '../../session/session-target.ts';
 import { registeredStacks } from '../../stack/registry.ts';
 import { removeAllStacks, removeRemains } from '../../stack/remove-stacks.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { findContainers, findTarget, openStack } from '../session/session-target.ts';
 
 /**
  * `dsc stop`: removes the running nodes, or with `--all`, everything that dsc left running on this machine.

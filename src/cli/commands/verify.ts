@@ -8,12 +8,18 @@ import type { OptionsOf } from '../program/program.ts';
 export async function run(options: OptionsOf<'verify'>, context: Context): Promise<ExitCode> {
   // The workers load their modules while this thread loads the rest of its own.
   const workers = options.live ? undefined : new Workers(LOCAL);
+  const { Engine } = await import('../../verify/engine.ts');
+  const engine = new Engine(LOCAL, workers);
   try {
-    if (options.watch) return await (await import('../loop/loop.ts')).runLoop(options, context, workers);
-    if (options.debug) return await (await import('../verify/debug.ts')).debug(options, context, workers!);
-    const { verifyInMode } = await import('../verify/modes.ts');
-    return await verifyInMode(options, context, workers);
+    const mode = await loadMode(options);
+    return await mode(options, context, engine);
   } finally {
-    await workers?.close();
+    await engine.close();
   }
+}
+
+async function loadMode({ watch, debug }: OptionsOf<'verify'>) {
+  if (watch) return (await import('../loop/loop.ts')).runLoop;
+  if (debug) return (await import('../verify/debug.ts')).debug;
+  return (await import('../verify/modes.ts')).verifyInMode;
 }

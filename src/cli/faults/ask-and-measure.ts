@@ -1,10 +1,10 @@
+import { type FaultToPredict, predictFault } from '../../session/faults/predict-fault.ts';
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
 import { type Context, hasKeyboard } from '../context.ts';
 import { besideMarks, choose } from '../output/choose.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { type FaultToPredict, predictFault } from './predict-fault.ts';
 
 /**
  * `dsc chaos --predict`: asks what a fault will do, injects it for a while, and compares the answers with

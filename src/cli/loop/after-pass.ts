@@ -4,19 +4,19 @@ import { chapterNumbers } from '../../course/lessons/sessions.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { fits } from '../../session/checked-nodes.ts';
+import { findLeader } from '../../session/faults/choose-victim.ts';
+import { findStack, requireStack, type SessionTarget } from '../../session/session-target.ts';
 import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { type Context, changed } from '../context.ts';
-import { findLeader } from '../faults/choose-victim.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { commandLine } from '../program/program.ts';
 import { courseEntries, courseFinished, entryAfter, offerFromScratch } from '../session/course-entries.ts';
-import { findStack, requireStack, type SessionTarget } from '../session/session-target.ts';
-import { fits } from '../verify/checked-nodes.ts';
 import { runDsc } from './foreground.ts';
 
-export interface Step {
+export interface Activity {
   /** `step 1 of 4` */
   place: string;
   title: string;
@@ -30,7 +30,7 @@ export interface Step {
 const ADDRESS = /\{(\w+)\}/g;
 
 /** The step where the learner is. Looking at it changes nothing, and starts no nodes. */
-export async function currentStep(target: SessionTarget, context: Context): Promise<Step> {
+export async function currentActivity(target: SessionTarget, context: Context): Promise<Activity> {
   const { workspace, lesson } = target;
   const at = (await readProgress(workspace)).sessions[lesson.number]?.stepsDone ?? 0;
   const steps = [useIt, breakIt, quiz];
@@ -45,7 +45,7 @@ export async function currentStep(target: SessionTarget, context: Context): Prom
   return { place, skip, ...(await step(target, skip)) };
 }
 
-type Content = Omit<Step, 'place' | 'skip'>;
+type Content = Omit<Activity, 'place' | 'skip'>;
 type Done = () => Promise<void>;
 
 async function useIt(target: SessionTarget, done: Done): Promise<Content> {
@@ -97,7 +97,7 @@ async function nextSession(target: SessionTarget, context: Context): Promise<Con
   };
 }
 
-function linesOf(text: string): Step['lines'] {
+function linesOf(text: string): Activity['lines'] {
   return ({ width }) =>
     text
       .split('\n')

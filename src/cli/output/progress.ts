@@ -1,8 +1,8 @@
 import type { Ora } from 'ora';
+import { printable } from '../../machine/printable.ts';
 import type { Context } from '../context.ts';
 import { cut } from './cut.ts';
 import { paragraph } from './paragraph.ts';
-import { printable } from './printable.ts';
 
 /** The spinner takes two columns, and one stays free. */
 const SPINNER = '-  ';
@@ -33,8 +33,7 @@ export class ProgressLine {
 
   /** Shows the current step. */
   readonly step = (text: string): void => {
-    this.#context.onStep?.(text);
-    if (this.#quiet || this.#context.onStep || text === this.#last) return;
+    if (this.#quiet || text === this.#last) return;
     this.#last = text;
     if (this.#spinner)
       this.#spinner.start(cut(printable(text, false), this.#context.widthOfErrors - SPINNER.length));

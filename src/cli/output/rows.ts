@@ -40,3 +40,15 @@ export function heightOf(texts: readonly string[], width: number): number {
 export function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(1)} s`;
 }
+
+/** Puts groups of lines below each other, with exactly one empty line between them. Empty groups are left out. */
+export function stacked(...groups: readonly string[][]): string[] {
+  const lines: string[] = [];
+  for (const group of groups) {
+    const start = group.findIndex((line) => line !== '');
+    if (start < 0) continue;
+    if (lines.length > 0) lines.push('');
+    lines.push(...group.slice(start));
+  }
+  return lines;
+}

@@ -38,9 +38,8 @@ export function renderTimeline(
   const rows = mostImportant(timeline.rows, most);
   const earlier = timeline.earlier + timeline.rows.length - rows.length;
   if (rows.length === 0) return [];
-  const fitting = Math.floor((width - BESIDE - LEAST_LABEL) / participants.length);
-  const lane = Math.max(NARROWEST_LANE, Math.min(WIDEST_LANE, fitting - (fitting % 2)));
-  const lines = headers(participants, lane).map((header) => paint.dim(header));
+  const lane = laneWidth(timeline, columns);
+  const lines = laneNames(timeline, paint, columns);
   if (earlier > 0)
     lines.push(paint.dim(`${''.padStart(6)}  ... ${earlier} earlier ${earlier === 1 ? 'event' : 'events'}`));
   const room = Math.max(0, width - BESIDE - participants.length * lane);
@@ -60,6 +59,18 @@ export function renderTimeline(
       draw(''.padStart(6), drawLanes({ kind: 'note' }, participants, lane), rest.join(' '));
   }
   return lines;
+}
+
+/** The first lines of `renderTimeline`, which name the participants. */
+export function laneNames(timeline: Timeline, paint: ChalkInstance, columns: number): string[] {
+  if (timeline.rows.length === 0) return [];
+  return headers(timeline.participants, laneWidth(timeline, columns)).map((header) => paint.dim(header));
+}
+
+function laneWidth({ participants }: Timeline, columns: number): number {
+  const width = columns === Infinity ? WIDEST : columns;
+  const fitting = Math.floor((width - BESIDE - LEAST_LABEL) / participants.length);
+  return Math.max(NARROWEST_LANE, Math.min(WIDEST_LANE, fitting - (fitting % 2)));
 }
 
 /**
@@ -107,7 +118,8 @@ function drawLanes(
     const step = from < to ? 1 : -1;
     const end = row.kind === 'lost' ? from + Math.round(((to - from) * 2) / 3) : to - step;
     for (let at = from + step; at !== end; at += step) cells[at] = row.kind === 'response' ? '╌' : '─';
-    cells[end] = row.kind === 'lost' ? '✗' : step > 0 ? '▶' : '◀';
+    const arrowhead = step > 0 ? '▶' : '◀';
+    cells[end] = row.kind === 'lost' ? '✗' : arrowhead;
   } else if (from >= 0) {
     cells[from] = row.kind === 'fault' ? '⚡' : '●';
   }

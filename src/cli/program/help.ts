@@ -1,6 +1,6 @@
 import { type Command, Help, type HelpConfiguration } from 'commander';
 import type { CommandName } from '../../observe/model/with-npx.ts';
-import { CHAOS_USAGE } from '../faults/chaos-usage.ts';
+import { CHAOS_USAGE } from '../../session/faults/chaos-usage.ts';
 import { asTyped } from '../output/as-typed.ts';
 
 const ESSENTIALS = [

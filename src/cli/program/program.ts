@@ -70,7 +70,7 @@ function addCourseCommands(add: Add) {
       )
       .addOption(
         new Option('--debug', "step through a function's failing call").conflicts(
-          'watch all json reporter output solution live seeds repeat'.split(' '),
+          'watch all json reporter output solution live repeat'.split(' '),
         ),
       )
       .option('--only <check...>', 'run only these checks; commas work too')
@@ -84,7 +84,6 @@ function addCourseCommands(add: Add) {
       .addOption(new Option('--simulated', 'only in virtual time').conflicts('live'))
       .option('--live', 'only on live nodes')
       .option('--seed <n>', 'repeat the random choices of an earlier run', wholeNumber)
-      .option('--seeds <n>', 'try this many seeds in virtual time', wholeNumber)
       .option('--repeat <n>', 'run this many times and print the pass rate', wholeNumber),
     add('hint [check]', 'where to look after a failure', 'dsc hint').option(
       '--solution',

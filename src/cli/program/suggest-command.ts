@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { CHAOS_USAGE } from '../faults/chaos-usage.ts';
-import { nearest } from './nearest.ts';
+import { nearest } from '../../machine/nearest.ts';
+import { CHAOS_USAGE } from '../../session/faults/chaos-usage.ts';
 
 /** Commands that people know from other tools, and their names in dsc. */
 const EXPECTED: Readonly<Record<string, string>> = {

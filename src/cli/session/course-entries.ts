@@ -1,11 +1,12 @@
 import { formatLanguages, LANGUAGE_NAMES, LANGUAGES } from '../../course/lessons/languages.ts';
 import { chapterNumbers, loadLessons } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
+import { trackOf } from '../../course/workspace/track.ts';
 import { findWorkspace, requireWorkspace } from '../../course/workspace/workspace.ts';
+import type { SessionTarget } from '../../session/session-target.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { renderTable } from '../output/table.ts';
-import type { SessionTarget } from './session-target.ts';
 
 export interface CourseEntry {
   number: number;
@@ -64,24 +65,25 @@ export async function nextStep(
 /** After a guided system's last session, the command that starts that system from scratch. Otherwise, undefined. */
 export function offerFromScratch(
   entries: readonly CourseEntry[],
-  { lesson, fromScratch }: SessionTarget,
+  { lesson, track }: SessionTarget,
 ): string | undefined {
   const sessions = entries.filter(({ system }) => system === lesson.system);
-  if (fromScratch || sessions.at(-1)?.number !== lesson.number) return undefined;
+  if (track.work === 'program' || sessions.at(-1)?.number !== lesson.number) return undefined;
   return `dsc start session-${sessions[0]!.number} --from-scratch`;
 }
 
 /** Congratulates a learner who has passed all sessions, and suggests what to do next. */
 export async function courseFinished({ cwd, paint }: Pick<Context, 'cwd' | 'paint'>): Promise<string[]> {
   const workspace = await requireWorkspace(cwd);
-  const { languages, fromScratch } = await readProgress(workspace);
-  const rows = fromScratch
+  const progress = await readProgress(workspace);
+  const hasBuiltItAll = trackOf(progress).work === 'program';
+  const rows = hasBuiltItAll
     ? []
     : [
         ['dsc simulate 10 --seeds 1000', 'your Raft on a thousand bad days'],
         ['dsc start session-8 --from-scratch', 'build all of Raft yourself'],
       ];
-  const other = !fromScratch && LANGUAGES.find((language) => !languages.includes(language));
+  const other = !hasBuiltItAll && LANGUAGES.find((language) => !progress.languages.includes(language));
   if (other) {
     rows.push([
       `dsc start session-1 --lang ${formatLanguages([other])}`,

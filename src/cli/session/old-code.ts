@@ -1,8 +1,8 @@
 import { shellWord } from '../../machine/shell-word.ts';
+import type { SessionTarget } from '../../session/session-target.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { commandLine } from '../program/program.ts';
-import type { SessionTarget } from './session-target.ts';
 
 /** Says that these nodes don't run what's in the learner's files, and how to restart them with the same settings. */
 export function oldCodeNote(

@@ -1,8 +1,8 @@
 import { findWorkspace } from '../../course/workspace/workspace.ts';
+import { findObserved } from '../../session/session-target.ts';
 import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Context } from '../context.ts';
 import type { CourseEntry } from './course-entries.ts';
-import { findObserved } from './session-target.ts';
 
 /**
  * Asks before replacing the running nodes with those of another session.

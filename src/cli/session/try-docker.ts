@@ -1,16 +1,15 @@
 import { loadLesson } from '../../course/lessons/sessions.ts';
-import { isEmptyProgram } from '../../course/workspace/empty-programs.ts';
 import { projectName } from '../../course/workspace/workspace.ts';
 import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { asUserError } from '../../machine/system-error.ts';
+import { chosenRuntime } from '../../session/chosen-runtime.ts';
+import { findTarget, type SessionTarget } from '../../session/session-target.ts';
 import type { Engine } from '../../stack/docker/engine.ts';
 import { forgetFailures } from '../../stack/docker/failed-pulls.ts';
 import type { Report } from '../../stack/runtime.ts';
 import { createSessionStack } from '../../stack/session-stack.ts';
 import type { Finding } from '../output/finding.ts';
-import { chosenRuntime } from './chosen-runtime.ts';
-import { findTarget, type SessionTarget } from './session-target.ts';
 
 /**
  * Finds the problems that `dsc start` would have with this engine, by taking the same steps: it pulls, builds, and starts
@@ -60,7 +59,7 @@ async function createAndRemove(
     languages: ['typescript'] as const,
     code: { typescript: packagePath('solutions'), python: packagePath('python', 'solutions') },
   };
-  const hasCode = target && !(target.fromScratch && isEmptyProgram(target.workspace, target.lesson.system));
+  const hasCode = target && !target.track.isEmpty(target.workspace, target.lesson);
   const home = createTemporaryFolder('doctor');
   const warnings: string[] = [];
   try {

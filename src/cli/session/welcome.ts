@@ -1,25 +1,24 @@
 import { join } from 'node:path';
 import {
+  courseLanguages,
   exerciseFile,
-  formatTrack,
   LANGUAGE_NAMES,
   type Language,
   languageOf,
-  nodeLanguages,
 } from '../../course/lessons/languages.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import { FIRST_FILES } from '../../course/workspace/empty-programs.ts';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
+import { formatTrack } from '../../course/workspace/track.ts';
 import { shellWord } from '../../machine/shell-word.ts';
+import type { SessionTarget } from '../../session/session-target.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
-import type { SessionTarget } from './session-target.ts';
 
-export interface Started
-  extends Pick<SessionTarget, 'lesson' | 'languages' | 'liveLanguage' | 'fromScratch'> {
+export interface Started extends Pick<SessionTarget, 'lesson' | 'languages' | 'track'> {
   /** The languages of the session that was started last. */
   before: readonly Language[];
   /** The course folder's path, as a person would type it. */
@@ -43,21 +42,21 @@ export interface BookBeside {
 
 /** What `dsc start` prints about a session: its nodes, and the files to write. */
 export async function welcome(started: Started, page: Page): Promise<string[]> {
-  const { lesson, languages, here, stack, written, notes, fromScratch } = started;
+  const { lesson, languages, here, stack, written, notes, track } = started;
   const { paint, width } = page;
   const lines = [
     paint.bold(paragraph('', `Session ${lesson.number}: ${lesson.title}`, width)),
     paint.dim(paragraph('', [formatTrack(started), notes.join(' ')].filter(Boolean).join(' · '), width)),
     '',
   ];
-  for (const note of fromScratch ? [] : await languageNotes(started))
+  for (const note of track.work === 'program' ? [] : await languageNotes(started))
     lines.push(paragraph('', note, width), '');
   for (const line of written.ignored) lines.push(paint.yellow(paragraph('', describeIgnored(line), width)));
   if (written.ignored.length > 0) lines.push('');
   if (stack) lines.push(...nodeLines(stack, started, page), '');
   lines.push(paint.bold('You write'));
-  if (fromScratch) return [...lines, ...(await programLines(started, page)), ''];
-  const language = languages[0]!;
+  if (track.work === 'program') return [...lines, ...(await programLines(started, page)), ''];
+  const [language] = courseLanguages(languages);
   for (const [file, exercises] of Map.groupBy(lesson.exercises, (exercise) => exercise.file)) {
     lines.push(`  ${join(here, language, exerciseFile(file, language))}`);
     for (const { title } of exercises) lines.push(paragraph('    ', title, width));
@@ -67,7 +66,7 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
 
 function nodeLines(stack: Stack, started: Started, { paint, width }: Page): string[] {
   const { lesson, solution } = started;
-  const languages = solution ? started.languages : nodeLanguages(started);
+  const languages = solution ? courseLanguages(started.languages) : started.languages;
   const lines = [paint.bold('Your nodes')];
   for (const [index, name] of stack.services.entries()) {
     lines.push(`  ${name.padEnd(10)} ${stack.url(name)}   ${paint.dim(languageOf(languages, index))}`);
@@ -88,7 +87,7 @@ async function programLines(started: Started, { width }: Page): Promise<string[]
   const { lesson, here, written } = started;
   const sessions = (await loadLessons()).filter(({ system }) => system === lesson.system);
   const numbers = new Intl.ListFormat('en').format(sessions.map(({ number }) => String(number)));
-  const first = FIRST_FILES[nodeLanguages(started)[0]!];
+  const first = FIRST_FILES[languageOf(started.languages, 0)];
   const isNew = written.created.includes(`${lesson.system}/${first}`);
   const about = isNew
     ? "The whole program. It's empty, so no nodes are running yet."
@@ -102,7 +101,7 @@ async function languageNotes({ lesson, languages, before, here, written }: Start
   const parts = (await loadLessons()).filter(
     ({ system, number }) => system === lesson.system && number < lesson.number,
   );
-  const added = [...new Set(languages)].filter((language) => !before.includes(language));
+  const added = [...new Set(courseLanguages(languages))].filter((language) => !before.includes(language));
   return added.map((language) => {
     const folder = unbroken(join(here, language, lesson.system));
     const isKept = written.kept.some((path) => path.startsWith(`${language}/${lesson.system}/`));
@@ -124,18 +123,21 @@ export function nextSteps(
   book: BookBeside | undefined,
   page: Page,
 ): string[] {
-  const { paint, width } = page;
-  const chapter = `npx ${readCommand(firstPage)}`;
-  const note = (text: string) => paint.dim(paragraph('       ', text, width));
-  const read = book?.url
-    ? [`Read:  ${book.url}`, note('Your nodes are beside the text: watch them, and break them.')]
-    : book?.why
-      ? [`Read:  ${chapter} --terminal`, note(`The book can't be shown in a browser: ${book.why}`)]
-      : [`Read:  ${chapter}   ${paint.dim('(--terminal: here)')}`];
+  const { paint } = page;
+  const read = whereToRead(firstPage, book, page);
   if (here === undefined) return read;
   const commands = [...(here === '.' ? [] : [`cd ${shellWord(here)}`]), 'npx dsc'];
   return [
     ...read,
     ...commands.map((command, at) => `${at === 0 ? 'Next:' : '     '}  ${paint.bold(command)}`),
   ];
+}
+
+function whereToRead(firstPage: string, book: BookBeside | undefined, { paint, width }: Page): string[] {
+  const chapter = `npx ${readCommand(firstPage)}`;
+  const note = (text: string) => paint.dim(paragraph('       ', text, width));
+  if (!book) return [`Read:  ${chapter}   ${paint.dim('(--terminal: here)')}`];
+  if (book.url)
+    return [`Read:  ${book.url}`, note('Your nodes are beside the text: watch them, and break them.')];
+  return [`Read:  ${chapter} --terminal`, note(`The book can't be shown in a browser: ${book.why}`)];
 }

@@ -9,10 +9,11 @@ import {
   stateWords,
 } from '../../observe/model/cluster-model.ts';
 import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
+import { STANDINGS } from '../../verify/report/wording.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
-import { MARKS } from '../verify/verdict-text.ts';
+import { colorOfStanding } from '../output/standing.ts';
 import type { NodeKey } from './node-keys.ts';
 import type { Size } from './screen.ts';
 import { systemLines } from './system-lines.ts';
@@ -114,7 +115,7 @@ function checkLines({ run }: ClusterModel, most: number, { width, paint }: Frame
   if (!run || most <= LEAST_LINES) return [];
   const kept = run.checks.filter(({ verdict }) => verdict === 'pass').length;
   const now = run.checks.findIndex(({ verdict }) => verdict === 'running');
-  const decided = run.checks.findLastIndex(({ verdict }) => verdict !== 'waiting');
+  const decided = run.checks.findLastIndex(({ verdict }) => verdict !== 'not-reached');
   const end = Math.max(now, decided) + 1;
   const shown = run.checks.slice(Math.max(0, end - (most - LEAST_LINES)), Math.max(end, 1));
   const verdict = run.verdict === 'running' ? 'dsc verify is running' : run.verdict;
@@ -128,14 +129,11 @@ function checkLines({ run }: ClusterModel, most: number, { width, paint }: Frame
 }
 
 function markOf({ verdict }: CheckState): string {
-  if (verdict === 'running') return '…';
-  return verdict in MARKS ? MARKS[verdict as keyof typeof MARKS] : '·';
+  return verdict === 'running' ? '…' : STANDINGS[verdict].mark;
 }
 
 function checkColor({ verdict }: CheckState, paint: ChalkInstance): ChalkInstance {
-  if (verdict === 'pass') return paint.green;
-  if (verdict === 'fail') return paint.red;
-  return verdict === 'waiting' || verdict === 'unwritten' ? paint.dim : paint.yellow;
+  return verdict === 'running' ? paint.yellow : colorOfStanding(verdict, { paint });
 }
 
 function happeningLines(

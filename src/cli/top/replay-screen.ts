@@ -1,8 +1,9 @@
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import { decisiveStep, messageParts, placeOfRun, stepsOf } from '../../observe/model/replay.ts';
 import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
+import type { BrokenPromise } from '../../verify/outcome.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
-import type { CheckResult } from '../../verify/verdict.ts';
+import type { CheckResult } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
@@ -12,10 +13,12 @@ import { nodeLines } from './frame.ts';
 import { Screen, type Size } from './screen.ts';
 import { systemLines } from './system-lines.ts';
 
+type BrokenCheck = CheckResult & { outcome: BrokenPromise };
+
 /** Steps through the timeline of a failed check, and shows the nodes as they were at each step. */
 export class ReplayScreen {
   readonly #run: string;
-  readonly #check: CheckResult;
+  readonly #check: BrokenCheck;
   readonly #events: readonly ClusterEvent[];
   readonly #context: Context;
   readonly #steps: TimelineRow[];
@@ -29,7 +32,7 @@ export class ReplayScreen {
   #isOpen = false;
   #scrolled = 0;
 
-  constructor(run: string, check: CheckResult, events: readonly ClusterEvent[], context: Context) {
+  constructor(run: string, check: BrokenCheck, events: readonly ClusterEvent[], context: Context) {
     this.#run = run;
     this.#check = check;
     this.#events = events;
@@ -86,7 +89,7 @@ export class ReplayScreen {
       paint.dim(cut(tableAge, width)),
     ];
     const foot = [
-      cut(this.#step >= this.#decisive ? `Seen: ${this.#check.failure!.seen}` : '', width),
+      cut(this.#step >= this.#decisive ? `Seen: ${this.#check.outcome.seen}` : '', width),
       paint.dim(cut('→ next  ← back  q quit  enter whole message  w where it broke  g first', width)),
     ];
     const room = Math.max(3, height - head.length - foot.length);
@@ -114,7 +117,7 @@ export class ReplayScreen {
   /** The rows around the current step, which is marked. Later rows are dimmed. */
   #timeline(width: number, room: number): string[] {
     const { paint } = this.#context;
-    const { timeline } = this.#check.failure!;
+    const { timeline } = this.#check.outcome;
     const lines = renderTimeline(timeline, paint, width - 2);
     const headers = lines.length - timeline.rows.length;
     const shown = Math.max(1, room - headers);

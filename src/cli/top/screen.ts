@@ -1,5 +1,5 @@
+import { printable } from '../../machine/printable.ts';
 import type { Context } from '../context.ts';
-import { printable } from '../output/printable.ts';
 import { heightOf } from '../output/rows.ts';
 import { readKeys } from './keys.ts';
 

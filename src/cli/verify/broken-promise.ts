@@ -1,11 +1,11 @@
 /** Lays out a check's failure. The story comes first, so that the verdict is on the screen when the report ends. */
 
+import type { BrokenPromise, Mismatch } from '../../verify/outcome.ts';
 import { TITLES } from '../../verify/report/wording.ts';
-import type { Failure } from '../../verify/verdict.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
-import { block, heightOf, row, section } from '../output/rows.ts';
-import { renderTimeline } from '../output/timeline.ts';
+import { block, heightOf, row, section, stacked } from '../output/rows.ts';
+import { laneNames, renderTimeline } from '../output/timeline.ts';
 
 /** How many events are shown, whatever the terminal's size. Fewer don't tell a story. */
 const EVENTS = { least: 6, most: 40 };
@@ -21,21 +21,27 @@ interface ReportPage extends Page {
  * What led to a broken promise, and then what was expected and what was seen.
  * @param room how many lines it should take from the timeline on; Infinity if there's no limit
  */
-export function brokenPromise(promise: string, failure: Failure, room: number, page: ReportPage): string[] {
+export function brokenPromise(
+  promise: string,
+  failure: BrokenPromise,
+  room: number,
+  page: ReportPage,
+): string[] {
   const title = page.paint.red.bold(paragraph('✖ ', inline(promise, page.paint), page.width));
   return withStory([title, ...expectedAndSeen(failure, page)], failure, room, page);
 }
 
 /** The rows that say what was expected and what was seen. */
-export function expectedAndSeen({ expected, seen }: Failure, page: Page): string[] {
+export function expectedAndSeen({ expected, seen }: Mismatch, page: Page): string[] {
   return [row('Expected', spaced(expected), page), row('Seen', spaced(seen), page)];
 }
 
 /** Puts the settings, the timeline, and the evidence of a failure above these lines. For `room`, see `brokenPromise`. */
-export function withStory(last: string[], failure: Failure, room: number, page: ReportPage): string[] {
+export function withStory(last: string[], failure: BrokenPromise, room: number, page: ReportPage): string[] {
   const { paint, width } = page;
   const { settings, timeline, output, evidence } = failure;
-  const verdict = [...section('Evidence', evidence.map(spaced), page), '', ...last];
+  const proof = section('Evidence', evidence.map(spaced), page);
+  const verdict = [...proof, '', ...last];
   const events = Math.min(
     EVENTS.most,
     Math.max(EVENTS.least, room - TIMELINE_LINES - heightOf(verdict, width)),
@@ -45,16 +51,14 @@ export function withStory(last: string[], failure: Failure, room: number, page: 
   const drawing = renderTimeline(timeline, paint, width - 4, events);
   // If the top is off the screen, the lanes need their names again.
   const isTooLong = heightOf([...drawing, ...verdict], width) > room;
-  if (isTooLong)
-    drawing.push(
-      ...renderTimeline({ ...timeline, earlier: 0 }, paint, width - 4).slice(0, -timeline.rows.length),
-    );
-  return [
-    ...section(TITLES.settings, settings ? [settings] : [], page),
-    ...block(TITLES.output, hasPrints ? [] : shown(output), page),
-    ...block('Timeline', shown(drawing), page),
-    ...verdict,
-  ].slice(1);
+  if (isTooLong) drawing.push(...laneNames(timeline, paint, width - 4));
+  return stacked(
+    section(TITLES.settings, settings ? [settings] : [], page),
+    block(TITLES.output, hasPrints ? [] : shown(output), page),
+    block('Timeline', shown(drawing), page),
+    proof,
+    last,
+  );
 }
 
 /** Puts spaces between the fields of JSON, so that it can wrap. */

@@ -1,98 +1,144 @@
-import { formatTrack } from '../../course/lessons/languages.ts';
-import { LIVE_ONLY } from '../../verify/pool/jobs.ts';
+import { formatTrack } from '../../course/workspace/track.ts';
+import type { Plan } from '../../verify/engine.ts';
+import { standingOf } from '../../verify/outcome.ts';
+import type { CheckResult } from '../../verify/result.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
-import { type CheckResult, isNextStep } from '../../verify/verdict.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
-import { ProgressLine } from '../output/progress.ts';
+import type { ProgressLine } from '../output/progress.ts';
 import { seconds } from '../output/rows.ts';
-import type { Plan } from './plan.ts';
-import { MARKS } from './verdict-text.ts';
-
-export interface Checklist {
-  show(event: VerifyEvent): void;
-  /** Shows what's going on, in a few words. */
-  step(text: string): void;
-  /** Has to be called at the end, even after an error. */
-  end(): void;
-}
+import { markOf } from '../output/standing.ts';
 
 /**
  * Prints the results of the checks. In a terminal, also shows the current one. Promises that are kept share a line,
  * unless they were asked for by name, or with `--verbose`. Without a terminal, that line grows by a dot for each.
  * All functions that work share a line, too. What isn't written yet is left to the summary, except with `--all`.
  */
-export async function startChecklist(plan: Plan, context: Context): Promise<Checklist> {
-  const { target, functions, checks } = plan;
-  if (plan.display) return { ...plan.display, step: () => {}, end: () => {} };
-  if (plan.json || plan.junit === 'stdout') return { show: () => {}, step: () => {}, end: () => {} };
-  const { paint, print } = context;
-  const progress = await ProgressLine.create(context, !context.isTTY);
-  let isFirst = true;
-  const isFunction = (id: string) => checks.length > 0 && functions.some((each) => each.id === id);
-  let right: CheckResult[] = [];
-  const isBrief = plan.whole && !context.verbose;
-  const keptLead = `  ${paint.green(MARKS.pass)} `;
-  let kept: CheckResult[] = [];
-  let ids: string[] = [];
-  const showRight = () => {
-    progress.stop();
-    if (right.length > 0) print(functionsLine(right, context));
-    if (kept.length > 0) print(`${context.isTTY ? keptLead : ' '}${keptText(kept, context)}`);
-    [right, kept] = [[], []];
-  };
-  const keep = (result: CheckResult) => {
-    if (right.length > 0) showRight();
-    if (!context.isTTY) context.stdout.write(kept.length === 0 ? `${keptLead}.` : '.');
-    kept.push(result);
-  };
-  const show = (event: VerifyEvent) => {
-    if (event.type === 'started') {
-      const { lesson } = target;
-      const about = `${formatTrack(target)} · seed ${event.seed}`;
-      if (isFirst) print(paint.bold(`Session ${lesson.number}: ${lesson.title}`), paint.dim(about));
-      if (isFirst || !isBrief) print('');
-      isFirst = false;
-      ids = event.checks.map(({ id }) => id);
-      const act =
-        { simulated: 'In virtual time', build: 'Building' }[event.runtime] ??
-        `On live nodes (runtime ${event.runtime})`;
-      print(paint.bold(act));
-    } else if (event.type === 'check-started') {
-      progress.step(
-        `${ids.indexOf(event.id) + 1}/${ids.length} ${inline(event.promise).replaceAll('`', '')}`,
-      );
-    } else if (event.type === 'finished') {
-      showRight();
-    } else if (event.type === 'check-finished') {
-      const isRight = isFunction(event.result.id) && event.result.verdict === 'pass';
-      if (isRight) right.push(event.result);
-      else if (isBrief && event.result.verdict === 'pass') return keep(event.result);
-      if ((event.result.toWrite && !plan.all) || (isRight && event.result.id !== functions.at(-1)?.id))
-        return;
-      showRight();
-      if (isRight || (isNextStep(event.result) && !plan.all)) return;
-      print(checkLine(event.result, context));
-      // Live nodes will judge all promises again, so the summary won't explain this one.
-      const { problem } = event.result;
-      if (problem?.code === LIVE_ONLY) print(paint.dim(paragraph('    ', problem.why, context.width)));
+export class Checklist {
+  readonly #plan: Plan;
+  readonly #context: Context;
+  readonly #spinner: ProgressLine;
+  readonly #isBrief: boolean;
+  /** The promises of the current act. */
+  #ids: string[] | undefined;
+  /** Results that will share a line, and aren't printed yet. */
+  #functions: CheckResult[] = [];
+  #kept: CheckResult[] = [];
+  #hasLeftSimulation = false;
+
+  constructor(plan: Plan, spinner: ProgressLine, context: Context) {
+    this.#plan = plan;
+    this.#context = context;
+    this.#spinner = spinner;
+    this.#isBrief = plan.whole && !context.verbose;
+  }
+
+  show(event: VerifyEvent): void {
+    switch (event.type) {
+      case 'started':
+        this.#printHeading(event.runtime);
+        this.#ids = event.checks.map(({ id }) => id);
+        break;
+      case 'check-started': {
+        const ids = this.#ids ?? [];
+        this.#spin(`${ids.indexOf(event.id) + 1}/${ids.length} ${inline(event.promise).replaceAll('`', '')}`);
+        break;
+      }
+      case 'check-finished':
+        this.#add(event.result);
+        break;
+      case 'step':
+        this.flush();
+        this.#spin(event.text);
+        break;
+      case 'act-finished':
+      case 'finished':
+        this.flush();
     }
-  };
-  return { show, step: progress.step, end: showRight };
+  }
+
+  /** Prints the results that are waiting for their line. Call it at the end, even after an error. */
+  flush(): void {
+    const context = this.#context;
+    this.#spinner.stop();
+    if (this.#functions.length > 0) context.print(functionsLine(this.#functions, context));
+    if (this.#kept.length > 0) {
+      const lead = context.isTTY ? `  ${markOf('pass', context)}` : '';
+      context.print(`${lead} ${keptText(this.#kept, context)}`);
+    }
+    this.#functions = [];
+    this.#kept = [];
+  }
+
+  #spin(text: string): void {
+    if (this.#context.isTTY) this.#spinner.step(text);
+  }
+
+  #printHeading(runtime: string): void {
+    const { paint, print } = this.#context;
+    const { target, seed } = this.#plan;
+    const isFirstAct = this.#ids === undefined;
+    this.#spinner.stop();
+    if (isFirstAct) {
+      print(paint.bold(`Session ${target.lesson.number}: ${target.lesson.title}`));
+      print(paint.dim(`${formatTrack(target)} · seed ${seed}`));
+    }
+    if (isFirstAct || !this.#isBrief) print('');
+    const titles: Record<string, string> = { simulated: 'In virtual time', build: 'Building' };
+    print(paint.bold(titles[runtime] ?? `On live nodes (runtime ${runtime})`));
+  }
+
+  #add(result: CheckResult): void {
+    const { outcome } = result;
+    const { paint, print, width } = this.#context;
+    switch (outcome.kind) {
+      case 'kept':
+        this.#addKept(result);
+        break;
+      case 'to-write':
+      case 'to-build':
+        if (this.#plan.all) this.#printLine(result);
+        break;
+      case 'not-judged':
+        // Say once why live nodes will now judge everything. The summary has all other reasons.
+        if (outcome.reason !== 'not-simulated' || this.#hasLeftSimulation) break;
+        this.#hasLeftSimulation = true;
+        this.#printLine(result);
+        print(paint.dim(paragraph('    ', outcome.why, width)));
+        break;
+      default:
+        this.#printLine(result);
+    }
+  }
+
+  #addKept(result: CheckResult): void {
+    const context = this.#context;
+    const { functions, checks } = this.#plan;
+    if (checks.length > 0 && functions.some(({ id }) => id === result.id)) {
+      this.#functions.push(result);
+      if (result.id === functions.at(-1)?.id) this.flush();
+    } else if (this.#isBrief) {
+      if (this.#functions.length > 0) this.flush();
+      if (!context.isTTY)
+        context.stdout.write(this.#kept.length === 0 ? `  ${markOf('pass', context)} .` : '.');
+      this.#kept.push(result);
+    } else {
+      this.#printLine(result);
+    }
+  }
+
+  #printLine(result: CheckResult): void {
+    this.flush();
+    this.#context.print(checkLine(result, this.#context));
+  }
 }
 
-/** A line of the checklist. */
 function checkLine(result: CheckResult, { paint, width }: Page): string {
-  if (result.toWrite || isNextStep(result))
-    return paint.dim(paragraph('  · ', inline(result.promise, paint), width));
-  const color = {
-    pass: paint.green,
-    fail: paint.red,
-    inconclusive: paint.yellow,
-    environment: paint.yellow,
-  };
-  const mark = color[result.verdict](MARKS[result.verdict]);
+  const standing = standingOf(result.outcome);
+  const mark = markOf(standing, { paint });
+  if (standing === 'unwritten')
+    return paragraph(`  ${mark} `, paint.dim(inline(result.promise, paint)), width);
   const again = result.attempts > 1 ? `, ${result.attempts} attempts` : '';
   return paragraph(
     `  ${mark} `,
@@ -113,5 +159,5 @@ function timeOf(results: readonly CheckResult[]): string {
 function functionsLine(results: readonly CheckResult[], { paint, width }: Page): string {
   const names = results.map(({ id }) => id).join(', ');
   const text = `Your functions do what they should: ${names} ${paint.dim(unbroken(timeOf(results)))}`;
-  return paragraph(`  ${paint.green(MARKS.pass)} `, text, width);
+  return paragraph(`  ${markOf('pass', { paint })} `, text, width);
 }

@@ -5,33 +5,34 @@ import { fileURLToPath } from 'node:url';
 import { serialize } from 'node:v8';
 import { execa } from 'execa';
 import { findFunction } from '../../course/derive/our-versions.ts';
-import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
+import { courseLanguages, exerciseFile, type Language, languageOf } from '../../course/lessons/languages.ts';
 import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
 import { moduleExtension, packagePath } from '../../machine/package-root.ts';
+import { printable } from '../../machine/printable.ts';
 import { pythonEnvironment } from '../../machine/python.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { planVerify } from '../../session/plan.ts';
+import { readResults } from '../../session/saved-results.ts';
+import { requireUsableCode } from '../../session/usable-code.ts';
 import { ENVIRONMENT, firstModules } from '../../simulator/python/interpreter.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
+import type { Engine, Plan } from '../../verify/engine.ts';
 import type { DebuggedCall } from '../../verify/functions/debugged-call.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
 import { prepareFunctions } from '../../verify/functions/prepare-functions.ts';
 import { withoutMaps } from '../../verify/functions/python-library.ts';
 import { LOCAL } from '../../verify/local/platform.ts';
-import type { JobResult } from '../../verify/pool/jobs.ts';
+import type { Code } from '../../verify/pool/platform.ts';
 import { prepareCode } from '../../verify/pool/prepare.ts';
-import type { Workers } from '../../verify/pool/workers.ts';
-import { firstToExplain } from '../../verify/verdict.ts';
-import { verifySimulated } from '../../verify/virtual/virtual-act.ts';
+import type { VerifyResult } from '../../verify/result.ts';
+import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
-import { printable } from '../output/printable.ts';
-import { shownPath } from '../output/shown-path.ts';
 import { runInForeground } from '../program/interruption.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { requireUsableCode } from '../session/usable-code.ts';
-import { type Plan, planVerify } from './plan.ts';
 import { EXIT_CODES } from './present.ts';
-import { readResults } from './saved-results.ts';
-import { verifySummary } from './verdict-text.ts';
+import type { TypedCommand } from './typed-command.ts';
+import { typedCommand } from './typed-command.ts';
+import { plainPage, verifySummary } from './verdict-text.ts';
 import { wrongFunction } from './wrong-function.ts';
 
 /** A breakpoint in either language, unless it's in a comment. */
@@ -48,59 +49,37 @@ const COMMANDS = 'n: next line, s: step in, c: continue, p x: print x, l: list, 
 export async function debug(
   options: OptionsOf<'verify'>,
   context: Context,
-  workers: Workers,
+  engine: Engine,
 ): Promise<ExitCode> {
   const plan = await planVerify(options, context.cwd);
   if (!plan.solution) await requireUsableCode(plan.target);
-  if (plan.functions.length === 0) throw notAFunction(plan);
   const { lesson, workspace, code } = plan.target;
+  const typed = typedCommand(options, lesson.number);
+  if (plan.functions.length === 0) throw notAFunction(plan, typed);
   const { failed } = (await readResults(workspace)) ?? {};
   const functions = plan.functions.toSorted(
     (a, b) => Number(b.id === failed?.id) - Number(a.id === failed?.id),
   );
   const seed = options.seed ?? failed?.seed ?? plan.seed;
-  const source = plan.target;
-  let call: JobResult['call'];
-  const run = { functions, checks: [], seed, workers, all: false, signal: new AbortController().signal };
-  const judge = (allowsBreakpoints: boolean) =>
-    verifySimulated({
-      ...source,
-      ...run,
-      allowsBreakpoints,
-      onEvent() {},
-      onCall: (found) => (call = found),
-    });
-  let result = await judge(true);
+  const source = { ...plan.target, languages: courseLanguages(plan.target.languages) };
+  const calls: Plan = { ...plan, functions, checks: [], seed, acts: 'virtual' };
+  const client = { signal: new AbortController().signal };
+  let verified = await engine.verify({ ...calls, allowsBreakpoints: true }, client);
   // Without a wrong result, a call that reaches a breakpoint will do.
-  const isRight = !call;
-  if (isRight && source.languages.includes('python')) result = await judge(false);
-  await workers.close();
-  const first = firstToExplain(result.results);
-  if (!call || !first?.failure?.account) {
-    const page = {
-      ...context,
-      ...plan,
-      height: Infinity,
-      shownPath: (path: string) => shownPath(context.cwd, path),
-    };
-    const which = plan.whole
-      ? 'All your functions work'
-      : `dsc found nothing wrong with ${functions.map(({ id }) => id).join(', ')}`;
-    context.say(
-      result.verdict !== 'pass'
-        ? "There's no failing call to debug yet."
-        : `${which}, so there's no failing call to debug.`,
-    );
-    const rest = { own: true, nodesRun: true, next: [], run: undefined, book: undefined };
-    if (result.verdict !== 'pass') context.print(...verifySummary(result, lesson, { ...page, ...rest }));
-    return EXIT_CODES[result.verdict];
-  }
-  const { failure } = first;
+  const isRight = !verified.failed?.call;
+  if (isRight && source.languages.includes('python')) verified = await engine.verify(calls, client);
+  await engine.close();
+  const call = verified.failed?.call;
+  const first = firstToExplain(verified.result.results);
+  if (!call || first?.outcome.kind !== 'wrong-function')
+    return nothingToDebug(verified.result, plan, typed, context);
+
+  const failure = first.outcome;
   const { scenario, language } = call;
   const folder = await realpath(code[language]);
   const isInEditor = Boolean(language === 'python' ? context.env.DSC_CALL_FILE : inspector.url());
-  const stop = isInEditor ? undefined : await firstLine(failure.culprit ?? first.id, plan, language, folder);
-  const ending = ['', ...wrongFunction(failure, failure.account!, Infinity, context)];
+  const stop = isInEditor ? undefined : await firstLine(subjectOf(first), source, language, folder);
+  const ending = ['', ...wrongFunction(failure, Infinity, context)];
   if (isRight) ending.push('  Apart from that, dsc found nothing wrong with it.');
   context.say(
     isRight
@@ -119,13 +98,31 @@ export async function debug(
   return ExitCode.checksFailed;
 }
 
-function notAFunction({ checks, command, target }: Plan): UserError {
+function nothingToDebug(
+  result: VerifyResult,
+  { whole, functions, target }: Plan,
+  typed: TypedCommand,
+  context: Context,
+): ExitCode {
+  if (result.verdict === 'pass') {
+    const names = functions.map(({ id }) => id).join(', ');
+    const finding = whole ? 'All your functions work' : `dsc found nothing wrong with ${names}`;
+    context.say(`${finding}, so there's no failing call to debug.`);
+    return ExitCode.ok;
+  }
+  context.say("There's no failing call to debug yet.");
+  const page = { ...plainPage(context), ...typed, whole };
+  context.print(...verifySummary(result, target.lesson, page));
+  return EXIT_CODES[result.verdict];
+}
+
+function notAFunction({ checks: [check] }: Plan, { command }: TypedCommand): UserError {
   return new UserError(
-    `${target.fromScratch ? 'A stage' : checks[0]!.id} needs a whole cluster, and --debug runs a single call.`,
+    `${check?.stage ? 'A stage' : check?.id} needs a whole cluster, and --debug runs a single call.`,
     {
       code: 'not-a-function',
       why: 'For a check, add prints to your code. Its report shows them, and so does dsc replay.',
-      fix: target.fromScratch ? command : `${command} --debug finds a function that fails.`,
+      fix: check?.stage ? command : `${command} --debug finds a function that fails.`,
       exitCode: ExitCode.usage,
     },
   );
@@ -134,11 +131,11 @@ function notAFunction({ checks, command, target }: Plan): UserError {
 /** @returns where a function begins; undefined if the learner's code has breakpoints of its own */
 async function firstLine(
   id: string,
-  { target }: Plan,
+  { lesson, languages }: Code,
   language: Language,
   folder: string,
 ): Promise<DebuggedCall['stop']> {
-  const functions = await loadFunctions(target.lesson.number, target.languages[0]!);
+  const functions = await loadFunctions(lesson.number, languageOf(languages, 0));
   const sources = new Map<string, string>();
   for (const path of functions.map(({ file }) => exerciseFile(file, language)))
     sources.set(path, await readFile(join(folder, path), 'utf8').catch(() => ''));
@@ -162,14 +159,15 @@ async function runCall(
     return writeFile(context.env.DSC_CALL_FILE, JSON.stringify({ ...forPython, ending: text }));
   }
   const entry = new URL(`../../verify/functions/debugged-call${moduleExtension}`, import.meta.url);
-  const [program, args, settings] =
+  const { program, args, ...settings } =
     language === 'python'
-      ? [
-          await pythonEnvironment(() => {}),
-          ['-u', '-m', 'simulation.debugging'],
-          { cwd: dsc, env: ENVIRONMENT },
-        ]
-      : [process.execPath, [fileURLToPath(entry)], { cwd: call.folder }];
+      ? {
+          program: await pythonEnvironment(() => {}),
+          args: ['-u', '-m', 'simulation.debugging'],
+          cwd: dsc,
+          env: ENVIRONMENT,
+        }
+      : { program: process.execPath, args: [fileURLToPath(entry)], cwd: call.folder };
   const file = join(createTemporaryFolder('debug'), 'call');
   await runInForeground(async () => {
     await writeFile(file, language === 'python' ? JSON.stringify(forPython) : serialize(call));

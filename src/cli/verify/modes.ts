@@ -1,66 +1,92 @@
 import { resolve } from 'node:path';
+import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
-import { LOCAL } from '../../verify/local/platform.ts';
-import type { Workers } from '../../verify/pool/workers.ts';
+import type { SessionPlan } from '../../session/plan.ts';
+import type { SessionEvent } from '../../session/verify-session.ts';
+import { verifySession } from '../../session/verify-session.ts';
+import type { Engine } from '../../verify/engine.ts';
+import { junit } from '../../verify/report/reporters.ts';
+import type { VerifyResult } from '../../verify/result.ts';
+import type { Tried } from '../../verify/seeds.ts';
 import { trySeeds } from '../../verify/seeds.ts';
-import type { VerifyResult } from '../../verify/verdict.ts';
-import { Reference } from '../../verify/virtual/reference.ts';
+import { promisesOf } from '../../verify/suite.ts';
 import type { Context } from '../context.ts';
+import { showError } from '../output/error.ts';
 import { paragraph } from '../output/paragraph.ts';
+import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { type Plan, planVerify } from './plan.ts';
-import { EXIT_CODES, prepareReport } from './present.ts';
-import { type Threads, verifyOnce } from './two-acts.ts';
+import { Checklist } from './checklist.ts';
+import { EXIT_CODES, isForPeople, prepareReport, present, writeReport } from './present.ts';
+import type { TypedCommand } from './typed-command.ts';
+import { planCommand, typedCommand } from './typed-command.ts';
 
-/**
- * Verifies once or several times.
- * @param workers undefined to use only live nodes
- */
+/** Verifies once or several times, and prints what happens. */
 export async function verifyInMode(
   options: OptionsOf<'verify'>,
   context: Context,
-  workers: Workers | undefined,
+  engine: Engine,
 ): Promise<ExitCode> {
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
   if (options.output) await prepareReport(resolve(context.cwd, options.output));
-  const plan = await planVerify(options, context.cwd);
+  const plan = await planCommand(options, context.cwd);
   const { workspace, lesson } = plan.target;
-  const { repeat: times = 1 } = options;
-  const threads = workers && { workers, reference: new Reference(LOCAL) };
-  const verifyNow = async () => {
-    const result = await (times > 1
-      ? repeat(times, plan, context, threads)
-      : verifyOnce(plan, context, { threads }));
-    return EXIT_CODES[result.verdict];
+  const seeds = { first: plan.seed, count: options.repeat ?? 1, all: true };
+  const once = (seed: number) => verifyAndPrint(engine, { ...plan, seed }, options, context);
+  const tried = await withLock(workspace, `verify session-${lesson.number}`, () => trySeeds(seeds, once));
+  if (tried.runs > 1) printPassRate(tried, plan, typedCommand(options, lesson.number), context);
+  await context.written(); // A verdict that no one could read isn't a success.
+  return EXIT_CODES[tried.worst.verdict];
+}
+
+async function verifyAndPrint(
+  engine: Engine,
+  plan: SessionPlan,
+  options: OptionsOf<'verify'>,
+  context: Context,
+): Promise<VerifyResult> {
+  const progress = await ProgressLine.create(context, options.json);
+  const checklist = isForPeople(options) ? new Checklist(plan, progress, context) : undefined;
+  const onEvent = (event: SessionEvent) => {
+    switch (event.type) {
+      case 'preparing':
+        return progress.step(event.text);
+      case 'warning':
+        return progress.warn(event.text);
+      case 'ignored-line':
+        progress.stop();
+        return context.stderr.write(`${context.paintError.yellow(describeIgnored(event.line))}\n`);
+      case 'not-saved':
+        return showError(event.error, context, options.json);
+      default:
+        return checklist ? checklist.show(event) : progress.stop();
+    }
   };
   try {
-    const exitCode = await withLock(workspace, `verify session-${lesson.number}`, verifyNow);
-    await context.written(); // A verdict that no one could read isn't a success.
-    return exitCode;
+    const result = await verifySession(engine, plan, {
+      signal: context.signal,
+      onEvent,
+      onResult: (delivered) => present(delivered, plan, options, context),
+    });
+    if (options.reporter && options.output)
+      await writeReport(resolve(context.cwd, options.output), junit(result));
+    return result;
   } finally {
-    await threads?.reference.close();
+    progress.stop();
+    checklist?.flush();
   }
 }
 
-/**
- * Verifies several times, each with its own seed, and prints the pass rate.
- * @returns the worst result
- */
-async function repeat(
-  times: number,
-  plan: Plan,
+function printPassRate(
+  { runs, notPassed }: Tried<VerifyResult>,
+  plan: SessionPlan,
+  { again }: TypedCommand,
   context: Context,
-  threads: Threads | undefined,
-): Promise<VerifyResult> {
-  const { runs, notPassed, worst } = await trySeeds({ first: plan.seed, count: times, all: true }, (seed) =>
-    verifyOnce({ ...plan, seed }, context, { threads }),
-  );
+): void {
   context.stderr.write(`${runs - notPassed.length} of ${runs} runs passed.\n`);
-  const ids = plan.whole ? [] : [...plan.functions, ...plan.checks].map(({ id }) => id);
+  const ids = plan.whole ? [] : promisesOf(plan).map(({ id }) => id);
   for (const { verdict, seed } of notPassed) {
-    const again = [plan.again, ...ids, `--seed ${seed}`].join(' ');
-    context.stderr.write(`${paragraph(`  ${verdict}: `, again, context.widthOfErrors)}\n`);
+    const command = [again, ...ids, `--seed ${seed}`].join(' ');
+    context.stderr.write(`${paragraph(`  ${verdict}: `, command, context.widthOfErrors)}\n`);
   }
-  return worst;
 }

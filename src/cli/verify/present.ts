@@ -1,22 +1,22 @@
 import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
-import { formatLanguages, nodeLanguages } from '../../course/lessons/languages.ts';
-import { sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { atomicWrite, temporaryName } from '../../machine/files/atomic-write.ts';
 import { nameFile } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { junit } from '../../verify/report/reporters.ts';
-import type { Verdict, VerifyResult } from '../../verify/verdict.ts';
+import type { SessionPlan } from '../../session/plan.ts';
+import type { SessionTarget } from '../../session/session-target.ts';
+import type { SessionResult } from '../../session/verify-session.ts';
+import type { Verdict } from '../../verify/outcome.ts';
+import { junit, toJson } from '../../verify/report/reporters.ts';
 import type { Context } from '../context.ts';
-import { showError } from '../output/error.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { row } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
+import type { OptionsOf } from '../program/program.ts';
 import { courseEntries, entryAfter, offerFromScratch } from '../session/course-entries.ts';
-import type { SessionTarget } from '../session/session-target.ts';
-import type { Plan } from './plan.ts';
-import { keepResults } from './saved-results.ts';
+import type { TypedCommand } from './typed-command.ts';
+import { typedCommand } from './typed-command.ts';
 import { verifySummary } from './verdict-text.ts';
 
 /** The exit code for each verdict of a run. */
@@ -27,37 +27,28 @@ export const EXIT_CODES: Readonly<Record<Verdict, ExitCode>> = {
   environment: ExitCode.environment,
 };
 
-/** A run and its verdict. */
-export interface Verified {
-  result: VerifyResult;
-  /** The id for `dsc replay`, if the run was recorded. */
-  run: string | undefined;
-  /** Whether nodes are still running after this command. */
-  nodesRun: boolean;
-  /**
-   * Descriptions of the faults that the learner had injected. They're undone before the checks, and stay
-   * undone.
-   */
-  healed: string[];
+/** Prints the verdict, in the formats that the options ask for. */
+export async function present(
+  delivered: SessionResult,
+  plan: SessionPlan,
+  options: OptionsOf<'verify'>,
+  context: Context,
+): Promise<void> {
+  const { result } = delivered;
+  if (options.reporter && !options.output) context.print(junit(result).trimEnd());
+  if (options.json) context.print(JSON.stringify(toJson(result)));
+  if (isForPeople(options)) await summarize(delivered, plan, typedCommand(options, result.session), context);
 }
 
-/** Prints the verdict or writes the requested report, and saves the results. */
-export async function present(verified: Verified, plan: Plan, context: Context): Promise<void> {
-  const { result } = verified;
-  if (plan.junit === 'stdout') context.print(junit(result).trimEnd());
-  if (plan.display) plan.display.verdict(verified);
-  else if (plan.json) context.print(JSON.stringify(result));
-  else if (plan.junit !== 'stdout') await summarize(verified, plan, context);
-  // Save it after printing it, because the verdict counts even if it can't be saved.
-  if (!plan.solution) {
-    await remember(result, plan).catch((error: unknown) => showError(error, context, plan.json));
-  }
-  if (typeof plan.junit === 'object') await writeReport(plan.junit.file, junit(result));
+/** Whether the standard output is read by a person, rather than by a program. */
+export function isForPeople({ json, reporter, output }: OptionsOf<'verify'>): boolean {
+  return !json && (reporter === undefined || output !== undefined);
 }
 
 async function summarize(
-  { result, run, nodesRun, healed }: Verified,
-  { target, solution, whole, command, again, flags }: Plan,
+  { result, run, nodesRun, healed }: SessionResult,
+  { target, solution, whole }: SessionPlan,
+  typed: TypedCommand,
   context: Context,
 ): Promise<void> {
   const lines = verifySummary(result, target.lesson, {
@@ -65,11 +56,8 @@ async function summarize(
     width: context.width,
     height: (context.stdout as NodeJS.WriteStream).rows || Infinity,
     shownPath: (path) => shownPath(context.cwd, path),
-    command,
-    again,
-    flags,
+    ...typed,
     own: !solution,
-    fromScratch: target.fromScratch,
     whole,
     verbose: context.verbose,
     nodesRun,
@@ -100,17 +88,6 @@ async function afterPassing(target: SessionTarget, context: Context): Promise<st
   return [row('Next', loop, context), row('Then', after, context), ...or];
 }
 
-/** Saves the results for `dsc list`, `dsc hint`, and `dsc progress`. */
-async function remember(result: VerifyResult, { target, whole }: Plan): Promise<void> {
-  await keepResults(target.workspace, result.session, result.results, whole, result.notJudged, result.seed);
-  if (!whole || !result.passed) return;
-  await updateProgress(target.workspace, (progress) => {
-    const session = sessionProgress(progress, result.session);
-    session.passedAt ??= new Date().toISOString();
-    session.passedIn = [...new Set([...(session.passedIn ?? []), formatLanguages(nodeLanguages(target))])];
-  });
-}
-
 /** Creates the report's folder, and makes sure that the report can be written before the checks start. */
 export async function prepareReport(file: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
@@ -131,7 +108,7 @@ export async function prepareReport(file: string): Promise<void> {
 }
 
 /** Replaces a file in one step. Something like /dev/stdout can't be replaced, so it's written to directly. */
-async function writeReport(file: string, text: string): Promise<void> {
+export async function writeReport(file: string, text: string): Promise<void> {
   const existing = await stat(file).catch(() => undefined);
   await (existing?.isFile() === false ? writeFile(file, text) : atomicWrite(file, text));
 }

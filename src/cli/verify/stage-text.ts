@@ -1,60 +1,105 @@
 /** Lays out the stage that someone who builds from scratch has reached. */
 import type { Stage } from '../../verify/check.ts';
-import type { CheckResult, Failure } from '../../verify/verdict.ts';
+import type { BrokenPromise, Mismatch, NotStarted, ToBuild } from '../../verify/outcome.ts';
+import type { CheckResult } from '../../verify/result.ts';
 import { inline } from '../output/inline.ts';
+import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
-import { block, heightOf, row } from '../output/rows.ts';
+import { block, heightOf, row, stacked } from '../output/rows.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 import { expectedAndSeen, withStory } from './broken-promise.ts';
 
 /** The end of a bug's timeline matters more than empty lines. */
 const STORY_LINES = 8;
 
+type StageResult = CheckResult & { stage: Stage };
+
+interface Card {
+  title: string;
+  mismatch: Mismatch;
+  /** The first thing to go if there's too little room, after the empty lines. */
+  hint: string[];
+  footer: readonly string[];
+}
+
 /**
- * What to build, an example from the contract, and what dsc saw. For a bug, what led to it comes first, so that the
- * stage is on the screen when the report ends. A screen that scrolls begins with the stage instead.
- * @param footer the last rows, for a bug; undefined on a screen that scrolls
+ * What to build, an example from the contract, and what dsc saw.
  * @param room how many lines it should take; Infinity if there's no limit
  */
-export function stageText(
-  { promise, chapter, hints: [nudge], failure, stage }: CheckResult & { failure: Failure; stage: Stage },
+export function stageToBuild(
+  check: StageResult,
+  { cause }: ToBuild,
+  room: number,
+  page: StartFailuresPage,
+): string[] {
+  const printed = cause.kind === 'broken' ? cause.output : (cause.nodes[0]?.printed ?? []);
+  const card = { title: page.paint.bold(titleOf(check, '▸ ', page)), mismatch: cause, hint: [], footer: [] };
+  return stacked(block('Your program printed', printed, page), fittedCard(check, card, room, 0, page));
+}
+
+/**
+ * The same for a bug. What led to it comes first, so that the stage is on the screen when the report ends. A screen
+ * that scrolls begins with the stage instead.
+ * @param footer the last rows; undefined on a screen that scrolls
+ */
+export function failedStage(
+  check: StageResult,
+  failure: NotStarted | BrokenPromise,
   footer: readonly string[] | undefined,
   room: number,
   page: StartFailuresPage,
 ): string[] {
-  const { paint, width } = page;
-  const { isMissing, notStarted, output } = failure;
-  const { number, of, task, example, comesFirst } = stage;
-  // A program that doesn't compile fails the first stage, however far its author has come.
-  if (notStarted && !isMissing && (number === 1 || notStarted[0]!.isBuild))
-    return startFailures(notStarted, page);
-  const title = paragraph(
-    isMissing ? '▸ ' : '✖ ',
-    `Stage ${number} of ${of}: ${inline(promise, paint)}`,
-    width,
+  const { paint } = page;
+  const [nudge] = check.hints;
+  const hint = nudge && !check.stage.comesFirst ? [row('Hint', inline(nudge, paint), page)] : [];
+  const title = paint.red.bold(titleOf(check, '✖ ', page));
+  const card = fittedCard(
+    check,
+    { title, mismatch: failure, hint, footer: footer ?? [] },
+    room,
+    footer ? STORY_LINES : 0,
+    page,
   );
-  const first = `This session builds on session ${comesFirst}, which you haven't passed here. Begin there: dsc start session-${comesFirst}`;
-  const help = comesFirst ? [row('First', first, page)] : [];
-  const card = (gap: string[], hint: string[]) => [
-    isMissing ? paint.bold(title) : paint.red.bold(title),
-    ...gap,
-    paragraph('  ', inline(task, paint), width),
-    ...(example.length > 0 ? [...gap, ...example.map((line) => `    ${paint.cyan(line)}`)] : []),
-    ...gap,
-    ...expectedAndSeen(failure, page),
-    ...hint,
-    row('Read', unbroken(`${readCommand(chapter)} --terminal`), page),
-    ...help,
-    ...(isMissing ? [] : (footer ?? [])),
-  ];
-  const hint = nudge && !isMissing && !comesFirst ? [row('Hint', inline(nudge, paint), page)] : [];
-  const fits = (lines: string[], spare = 0) => heightOf(lines, width) + spare <= room && lines;
-  const spare = isMissing || !footer ? 0 : STORY_LINES;
-  const shown = fits(card([''], hint), spare) || fits(card([], hint)) || card([], []);
-  if (isMissing) return [...block('Your program printed', output, page), '', ...shown].slice(1);
-  if (notStarted) return [...startFailures(notStarted, page), '', ...shown];
+  if (failure.kind === 'not-started') {
+    // A program that doesn't compile or load fails the first stage, however far its author has come.
+    const isAboutStage = check.stage.number > 1 && !failure.nodes.some(({ isBuild }) => isBuild);
+    return stacked(startFailures(failure.nodes, page), isAboutStage ? card : []);
+  }
   return footer
-    ? withStory(shown, failure, room, page)
-    : [...shown, '', ...withStory([], failure, Infinity, page)];
+    ? withStory(card, failure, room, page)
+    : stacked(card, withStory([], failure, Infinity, page));
+}
+
+function titleOf({ stage, promise }: StageResult, mark: string, { paint, width }: Page): string {
+  return paragraph(mark, `Stage ${stage.number} of ${stage.of}: ${inline(promise, paint)}`, width);
+}
+
+/** @param spare how many lines have to be left over before the card gets empty lines */
+function fittedCard(
+  { stage, chapter }: StageResult,
+  card: Card,
+  room: number,
+  spare: number,
+  page: Page,
+): string[] {
+  const { paint, width } = page;
+  const { task, example, comesFirst } = stage;
+  const goBack = `This session builds on session ${comesFirst}, which you haven't passed here. Begin there: dsc start session-${comesFirst}`;
+  const groups = (hint: string[]) => [
+    [card.title],
+    [paragraph('  ', inline(task, paint), width)],
+    example.map((line) => `    ${paint.cyan(line)}`),
+    [
+      ...expectedAndSeen(card.mismatch, page),
+      ...hint,
+      row('Read', unbroken(`${readCommand(chapter)} --terminal`), page),
+      ...(comesFirst ? [row('First', goBack, page)] : []),
+      ...card.footer,
+    ],
+  ];
+  const spacious = stacked(...groups(card.hint));
+  if (heightOf(spacious, width) + spare <= room) return spacious;
+  const compact = groups(card.hint).flat();
+  return heightOf(compact, width) <= room ? compact : groups([]).flat();
 }

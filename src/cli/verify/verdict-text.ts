@@ -1,10 +1,13 @@
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { isLiveOnly } from '../../verify/pool/jobs.ts';
+import type { Outcome, ToWrite, Undecided } from '../../verify/outcome.ts';
+import { blameOf, isFailure, standingOf } from '../../verify/outcome.ts';
 import {
   countWords,
   keptTitle,
   missingActWords,
+  outcomeWords,
+  STANDINGS,
   survivedFacts,
   undecidedWords,
   unjudgedWords,
@@ -12,24 +15,25 @@ import {
 import {
   type CheckResult,
   type Comparison,
+  factsOf,
   firstToExplain,
+  notJudgedIn,
   nudgeOf,
-  standingOf,
-  type ToWrite,
+  subjectOf,
   type VerifyResult,
-} from '../../verify/verdict.ts';
+} from '../../verify/result.ts';
 import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
+import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { readCommand } from '../output/read-command.ts';
-import { heightOf, row, seconds, section } from '../output/rows.ts';
+import { heightOf, row, seconds, section, stacked } from '../output/rows.ts';
+import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 import { brokenPromise } from './broken-promise.ts';
-import { stageText } from './stage-text.ts';
+import { failedStage, stageToBuild } from './stage-text.ts';
 import { wrongFunction } from './wrong-function.ts';
-
-export const MARKS = { pass: '✔', fail: '✖', inconclusive: '?', environment: '!' } as const;
 
 /** What comes after a failure: an empty line, the summary, and the prompt. */
 const LAST_LINES = 3;
@@ -47,8 +51,6 @@ export interface SummaryOptions extends StartFailuresPage {
   sameRun?: string;
   /** Whether this is the learner's code, rather than the course's solution. */
   own: boolean;
-  /** A program from scratch has no files to compare with ours. */
-  fromScratch?: boolean;
   /** Whether all checks of the session were requested. */
   whole: boolean;
   /** Whether a pass of the whole session shows the facts of all checks, rather than three. */
@@ -65,57 +67,102 @@ export interface SummaryOptions extends StartFailuresPage {
   book: string | undefined;
 }
 
-/**
- * What the learner sees after the checklist: an explanation of the first broken promise, or what comes next.
- */
-export function verifySummary(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
-  const { paint, width } = options;
-  const first = firstToExplain(result.results);
-  if (result.verdict === 'pass') return ['', ...passed(result, lesson, options)];
-  const sum = `${countWords(result)} · ${seconds(result.ms)} · seed ${result.seed}`;
-  const foot = options.hasKeys ? [] : ['', paint.dim(paragraph('', sum, width))];
-  if (!first || isLiveOnly(first)) return ['', ...unjudged(result, options), ...foot];
-  if (first.stage && first.failure) return ['', ...stageLines(first, result, options), ...foot];
-  if (first.failure?.notStarted) return ['', ...broken(first, result, options), ...foot];
-  const lines: string[] = [];
-  const { length: later } = result.notJudged.filter(({ reason }) => reason === 'not-reached');
-  if (later > 0 && !first.toWrite && !options.hasKeys) {
-    const more = `${later} more will be checked once this promise is kept (or now, with --all)`;
-    lines.push(paint.dim(paragraph('  · ', more, width)));
-  }
-  lines.push(
-    ...notJudgedSection(
-      result.notJudged.filter(({ reason }) => reason !== 'not-reached'),
-      options,
-    ),
-  );
-  if (first.toWrite) {
-    // Right below the act's title, there's nothing to set it apart from.
-    const gap = lines.length > 0 || result.results.some(({ toWrite }) => !toWrite) ? [''] : [];
-    return [...lines, ...gap, ...toWrite(first.toWrite, options), ...foot];
-  }
-  lines.push('', ...(first.failure ? broken(first, result, options) : undecided(first, result, options)));
-  const others = result.results.filter((check) => check !== first && standingOf(check) === 'fail');
-  if (others.length > 0) {
-    const note = paint.dim(`(${sameRun(others[0]!, result, options)} says why)`);
-    lines.push(row('Also', `${others.map(({ id }) => id).join(', ')} ${note}`, options));
-  }
-  // Live nodes say nothing about a function that's wrong.
-  return [...lines, ...(first.failure?.culprit ? [] : nodesToStart(lesson, options)), ...foot];
+/** Options for a report on a learner's whole session, without a limit on its height, a recording, or next steps. */
+export function plainPage({ paint, width, cwd }: Page & { cwd: string }): Omit<SummaryOptions, 'command'> {
+  return {
+    paint,
+    width,
+    height: Infinity,
+    shownPath: (path) => shownPath(cwd, path),
+    own: true,
+    whole: true,
+    nodesRun: true,
+    next: [],
+    run: undefined,
+    book: undefined,
+  };
 }
 
-function stageLines(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
-  const { hasKeys, height, run, verbose } = options;
-  const replay = run && !check.failure!.notStarted ? options.paint.dim(' (or dsc replay)') : '';
-  const footer = hasKeys ? undefined : [row('Again', sameRun(check, result, options) + replay, options)];
-  const { isMissing: _, ...asBug } = check.failure!;
-  const failure = verbose && !asBug.notStarted ? asBug : check.failure!;
-  return stageText(
-    { ...check, failure, stage: check.stage! },
-    footer,
-    height - (hasKeys ? 0 : LAST_LINES),
-    options,
-  );
+/** What `dsc verify` prints below its checklist: the explanation, and unless it's a pass, a count of the promises. */
+export function verifySummary(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
+  const { paint, width } = options;
+  const explanation = explainResult(result, lesson, options);
+  if (result.verdict === 'pass') return ['', ...explanation];
+  const count = `${countWords(result)} · ${seconds(result.ms)} · seed ${result.seed}`;
+  return [...endOfChecklist(result, options), ...explanation, '', paint.dim(paragraph('', count, width))];
+}
+
+/** Explains the first promise that wasn't kept, or says what comes next. */
+export function explainResult(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
+  if (result.verdict === 'pass') return passed(result, lesson, options);
+  const first = firstToExplain(result.results);
+  if (!first) return unjudged(result, options);
+  const lines = explainOutcome(first, result, options);
+  if (standsAlone(first)) return lines;
+  const others = result.results.filter((check) => check !== first && isFailure(check.outcome));
+  if (others[0]) {
+    const note = options.paint.dim(`(${sameRun(others[0], result, options)} says why)`);
+    lines.push(row('Also', `${others.map(({ id }) => id).join(', ')} ${note}`, options));
+  }
+  lines.push(...nodesToStart(first.outcome, result, options));
+  const notJudged = notJudgedIn(result).filter(({ reason }) => reason !== 'not-reached');
+  return stacked(notJudgedSection(notJudged, options), lines);
+}
+
+function explainOutcome(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
+  const { outcome, stage } = check;
+  const room = options.height - (options.hasKeys ? 0 : LAST_LINES);
+  const roomAbove = (footer: string[]) =>
+    room - heightOf([...footer, ...nodesToStart(outcome, result, options)], options.width);
+  const footer = footerOf(check, result, options);
+  const stageFooter = options.hasKeys ? undefined : [stageAgainRow(check, result, options)];
+  switch (outcome.kind) {
+    case 'kept':
+    case 'not-judged':
+      return outcomeWords(outcome);
+    case 'to-write':
+      return toWrite(outcome, options);
+    case 'to-build':
+      // It might be a bug after all, so --verbose shows its timeline.
+      if (!stage || (options.verbose && outcome.cause.kind === 'broken')) {
+        return explainOutcome({ ...check, outcome: outcome.cause }, result, options);
+      }
+      return stageToBuild({ ...check, stage }, outcome, room, options);
+    case 'not-started':
+      if (stage) return failedStage({ ...check, stage }, outcome, stageFooter, room, options);
+      return startFailures(outcome.nodes, options);
+    case 'wrong-function':
+      return stacked(wrongFunction(outcome, roomAbove(footer) - 1, options), footer);
+    case 'broken':
+      if (stage) return failedStage({ ...check, stage }, outcome, stageFooter, room, options);
+      return [...brokenPromise(check.promise, outcome, roomAbove(footer), options), ...footer];
+    case 'undecided':
+      return undecided(check, outcome, result, options);
+  }
+}
+
+/** Whether the other promises don't matter yet, because this is the learner's current stage, or no node started. */
+function standsAlone({ stage, outcome }: CheckResult): boolean {
+  return outcome.kind === 'not-started' || (stage !== undefined && outcome.kind !== 'undecided');
+}
+
+/** Says how many promises are still waiting, and sets the explanation apart. */
+function endOfChecklist(result: VerifyResult, { paint, width }: SummaryOptions): string[] {
+  const first = firstToExplain(result.results);
+  const standings = result.results.map(({ outcome }) => standingOf(outcome));
+  if (first?.outcome.kind === 'to-write') {
+    const isEmptyList = standings.every((standing) => standing === 'unwritten' || standing === 'not-reached');
+    return isEmptyList ? [] : [''];
+  }
+  const later = standings.filter((standing) => standing === 'not-reached').length;
+  if (!first || standsAlone(first) || later === 0) return [''];
+  const more = `${later} more will be checked once this promise is kept (or now, with --all)`;
+  return [paint.dim(paragraph('  · ', more, width)), ''];
+}
+
+function stageAgainRow(check: CheckResult, result: VerifyResult, options: SummaryOptions): string {
+  const replay = options.run && check.outcome.kind === 'broken' ? options.paint.dim(' (or dsc replay)') : '';
+  return row('Again', sameRun(check, result, options) + replay, options);
 }
 
 /** What to write, where, and where to read about it. */
@@ -138,72 +185,70 @@ function sameRun({ id }: CheckResult, { seed }: VerifyResult, options: SummaryOp
 }
 
 /** The command that asks for the same promises again, with a new seed. */
-function sameQuestion(
-  { results, notJudged }: VerifyResult,
-  command: string,
-  { whole }: SummaryOptions,
-): string {
-  return whole ? command : `${command} --only ${[...results, ...notJudged].map(({ id }) => id).join(',')}`;
+function sameQuestion({ results }: VerifyResult, command: string, { whole }: SummaryOptions): string {
+  return whole ? command : `${command} --only ${results.map(({ id }) => id).join(',')}`;
 }
 
-function broken(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
-  const { paint, width } = options;
-  const failure = check.failure!;
-  if (failure.notStarted) return startFailures(failure.notStarted, options);
-  const { place, blame, account } = failure;
-  const footer = [
-    ...(place ? [row('Look at', unbroken(options.shownPath(place)), options)] : []),
-    ...(blame ? [row('', inline(blame, paint), options)] : []),
-    ...afterFailure(check, result, options),
-  ];
-  const room =
-    options.height -
-    (options.hasKeys ? 0 : LAST_LINES) -
-    (options.nodesRun || failure.culprit ? 0 : 1) -
-    heightOf(footer, width);
-  if (account) return [...wrongFunction(failure, account, room - 1, options), '', ...footer];
-  return [...brokenPromise(check.promise, failure, room, options), ...footer];
-}
-
-/** Where to get help with a broken promise, and how to replay it. */
-function afterFailure(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
-  const { paint } = options;
-  const lines = hintRow(check, { ...options, own: options.own && !options.hasKeys });
+/** The rows below a failure: where the mistake is, a hint, and the commands that help. */
+function footerOf(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
+  const blame = blameOf(check.outcome);
+  const lines: string[] = [];
+  if (blame) lines.push(row('Look at', unbroken(options.shownPath(blame.place)), options));
+  if (blame?.proof) lines.push(row('', inline(blame.proof, options.paint), options));
+  lines.push(...hintRow(check, options));
   if (options.hasKeys) return lines;
   lines.push(readRow(check.chapter, options), row('Again', sameRun(check, result, options), options));
-  const { account, culprit } = check.failure!;
-  if (account && options.own) {
-    const typed = { session: String(result.session), check: [check.id], lang: options.flags?.lang };
-    lines.push(row('Debug', commandLine('verify', { ...typed, seed: result.seed, debug: true }), options));
-  }
-  if (account && culprit && options.own) {
-    const typed = { session: String(result.session), function: culprit, lang: options.flags?.lang };
-    const command = commandLine('simulate', { ...typed, seed: result.seed });
-    lines.push(row('Damage', `${command} ${paint.dim('(in a cluster)')}`, options));
-  }
-  if (options.run && !account) {
-    lines.push(row('Replay', `dsc replay ${paint.dim('(step by step)')}`, options));
-    if (options.book) lines.push(row('', replayAddress(options.book, options.run, check), options));
-  }
-  return lines;
+  const commands =
+    check.outcome.kind === 'wrong-function'
+      ? functionRows(check, result, options)
+      : replayRows(check, options);
+  return [...lines, ...commands];
+}
+
+function functionRows(
+  { id, outcome }: CheckResult,
+  { session, seed }: VerifyResult,
+  options: SummaryOptions,
+): string[] {
+  if (!options.own) return [];
+  const typed = { session: String(session), lang: options.flags?.lang, seed };
+  const debug = row('Debug', commandLine('verify', { ...typed, check: [id], debug: true }), options);
+  const culprit = blameOf(outcome)?.culprit;
+  if (!culprit) return [debug];
+  const simulate = commandLine('simulate', { ...typed, function: culprit.id });
+  return [debug, row('Damage', `${simulate} ${options.paint.dim('(in a cluster)')}`, options)];
+}
+
+function replayRows(check: CheckResult, options: SummaryOptions): string[] {
+  const { run, book, paint } = options;
+  if (!run) return [];
+  const replay = row('Replay', `dsc replay ${paint.dim('(step by step)')}`, options);
+  return book ? [replay, row('', replayAddress(book, run, check), options)] : [replay];
 }
 
 function hintRow(check: CheckResult, options: SummaryOptions): string[] {
-  const { paint, own } = options;
-  const [nudge, command] = [nudgeOf(check), `dsc hint ${check.failure?.culprit ?? check.id}`];
-  if (!nudge) return own ? [row('Stuck?', command, options)] : [];
-  return [row('Hint', `${inline(nudge, paint)}${own ? ` ${paint.dim(`(more: ${command})`)}` : ''}`, options)];
+  const { paint, own, hasKeys } = options;
+  const nudge = nudgeOf(check);
+  const command = own && !hasKeys ? `dsc hint ${subjectOf(check)}` : undefined;
+  if (!nudge) return command ? [row('Stuck?', command, options)] : [];
+  const more = command ? ` ${paint.dim(`(more: ${command})`)}` : '';
+  return [row('Hint', inline(nudge, paint) + more, options)];
 }
 
-function undecided(check: CheckResult, result: VerifyResult, page: SummaryOptions): string[] {
+function undecided(
+  { promise }: CheckResult,
+  outcome: Undecided,
+  result: VerifyResult,
+  page: SummaryOptions,
+): string[] {
+  const { paint, width } = page;
+  const { mark } = STANDINGS[standingOf(outcome)];
   return [
-    page.paint.yellow.bold(
-      paragraph(`${MARKS[check.verdict]} `, inline(check.promise, page.paint), page.width),
-    ),
+    paint.yellow.bold(paragraph(`${mark} `, inline(promise, paint), width)),
     '',
-    paragraph('', undecidedWords(check), page.width),
-    row('Why', check.problem!.why, page),
-    row('Next', check.problem!.next, page),
+    paragraph('', undecidedWords(outcome), width),
+    row('Why', outcome.why, page),
+    row('Next', outcome.next, page),
     row('Again', sameQuestion(result, page.again ?? page.command, page), page),
   ];
 }
@@ -212,7 +257,7 @@ function undecided(check: CheckResult, result: VerifyResult, page: SummaryOption
 function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
   const { title, open, steps } = unjudgedWords(result);
   return [
-    options.paint.yellow.bold(paragraph(`${MARKS.inconclusive} `, title, options.width)),
+    options.paint.yellow.bold(paragraph(`${STANDINGS.inconclusive.mark} `, title, options.width)),
     ...notJudgedSection(open, options),
     '',
     ...steps.map((step, index) => row(index === 0 ? 'Next' : '', step, options)),
@@ -224,22 +269,25 @@ function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
 function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
   const { paint, own, whole, next, flags } = options;
   const words = keptTitle(result);
-  const isPart = result.needLive.length > 0 || result.notJudged.length > 0;
+  const notJudged = notJudgedIn(result);
+  const isPart = result.needLive.length > 0 || notJudged.length > 0;
   const title = isPart ? `${words} (${seconds(result.ms)}).` : `${words} in ${seconds(result.ms)}.`;
   const color = result.passed || !(whole || isPart) ? paint.green : paint;
   const lines = [color.bold(paragraph('', title, options.width))];
   const limits = `${result.notSimulated} Live nodes can't show power failures, or the rarest timing.`;
   if (result.notSimulated) lines.push(paint.dim(paragraph('', limits, options.width)));
   if (result.comparison) lines.push(paragraph('', numberToBeat(result.comparison), options.width));
-  lines.push(...factsSection(result, lesson, options), ...notJudgedSection(result.notJudged, options));
+  lines.push(...factsSection(result, lesson, options), ...notJudgedSection(notJudged, options));
   if (!own || (options.hasKeys && result.passed)) return lines;
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
   if (!result.passed) {
     const both = `${options.command} ${paint.dim('(virtual time, and then live nodes)')}`;
     return [...lines, '', paragraph('', missingActWords(result), options.width), row('Next', both, options)];
   }
+  // A program that's built in stages has no files to compare with ours.
+  const isWholeProgram = result.results.some(({ stage }) => stage);
   const compare = commandLine('solution', { session: String(lesson.number), diff: true, lang: flags?.lang });
-  return [...lines, '', ...(options.fromScratch ? [] : [row('Compare', compare, options)]), ...next];
+  return [...lines, '', ...(isWholeProgram ? [] : [row('Compare', compare, options)]), ...next];
 }
 
 function numberToBeat({ yours, ours }: Comparison): string {
@@ -250,7 +298,7 @@ function numberToBeat({ yours, ours }: Comparison): string {
 /** The facts of the session's most impressive checks, or of all that were asked for. */
 function factsSection({ results }: VerifyResult, { survived }: Lesson, options: SummaryOptions): string[] {
   if (options.verbose || !options.whole) {
-    const facts = results.flatMap((check) => check.facts);
+    const facts = results.flatMap(factsOf);
     return section('What this run showed', facts, options);
   }
   const { paint, width, own } = options;
@@ -263,9 +311,11 @@ function factsSection({ results }: VerifyResult, { survived }: Lesson, options: 
  * Suggests starting the nodes, because hints and experiments need them, and those that ran the checks are
  * gone.
  */
-function nodesToStart({ number }: Lesson, options: SummaryOptions): string[] {
+function nodesToStart(outcome: Outcome, { session }: VerifyResult, options: SummaryOptions): string[] {
+  // Live nodes are no help with a function that's missing or wrong.
+  if (outcome.kind === 'to-write' || blameOf(outcome)?.culprit) return [];
   if (options.nodesRun || !options.own) return [];
   const note = options.paint.dim("(your code isn't running now)");
-  const start = commandLine('start', { session: `session-${number}`, ...options.flags });
+  const start = commandLine('start', { session: `session-${session}`, ...options.flags });
   return [row('Nodes', `${start} ${note}`, options)];
 }

@@ -1,7 +1,7 @@
 /** Lays out a function's failure, so that its sentence is still on the screen when the report ends. */
 import widthOf from 'fast-string-width';
+import type { Account, Fact, Mismatch, StoryEvent } from '../../verify/outcome.ts';
 import { storyTimes, TITLES, violationWords } from '../../verify/report/wording.ts';
-import type { Account, Fact, Failure, StoryEvent } from '../../verify/verdict.ts';
 import { type Page, paragraph, unbroken, wrap } from '../output/paragraph.ts';
 import { heightOf } from '../output/rows.ts';
 
@@ -16,11 +16,11 @@ const LEAST_LINES = 4;
  * @param room how many lines it may take; Infinity if there's no limit
  */
 export function wrongFunction(
-  failure: Failure,
-  { facts, story }: Account,
+  failure: Mismatch & { account: Account },
   room: number,
   page: Page & { hasKeys?: boolean },
 ): string[] {
+  const { facts, story } = failure.account;
   const top = [page.paint.red.bold(paragraph('✖ ', violationWords(failure), page.width))];
   const forStory = story.length === 0 ? 0 : LEAST_LINES + 1;
   top.push(...rows(facts, room - heightOf(top, page.width) - forStory, page));

@@ -61,24 +61,36 @@ export function parseProgramLanguage(text: string): AnyLanguage {
   });
 }
 
-/** The languages of some nodes. */
-export interface Languages {
-  /** In order. The last one applies to all remaining nodes. With `liveLanguage`, it's only the language of our code. */
-  languages: readonly Language[];
-  /** The language of a program from scratch, if the course has no code in it. */
-  liveLanguage?: LiveLanguage | undefined;
+/** The code that a stack's nodes run. */
+export interface NodeCode {
+  /** In the order of the nodes. The last one applies to all remaining nodes. */
+  languages: readonly AnyLanguage[];
+  /** The absolute path of each language's folder. */
+  code: Readonly<Record<Language, string> & Partial<Record<LiveLanguage, string>>>;
 }
 
-/** What the nodes are written in, to show it. */
-export function nodeLanguages({ languages, liveLanguage }: Languages): readonly AnyLanguage[] {
-  return liveLanguage ? [liveLanguage] : languages;
+/** The folder with a node's code. @param index the service's position in the Compose file, from 0 */
+export function folderOfNode({ languages, code }: NodeCode, index: number): string {
+  const language = languageOf(languages, index);
+  const folder = code[language];
+  if (folder === undefined) throw new RangeError(`there's no folder for ${language}`);
+  return folder;
 }
 
-/** The opposite of `nodeLanguages`. */
-export function splitLanguages(all: readonly AnyLanguage[]): Languages & { languages: Language[] } {
-  const liveLanguage = all.find((each) => each === 'go' || each === 'other');
-  const languages = all.map((each) => (each === 'python' ? each : 'typescript'));
-  return { languages, ...(liveLanguage && { liveLanguage }) };
+/** Every folder that some node's code is in, once. */
+export function foldersOfNodes(nodes: NodeCode): string[] {
+  return [...new Set(nodes.languages.map((_, index) => folderOfNode(nodes, index)))];
+}
+
+/** Whether the course has its own code in this language. */
+export function isCourseLanguage(language: AnyLanguage): language is Language {
+  return language === 'typescript' || language === 'python';
+}
+
+/** The languages in which dsc shows and runs its own code for this learner. The default is TypeScript. */
+export function courseLanguages(languages: readonly AnyLanguage[]): [Language, ...Language[]] {
+  const [first = 'typescript', ...others] = languages.filter(isCourseLanguage);
+  return [first, ...others];
 }
 
 /**
@@ -96,11 +108,6 @@ export function formatLanguages(pattern: readonly AnyLanguage[]): string {
   return pattern
     .map((language) => ({ typescript: 'ts', python: 'py', go: 'go', other: 'other' })[language])
     .join(',');
-}
-
-/** For a heading: `ts,py`, or `go from scratch`. */
-export function formatTrack(nodes: Languages & { fromScratch?: boolean }): string {
-  return formatLanguages(nodeLanguages(nodes)) + (nodes.fromScratch ? ' from scratch' : '');
 }
 
 /** `messaging/retry` -> `messaging/retry.ts`, `work-queue/a-b` -> `work_queue/a_b.py`. */

@@ -55,17 +55,6 @@ export async function loadLessons(lessons = lessonsPath()): Promise<Lesson[]> {
   return Promise.all(numbers.map((number) => loadLesson(number, lessons)));
 }
 
-/** A session's title, for screens that have to show which track it's about. */
-export function titleOf({
-  lesson,
-  fromScratch,
-}: {
-  lesson: Lesson;
-  fromScratch?: boolean | undefined;
-}): string {
-  return fromScratch ? `${lesson.title} (from scratch)` : lesson.title;
-}
-
 /** The numbers of a lesson's chapters in the book. */
 export function chapterNumbers({ chapters }: Lesson): number[] {
   return chapters.map((page) => Number.parseInt(basename(page), 10));

@@ -47,11 +47,3 @@ export async function codeFiles(
   }
   return files;
 }
-
-/** The files that learners write in during a session, by their paths in a workspace. */
-export function exercisePaths({ exercises }: Lesson, languages: readonly Language[]): string[] {
-  const paths = languages.flatMap((language) =>
-    exercises.map(({ file }) => `${language}/${exerciseFile(file, language)}`),
-  );
-  return [...new Set(paths)];
-}

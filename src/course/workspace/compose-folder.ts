@@ -3,9 +3,11 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
-import { type Language, languageOf } from '../lessons/languages.ts';
+import type { AnyLanguage } from '../lessons/languages.ts';
+import { languageOf } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { readProgress } from './progress.ts';
+import { trackOf } from './track.ts';
 import { projectName } from './workspace.ts';
 import type { GivenFile } from './write-files.ts';
 
@@ -45,12 +47,12 @@ export function describeIgnored({ place, text, why }: IgnoredLine): string {
 export async function writeComposeEnvironment(
   workspace: string,
   lesson: Lesson,
-  languages: readonly Language[],
+  languages: readonly AnyLanguage[],
   images: Readonly<Record<string, string>> = {},
 ): Promise<IgnoredLine[]> {
   const services = await serviceNames(composeFile(workspace, lesson));
-  const { fromScratch } = await readProgress(workspace);
-  const codeOf = (index: number) => (fromScratch ? lesson.system : languageOf(languages, index));
+  const track = trackOf(await readProgress(workspace));
+  const codeOf = (index: number) => track.codeFolder(lesson, languageOf(languages, index));
   const variables: Record<string, string> = {
     COMPOSE_PROJECT_NAME: projectName(workspace, lesson.system),
     ...Object.fromEntries(

@@ -2,10 +2,11 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { installNodePackages, installTypes, nodePackagePath } from './node-packages.ts';
 import { LOG_FILE } from './progress-log.ts';
+import type { Track } from './track.ts';
 import type { GivenFile } from './write-files.ts';
 
 /** Settings for editors and git, and a README. */
-export async function editorFiles(fromScratch = false): Promise<GivenFile[]> {
+export async function editorFiles({ work }: Track): Promise<GivenFile[]> {
   const versionOf = async (name: string) =>
     JSON.parse(await readFile(join(nodePackagePath(name), 'package.json'), 'utf8')).version as string;
   const provided = {
@@ -21,14 +22,19 @@ export async function editorFiles(fromScratch = false): Promise<GivenFile[]> {
     }),
   };
   const optional = {
-    'tsconfig.json': json({
-      ...TSCONFIG,
-      ...(fromScratch ? { exclude: ['backups'] } : { include: ['typescript'] }),
-    }),
-    'pyproject.toml': fromScratch ? PYPROJECT.replace(/^.*"python"\]\n/gm, '') : PYPROJECT,
-    'README.md': fromScratch ? README_FROM_SCRATCH : README,
-    // These let VS Code debug `dsc verify --debug`, in either language.
-    ...(!fromScratch && { '.vscode/launch.json': json(LAUNCH), '.vscode/debug_dsc.py': DEBUG_DSC }),
+    functions: {
+      'tsconfig.json': json({ ...TSCONFIG, include: ['typescript'] }),
+      'pyproject.toml': PYPROJECT,
+      'README.md': README,
+      // These let VS Code debug `dsc verify --debug`, in either language.
+      '.vscode/launch.json': json(LAUNCH),
+      '.vscode/debug_dsc.py': DEBUG_DSC,
+    },
+    program: {
+      'tsconfig.json': json({ ...TSCONFIG, exclude: ['backups'] }),
+      'pyproject.toml': PYPROJECT.replace(/^.*"python"\]\n/gm, ''),
+      'README.md': README_FROM_SCRATCH,
+    },
   };
   const lists = {
     '.gitignore': GITIGNORE,
@@ -36,7 +42,7 @@ export async function editorFiles(fromScratch = false): Promise<GivenFile[]> {
   };
   return [
     ...asFiles(provided, { kind: 'provided' }),
-    ...asFiles(optional, { kind: 'optional' }),
+    ...asFiles(optional[work], { kind: 'optional' }),
     ...asFiles(lists, { kind: 'list' }),
   ];
 }

@@ -3,11 +3,12 @@ import { cp, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readText } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { LANGUAGES, type Language, type LiveLanguage, splitLanguages } from '../lessons/languages.ts';
+import type { AnyLanguage } from '../lessons/languages.ts';
+import { courseLanguages, LANGUAGES, type Language, languageOf } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
 import { Backup } from './backup.ts';
-import { codeFiles, exercisePaths } from './code-files.ts';
+import { codeFiles } from './code-files.ts';
 import {
   composeFile,
   composeFiles,
@@ -18,16 +19,15 @@ import {
 import { rememberInstallation, withDscCommand } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
-import { programLanguage, writeEmptyProgram } from './empty-programs.ts';
+import { writeEmptyProgram } from './empty-programs.ts';
 import { FORMAT, type Progress, readProgress, updateProgress } from './progress.ts';
+import { exercisePaths, trackOf } from './track.ts';
 import { stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
 
 export interface ScaffoldOptions {
   /** Moves the files that the learner writes in this session to a backup first. From scratch, that's the whole program. */
   fresh?: boolean;
-  /** From scratch: the language of a new program, if it isn't one of `languages`. */
-  liveLanguage?: LiveLanguage | undefined;
   /** The package's root folder. */
   source?: string;
 }
@@ -49,20 +49,21 @@ interface Part {
  * Writes a session's files into a workspace: code in each language, the Compose file, and editor settings. Keeps
  * a copy of whatever it changes that the learner wrote. After a crash, a second call writes the rest.
  * The caller holds the workspace's lock.
- * @param languages the language of each service, in order
+ * @param chosen the language of each service, in order
  */
 export async function scaffold(
   workspace: string,
   lesson: Lesson,
-  languages: readonly Language[],
+  chosen: readonly AnyLanguage[],
   options: ScaffoldOptions = {},
 ): Promise<Scaffolded> {
+  const languages = courseLanguages(chosen);
   const source = options.source ?? packagePath();
   const progress = await updateProgress(workspace, (progress) => {
     progress.languages = [...languages];
     progress.session = lesson.number;
   });
-  const { fromScratch } = progress;
+  const track = trackOf(progress);
   const isUpgrade = progress.format !== FORMAT || (await otherVersion(workspace)) !== undefined;
   const parts = isUpgrade ? await presentParts(workspace, progress) : new Map<string, Part>();
   for (const language of languages) parts.set(`${language}/${lesson.system}`, { lesson, language });
@@ -71,12 +72,11 @@ export async function scaffold(
   await mkdir(stateFolder(workspace), { recursive: true });
   const backup = new Backup(workspace);
   if (options.fresh) {
-    for (const path of fromScratch ? [lesson.system] : exercisePaths(lesson, languages))
-      await backup.move(path);
+    for (const path of track.workPaths(lesson, languages)) await backup.move(path);
   }
   const written = await writeFiles(workspace, files, backup);
-  if (fromScratch) {
-    const language = options.liveLanguage ?? languages[0]!;
+  if (track.work === 'program') {
+    const language = languageOf(chosen, 0);
     written.created.push(...(await writeEmptyProgram(workspace, lesson.system, language)));
   } else {
     await updateProgress(workspace, ({ setUpFor }) => {
@@ -117,9 +117,8 @@ export async function reset(
   options: { source?: string } = {},
 ): Promise<Scaffolded> {
   const progress = await readProgress(workspace);
-  const own = progress.fromScratch && programLanguage(workspace, lesson.system);
-  const { languages, liveLanguage } = splitLanguages(own ? [own] : progress.languages);
-  return scaffold(workspace, lesson, languages, { ...options, liveLanguage, fresh: true });
+  const languages = trackOf(progress).languages(workspace, lesson, progress.languages);
+  return scaffold(workspace, lesson, languages, { ...options, fresh: true });
 }
 
 /** The provided files that a session uses and the learner has changed, by their paths in the workspace. */
@@ -151,14 +150,15 @@ async function presentParts(workspace: string, { sessions, setUpFor }: Progress)
 
 /** Every file that these parts need, once. */
 async function filesOf(parts: readonly Part[], progress: Progress, source: string): Promise<GivenFile[]> {
-  const { fromScratch, setUpFor } = progress;
+  const { setUpFor } = progress;
+  const track = trackOf(progress);
   const furthest = Math.max(...Object.values(setUpFor), ...parts.map(({ lesson }) => lesson.number));
   const files: GivenFile[] = [];
   for (const { lesson, language } of parts) {
-    if (!fromScratch) files.push(...(await codeFiles(source, lesson, language, furthest)));
+    if (track.work === 'functions') files.push(...(await codeFiles(source, lesson, language, furthest)));
     files.push(...(await composeFiles(source, lesson)));
   }
-  files.push(...(await editorFiles(fromScratch)));
+  files.push(...(await editorFiles(track)));
   const byPath = new Map(files.map((file) => [file.path, file]));
   return withDscCommand([...byPath.values()]);
 }

@@ -1,6 +1,7 @@
 import { type AnyLanguage, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { titleOf } from '../../course/lessons/sessions.ts';
+import type { Track } from '../../course/workspace/track.ts';
+import { titleOf } from '../../course/workspace/track.ts';
 import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
@@ -21,7 +22,7 @@ import { HttpAsker } from './http-asker.ts';
 export interface Observed {
   stack: Stack;
   lesson: Lesson;
-  fromScratch?: boolean;
+  track: Track;
   /** The language of each service, in order. If there are more services, the rest use the last one. */
   languages: readonly AnyLanguage[];
 }
@@ -61,10 +62,10 @@ const MAX_LINES = 200;
 const LONGEST_LINE = 400;
 
 /** What's reported about a stack as a whole. */
-export function clusterOf({ stack, lesson, languages, fromScratch }: Observed): Cluster {
+export function clusterOf({ stack, lesson, languages, track }: Observed): Cluster {
   return {
     session: lesson.number,
-    title: titleOf({ lesson, fromScratch }),
+    title: titleOf({ lesson, track }),
     system: lesson.system,
     runtime: stack.runtimeName,
     project: stack.project,

@@ -2,7 +2,11 @@ import type { FaultKind } from '../../stack/faults/fault.ts';
 import type { TimerView } from '../../systems/display.ts';
 import type { LogEvent, MessageEvent, NoteEvent } from '../../systems/events.ts';
 import type { SystemView } from '../../systems/systems.ts';
-import { firstToExplain, keptWords, type Standing, standingOf } from '../../verify/verdict.ts';
+import type { Standing } from '../../verify/outcome.ts';
+import { isFailure, standingOf } from '../../verify/outcome.ts';
+import { keptWords } from '../../verify/report/wording.ts';
+import type { CheckResult } from '../../verify/result.ts';
+import { standingOfRun } from '../../verify/result.ts';
 import type { Cluster, ClusterEvent, FaultView, RunEvent } from './events.ts';
 import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';
@@ -30,10 +34,8 @@ export type Happening = MessageEvent | LogEvent | Mark;
 export interface CheckState {
   id: string;
   promise: string;
-  verdict: Standing | 'waiting' | 'running' | 'not-judged';
-  result?: Extract<RunEvent['event'], { type: 'check-finished' }>['result'];
-  /** Why it wasn't judged. */
-  why?: string;
+  verdict: Standing | 'running';
+  result?: CheckResult;
 }
 
 /** A run of `dsc verify`. */
@@ -177,7 +179,7 @@ export class ClusterModel {
 
   #takeRun({ at, run: id, event }: RunEvent): void {
     if (event.type === 'started') {
-      const checks = event.checks.map((check) => ({ ...check, verdict: 'waiting' as const }));
+      const checks = event.checks.map((check) => ({ ...check, verdict: 'not-reached' as const }));
       this.run = { id, session: event.session, verdict: 'running', checks };
       this.#tell(`dsc verify has started: ${checks.length} checks`, at);
     }
@@ -190,28 +192,19 @@ export class ClusterModel {
     if (event.type === 'check-started') decide({ id: event.id, verdict: 'running' });
     if (event.type === 'check-finished') {
       const { result } = event;
-      decide({ id: result.id, verdict: standingOf(result), result });
-      if (standingOf(result) === 'fail') this.#tell(`Check failed: ${result.promise}`, at);
+      decide({ id: result.id, verdict: standingOf(result.outcome), result });
+      if (isFailure(result.outcome)) this.#tell(`Check failed: ${result.promise}`, at);
     }
     if (event.type === 'finished') {
-      // An older dsc didn't record all of this.
-      const { verdict, results, notJudged = [], needLive = [] } = event.result;
-      run.verdict = firstToExplain(results)?.toWrite ? 'unwritten' : verdict;
-      run.kept = keptWords({ ...event.result, notJudged, needLive });
-      run.checks = [
-        ...results.map((result) => ({
-          id: result.id,
-          promise: result.promise,
-          verdict: standingOf(result),
-          result,
-        })),
-        ...notJudged.map(
-          ({ id, promise, reason, why }): CheckState =>
-            reason === 'not-reached'
-              ? { id, promise, verdict: 'waiting' }
-              : { id, promise, verdict: 'not-judged', why },
-        ),
-      ];
+      const { verdict, results } = event.result;
+      run.verdict = standingOfRun(event.result);
+      run.kept = keptWords(event.result);
+      run.checks = results.map((result) => ({
+        id: result.id,
+        promise: result.promise,
+        verdict: standingOf(result.outcome),
+        result,
+      }));
       this.#tell(`dsc verify: ${verdict === 'pass' ? run.kept : run.verdict}`, at);
     }
     if (event.type === 'ended' && run.verdict === 'running') run.verdict = 'interrupted';

@@ -1,11 +1,13 @@
 import type { MessageEvent } from '../../systems/events.ts';
+import { causeOf } from '../../verify/outcome.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
-import type { CheckResult } from '../../verify/verdict.ts';
+import type { CheckResult } from '../../verify/result.ts';
 import type { ClusterEvent } from './events.ts';
 
 /** The steps of a replay are the rows of a failure's timeline. A check that didn't fail has none. */
-export function stepsOf({ failure }: CheckResult): TimelineRow[] {
-  return failure?.timeline.rows ?? [];
+export function stepsOf({ outcome }: CheckResult): TimelineRow[] {
+  const cause = causeOf(outcome);
+  return cause.kind === 'broken' ? cause.timeline.rows : [];
 }
 
 /** Where a recorded run took place, worded to follow "in": `virtual time, seed 5`. */

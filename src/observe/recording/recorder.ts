@@ -1,5 +1,7 @@
 import { type FileHandle, mkdir, open, rm } from 'node:fs/promises';
 import { dateStamp } from '../../machine/files/date-stamp.ts';
+import { isProblem } from '../../verify/outcome.ts';
+import type { VerifyResult } from '../../verify/result.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { clusterOf, type Observed, StackObserver } from '../live/stack-observer.ts';
 import type { ClusterEvent, RunEvent } from '../model/events.ts';
@@ -52,6 +54,7 @@ export class RunRecorder {
 
   /** Receives the run's events, for `RunOptions.onEvent`. */
   readonly take = (event: VerifyEvent): void => {
+    if (event.type === 'act-finished') return;
     if (event.type === 'note') {
       this.#write([event]);
       return;
@@ -59,7 +62,7 @@ export class RunRecorder {
     const runEvent: RunEvent = { type: 'verify', at: Date.now(), run: this.id, event };
     if (event.type === 'check-started') this.#forget(runEvent.at);
     if (event.type === 'finished') this.#finished = true;
-    if (event.type === 'check-finished' && event.result.verdict !== 'pass') this.#writeRecent(runEvent);
+    if (event.type === 'check-finished' && isProblem(event.result.outcome)) this.#writeRecent(runEvent);
     else this.#write([runEvent]);
   };
 
@@ -125,16 +128,22 @@ function lastWords(events: readonly ClusterEvent[]): ClusterEvent[] {
 /**
  * Records a run that's already over.
  * @param cluster what happened in the cluster, perhaps in virtual time
- * @param verify the events of the run
  * @returns its id for `dsc replay`
  */
 export async function keepRun(
   workspace: string,
   cluster: readonly ClusterEvent[],
-  verify: readonly VerifyEvent[],
+  result: VerifyResult,
 ): Promise<string> {
   const { id, file } = await create(workspace);
   const at = Date.now();
+  const { session, runtime, seed, results } = result;
+  const judged = results.filter(({ outcome }) => outcome.kind !== 'not-judged');
+  const verify: VerifyEvent[] = [
+    { type: 'started', session, runtime, seed, checks: results.map(({ id, promise }) => ({ id, promise })) },
+    ...judged.map((check): VerifyEvent => ({ type: 'check-finished', result: check })),
+    { type: 'finished', result },
+  ];
   const runEvents = verify.map((event) => ({ type: 'verify', at, run: id, event }));
   const lines = [...cluster, ...runEvents].map((event) => `${JSON.stringify(event)}\n`);
   try {

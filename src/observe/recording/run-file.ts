@@ -21,18 +21,20 @@ export async function runIds(workspace: string): Promise<string[]> {
 
 /**
  * The events of a run, except for a last line that's still being written.
- * @returns undefined if there's no such file, or if an older dsc wrote it, whose timelines this one can't read
+ * @returns undefined if there's no such file, or if an older dsc wrote it, whose results this one can't read
  */
 export async function readRunFile(workspace: string, id: string): Promise<ClusterEvent[] | undefined> {
   const text = await readFile(runFile(workspace, id), 'utf8').catch(() => undefined);
   const events = text === undefined ? undefined : eventsOf(text);
-  return events?.some(hasOldTimeline) ? undefined : events;
+  return events?.some(hasOldResult) ? undefined : events;
 }
 
-function hasOldTimeline(event: ClusterEvent): boolean {
-  const failure =
-    event.type === 'verify' && event.event.type === 'check-finished' && event.event.result.failure;
-  return failure ? failure.timeline.began === undefined : false;
+/** Up to version 1.0.0, results had no `outcome`. */
+function hasOldResult(recorded: ClusterEvent): boolean {
+  if (recorded.type !== 'verify') return false;
+  const { event } = recorded;
+  if (event.type === 'check-finished') return !event.result.outcome;
+  return event.type === 'finished' && event.result.results.some(({ outcome }) => !outcome);
 }
 
 /** Reads a growing file. Each call returns the events added since the previous one. */
@@ -56,7 +58,7 @@ export class GrowingRun {
       const text = Buffer.concat([this.#rest, added.subarray(0, bytesRead)]);
       const end = text.lastIndexOf(10) + 1;
       this.#rest = text.subarray(end);
-      return eventsOf(text.toString('utf8', 0, end));
+      return eventsOf(text.toString('utf8', 0, end)).filter((event) => !hasOldResult(event));
     } finally {
       await file.close();
     }

@@ -1,5 +1,7 @@
 import { readDateStamp } from '../../machine/files/date-stamp.ts';
-import { type CheckResult, firstToExplain, type Standing } from '../../verify/verdict.ts';
+import type { Standing } from '../../verify/outcome.ts';
+import { isProblem } from '../../verify/outcome.ts';
+import { type CheckResult, standingOfRun } from '../../verify/result.ts';
 import type { ClusterEvent } from '../model/events.ts';
 import { stepsOf } from '../model/replay.ts';
 import { readRunFile, runIds } from './run-file.ts';
@@ -72,8 +74,8 @@ export function chosenCheck(events: readonly ClusterEvent[], id?: string): Check
 }
 
 /** Code that isn't written yet has nothing to replay. */
-function isOpen({ verdict, toWrite }: CheckResult): boolean {
-  return verdict !== 'pass' && !toWrite;
+function isOpen({ outcome }: CheckResult): boolean {
+  return isProblem(outcome) && outcome.kind !== 'to-write';
 }
 
 function summary(id: string, events: readonly ClusterEvent[]): RunSummary | undefined {
@@ -87,7 +89,7 @@ function summary(id: string, events: readonly ClusterEvent[]): RunSummary | unde
     at: readDateStamp(id),
     session: started?.session ?? cluster.session,
     title: finished?.result.title ?? cluster.title,
-    verdict: firstToExplain(checkResults(events))?.toWrite ? 'unwritten' : (finished?.result.verdict ?? null),
+    verdict: finished ? standingOfRun(finished.result) : null,
     failed: checkResults(events)
       .filter(isOpen)
       .map((check) => check.id),

@@ -1,4 +1,5 @@
-import { type Language, languageOf } from '../../course/lessons/languages.ts';
+import type { AnyLanguage } from '../../course/lessons/languages.ts';
+import { languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Recording } from '../../simulator/index.ts';
 import { messageEvent } from '../../systems/events.ts';
@@ -11,7 +12,7 @@ import { KnownNodes, logEvents, roleChanges, statusChange } from '../model/known
 /** A check's run in virtual time. */
 export interface SimulatedRun {
   lesson: Lesson;
-  languages: readonly Language[];
+  languages: readonly AnyLanguage[];
   services: readonly string[];
   /** The faults and notes of the check. */
   events: readonly VerifyEvent[];

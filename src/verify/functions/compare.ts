@@ -1,5 +1,5 @@
 import { inLanguage } from '../../course/derive/stub.ts';
-import type { Fact } from '../verdict.ts';
+import type { Fact } from '../outcome.ts';
 import { type FormatOptions, formatError, formatValue, throwVerb } from './format-value.ts';
 import { type FunctionDescription, firstViolation, type Hint, type Violation } from './function-check.ts';
 import { formatName } from './names.ts';

@@ -5,11 +5,11 @@ import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { findFunction, type Sources } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import { lessonsPath } from '../../machine/package-root.ts';
+import type { WrongFunction } from '../outcome.ts';
 import type { Setup } from '../pool/jobs.ts';
 import type { Swap } from '../pool/platform.ts';
 import { blameProvidedCode } from '../report/blame.ts';
 import { helpWith } from '../report/help.ts';
-import type { Failure } from '../verdict.ts';
 import { findCulprit } from './culprit.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { lookUpHint, parseHints } from './hints.ts';
@@ -26,12 +26,12 @@ export interface Diagnosing extends Judging {
 
 /** Adds to a function's failure which function or line has the mistake, and a hint if that's a slip. */
 export async function diagnose(
-  failure: Failure,
+  failure: WrongFunction,
   check: FunctionCheck,
   { scenario, outcome: seen, place }: Counterexample,
   diagnosing: Diagnosing,
   setup: Setup,
-): Promise<Failure> {
+): Promise<WrongFunction> {
   const { functions, language, reference } = diagnosing;
   const ours = await solutionOf(language, setup.lesson.number);
   const versions = { theirs: setup.texts[language], ours, functions, language };
@@ -43,31 +43,29 @@ export async function diagnose(
     !isEndless && (await judge(new Map([[file, text]]))) === 'pass';
   const provided =
     !other && (await blameProvidedCode({ ...setup, languages: [language] }, functions, passesWith));
-  if (provided) {
-    const { hints: _, ...rest } = failure;
-    return { ...rest, ...provided };
-  }
-  const culprit = other ?? check;
+  if (provided) return { ...failure, blame: provided, hints: undefined };
+  const culprit = functions.find((each) => each === other) ?? check;
   const [expected] = await reference.perform([scenario]);
   let slip = findSlip(culprit, versions, { scenario, seen, expected: expected!, hasCrashed: Boolean(place) });
   const path = exerciseFile(culprit.file, language);
   const at = (line: number) => `${join(setup.code[language], path)}:${line}`;
-  const result = { ...failure, culprit: culprit.id };
+  const blame = { ...failure.blame, culprit: { id: culprit.id, chapter: culprit.chapter } };
+  const result = { ...failure, blame };
   if (other) {
     const { name, line, lastLine } = findFunction(versions.theirs, other, language)!;
-    result.blame = `The mistake is in \`${name}\`. With our version of it, this works.`;
-    result.chapter = functions.find((each) => each === other)!.chapter;
+    blame.proof = `The mistake is in \`${name}\`. With our version of it, this works.`;
     delete result.hints;
     // An error in the innocent function says nothing about the culprit.
     if (!(place?.file === path && place.line >= line && place.line <= lastLine)) {
-      result.place = at(line);
+      blame.place = at(line);
       if (!slip?.line) slip = undefined;
     }
   }
   if (!slip) return result;
   const texts = parseHints(await readFile(join(lessonsPath(), 'shared', 'slips.md'), 'utf8'));
   const hints = helpWith({ hints: lookUpHint(texts, slip.hint) }, undefined, [language]);
-  return { ...result, hints, ...(slip.line && { place: at(slip.line) }) };
+  if (slip.line) blame.place = at(slip.line);
+  return { ...result, hints };
 }
 
 /** Tries one scenario on changed code. @returns undefined if it runs into a function that isn't written yet */

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import type { Language } from '../../course/lessons/languages.ts';
 import { LeftSimulation, type Place } from '../../simulator/index.ts';
+import type { Account } from '../outcome.ts';
 import type { Half } from '../pool/jobs.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
-import type { Account } from '../verdict.ts';
 import { type Finding, findViolation, type Pair } from './compare.ts';
 import type { FunctionDescription, Violation } from './function-check.ts';
 import { type CallResults, type Library, NotCallable, type Scenario } from './scenario.ts';

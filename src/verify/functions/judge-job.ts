@@ -5,10 +5,10 @@ import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Callable } from '../../simulator/index.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
 import type { Hints } from '../check.ts';
-import { type Job, type JobResult, leftSimulation, NOT_CALLABLE, type Setup } from '../pool/jobs.ts';
+import type { WrongFunction } from '../outcome.ts';
+import { type Job, type JobResult, leftSimulation, type Setup } from '../pool/jobs.ts';
 import type { ThreadPlatform } from '../pool/platform.ts';
 import { helpWith } from '../report/help.ts';
-import type { Failure } from '../verdict.ts';
 import { diagnose } from './diagnose.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { lookUpHint } from './hints.ts';
@@ -41,10 +41,8 @@ export async function judgeFunctionJob(
   counter[0] = 0;
   const hanging = new Map(job.endless?.map(({ event, place }) => [event, place]));
   const { own, reference } = setup.functions!;
-  const judged = (
-    how: Pick<JobResult, 'verdict' | 'failure' | 'problem' | 'unsimulated' | 'call'>,
-  ): JobResult => {
-    return { facts: [], ...how, ms: realNow() - began, virtualMs: 0, events: [] };
+  const judged = (how: Pick<JobResult, 'outcome' | 'unwritten' | 'unsimulated' | 'call'>): JobResult => {
+    return { ...how, ms: realNow() - began, virtualMs: 0, events: [] };
   };
   try {
     for (const language of new Set(setup.languages)) {
@@ -69,20 +67,17 @@ export async function judgeFunctionJob(
       if (found.outcome.leftover) failure.hints = LEFTOVER;
       else if (!found.unwritten)
         failure = await diagnose(failure, check, found, { ...judging, functions, libraryWith }, setup);
-      return judged({ verdict: 'fail', failure, call: { scenario: found.scenario, language } });
+      const unwritten = found.unwritten ? [found.unwritten] : undefined;
+      return judged({ outcome: failure, unwritten, call: { scenario: found.scenario, language } });
     }
-    return judged({ verdict: 'pass' });
+    return judged({ outcome: { kind: 'kept', facts: [] } });
   } catch (error) {
     if (error instanceof LeftSimulation)
-      return judged({
-        verdict: 'inconclusive',
-        problem: leftSimulation(error.by, true),
-        unsimulated: error.by,
-      });
+      return judged({ outcome: leftSimulation(error.by, true), unsimulated: error.by });
     if (!(error instanceof NotCallable)) throw error;
     const why = `dsc can't call ${check.id} separately: ${error.message}.`;
     const next = 'Keep each function in its file and under its name, as in the starter code.';
-    return judged({ verdict: 'inconclusive', problem: { code: NOT_CALLABLE, why, next } });
+    return judged({ outcome: { kind: 'not-judged', reason: 'not-callable', why, next } });
   }
 }
 
@@ -91,27 +86,18 @@ function explain(
   { expected, seen, hint, scenario, account, place, unwritten }: Counterexample,
   language: Language,
   { code, texts }: Setup,
-): Failure {
+): WrongFunction {
   const path = join(code[language], exerciseFile(file, language));
   const lines = (texts[language].get(exerciseFile(file, language)) ?? '').split('\n');
   const { name } = scenario.calls.find((call) => sameName(call.name, id)) ?? { name: id };
+  const definition = `${path}:${definitionLine(lines, formatName(name, language)) || 1}`;
   return {
+    kind: 'wrong-function',
     expected: unwritten ? `${id} is written` : expected,
     seen: unwritten ? `it throws "not implemented: ${unwritten}"` : seen,
     // In a mixed cluster, only the function's own language counts.
     ...(hint && { hints: helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]) }),
-    evidence: [
-      ...account.facts.map(({ label, text }) => `${label}: ${text}`),
-      ...account.story.map(
-        ({ at, text, result }) => `${at < 1 ? '' : `after ${Math.round(at)} ms: `}${text}${result}`,
-      ),
-    ],
     account,
-    place: place
-      ? `${join(code[language], place.file)}:${place.line}`
-      : `${path}:${definitionLine(lines, formatName(name, language)) || 1}`,
-    timeline: { began: Date.now(), participants: [], rows: [], earlier: 0 },
-    output: [],
-    ...(unwritten && { unwritten: [unwritten] }),
+    blame: { place: place ? `${join(code[language], place.file)}:${place.line}` : definition },
   };
 }

@@ -1,6 +1,6 @@
 /** Tells a function's failure: the values that it was called with, and the events around the violation. */
 import { inLanguage } from '../../course/derive/stub.ts';
-import type { Account, Fact, StoryEvent } from '../verdict.ts';
+import type { Account, Fact, StoryEvent } from '../outcome.ts';
 import { type FormatOptions, formatBriefly, formatError, formatValue, throwVerb } from './format-value.ts';
 import type { Facts, FunctionDescription, Violation } from './function-check.ts';
 import { formatName, sameName } from './names.ts';

@@ -1,14 +1,14 @@
 /** Finds out what the nodes start, because the simulation must never judge other code that lies beside it. */
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
-import { type Language, languageOf } from '../../course/lessons/languages.ts';
+import { folderOfNode, isCourseLanguage, type Language, languageOf } from '../../course/lessons/languages.ts';
 import { codeVariable, composeFile, serviceNames } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { buildStageOf, readBuildStages, readCommandLine } from '../../stack/compose/dockerfile.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
 import { LIVE_ONLY, type NodeProgram } from '../pool/jobs.ts';
-import type { Code } from '../pool/platform.ts';
+import type { AnyCode } from '../pool/platform.ts';
 
 /** The command lines that can be simulated, up to the program's own arguments. Other flags could change what runs. */
 const SIMULATED: Record<Language, RegExp> = {
@@ -22,11 +22,11 @@ const SIMULATED: Record<Language, RegExp> = {
  * @returns the course's cluster, in which each node's `command` has only the arguments for the learner's program
  * @throws UserError `live-only` if a node starts something that can't be simulated; others if a file can't be read
  */
-export async function readLaunch(source: Code): Promise<Omit<NodeProgram, 'program'>> {
-  const { lesson, languages, code } = source;
+export async function readLaunch(source: AnyCode): Promise<Omit<NodeProgram, 'program'>> {
+  const { lesson, languages } = source;
   const ours = composeFile(packagePath(), lesson);
   const services = await serviceNames(ours);
-  const folders = services.map((name, index) => [codeVariable(name), code[languageOf(languages, index)]]);
+  const folders = services.map((name, index) => [codeVariable(name), folderOfNode(source, index)]);
   const environment = { ...process.env, COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
   const model = await readCompose(ours, { environment });
   // A Compose file that's missing is restored before any node starts.
@@ -34,19 +34,22 @@ export async function readLaunch(source: Code): Promise<Omit<NodeProgram, 'progr
   const theirs = isOurs ? model : await readCompose(source.composeFile, { environment });
   const mains: NodeProgram['mains'] = {};
   for (const service of model.services) {
-    const language = languageOf(languages, services.indexOf(service.name));
+    const index = services.indexOf(service.name);
+    const language = languageOf(languages, index);
     const own = theirs.services.find(({ name }) => name === service.name) ?? service;
     const { build, name } = own;
-    if (!build || relative(build.context, code[language]) !== '')
+    if (!build || relative(build.context, folderOfNode(source, index)) !== '')
       throw liveOnly(`${name} comes from ${build?.context ?? own.image}`);
     if (buildStageOf(await readBuildStages(build))) throw liveOnly('Your program is compiled');
     const line = await readCommandLine(own, build).catch(() => {
       throw liveOnly("The ENTRYPOINT isn't in JSON form");
     });
+    const otherCommand = `${name} runs "${line.join(' ')}"`;
+    if (!isCourseLanguage(language)) throw liveOnly(otherCommand);
     const [start, ...names] = SIMULATED[language].exec(line.join(' ')) ?? [];
     const main = names.find(Boolean);
     mains[language] ??= main;
-    if (!start) throw liveOnly(`${name} runs "${line.join(' ')}"`);
+    if (!start) throw liveOnly(otherCommand);
     if (main !== mains[language])
       throw liveOnly(`The nodes start different files (${mains[language]}, ${main})`);
     service.command = line.slice(start.split(' ').length);

@@ -4,9 +4,9 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Place, Program, Recording, Unsimulated } from '../../simulator/index.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
 import type { Scenario } from '../functions/scenario.ts';
-import type { VerifyEvent } from '../run.ts';
-import type { AttemptResult } from '../trial/attempt.ts';
-import type { CheckResult, Figures } from '../verdict.ts';
+import type { NotJudged } from '../outcome.ts';
+import type { Figures } from '../result.ts';
+import type { Attempt, VerifyEvent } from '../run.ts';
 
 /** What a worker needs to know to judge the code. Plain data. */
 export interface Setup {
@@ -73,33 +73,29 @@ export interface Job {
   endless?: readonly Endless[];
 }
 
-/** The problem's code if a program does something that can't be simulated. */
+/** The error's code if a program can't be simulated. */
 export const LIVE_ONLY = 'live-only';
-
-/** The problem's code if a function can't be judged on its own, usually because the learner has moved it. */
-export const NOT_CALLABLE = 'not-callable';
 
 /**
  * Why a promise has no verdict after a program left the simulation, and what the learner can do about it.
  * @param isFunction whether the promise is about a function, which live nodes can't judge
  */
 export function leftSimulation(
-  { node, what, place }: Unsimulated,
+  { node, what, place, isPlatformLimit }: Unsimulated,
   isFunction = false,
-): NonNullable<JobResult['problem']> {
+): NotJudged {
   const line = place && `${place.file}:${place.line}`;
-  const uses = `uses ${what}${line ? ` (${line})` : ''}`;
-  return {
-    code: isFunction ? NOT_CALLABLE : LIVE_ONLY,
-    why: isFunction
-      ? `Your code ${uses}, so dsc can't call your functions on their own.`
-      : `${node} ${uses}, which can only be judged live.`,
-    next: `Change ${line ?? 'your code'} to do without ${what}, so that dsc can judge every promise.`,
-  };
+  const uses = line ? `uses ${what} (${line})` : `uses ${what}`;
+  const why = isFunction
+    ? `Your code ${uses}, so dsc can't call your functions on their own.`
+    : `${node} ${uses}, which can only be judged live.`;
+  if (isPlatformLimit) return { kind: 'not-judged', reason: 'platform', why };
+  const next = `Change ${line ?? 'your code'} to do without ${what}, so that dsc can judge every promise.`;
+  return { kind: 'not-judged', reason: isFunction ? 'not-callable' : 'not-simulated', why, next };
 }
 
 /** The result of a job. */
-export interface JobResult extends AttemptResult {
+export interface JobResult extends Attempt {
   /** How long it took, in real ms. */
   ms: number;
   /** How much virtual time passed, without what was skipped, ms. */
@@ -142,8 +138,3 @@ export type FromWorker =
   /** Sent at once, because a program that catches the error might never let its thread finish the job. */
   | { type: 'left'; by: Unsimulated }
   | { type: 'pong' };
-
-/** Whether the code did something that only live nodes can judge. */
-export function isLiveOnly({ problem }: Pick<CheckResult, 'problem'>): boolean {
-  return problem?.code === LIVE_ONLY;
-}

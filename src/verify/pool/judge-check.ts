@@ -9,9 +9,10 @@ import {
 import type { BareStack } from '../../stack/bare-stack.ts';
 import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
 import type { Check, Simulation } from '../check.ts';
-import type { VerifyEvent } from '../run.ts';
+import { isFailure } from '../outcome.ts';
+import type { Attempt, VerifyEvent } from '../run.ts';
 import { DEEP } from '../seeds.ts';
-import { type AttemptResult, attemptCheck } from '../trial/attempt.ts';
+import { attemptCheck } from '../trial/attempt.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import {
   type Endless,
@@ -32,7 +33,7 @@ export async function judgeCheck(
 ): Promise<JobResult> {
   const { check, model } = sized(given, seed, setup.model);
   const began = realNow();
-  const world = new World(seed, counter, check.seeds !== undefined);
+  const world = new World(seed, counter, check.world === 'rough');
   for (const { event } of endless) world.endless.set(event, undefined);
   const cluster = new SimulatedCluster(world, model, makeNode);
   const events: VerifyEvent[] = [];
@@ -55,12 +56,10 @@ export async function judgeCheck(
   };
   const attempt = (stack: BareStack) => {
     const run = {
-      ...setup,
-      checks: [check],
+      lesson: setup.lesson,
       stack,
       patience: VIRTUAL_PATIENCE,
       seed,
-      all: true,
       onEvent: (event: VerifyEvent) => void events.push(event),
       simulation,
       onRequests: (requests: JobResult['requests']) => record && Object.assign(clients, { requests }),
@@ -68,16 +67,17 @@ export async function judgeCheck(
     };
     return attemptCheck(check, run);
   };
-  const outcome = await cluster.run(attempt).catch(liveOnly);
-  // The best explanation comes first.
-  outcome.failure?.evidence.unshift(...describeEndless(world, endless));
+  const attempted = await cluster.run(attempt).catch(liveOnly);
+  const { outcome } = attempted;
+  // An endless loop explains more than the rest of the evidence, so it comes first.
+  if ('evidence' in outcome) outcome.evidence.unshift(...describeEndless(world, endless));
   const stuck = [...world.endless.values()].find(Boolean);
-  if (outcome.failure && stuck)
-    outcome.failure.damage = `${stuck} hangs in an endless loop, and serves no one`;
-  const recording = (record || outcome.verdict === 'fail') && { recording: cluster.recording() };
+  if (outcome.kind === 'broken' && stuck)
+    outcome.damage = `${stuck} hangs in an endless loop, and serves no one`;
+  const recording = (record || isFailure(outcome)) && { recording: cluster.recording() };
   const ms = realNow() - began;
   return {
-    ...outcome,
+    ...attempted,
     ms,
     virtualMs: world.scheduler.now - skippedMs,
     events,
@@ -104,7 +104,7 @@ function describeEndless({ endless }: World, known: readonly Endless[]): string[
 }
 
 /** If a program leaves the simulation, only live nodes can show whether it's correct. */
-function liveOnly(error: unknown): AttemptResult & Pick<JobResult, 'unsimulated'> {
+function liveOnly(error: unknown): Attempt & Pick<JobResult, 'unsimulated'> {
   if (!(error instanceof LeftSimulation)) throw error;
-  return { verdict: 'inconclusive', facts: [], problem: leftSimulation(error.by), unsimulated: error.by };
+  return { outcome: leftSimulation(error.by), unsimulated: error.by };
 }

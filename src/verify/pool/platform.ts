@@ -1,15 +1,21 @@
 /** What the judge needs from its home: a machine (`verify/local/`), or a browser (`web/judge/`). */
 import type { Sources } from '../../course/derive/our-versions.ts';
-import type { Language } from '../../course/lessons/languages.ts';
+import type { Language, NodeCode } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Program, PythonHost } from '../../simulator/index.ts';
 import type { Check } from '../check.ts';
-import type { Endless, FromWorker, NodeProgram, Setup, ToWorker } from './jobs.ts';
+import type { Endless, FromWorker, NodeProgram, ToWorker } from './jobs.ts';
 
 /** Which code to judge. */
-export interface Code extends Pick<Setup, 'lesson' | 'languages' | 'code'> {
+export interface AnyCode extends NodeCode {
+  lesson: Lesson;
   /** The Compose file that says what each node starts. Their settings always come from the course's. */
   composeFile: string;
+}
+
+/** Code in languages that can be simulated. */
+export interface Code extends AnyCode {
+  languages: readonly Language[];
 }
 
 /** One of the learner's files, with other content. */
@@ -36,7 +42,7 @@ export interface Tools {
   /** See `Setup.python`. */
   findPython(): Promise<string>;
   /** Finds out what the nodes start. @throws UserError `live-only` if that can't be simulated */
-  readLaunch(code: Code): Promise<Omit<NodeProgram, 'program'>>;
+  readLaunch(code: AnyCode): Promise<Omit<NodeProgram, 'program'>>;
   /** Bundles the TypeScript that starts with `main`. @returns what Node prints, if it refuses the code */
   buildProgram(code: Code, main: string, signal?: AbortSignal): Promise<Program | string>;
   /** See `buildLibrary` in `simulator/node/program.ts`. */

@@ -108,8 +108,8 @@ export class Workers {
       const lane = takeLane();
       const blocked = this.#blocked;
       let left: Unsimulated | undefined;
-      /** Since the last ping that hasn't been answered: how often dsc has looked, and the thread's CPU time, ms. */
-      let silence: { looks: number; firstCpuMs?: number; cpuMs: number } | undefined;
+      /** Since the last ping that hasn't been answered: how many polls there were, and the thread's CPU time, ms. */
+      let silence: { polls: number; firstCpuMs?: number; cpuMs: number } | undefined;
       const settle = () => {
         busyLanes.delete(lane);
         clearInterval(pings);
@@ -135,10 +135,10 @@ export class Workers {
       };
       const pings = setInterval(() => {
         if (!silence) worker.postMessage({ type: 'ping' });
-        silence ??= { looks: 0, cpuMs: 0 };
+        silence ??= { polls: 0, cpuMs: 0 };
         const since = silence;
-        // Counting looks leaves out the time during which the computer was asleep.
-        const isBlocked = ++since.looks * PING_EVERY_MS > this.#blockedAfterMs;
+        // Count polls rather than elapsed time, so that a suspended computer isn't taken for a hang.
+        const isBlocked = ++since.polls * PING_EVERY_MS > this.#blockedAfterMs;
         const noteCpu = (ms: number) => {
           since.firstCpuMs ??= ms;
           since.cpuMs = ms - since.firstCpuMs;
@@ -200,6 +200,6 @@ const TOO_LARGE = 'more memory than a simulation has';
 
 /** The result of a job whose thread had to be stopped. */
 function stopped({ isFunction }: Job, unsimulated: Unsimulated): JobResult {
-  const problem = leftSimulation(unsimulated, isFunction);
-  return { verdict: 'inconclusive', facts: [], problem, unsimulated, ms: 0, virtualMs: 0, events: [] };
+  const outcome = leftSimulation(unsimulated, isFunction);
+  return { outcome, unsimulated, ms: 0, virtualMs: 0, events: [] };
 }

@@ -4,9 +4,9 @@ import type { StructuredPatchHunk as Hunk } from 'diff';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { findFunction, type Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
+import type { Blame } from '../outcome.ts';
 import type { Setup } from '../pool/jobs.ts';
 import type { Swap } from '../pool/platform.ts';
-import type { Failure } from '../verdict.ts';
 
 /** How many versions of the code are tried. Each can take as long as the failed run did. */
 const MAX_TRIES = 10;
@@ -18,7 +18,6 @@ const CONTEXT = 2;
 const CODE = /^[-+]\s*(?!\/[/*]|\*|#(?!\w))\S/;
 
 type Judged = Pick<Setup, 'lesson' | 'languages' | 'code' | 'texts'>;
-type Blame = Pick<Failure, 'place' | 'blame'>;
 /** Repeats the failed run. */
 type PassesWith = (swap: Swap) => Promise<boolean>;
 
@@ -41,7 +40,7 @@ export async function blameFile(code: Judged, passesWith: PassesWith): Promise<B
       () => true,
       async (swap) => swap.text === file.text || helps(swap),
     );
-    return blame ?? { place: file.path, blame: 'With our version of that file, the same run passes.' };
+    return blame ?? { place: file.path, proof: 'With our version of that file, the same run passes.' };
   }
   return undefined;
 }
@@ -88,11 +87,11 @@ async function blameHunk(
     const yours = hunk.lines.filter((line) => line[0] !== '+');
     const first = yours.findIndex((line) => CODE.test(line));
     if (first < 0) {
-      const blame = 'Something is missing there. With our lines added, the same run passes.';
-      return { place: `${file.path}:${firstChange(hunk)}`, blame };
+      const proof = 'Something is missing there. With our lines added, the same run passes.';
+      return { place: `${file.path}:${firstChange(hunk)}`, proof };
     }
-    const blame = `Yours has \`${yours[first]!.slice(1).trim()}\`. With our code there instead, the same run passes.`;
-    return { place: `${file.path}:${hunk.oldStart + first}`, blame };
+    const proof = `Yours has \`${yours[first]!.slice(1).trim()}\`. With our code there instead, the same run passes.`;
+    return { place: `${file.path}:${hunk.oldStart + first}`, proof };
   }
   return undefined;
 }

@@ -6,11 +6,12 @@ import { FRAME, type LogEvent, messageEvent, type NodeEvent, traceEvent } from '
 import { Protocol } from '../../systems/protocol.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
 import type { Broken } from '../check.ts';
-import type { Run } from '../run.ts';
+import type { BrokenPromise, NotStarted } from '../outcome.ts';
+import type { Attempt, Run } from '../run.ts';
 import type { CheckRecord, ClientMessage } from '../trial/check-record.ts';
+import type { PromiseBroken } from '../trial/endings.ts';
 import { formatSettings } from '../trial/recorded-faults.ts';
 import type { StackTrial } from '../trial/trial.ts';
-import type { Failure, PromiseBroken } from '../verdict.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
 import { buildTimeline } from './timeline.ts';
 
@@ -34,10 +35,9 @@ export async function explain(
   error: PromiseBroken | NodeDidNotStart,
   trial: StackTrial,
   { lesson, simulation }: Pick<Run, 'lesson' | 'simulation'>,
-): Promise<Failure> {
+): Promise<Attempt> {
   const { record, stack } = trial;
-  if (error instanceof NodeDidNotStart && trial.begunAt === undefined)
-    return explainStart(error, record.began);
+  if (error instanceof NodeDidNotStart && trial.begunAt === undefined) return explainStart(error);
   const how: Broken =
     error instanceof NodeDidNotStart
       ? { ...startAgain(error), about: { nodes: [error.failures[0]!.node] } }
@@ -52,13 +52,13 @@ export async function explain(
       damage = `${node} crashes`;
   }
   const trouble = await troubleIn(outputs, trial);
-  return {
+  const outcome: BrokenPromise = {
+    kind: 'broken',
     expected: how.expected,
     seen: how.seen,
     ...(damage && { damage }),
     ...(how.hints && { hints: how.hints }),
     evidence: [...trouble, ...(how.evidence ?? [])],
-    ...(trouble.length === 0 && looksMissing(record) && { isMissing: true }),
     settings: formatSettings(trial.settings),
     timeline: buildTimeline({
       began: record.began,
@@ -74,8 +74,8 @@ export async function explain(
     output: newestOf(
       lines.filter(({ text }) => !parseTrace(text)).map(({ node, text }) => `${node} | ${text}`),
     ),
-    ...(unwritten && { unwritten }),
   };
+  return { outcome, unwritten, looksMissing: trouble.length === 0 && looksMissing(record) };
 }
 
 /**
@@ -116,21 +116,18 @@ async function printsOf({ stack, services, begunAt = 0 }: StackTrial): Promise<L
   return prints;
 }
 
-/**
- * Nodes that don't start have no timeline, because nothing has happened yet.
- * @param began epoch ms
- */
-export function explainStart(error: NodeDidNotStart, began: number): Failure {
-  const timeline = { began, participants: [], rows: [], earlier: 0 };
-  const { node, what, healthCheck, isMissing, detail, printed = [] } = error.failures[0]!;
-  const failure = { ...startAgain(error), timeline, output: [], notStarted: error.failures };
-  if (!isMissing) return failure;
+/** Explains nodes that didn't start. There's no timeline, because nothing has happened yet. */
+export function explainStart(error: NodeDidNotStart): Attempt {
+  const outcome: NotStarted = { kind: 'not-started', ...startAgain(error), nodes: error.failures };
+  const [first] = error.failures;
+  if (!first?.isMissing) return { outcome };
+  const { node, what, healthCheck, detail } = first;
   const did = healthCheck?.responded ? 'responds with' : "doesn't respond:";
   const seen = `${node} ${healthCheck ? `${did} ${healthCheck.came}` : what}. ${detail ?? ''}`.trimEnd();
-  return { ...failure, seen, output: printed, isMissing };
+  return { outcome: { ...outcome, seen }, looksMissing: true };
 }
 
-function startAgain(error: NodeDidNotStart): Pick<Failure, 'expected' | 'seen' | 'evidence'> {
+function startAgain(error: NodeDidNotStart): Pick<NotStarted, 'expected' | 'seen' | 'evidence'> {
   const { failures, message, why = '', evidence } = error;
   return {
     expected: `${failures[0]!.node} starts, and responds to GET /health`,

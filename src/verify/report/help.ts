@@ -10,7 +10,7 @@ import type { Hints, Property } from '../check.ts';
  */
 export function helpWith(
   { hints, stage }: Pick<Property, 'hints' | 'stage'>,
-  failure: { hints?: Hints } | undefined,
+  failure: { hints?: Hints | undefined } | undefined,
   [language = 'typescript']: readonly Language[],
 ): Hints {
   const [nudge, place] = failure?.hints ?? hints;

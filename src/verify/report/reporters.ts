@@ -1,43 +1,59 @@
-import { type CheckResult, standingOf, type VerifyResult } from '../verdict.ts';
+/** Reports for programs. */
 
-/**
- * JUnit XML for continuous integration servers, with one test case for each promise. `inconclusive` and
- * `environment` are errors, not failures, and so is a promise that the code keeps from being judged.
- */
-export function junit({ session, results, notJudged, ms }: VerifyResult): string {
-  const cases = [
-    ...results.map((check) => {
-      const { verdict, failure, problem } = check;
-      const tag = verdict === 'pass' ? undefined : verdict === 'fail' ? 'failure' : 'error';
-      const message = failure?.seen ?? problem?.why ?? verdict;
-      return { ...check, tag, type: standingOf(check), message, text: details(check).join('\n') };
-    }),
-    ...notJudged.map(({ promise, reason, why, next = '' }) => {
-      const tag = reason === 'code' ? 'error' : 'skipped';
-      return { promise, ms: 0, tag, type: 'inconclusive', message: why, text: next };
-    }),
-  ];
-  const count = (wanted: string) => cases.filter(({ tag }) => tag === wanted).length;
+import type { Outcome } from '../outcome.ts';
+import { isFailure, isNotJudged, standingOf } from '../outcome.ts';
+import type { CheckResult, VerifyResult } from '../result.ts';
+import { evidenceOf, outcomeWords } from './wording.ts';
+
+/** What `--json` prints. Each result also has its outcome in one word, so that a script doesn't need to know every kind. */
+export function toJson(result: VerifyResult) {
+  const results = result.results.map((check) => ({ ...check, verdict: standingOf(check.outcome) }));
+  return { ...result, results };
+}
+
+/** JUnit XML for continuous integration servers, with one test case for each promise. */
+export function junit({ session, results, ms }: VerifyResult): string {
+  const count = (tag: string) => results.filter(({ outcome }) => junitTag(outcome) === tag).length;
+  const counts = `tests="${results.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuite name="dsc session ${session}" tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${(ms / 1000).toFixed(3)}">`,
-    ...cases.map(({ promise, ms, tag, type, message, text }) => {
-      const open = `  <testcase classname="session-${session}" name="${escapeXml(promise)}" time="${(ms / 1000).toFixed(3)}"`;
-      if (!tag) return `${open}/>`;
-      if (tag === 'skipped') return `${open}><skipped message="${escapeXml(message)}"/></testcase>`;
-      return `${open}>\n    <${tag} type="${type}" message="${escapeXml(message)}">${escapeXml(text)}</${tag}>\n  </testcase>`;
-    }),
+    `<testsuite name="dsc session ${session}" ${counts} time="${inSeconds(ms)}">`,
+    ...results.map((check) => testCase(check, session)),
     '</testsuite>',
     '',
   ].join('\n');
 }
 
-function details(check: CheckResult): string[] {
-  if (check.failure) {
-    const { expected, seen, evidence } = check.failure;
-    return [`expected: ${expected}`, `seen: ${seen}`, ...evidence.map((row) => `evidence: ${row}`)];
+function junitTag(outcome: Outcome): 'passed' | 'failure' | 'error' | 'skipped' {
+  switch (outcome.kind) {
+    case 'kept':
+      return 'passed';
+    case 'to-write':
+    case 'to-build':
+    case 'not-started':
+    case 'wrong-function':
+    case 'broken':
+      return 'failure';
+    case 'undecided':
+      return 'error';
+    case 'not-judged':
+      return isNotJudged(outcome, 'not-simulated', 'not-callable') ? 'error' : 'skipped';
   }
-  return check.problem ? [`why: ${check.problem.why}`, `next: ${check.problem.next}`] : [];
+}
+
+function testCase({ promise, ms, outcome }: CheckResult, session: number): string {
+  const open = `  <testcase classname="session-${session}" name="${escapeXml(promise)}" time="${inSeconds(ms)}"`;
+  const tag = junitTag(outcome);
+  if (tag === 'passed') return `${open}/>`;
+  const words = outcomeWords(outcome);
+  const message = escapeXml(isFailure(outcome) ? outcome.seen : words.join(' '));
+  if (tag === 'skipped') return `${open}><skipped message="${message}"/></testcase>`;
+  const text = escapeXml([...words, ...evidenceOf(outcome)].join('\n'));
+  return `${open}>\n    <${tag} type="${standingOf(outcome)}" message="${message}">${text}</${tag}>\n  </testcase>`;
+}
+
+function inSeconds(ms: number): string {
+  return (ms / 1000).toFixed(3);
 }
 
 /**

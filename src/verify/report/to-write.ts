@@ -1,12 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { definitionLine } from '../../course/derive/our-versions.ts';
-import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
+import type { NodeCode } from '../../course/lessons/languages.ts';
+import { courseLanguages, exerciseFile } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { taskPlace } from '../../course/lessons/task-place.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
-import type { ToWrite } from '../verdict.ts';
+import type { ToWrite } from '../outcome.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
 
 /**
@@ -16,19 +17,16 @@ import { NOT_IMPLEMENTED } from './not-implemented.ts';
  */
 export async function findToWrite(
   ids: readonly string[],
-  {
-    lesson,
-    languages,
-    code,
-  }: { lesson: Lesson; languages: readonly Language[]; code: Readonly<Record<Language, string>> },
+  { lesson, languages, code }: NodeCode & { lesson: Lesson },
 ): Promise<ToWrite | undefined> {
   const exercises = (await loadLessons())
     .filter(({ number, system }) => system === lesson.system && number <= lesson.number)
     .flatMap(({ number, exercises }) => exercises.map((exercise) => ({ ...exercise, number })));
   const order = exercises.findIndex(({ id }) => ids.includes(id));
-  if (order < 0) return undefined;
-  const { id, title, file, number } = exercises[order]!;
-  for (const language of new Set(languages)) {
+  const exercise = exercises[order];
+  if (!exercise) return undefined;
+  const { id, title, file, number } = exercise;
+  for (const language of new Set(courseLanguages(languages))) {
     const path = join(code[language], exerciseFile(file, language));
     const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n');
     const line = lines.findIndex((text) => NOT_IMPLEMENTED.exec(text)?.[1] === id) + 1;
@@ -37,7 +35,15 @@ export async function findToWrite(
     const [nearest] = (await loadFunctions(number, language))
       .filter(({ exercise }) => exercise === id)
       .sort((one, other) => definitionLine(above, other.id) - definitionLine(above, one.id));
-    return { name: nearest!.id, title, place: `${path}:${line}`, chapter: taskPlace(nearest!), order };
+    if (!nearest) continue;
+    return {
+      kind: 'to-write',
+      name: nearest.id,
+      title,
+      place: `${path}:${line}`,
+      chapter: taskPlace(nearest),
+      order,
+    };
   }
   return undefined;
 }

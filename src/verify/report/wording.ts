@@ -1,14 +1,8 @@
 /** The sentences of a verdict, which the terminal and the page each lay out in their own way. */
-import { isLiveOnly } from '../pool/jobs.ts';
-import {
-  type CheckResult,
-  type Failure,
-  isNextStep,
-  keptWords,
-  type StoryEvent,
-  standingOf,
-  type VerifyResult,
-} from '../verdict.ts';
+
+import type { Mismatch, Outcome, Standing, StoryEvent, Undecided } from '../outcome.ts';
+import { causeOf, standingOf } from '../outcome.ts';
+import { type CheckResult, factsOf, notJudgedIn, type VerifyResult } from '../result.ts';
 
 export const TITLES = {
   story: 'What happened',
@@ -16,6 +10,25 @@ export const TITLES = {
   output: 'The nodes printed',
   damage: "Here's what that does:",
 };
+
+/** How every list shows a promise. Counts come in this order. */
+export const STANDINGS: Readonly<Record<Standing, { mark: string; words: string }>> = {
+  pass: { mark: '✔', words: 'kept' },
+  fail: { mark: '✖', words: 'broken' },
+  inconclusive: { mark: '?', words: 'inconclusive' },
+  environment: { mark: '!', words: 'stopped by the machine' },
+  unwritten: { mark: '·', words: 'waiting for your code' },
+  'not-reached': { mark: '·', words: 'not checked yet' },
+  'not-judged': { mark: '·', words: 'not judged' },
+};
+
+/** What to say if the search for a function's damage ends without any. */
+export const NO_DAMAGE_FOUND =
+  "This bug didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.";
+
+/** What to say if there couldn't be a search. */
+export const NO_DAMAGE_SEARCH =
+  "dsc couldn't run this code in a simulated cluster, so it can't show what the bug does.";
 
 /** More promises than this are counted rather than named. */
 const MAX_NAMED = 12;
@@ -30,7 +43,7 @@ export function worksWords(functions: readonly { id: string }[]): string {
 }
 
 /** What's wrong with a function, in one sentence. */
-export function violationWords({ expected, seen }: Failure): string {
+export function violationWords({ expected, seen }: Mismatch): string {
   return `${expected}, ${seen}`;
 }
 
@@ -41,7 +54,8 @@ export function storyTimes(story: readonly StoryEvent[]): string[] {
 
 /** Exact, but with days apart, because nobody can read 2592000001 ms: `30days+1ms`. */
 export function formatMs(ms: number, space = ''): string {
-  const [days, rest] = [Math.floor(ms / DAY_MS), Math.round(ms % DAY_MS)];
+  const days = Math.floor(ms / DAY_MS);
+  const rest = Math.round(ms % DAY_MS);
   if (days < 2) return `${Math.round(ms)}${space}ms`;
   return `${days}${space}days${rest === 0 ? '' : `+${rest}${space}ms`}`;
 }
@@ -52,16 +66,15 @@ export function sameProblemWords(nodes: readonly string[]): string {
 }
 
 /** For a promise that was neither kept nor broken. */
-export function undecidedWords({ verdict }: CheckResult): string {
-  return verdict === 'environment'
+export function undecidedWords({ cause }: Undecided): string {
+  return cause === 'machine'
     ? "This machine got in the way, so dsc can't tell whether your code keeps this promise."
     : "dsc couldn't tell whether your code keeps this promise.";
 }
 
 /** For a run in which nothing broke: the promises that are still open, and the steps that would get them judged. */
 export function unjudgedWords(result: VerifyResult) {
-  const liveOnly = result.results.filter(isLiveOnly).map(({ id, problem }) => ({ id, ...problem! }));
-  const open = [...liveOnly, ...result.notJudged];
+  const open = notJudgedIn(result);
   const title = `This run is inconclusive: dsc couldn't judge ${open.length === 1 ? 'a promise' : `${open.length} promises`}.`;
   const steps = [...new Set(open.flatMap(({ next }) => next ?? []))];
   return { title, open, steps };
@@ -76,6 +89,18 @@ export function notJudgedWords(promises: readonly { id: string; why: string }[])
   );
 }
 
+/** What a run has kept: `all 22 promises kept`, `6 of 22 promises kept, and 16 not judged`. */
+export function keptWords({ results, needLive }: VerifyResult): string {
+  const all = results.length;
+  const kept = results.filter(({ outcome }) => outcome.kind === 'kept').length;
+  const notJudged = notJudgedIn({ results }).length;
+  const where = needLive.length > 0 ? ' in virtual time' : '';
+  const rest = notJudged > 0 ? `, and ${notJudged} not judged` : '';
+  if (kept < all) return `${kept} of ${all} promises kept${where}${rest}`;
+  if (all === 1) return `the promise was kept${where}`;
+  return where ? `${all} promises kept${where}` : `all ${all} promises kept`;
+}
+
 /** Without a period: `All 22 promises kept`. */
 export function keptTitle(result: VerifyResult): string {
   return keptWords(result).replace(/^./, (letter) => letter.toUpperCase());
@@ -83,7 +108,7 @@ export function keptTitle(result: VerifyResult): string {
 
 /** @param survived see `Lesson` */
 export function survivedFacts(results: readonly CheckResult[], survived: readonly string[]): string[] {
-  return survived.flatMap((id) => results.find((check) => check.id === id)?.facts[0] ?? []);
+  return survived.flatMap((id) => results.filter((check) => check.id === id).flatMap(factsOf)[0] ?? []);
 }
 
 /** For a run that kept every promise, but in only one of the two acts. */
@@ -93,23 +118,43 @@ export function missingActWords({ session, runtime }: VerifyResult): string {
 }
 
 /** `3 kept, 1 broken, 18 not checked yet`. The numbers add up to all promises that were asked for. */
-export function countWords({ results, notJudged }: VerifyResult): string {
-  const words = {
-    pass: 'kept',
-    fail: 'broken',
-    inconclusive: 'inconclusive',
-    environment: 'stopped by the machine',
-    unwritten: 'waiting for your code',
-    'not-reached': 'not checked yet',
-    other: 'not judged',
-  };
-  const kinds = [
-    ...results.map((each) => (isNextStep(each) ? 'unwritten' : standingOf(each))),
-    ...notJudged.map(({ reason }) => (reason in words ? reason : 'other')),
-  ];
-  const parts = Object.entries(words).flatMap(([kind, word]) => {
-    const { length } = kinds.filter((each) => each === kind);
-    return length > 0 || kind === 'pass' ? [`${length} ${word}`] : [];
+export function countWords({ results }: VerifyResult): string {
+  const parts = Object.entries(STANDINGS).flatMap(([standing, { words }]) => {
+    const count = results.filter(({ outcome }) => standingOf(outcome) === standing).length;
+    return count > 0 || standing === 'pass' ? `${count} ${words}` : [];
   });
   return parts.join(', ');
+}
+
+/** An outcome in a line or two, for places without room for its evidence. */
+export function outcomeWords(outcome: Outcome): string[] {
+  switch (outcome.kind) {
+    case 'kept':
+      return outcome.facts;
+    case 'to-write':
+      return [`To write: ${outcome.name}. ${outcome.title}`];
+    case 'to-build':
+      return outcomeWords(outcome.cause);
+    case 'not-started':
+      return [`Seen: ${outcome.seen}`];
+    case 'wrong-function':
+    case 'broken':
+      return [`Expected: ${outcome.expected}`, `Seen: ${outcome.seen}`];
+    case 'undecided':
+    case 'not-judged':
+      return outcome.next ? [outcome.why, outcome.next] : [outcome.why];
+  }
+}
+
+/** An outcome's evidence as plain lines, without a timeline. */
+export function evidenceOf(outcome: Outcome): string[] {
+  const cause = causeOf(outcome);
+  if ('evidence' in cause) return cause.evidence;
+  if (cause.kind !== 'wrong-function') return [];
+  const facts = cause.account.facts.map(({ label, text }) => `${label}: ${text}`);
+  const story = cause.account.story.map(({ at, text, result }) => {
+    const when = at < 1 ? '' : `after ${Math.round(at)} ms: `;
+    return when + text + result;
+  });
+  return [...facts, ...story];
 }

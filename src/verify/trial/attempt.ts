@@ -1,11 +1,12 @@
 import { asUserError } from '../../machine/system-error.ts';
 import type { UserError } from '../../machine/user-error.ts';
+import { NOT_ON_THIS_SYSTEM } from '../../machine/user-error.ts';
 import { describeExit } from '../../stack/startup/explain-failure.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import { explain, findTrouble } from '../report/explain.ts';
-import type { Run } from '../run.ts';
-import { type CheckResult, Inconclusive, PromiseBroken } from '../verdict.ts';
+import type { Attempt, Run } from '../run.ts';
+import { Inconclusive, PromiseBroken } from './endings.ts';
 import { expectOwnNodes, expectTimeEnough, findReadOnlyFile } from './other-causes.ts';
 import { explainPause, PauseMonitor } from './pause-monitor.ts';
 import { StackTrial } from './trial.ts';
@@ -13,13 +14,11 @@ import { StackTrial } from './trial.ts';
 /** If a check takes longer than this many ms on an idle machine, it has hung. A bad day gets three times that. */
 const DEADLINE_MS = 60_000;
 
-export type AttemptResult = Pick<CheckResult, 'verdict' | 'facts' | 'failure' | 'problem'>;
-
 /**
  * Runs a check once, on a stack of live or simulated nodes, and undoes what it did to them. Unless the run `keepsNodes`,
  * they start with empty data, so nothing that an earlier check left behind can affect it.
  */
-export async function attemptCheck(check: Check, run: Run): Promise<AttemptResult> {
+export async function attemptCheck(check: Check, run: Run): Promise<Attempt> {
   const { stack, patience, seed, simulation, signal } = run;
   const deadlineMs = (check.deepSeeds ? 3 : 1) * DEADLINE_MS;
   const deadline = AbortSignal.timeout(Math.round(patience.factor * deadlineMs));
@@ -34,14 +33,14 @@ export async function attemptCheck(check: Check, run: Run): Promise<AttemptResul
   });
   const pauses = new PauseMonitor();
   try {
-    const outcome = await play(trial, run).catch((error: unknown) => {
+    const attempt = await play(trial, run).catch((error: unknown) => {
       signal.throwIfAborted();
       const pause = simulation ? undefined : pauses.longest;
       if (pause && mayComeFromPause(error)) return inconclusive(explainPause(pause), 'Run dsc verify again.');
       return deadline.aborted ? tookTooLong(trial) : judge(error, trial, run);
     });
     await trial.end();
-    return outcome;
+    return attempt;
   } catch (error) {
     // Whatever goes wrong on the machine while judging, explaining, or undoing says nothing about the nodes.
     await trial.end().catch(() => {});
@@ -55,34 +54,31 @@ export async function attemptCheck(check: Check, run: Run): Promise<AttemptResul
   }
 }
 
-async function play(
-  trial: StackTrial,
-  { signal, simulation, onEvent, keepsNodes }: Run,
-): Promise<AttemptResult> {
+async function play(trial: StackTrial, { signal, simulation, onEvent, keepsNodes }: Run): Promise<Attempt> {
   // What the learner broke by hand isn't the code's fault.
   await trial.stack.faults.heal();
   await trial.begin(!keepsNodes, signal);
   if (!simulation) onEvent({ type: 'nodes-ready', services: trial.services });
   await trial.check.run(trial);
   await expectNoNodeDied(trial);
-  return { verdict: 'pass', facts: [...trial.record.facts, ...trial.describeFeatures()] };
+  return { outcome: { kind: 'kept', facts: [...trial.record.facts, ...trial.describeFeatures()] } };
 }
 
 /** Decides what an error from a check means. @throws the error if it says nothing about the nodes */
-async function judge(error: unknown, trial: StackTrial, run: Run): Promise<AttemptResult> {
+async function judge(error: unknown, trial: StackTrial, run: Run): Promise<Attempt> {
   if (error instanceof Inconclusive) return inconclusive(error.message, error.next);
   if (!(error instanceof PromiseBroken || error instanceof NodeDidNotStart)) throw error;
   await expectOwnNodes(trial);
   // For the first stage, any response is enough.
   const listens = error instanceof NodeDidNotStart && error.failures.every((it) => it.healthCheck?.responded);
-  if (listens && trial.check.stage?.number === 1) return { verdict: 'pass', facts: [] };
+  if (listens && trial.check.stage?.number === 1) return { outcome: { kind: 'kept', facts: [] } };
   const problem = await findReadOnlyFile(trial);
   if (problem) return inconclusive(problem.why, problem.next);
   await expectTimeEnough(error, trial, run.patience);
-  return { verdict: 'fail', facts: [], failure: await explain(error, trial, run) };
+  return explain(error, trial, run);
 }
 
-async function tookTooLong(trial: StackTrial): Promise<AttemptResult> {
+async function tookTooLong(trial: StackTrial): Promise<Attempt> {
   const trouble = (await findTrouble(trial)).map((text) => `${text}.`);
   const why = ['The check took longer than any check needs.', ...trouble].join(' ');
   return inconclusive(why, "Run it again. If that doesn't help, look at what the nodes print: dsc logs.");
@@ -113,12 +109,13 @@ async function expectNoNodeDied(trial: StackTrial): Promise<void> {
   }
 }
 
-function inconclusive(why: string, next: string): AttemptResult {
-  return { verdict: 'inconclusive', facts: [], problem: { why, next } };
+function inconclusive(why: string, next: string): Attempt {
+  return { outcome: { kind: 'undecided', cause: 'situation', why, next } };
 }
 
-function environment(error: UserError): AttemptResult {
+function environment(error: UserError): Attempt {
   const why = error.why ? `${error.message} ${error.why}` : error.message;
+  if (error.code === NOT_ON_THIS_SYSTEM) return { outcome: { kind: 'not-judged', reason: 'platform', why } };
   const next = error.fix ?? 'dsc doctor shows the state of this machine.';
-  return { verdict: 'environment', facts: [], problem: { code: error.code, why, next } };
+  return { outcome: { kind: 'undecided', cause: 'machine', code: error.code, why, next } };
 }

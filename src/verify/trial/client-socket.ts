@@ -5,8 +5,8 @@ import { now } from '../../stack/wire/clock.ts';
 import { FRAME } from '../../systems/events.ts';
 import { parseBody } from '../../systems/message.ts';
 import type { ClientSocket, Ending, Frame } from '../check.ts';
-import { PromiseBroken } from '../verdict.ts';
 import type { CheckRecord } from './check-record.ts';
+import { PromiseBroken } from './endings.ts';
 
 const TEXT = 0x1;
 const FINAL = 0x80;

@@ -4,8 +4,8 @@ import type { WireMessage } from '../../stack/wire/protocol.ts';
 import { CLIENT, responseWords } from '../../systems/events.ts';
 import { parseBody } from '../../systems/message.ts';
 import type { CallOptions, NodeClient, NodeResponse } from '../check.ts';
-import { PromiseBroken, TooLate } from '../verdict.ts';
 import type { CheckRecord } from './check-record.ts';
+import { PromiseBroken, TooLate } from './endings.ts';
 
 /** What the wire calls each kind of silence. */
 const OUTCOMES = { refused: 'unreachable', timeout: 'abandoned', broken: 'reset' } as const;

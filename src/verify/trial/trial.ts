@@ -19,11 +19,11 @@ import type {
 } from '../check.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
 import { DEEP } from '../seeds.ts';
-import { CheckEnded, Inconclusive, PromiseBroken, TooLate } from '../verdict.ts';
 import { CheckRecord } from './check-record.ts';
 import { CheckWire } from './check-wire.ts';
 import { openClientSocket } from './client-socket.ts';
 import { describeDifference } from './difference.ts';
+import { CheckEnded, Inconclusive, PromiseBroken, TooLate } from './endings.ts';
 import { RecordingClient } from './node-client.ts';
 import { type Patience, patientSettings } from './patience.ts';
 import { recordedFaults, recordedVirtualFaults } from './recorded-faults.ts';

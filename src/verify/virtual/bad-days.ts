@@ -1,15 +1,15 @@
 import { availableParallelism } from 'node:os';
-import { loadChecks, loadStages } from '../load-checks.ts';
+import { verdictOf } from '../outcome.ts';
 import type { JobResult } from '../pool/jobs.ts';
 import type { Code } from '../pool/prepare.ts';
-import type { VerifyEvent } from '../run.ts';
+import type { VerifyResult } from '../result.ts';
 import { trySeeds } from '../seeds.ts';
-import type { VerifyResult } from '../verdict.ts';
-import { type SimulatedOptions, unlessAborted, verifySimulated } from './virtual-act.ts';
+import { loadSuite } from '../suite.ts';
+import { type SimulatedOptions, unlessAborted, unlessSimulated, verifySimulated } from './virtual-act.ts';
 
 export interface SimulateOptions
   extends Code,
-    Pick<SimulatedOptions, 'workers' | 'reference' | 'signal' | 'fromScratch'> {
+    Pick<SimulatedOptions, 'workers' | 'reference' | 'signal' | 'track'> {
   firstSeed: number;
   /** How many seeds to try. */
   seeds: number;
@@ -21,8 +21,7 @@ export interface Simulation {
   /** The result of the first seed that didn't pass, or of the very first one if they all passed. */
   result: VerifyResult;
   runs: number;
-  /** The events of that seed's run, and its recording if it failed. */
-  events: VerifyEvent[];
+  /** That seed's job, with its recording, if it failed. */
   failed: JobResult | undefined;
 }
 
@@ -30,30 +29,28 @@ export interface Simulation {
 export async function simulate(options: SimulateOptions): Promise<Simulation> {
   const { lesson, workers, firstSeed, seeds, onProgress, signal } = options;
   const began = performance.now();
-  const checks = await (options.fromScratch ? loadStages : loadChecks)(lesson.number);
-  // This is already the deeper search.
-  const { deepSeeds: _, ...check } = checks.findLast(({ seeds }) => seeds !== undefined)!;
-  let events: VerifyEvent[] = [];
+  const { checks } = await loadSuite(options.track, lesson.number);
+  // A session's last check is its bad day. The seeds are chosen here, so the check mustn't add its own.
+  const { deepSeeds: _, ...check } = checks.at(-1)!;
   let failed: JobResult | undefined;
-  const explain = (seed: number) => {
-    events = [];
-    return verifySimulated({
-      ...options,
-      checks: [{ ...check, seeds: 1 }],
-      seed,
-      all: false,
-      onEvent: (event) => events.push(event),
-      onRecording(recorded) {
-        failed = recorded;
-      },
-    });
+  const oneDay = {
+    ...options,
+    checks: [{ ...check, seeds: 1 }],
+    all: false,
+    onEvent() {},
+    onFailure(job: JobResult) {
+      failed = job;
+    },
   };
+  const impossible = await unlessSimulated({ ...oneDay, seed: firstSeed }, workers.platform);
+  if (impossible) return { result: impossible, runs: 0, failed };
+  const explain = (seed: number) => verifySimulated({ ...oneDay, seed });
   let runs = 0;
   const onlyVerdict = async (seed: number) => {
     signal.throwIfAborted();
-    const { verdict } = await workers.judge({ id: check.id, seed });
+    const { outcome } = await workers.judge({ id: check.id, seed });
     onProgress(++runs);
-    return { verdict, seed };
+    return { verdict: verdictOf(outcome), seed };
   };
   // The first seed also gives the workers the code.
   let result = await explain(firstSeed);
@@ -64,5 +61,5 @@ export async function simulate(options: SimulateOptions): Promise<Simulation> {
     // The same seed makes it happen again.
     if (broken) result = await explain(broken.seed);
   }
-  return { result: { ...result, ms: performance.now() - began }, runs, events, failed };
+  return { result: { ...result, ms: performance.now() - began }, runs, failed };
 }

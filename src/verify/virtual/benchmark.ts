@@ -1,7 +1,7 @@
 /** A number to beat: how a program that keeps its promises compares with our solution. */
 import type { Benchmark, Check, Trial } from '../check.ts';
 import type { Job, JobResult } from '../pool/jobs.ts';
-import type { Comparison, Figures } from '../verdict.ts';
+import type { Comparison, Figures } from '../result.ts';
 
 /** The id of the job that measures a program. No check has it. */
 export const BENCHMARK = '_benchmark';

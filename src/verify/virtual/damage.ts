@@ -1,17 +1,20 @@
 /** Shows what the bug in one function does to a cluster. */
+
+import { GUIDED } from '../../course/workspace/track.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
 import { loadChecks } from '../load-checks.ts';
+import { blameOf, NOT_REACHED, verdictOf } from '../outcome.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 import type { Copies, Platform } from '../pool/platform.ts';
 import { type Code, prepare, prepareCode } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
-import { judgeInOrder, type VerifyEvent } from '../run.ts';
+import type { CheckResult, VerifyResult } from '../result.ts';
+import { judgeInOrder } from '../run.ts';
 import { DEEP } from '../seeds.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
-import type { Simulation } from './bad-days.ts';
 import { copyWithOurVersions } from './patched-copy.ts';
 import { shrink } from './shrink.ts';
 import { unlessAborted, verifySimulated } from './virtual-act.ts';
@@ -30,15 +33,24 @@ export interface DamageOptions extends Code {
   /** With the same code, the same seed gives the same story. */
   seed: number;
   signal: AbortSignal;
+  /** Called before each run, with its number from 1, and the most runs that the search will try. */
+  onProgress?: (run: number, of: number) => void;
 }
 
 /** A run that breaks a promise, and keeps it with our version of the function. Its paths and lines are the learner's. */
-export interface Damage extends Omit<Simulation, 'runs'> {
+export interface Damage {
+  /** The id of the function with the bug. */
+  culprit: string;
+  /** The promise that breaks. It's the only one in `result`. */
+  check: CheckResult;
+  result: VerifyResult;
+  /** The job, with its recording. */
+  failed: JobResult;
   /** Without a capital or a period: `node1 and node3 both lead in term 4`. */
   sentence: string;
 }
 
-/** Why there's no damage to show. It's `unclear` if the function isn't written, can't be called, or isn't to blame. */
+/** Why there's no damage to show. It's `unclear` if the function isn't written, can't be called or simulated, or isn't to blame. */
 export type NoDamage = 'passes' | 'unclear' | 'not-found';
 
 /**
@@ -65,14 +77,15 @@ export async function findDamage(options: DamageOptions, platform: Platform): Pr
       const named = functions.find(({ id }) => sameName(id, name))!;
       // The first function gets all of its inputs, even if it's from an earlier session.
       const calls = { functions: [...new Set([named, ...functions])], checks: [], all: true };
-      const { results } = await verifySimulated({ ...search, ...calls, onEvent() {} });
-      const resultOf = ({ id }: FunctionCheck) => results.find((result) => result.id === id);
-      const culprits = results.map(({ failure }) => failure?.culprit);
-      const culprit = culprits.includes(named.id) ? named.id : resultOf(named)?.failure?.culprit;
+      const { results } = await verifySimulated({ ...search, ...calls, track: GUIDED, onEvent() {} });
+      const outcomeOf = ({ id }: FunctionCheck) =>
+        results.find((result) => result.id === id)?.outcome ?? NOT_REACHED;
+      const culpritOf = (each: FunctionCheck) => blameOf(outcomeOf(each))?.culprit?.id;
+      const culprit = functions.map(culpritOf).includes(named.id) ? named.id : culpritOf(named);
       const own = functions.find(({ id }) => id === culprit);
-      const others = functions.filter((each) => each !== own && resultOf(each)?.verdict === 'fail');
-      if (own) return (await damageOf(own, others, search)) ?? 'not-found';
-      if (resultOf(named)?.verdict !== 'pass') return 'unclear';
+      const others = functions.filter((each) => each !== own && verdictOf(outcomeOf(each)) === 'fail');
+      if (own) return await damageOf(own, others, search);
+      if (outcomeOf(named).kind !== 'kept') return 'unclear';
     }
     return 'passes';
   } finally {
@@ -90,36 +103,45 @@ interface Search extends DamageOptions {
   copies: Copies;
 }
 
-async function damageOf(own: FunctionCheck, others: FunctionCheck[], search: Search) {
+async function damageOf(
+  own: FunctionCheck,
+  others: FunctionCheck[],
+  search: Search,
+): Promise<Damage | NoDamage> {
   const { lesson, workers, control, copies, seed, signal } = search;
   const theirs = { ...search, ...(await prepareCode(search, workers.platform)) };
   const buggy = await copyWithOurVersions(theirs, others, copies);
   const fixed = await copyWithOurVersions(theirs, [...others, own], copies);
-  if (!buggy || !fixed) return undefined;
+  if (!buggy || !fixed) return 'unclear';
   const setups = [buggy, fixed].map((code) => prepare(code, workers.platform, signal));
   const [withBug, without] = await Promise.all(setups).catch(() => []);
   signal.throwIfAborted();
-  if (!withBug || !without) return undefined;
+  if (!withBug || !without) return 'unclear';
   workers.setUp(withBug);
   control.setUp(without);
   const checks = await loadChecks(lesson.number);
   const found = await unlessAborted(bestRun(jobsFor(own, checks, seed), search), signal);
-  if (!found) return undefined;
+  if (typeof found === 'string') return found;
   const check = checks.find(({ id }) => id === found.job.id)!;
   const failed = buggy.asLearners(found.result);
+  if (failed.outcome.kind !== 'broken') return 'not-found';
+  const blame = {
+    place: fixed.placeOf(own),
+    proof: `With our version of \`${own.id}\`, the same run passes.`,
+    culprit: { id: own.id, chapter: own.chapter },
+  };
   // A check's hints guess at the mistake, so they can only lead away from its place.
-  const { hints: _, ...seen } = failed.failure!;
-  const blame = `With our version of \`${own.id}\`, the same run passes.`;
-  const failure = { ...seen, place: fixed.placeOf(own), blame, culprit: own.id, chapter: own.chapter };
-  const judge = async () => ({ verdict: 'fail' as const, ms: failed.ms, attempts: 1, facts: [], failure });
-  const events: VerifyEvent[] = [];
+  const outcome = { ...failed.outcome, blame, hints: undefined };
   const result = await judgeInOrder(
     [check],
-    { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge, endsRun: () => true },
-    { ...search, checks: [check], all: false, onEvent: (event) => events.push(event) },
+    { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge: async () => ({ outcome, ms: failed.ms }) },
+    { ...search, track: GUIDED, checks: [check], all: false, onEvent() {} },
   );
   const promise = check.promise.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());
-  return { sentence: failure.damage ?? `it breaks the promise that ${promise}`, result, events, failed };
+  const sentence =
+    outcome.damage ??
+    `it breaks the promise that ${promise}, although dsc found no run in which a client notices`;
+  return { sentence, culprit: own.id, check: result.results[0]!, result, failed };
 }
 
 /** The runs to try, in order. Checks from the function's own section of the book are the most likely to break. */
@@ -134,8 +156,11 @@ function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], seed: num
 }
 
 /** The first confirmed failure that says what its damage is, or else the first confirmed one, shrunk. */
-async function bestRun(jobs: readonly Job[], { workers, control }: Search): Promise<FinishedJob | undefined> {
-  const isOwn = async ({ job }: FinishedJob) => (await control.judge(job)).verdict === 'pass';
+async function bestRun(
+  jobs: readonly Job[],
+  { workers, control, onProgress }: Search,
+): Promise<FinishedJob | NoDamage> {
+  const isOwn = async ({ job }: FinishedJob) => (await control.judge(job)).outcome.kind === 'kept';
   const running: Promise<JobResult>[] = [];
   let best: FinishedJob | undefined;
   for (const [index, job] of jobs.entries()) {
@@ -143,18 +168,27 @@ async function bestRun(jobs: readonly Job[], { workers, control }: Search): Prom
     // A run that's no longer needed doesn't matter, even if it's an error.
     running.at(-1)!.catch(() => {});
     if (best && job.seed >= DEEP && best.job.seed < DEEP) break;
+    onProgress?.(index + 1, jobs.length);
     const result = await running[index]!;
-    if (result.unsimulated) break;
-    const { failure } = result;
-    if (!failure || (best && !failure.damage) || !(await isOwn({ job, result }))) continue;
+    if (result.unsimulated) return best ?? 'unclear';
+    const isBetter = best ? showsHarm(result) : isBroken(result);
+    if (!isBetter || !(await isOwn({ job, result }))) continue;
     best = { job, result };
-    if (failure.damage) break;
+    if (showsHarm(result)) break;
   }
-  if (!best) return undefined;
-  const { damage } = best.result.failure!;
-  const shorter = await shrink(best, async (job) => {
-    const result = await workers.judge(job);
-    return damage && !result.failure?.damage ? { ...result, verdict: 'inconclusive' } : result;
-  });
+  if (!best) return 'not-found';
+  const shorter = await shrink(
+    best,
+    (job) => workers.judge(job),
+    showsHarm(best.result) ? showsHarm : isBroken,
+  );
   return shorter !== best && (await isOwn(shorter)) ? shorter : best;
+}
+
+function isBroken({ outcome }: JobResult): boolean {
+  return outcome.kind === 'broken';
+}
+
+function showsHarm({ outcome }: JobResult): boolean {
+  return outcome.kind === 'broken' && outcome.damage !== undefined;
 }

@@ -1,9 +1,11 @@
 /** Decides which jobs the workers get, and in which order. */
 import { setImmediate } from 'node:timers/promises';
+import type { Language } from '../../course/lessons/languages.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { prepareFunctions } from '../functions/prepare-functions.ts';
+import { verdictOf } from '../outcome.ts';
 import type { FinishedJob, JobResult } from '../pool/jobs.ts';
 import { prepareCluster, prepareCode } from '../pool/prepare.ts';
 import type { Workers } from '../pool/workers.ts';
@@ -21,13 +23,14 @@ const REVIEW_INPUTS = 100;
 const PYTHON_COST = 4;
 
 export interface Batch extends RunOptions {
+  languages: readonly Language[];
   composeFile: string;
   /** Functions to judge before the checks. */
   functions?: readonly FunctionCheck[];
   /** How many inputs each function gets. By default, that depends on the function. */
-  inputs?: number;
+  inputs?: number | undefined;
   /** See `Judging`. */
-  allowsBreakpoints?: boolean;
+  allowsBreakpoints?: boolean | undefined;
   workers: Workers;
 }
 
@@ -67,15 +70,16 @@ export async function handOut(options: Batch, drops: Drops): Promise<Promise<Fin
   // Whether Python's code starts only shows in a check.
   const whyNotStarted = async () => {
     const first = (await notStarted) ?? (checks[0] && (await runs.get(checks[0])!).result);
-    return first?.failure?.notStarted && first;
+    return first?.outcome.kind === 'not-started' ? first : undefined;
   };
   const judging = [
     // If a function can't be called because the code doesn't even start, that's the better explanation.
     ...calls.map(async (call) => {
       const { result, job } = await call;
       // Code that Node can't load mustn't pass, even if no check follows.
-      const isLastWord = checks.length === 0 && call === calls.at(-1) && result.verdict === 'pass';
-      return { result: ((result.problem || isLastWord) && (await whyNotStarted())) || result, job };
+      const isLastWord = checks.length === 0 && call === calls.at(-1) && result.outcome.kind === 'kept';
+      if (result.outcome.kind !== 'not-judged' && !isLastWord) return { result, job };
+      return { result: (await whyNotStarted()) ?? result, job };
     }),
     ...checks.map((check) => runs.get(check)!),
   ];
@@ -100,8 +104,7 @@ async function addCluster(options: Batch, signal: AbortSignal): Promise<JobResul
     return undefined;
   } catch (error) {
     if (!(error instanceof NodeDidNotStart)) throw error;
-    const failure = explainStart(error, Date.now());
-    return { verdict: 'fail', facts: [], failure, ms: 0, virtualMs: 0, events: [] };
+    return { ...explainStart(error), ms: 0, virtualMs: 0, events: [] };
   }
 }
 
@@ -122,13 +125,13 @@ async function judgeSeeds(
   const { worst } = await trySeeds({ first: seed, count: seeds, all: true, atOnce: seeds }, async (seed) => {
     const job = { id, seed };
     const result = await workers.judge(job, signal);
-    return { job, result, verdict: result.verdict };
+    return { job, result, verdict: verdictOf(result.outcome) };
   });
   return worst;
 }
 
 /**
- * The deeper search of a program that's built from scratch. It takes many seconds, so call it when it's the check's turn.
+ * Tries a check's deep seeds. It takes many seconds, so call it when it's the check's turn.
  * @returns like `judgeSeeds`
  */
 export async function judgeDeepSeeds({ id, deepSeeds = 0 }: Check, options: Batch): Promise<FinishedJob> {
@@ -142,10 +145,13 @@ export async function judgeDeepSeeds({ id, deepSeeds = 0 }: Check, options: Batc
     onEvent({ type: 'check-started', id, promise: `Bad day ${++runs} of ${count}` });
     const job = { id, seed };
     const result = await workers.judge(job, signal);
-    return { job, result, verdict: result.verdict };
+    return { job, result, verdict: verdictOf(result.outcome) };
   });
-  const facts = [`${count} bad days, each with its own mix of faults`, ...worst.result.facts.slice(0, 1)];
-  return { job: worst.job, result: { ...worst.result, facts, ms: performance.now() - began } };
+  const { outcome } = worst.result;
+  if (outcome.kind === 'kept') {
+    outcome.facts = [`${count} bad days, each with its own mix of faults`, ...outcome.facts.slice(0, 1)];
+  }
+  return { job: worst.job, result: { ...worst.result, ms: performance.now() - began } };
 }
 
 /** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
@@ -163,5 +169,5 @@ async function judgeInputs(check: FunctionCheck, options: Batch, signal: AbortSi
   // If the first half fails, the second one doesn't matter, even if it's an error.
   second.catch(() => {});
   const result = await first;
-  return { result: result.verdict === 'pass' ? await second : result, job };
+  return { result: result.outcome.kind === 'kept' ? await second : result, job };
 }

@@ -20,7 +20,7 @@ export class Reference {
   }
 
   async passes(job: Job, code: Pick<Code, 'lesson'>): Promise<boolean> {
-    return (await this.judge(job, code)).verdict === 'pass';
+    return (await this.judge(job, code)).outcome.kind === 'kept';
   }
 
   async judge(job: Job, { lesson }: Pick<Code, 'lesson'>): Promise<JobResult> {
@@ -40,7 +40,7 @@ export class Reference {
     const setup = await prepare(code, this.#platform).catch(() => undefined);
     if (!setup) return false;
     this.#open().setUp(setup);
-    return (await this.#open().judge(job)).verdict === 'pass';
+    return (await this.#open().judge(job)).outcome.kind === 'kept';
   }
 
   async close(): Promise<void> {

@@ -1,3 +1,4 @@
+import { isFailure } from '../outcome.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 
 /**
@@ -14,6 +15,7 @@ const BUDGET_MS = 150_000;
 export async function shrink(
   failed: FinishedJob,
   judge: (job: Job) => Promise<JobResult>,
+  showsBug = ({ outcome }: JobResult) => isFailure(outcome),
 ): Promise<FinishedJob> {
   let shortest = failed;
   let steps = failed.result.steps ?? [];
@@ -28,7 +30,7 @@ export async function shrink(
     for (let at = 0; at < steps.length && spentMs < BUDGET_MS; ) {
       // Two attempts at once, because there's more than one processor.
       const attempts = [2 * size, size].map((count) => tryOnly(steps.toSpliced(at, count)));
-      const shorter = (await Promise.all(attempts)).find(({ result }) => result.verdict === 'fail');
+      const shorter = (await Promise.all(attempts)).find(({ result }) => showsBug(result));
       if (shorter) {
         shortest = shorter;
         steps = [...shorter.job.only!];

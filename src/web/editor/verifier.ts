@@ -1,14 +1,16 @@
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Language } from '../../course/lessons/languages.ts';
+import { blameOf, verdictOf } from '../../verify/outcome.ts';
+import { type CheckResult, firstToExplain, type VerifyResult } from '../../verify/result.ts';
 import { DEEP } from '../../verify/seeds.ts';
-import { type CheckResult, firstToExplain, type VerifyResult } from '../../verify/verdict.ts';
 import { JudgeClient } from '../judge/client.ts';
 import type { Progress, ReadersCode } from '../judge/protocol.ts';
+import { headline } from '../verdict/parts.ts';
 import { button, element } from '../widgets/dom.ts';
 import { codeOf, loadStarter } from './readers-code.ts';
 import type { SiteTask } from './site-data.ts';
 import { load, save } from './storage.ts';
-import { damageView, headline, type Mistake, mistakeIn, verdictView, worksView } from './verdict-view.ts';
+import { damageView, type Mistake, mistakeIn, verdictView, worksView } from './verdict-view.ts';
 
 export const JUDGE_FOLDER = new URL(`${path_to_root}assets/judge/`, location.href);
 
@@ -111,12 +113,14 @@ export class Verifier {
         this.#busy(`${at + 1}/${ids.length} ${event.promise.replaceAll('`', '')}`, at / ids.length);
       }
       if (event.type !== 'check-finished') return;
-      const { id, verdict, failure } = event.result;
+      const { id, outcome } = event.result;
       const task = SITE.tasks.find(
-        (each) => each.session === session && inLanguage(each.name, language) === (failure?.culprit ?? id),
+        (each) =>
+          each.session === session &&
+          inLanguage(each.name, language) === (blameOf(outcome)?.culprit?.id ?? id),
       );
-      if (task && failure) save('done', `${key} ${task.name}`, undefined);
-      if (!task || verdict !== 'pass') return;
+      if (task && verdictOf(outcome) === 'fail') save('done', `${key} ${task.name}`, undefined);
+      if (!task || outcome.kind !== 'kept') return;
       save('done', `${key} ${task.name}`, true);
       working.push(event.result);
       this.#verdict.replaceChildren(worksView(working));
@@ -137,15 +141,21 @@ export class Verifier {
   }
 
   async #findDamage(code: ReadersCode, { results, seed }: VerifyResult, signal: AbortSignal): Promise<void> {
-    const { failure, toWrite } = firstToExplain(results) ?? {};
-    if (toWrite || !failure?.account || !failure.culprit) return;
-    const note = element('p', { class: 'work-damage' }, 'Looking for a cluster that this bug breaks…');
+    const outcome = firstToExplain(results)?.outcome;
+    const culprit = outcome?.kind === 'wrong-function' && outcome.blame.culprit;
+    if (!culprit) return;
+    const searching = 'Looking for a cluster that this bug breaks';
+    const note = element('p', { class: 'work-damage' }, `${searching}…`);
+    const onProgress = (event: Progress) => {
+      if (event.type === 'searching')
+        note.textContent = `${searching}: run ${event.run} of at most ${event.of}…`;
+    };
     this.#verdict.append(note);
     try {
-      const damage = await judge.ask('damage', { ...code, seed, name: failure.culprit }, { signal });
-      if (!damage) return;
-      note.after(damageView(damage));
-      this.#spoken.textContent = this.#verdict.querySelector('.work-damage p')!.textContent;
+      const damage = await judge.ask('damage', { ...code, seed, name: culprit.id }, { onProgress, signal });
+      const view = damageView(damage);
+      note.after(view);
+      this.#spoken.textContent = view.firstChild?.textContent ?? '';
     } finally {
       note.remove();
     }

@@ -1,5 +1,6 @@
 import { solutionOf } from '../../course/derive/derive-tree.ts';
 import type { Language } from '../../course/lessons/languages.ts';
+import { courseLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Code, Copies, Platform, Tools } from '../../verify/pool/platform.ts';
 import { mount, textsIn, unmount } from '../node/files.ts';
@@ -31,9 +32,10 @@ export function placeCode(
 const tools: Tools = {
   readTexts: async ({ code }, language) => textsIn(code[language]),
   findPython: async () => new URL('python/', location.href).href,
-  async readLaunch({ lesson, code, languages: [language] }) {
-    const launch = structuredClone((await loadPack(lesson.number)).launches[language!]);
-    for (const { build } of launch.model.services) build!.context = code[language!];
+  async readLaunch({ lesson, code, languages }) {
+    const [language] = courseLanguages(languages);
+    const launch = structuredClone((await loadPack(lesson.number)).launches[language]);
+    for (const { build } of launch.model.services) build!.context = code[language];
     return launch;
   },
   async buildProgram({ lesson, code }) {

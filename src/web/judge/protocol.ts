@@ -1,8 +1,9 @@
 /** What a page asks of the judge, and what it gets back. All of it is plain data. */
 import type { Language } from '../../course/lessons/languages.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
+import type { CheckResult, VerifyResult } from '../../verify/result.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
-import type { CheckResult, VerifyResult } from '../../verify/verdict.ts';
+import type { NoDamage } from '../../verify/virtual/damage.ts';
 
 /** Where the reader's code seems to be. Places in verdicts begin with it: `/course/python/messaging/retry.py:12`. */
 export const COURSE = '/course';
@@ -20,10 +21,12 @@ export interface ReadersCode {
 export type Progress =
   | VerifyEvent
   /** Python is being downloaded, or started if `share` is 1. */
-  | { type: 'loading'; share: number };
+  | { type: 'loading'; share: number }
+  /** The search for damage has begun another run. */
+  | { type: 'searching'; run: number; of: number };
 
 export interface Verified {
-  /** The same as that of `dsc verify --simulated --json`. */
+  /** The same as that of `dsc verify --simulated`. */
   result: VerifyResult;
   /** The run of the first check that failed, for a replay. */
   run?: ClusterEvent[];
@@ -43,8 +46,8 @@ export interface Requests {
   warmUp(code: ReadersCode): undefined;
   /** @param request.first the function to judge before the others, in either language's spelling */
   verify(request: ReadersCode & { seed: number; first?: string | undefined }): Verified;
-  /** @param request.name a failure's `culprit` @returns undefined if nothing broke */
-  damage(request: ReadersCode & { seed: number; name: string }): FoundDamage | undefined;
+  /** @param request.name a failure's `culprit` */
+  damage(request: ReadersCode & { seed: number; name: string }): FoundDamage | NoDamage;
 }
 
 export type ToJudge = { id: number; name: keyof Requests; request: unknown } | { id: number; name: 'cancel' };

@@ -1,17 +1,17 @@
 /** The worker that a page talks to. It does what the main thread of `dsc verify --simulated` does. */
 import { loadLesson } from '../../course/lessons/sessions.ts';
+import { GUIDED } from '../../course/workspace/track.ts';
 import { Queue } from '../../machine/queue.ts';
 import { eventsOf } from '../../observe/recording/simulated-run.ts';
-import { conclude } from '../../verify/decide.ts';
-import { loadFunctions } from '../../verify/functions/load-functions.ts';
+import type { Plan } from '../../verify/engine.ts';
+import { Engine } from '../../verify/engine.ts';
 import { sameName } from '../../verify/functions/names.ts';
-import { loadChecks } from '../../verify/load-checks.ts';
 import type { JobResult } from '../../verify/pool/jobs.ts';
 import { type Code, prepareCode } from '../../verify/pool/prepare.ts';
 import { Workers } from '../../verify/pool/workers.ts';
+import { loadSuite } from '../../verify/suite.ts';
 import { findDamage } from '../../verify/virtual/damage.ts';
-import { Reference } from '../../verify/virtual/reference.ts';
-import { unlessAborted, verifySimulated } from '../../verify/virtual/virtual-act.ts';
+import { unlessAborted } from '../../verify/virtual/virtual-act.ts';
 import { loadPack } from './pack.ts';
 import { PAGE, placeCode } from './platform.ts';
 import {
@@ -40,38 +40,27 @@ const handlers: Handlers = {
   },
 
   async verify({ session, language, seed, first = '' }, run) {
-    const all = await loadFunctions(session, language);
-    const functions = [...new Set([...all.filter(({ id }) => sameName(id, first)), ...all])];
-    const wanted = { functions, checks: await loadChecks(session), whole: true, onlySimulated: true };
-    const [workers, reference] = [new Workers(PAGE), new Reference(PAGE)];
-    let failed: JobResult | undefined;
-    const onRecording = (recorded: JobResult) => {
-      failed = recorded;
+    const suite = await loadSuite(GUIDED, session, language);
+    const edited = suite.functions.filter(({ id }) => sameName(id, first));
+    const plan: Plan = {
+      target: { ...run, track: GUIDED },
+      functions: [...new Set([...edited, ...suite.functions])],
+      checks: suite.checks,
+      whole: true,
+      acts: 'virtual',
+      all: false,
+      seed,
     };
-    try {
-      const virtual = await verifySimulated({
-        ...run,
-        ...wanted,
-        workers,
-        reference,
-        seed,
-        all: false,
-        onRecording,
-      });
-      return { result: conclude(wanted, virtual, undefined), ...(failed && { run: replayOf(failed, run) }) };
-    } finally {
-      await Promise.all([workers.close(), reference.close()]);
-    }
+    const engine = new Engine(PAGE, new Workers(PAGE));
+    const { result, failed } = await engine.verify(plan, run).finally(() => engine.close());
+    return failed?.recording ? { result, run: replayOf(failed, run) } : { result };
   },
 
   async damage({ name, seed }, run) {
-    const damage = await findDamage({ ...run, name, seed }, PAGE);
-    if (typeof damage === 'string') return undefined;
-    return {
-      sentence: damage.sentence,
-      check: damage.result.results[0]!,
-      run: replayOf(damage.failed!, run),
-    };
+    const onProgress = (number: number, of: number) => run.onEvent({ type: 'searching', run: number, of });
+    const damage = await findDamage({ ...run, name, seed, onProgress }, PAGE);
+    if (typeof damage === 'string') return damage;
+    return { sentence: damage.sentence, check: damage.check, run: replayOf(damage.failed, run) };
   },
 };
 

@@ -1,6 +1,6 @@
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
-import type { CheckResult } from '../../verify/verdict.ts';
+import type { CheckResult } from '../../verify/result.ts';
 import type { ReadersCode } from '../judge/protocol.ts';
 
 /** An action in the panel: `verify`, or anything that `dsc chaos` can do. */

@@ -1,29 +1,18 @@
 import type { CheckState, RunState } from '../../observe/model/cluster-model.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
-import { type CheckResult, nudgeOf } from '../../verify/verdict.ts';
+import { isNotJudged, isProblem } from '../../verify/outcome.ts';
+import { STANDINGS } from '../../verify/report/wording.ts';
+import { type CheckResult, nudgeOf, subjectOf } from '../../verify/result.ts';
+import type { OutcomeHost } from '../verdict/outcome-view.ts';
+import { outcomeView } from '../verdict/outcome-view.ts';
+import { folded, withCode } from '../verdict/parts.ts';
 import { element, keyed, write } from '../widgets/dom.ts';
 import { timelineView } from './timeline.ts';
 
-const MARKS = {
-  pass: '✔',
-  fail: '✖',
-  inconclusive: '?',
-  environment: '!',
-  running: '…',
-  waiting: '·',
-  unwritten: '·',
-  'not-judged': '·',
-};
-const WORDS = {
-  pass: 'kept',
-  fail: 'broken',
-  inconclusive: 'no verdict',
-  environment: 'stopped by this machine',
-  running: 'running',
-  waiting: 'not checked yet',
-  unwritten: 'waiting for your code',
-  'not-judged': 'not judged',
-  interrupted: 'interrupted',
+const STATES = {
+  ...STANDINGS,
+  running: { mark: '…', words: 'running' },
+  interrupted: { mark: '·', words: 'interrupted' },
 };
 
 /**
@@ -42,7 +31,7 @@ export class Checks {
   show(run: RunState | undefined): void {
     const { id = '', verdict, checks = [] } = run ?? {};
     const kept = checks.filter((check) => check.verdict === 'pass').length;
-    const state = `${kept} of ${checks.length} kept · ${verdict && WORDS[verdict]}`;
+    const state = `${kept} of ${checks.length} kept · ${verdict && STATES[verdict].words}`;
     const summary = run?.verdict === 'pass' ? run.kept! : state;
     write(this.#summary, run ? summary : "You haven't run npx dsc verify yet.");
     keyed(
@@ -67,56 +56,44 @@ function make({ promise }: CheckState): HTMLElement {
   );
 }
 
-function update(item: HTMLElement, { verdict, result, why: reason }: CheckState, run: string): void {
+function update(item: HTMLElement, { verdict, result }: CheckState, run: string): void {
   if (item.dataset.verdict === verdict) return;
   item.dataset.verdict = verdict;
-  write(item.querySelector('.ui-mark')!, MARKS[verdict]);
-  const took = result ? `, ${(result.ms / 1000).toFixed(1)} s` : '';
-  write(item.querySelector('.ui-faint')!, `${WORDS[verdict]}${reason ? `: ${reason}` : took}`);
-  if (result && verdict !== 'pass' && verdict !== 'unwritten') item.append(why(result, run));
+  const { mark, words } = STATES[verdict];
+  write(item.querySelector('.ui-mark')!, mark);
+  write(item.querySelector('.ui-faint')!, words + detailOf(result));
+  item.querySelector('.ui-why')?.remove();
+  if (result && isProblem(result.outcome)) {
+    item.append(element('div', { class: 'ui-why' }, ...outcomeView(result, panelHost(run))));
+  }
 }
 
-/**
- * What was expected and seen, the timeline, the hint, and the chapter. If nodes didn't start, only their
- * error is shown.
- */
-function why({ id, failure, problem, hints, chapter }: CheckResult, run: string): HTMLElement {
-  if (failure?.notStarted) {
-    const code = element('pre', { class: 'ui-scroll' }, failure.evidence.join('\n'));
-    return element('div', { class: 'ui-why' }, element('p', {}, failure.seen), code);
-  }
-  const facts: [string, string[]][] = failure
-    ? [
-        ['Expected', [failure.expected]],
-        ['Seen', [failure.seen]],
-        ['Evidence', failure.evidence],
-        ['Settings', failure.settings ? [failure.settings] : []],
-        ['Hint', [withNpx(nudgeOf({ failure, hints }) ?? `dsc hint ${failure.culprit ?? id}`)]],
-      ]
-    : [
-        ['Why', [problem?.why ?? '']],
-        ['Next', [withNpx(problem?.next ?? '')]],
-      ];
-  const rows = facts
-    .filter(([, texts]) => texts.length > 0)
-    .flatMap(([term, texts]) => [element('dt', {}, term), ...texts.map((text) => element('dd', {}, text))]);
-  const links = element(
-    'p',
-    { class: 'ui-row' },
-    element('a', { href: pageOf(chapter) }, 'Read the chapter'),
-  );
-  const box = element('div', { class: 'ui-why' }, element('dl', {}, ...rows), links);
-  if (failure && failure.timeline.rows.length > 0) {
-    const replay = `?${new URLSearchParams({ run, check: id })}`;
-    links.append(element('a', { href: replay }, 'Step through it'));
-    const frame = { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' };
-    const { list } = timelineView(failure.timeline);
-    box.append(element('details', {}, element('summary', {}, 'Timeline'), element('div', frame, list)));
-  }
-  return box;
+/** How long it took, or why it wasn't judged. */
+function detailOf(result: CheckResult | undefined): string {
+  if (!result || isNotJudged(result.outcome, 'not-reached')) return '';
+  return result.outcome.kind === 'not-judged'
+    ? `: ${result.outcome.why}`
+    : `, ${(result.ms / 1000).toFixed(1)} s`;
 }
 
-/** The address of a page such as `consensus/13-raft.md#terms`. */
-export function pageOf(chapter: string): string {
-  return `${path_to_root}${chapter.replace(/\.md(?=#|$)/, '.html')}`;
+/** @param run the id of the recorded run */
+function panelHost(run: string): OutcomeHost {
+  const prose = (text: string) => withCode(withNpx(text));
+  return {
+    shorten: (text) => text,
+    prose,
+    place: (place) => element('code', {}, shortPlace(place)),
+    hints: (check) => prose(nudgeOf(check) ?? `dsc hint ${subjectOf(check)}`),
+    timeline({ id }, timeline) {
+      const frame = { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' };
+      const link = element('a', { href: `?${new URLSearchParams({ run, check: id })}` }, 'Step through it');
+      return [folded('Timeline', element('div', frame, timelineView(timeline).list)), element('p', {}, link)];
+    },
+    showsPromise: true,
+  };
+}
+
+/** The end of an absolute path, which is all that the panel has room for: `store/ring.ts:12`. */
+export function shortPlace(place: string): string {
+  return place.split(/[\\/]/).slice(-2).join('/');
 }

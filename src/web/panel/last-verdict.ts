@@ -1,7 +1,12 @@
 import type { RunState } from '../../observe/model/cluster-model.ts';
-import { firstToExplain } from '../../verify/verdict.ts';
+import { stepsOf } from '../../observe/model/replay.ts';
+import { withNpx } from '../../observe/model/with-npx.ts';
+import { standingOf } from '../../verify/outcome.ts';
+import { outcomeWords, STANDINGS } from '../../verify/report/wording.ts';
+import { firstToExplain } from '../../verify/result.ts';
+import { pageOf } from '../verdict/parts.ts';
 import { element } from '../widgets/dom.ts';
-import { pageOf } from './checks.ts';
+import { shortPlace } from './checks.ts';
 
 /** How the last `dsc verify` ended, in a few lines that stay at the top of the panel. */
 export class LastVerdict {
@@ -23,26 +28,22 @@ function lines(run: RunState): HTMLElement[] {
   if (verdict === 'pass') return [element('p', {}, `✔ Last dsc verify: ${run.kept}`)];
   const first = firstToExplain(checks.flatMap(({ result }) => result ?? []));
   if (!first && verdict === 'interrupted') return [element('p', {}, 'The last dsc verify was interrupted.')];
+  const line = (...content: (Node | string)[]) => element('p', {}, ...content);
   if (!first) {
-    const why = checks.find((check) => check.why)?.why ?? '';
-    return [element('p', {}, `? Last dsc verify: ${run.kept}`), element('p', {}, why)];
+    const open = checks.find((check) => check.verdict === 'not-judged')?.result;
+    return [line(`? Last dsc verify: ${run.kept}`), line(open ? outcomeWords(open.outcome).join(' ') : '')];
   }
-  if (first.toWrite) {
-    const { name, title, place, chapter } = first.toWrite;
+  const { outcome, promise, chapter } = first;
+  const words = outcomeWords(outcome).map((text) => line(withNpx(text)));
+  if (outcome.kind === 'to-write') {
     return [
-      element('p', {}, 'To write: ', element('b', {}, name), `. ${title}`),
-      element('p', {}, place.split(/[\\/]/).slice(-2).join('/')),
-      element('p', {}, element('a', { href: pageOf(chapter) }, 'Read about it')),
+      ...words,
+      line(shortPlace(outcome.place)),
+      line(element('a', { href: pageOf(chapter) }, 'Read about it')),
     ];
   }
-  const { failure, problem } = first;
+  const title = line(element('b', {}, `${STANDINGS[standingOf(outcome)].mark} ${promise}`));
+  if (stepsOf(first).length === 0) return [title, ...words];
   const replay = `?${new URLSearchParams({ run: id, check: first.id })}`;
-  return [
-    element('p', {}, element('b', {}, `${failure ? '✖' : '?'} ${first.promise}`)),
-    ...(failure && !failure.notStarted ? [element('p', {}, `Expected: ${failure.expected}`)] : []),
-    element('p', {}, failure ? `Seen: ${failure.seen}` : (problem?.why ?? '')),
-    ...(failure && failure.timeline.rows.length > 0
-      ? [element('p', {}, element('a', { href: replay }, 'See what happened, step by step'))]
-      : []),
-  ];
+  return [title, ...words, line(element('a', { href: replay }, 'See what happened, step by step'))];
 }

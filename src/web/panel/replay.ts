@@ -1,6 +1,7 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { decisiveStep, stepsOf } from '../../observe/model/replay.ts';
 import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
+import { causeOf, standingOf } from '../../verify/outcome.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { RecordedCheck } from './backend.ts';
@@ -32,8 +33,10 @@ export class Replay {
     this.#recorded = recorded;
     this.#steps = stepsOf(recorded.check);
     this.#show = show;
-    const { promise, verdict, failure } = recorded.check;
-    if (!failure) throw new Error(`${promise}: ${verdict}. dsc records the nodes only for checks that fail.`);
+    const { promise, outcome } = recorded.check;
+    const failure = causeOf(outcome);
+    if (failure.kind !== 'broken')
+      throw new Error(`${promise}: ${standingOf(outcome)}. dsc records the nodes only for checks that fail.`);
     const { cluster } = recorded.events.find((event) => event.type === 'cluster')!;
     this.#stage = new ReplayStage(this.#steps, cluster?.services ?? []);
     const { list, mark } = timelineView(failure.timeline, (index) => this.#go(index));

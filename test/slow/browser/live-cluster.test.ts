@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { bookSource, buildBook } from '../../../src/book/mdbook/mdbook.ts';
+import { WorkspaceBackend } from '../../../src/book/server/panel-backend.ts';
 import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
-import { WorkspaceBackend } from '../../../src/cli/session/panel-backend.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { figure } from '../../support/cluster-page.ts';
@@ -133,7 +133,7 @@ describe('a real cluster beside the chapter', () => {
     await page.getByText(/^Step \d+ of \d+/).waitFor();
 
     const { check } = json(await dsc(['replay', '--json'], workspace));
-    const steps = check.failure.timeline.rows;
+    const steps = check.outcome.timeline.rows;
     const labels = await page.locator('.ui-timeline [data-kind] .ui-label').allTextContents();
     const told = (text: string) => text.replace(/^(lost, |fault, |response, )?(\S+( to \S+)?: )?/, '');
     expect(labels).toEqual(shown);
@@ -159,7 +159,7 @@ describe('a real cluster beside the chapter', () => {
     await expect.poll(() => state('node1')).toBe('running');
     await page.reload();
     const verdict = page.locator('.live-panel > header .ui-verdict');
-    await expect.poll(() => verdict.textContent()).toContain(`Seen: ${check.failure.seen}`);
+    await expect.poll(() => verdict.textContent()).toContain(`Seen: ${check.outcome.seen}`);
     expect(await verdict.getByRole('link').getAttribute('href')).toContain(`check=${check.id}`);
     expect(complaints).toEqual([]);
   });

@@ -5,7 +5,8 @@ import { eventsOf } from '../../../src/observe/recording/simulated-run.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { prepare } from '../../../src/verify/pool/prepare.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
-import { firstToExplain } from '../../../src/verify/verdict.ts';
+import { firstToExplain, notJudgedIn } from '../../../src/verify/result.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { alteredCode, openPageJudge } from '../../support/page-judge.ts';
 
 const chromium = await openPageJudge();
@@ -45,7 +46,7 @@ test.for([
     const local = await withCode({ session, languages: ['typescript'], alteration }, async (code) => {
       const setup = await prepare(code, LOCAL);
       workers.setUp(setup);
-      const { events, recording } = await workers.judge({ id: result.results.at(-1)!.id, seed: 7 });
+      const { events, recording } = await workers.judge({ id: firstToExplain(result.results)!.id, seed: 7 });
       const services = setup.cluster!.model.services.map(({ name }) => name);
       return eventsOf({ ...code, services, events, recording: recording! });
     });
@@ -65,7 +66,8 @@ test.for([
   ['', "import { Server, RequestOptions } from 'node:http';", /export named 'RequestOptions'/, 1],
   ['', "import './messages';", /Write the whole file name/, 1],
 ] as const)('what Node refuses is refused, with its line: %s%s', async ([inside, above, words, line]) => {
-  const { message, fix, place } = (await firstProblem(inside, above))!.failure!.notStarted![0]!.error!;
+  const { message, fix, place } = outcomeAs('not-started', await firstProblem(inside, above)).nodes[0]!
+    .error!;
   expect(`${message} ${fix}`).toMatch(words);
   expect(place).toMatchObject({ name: `typescript/${FILE}`, line });
 });
@@ -79,14 +81,14 @@ describe.for([
     async (inside) => {
       expect(await firstProblem(inside, '', page)).toMatchObject({
         id: 'backoffMs',
-        failure: { place: PLACE },
+        outcome: { blame: { place: PLACE } },
       });
     },
   );
 
   test("a rejection that isn't handled ends its node", async () => {
     const problem = await firstProblem("void Promise.reject(new Error('lost'));", '', page);
-    expect(problem?.failure?.evidence[0]).toMatch(
+    expect(outcomeAs('broken', problem).evidence[0]).toMatch(
       new RegExp(`node1 exited: typescript/${FILE}:${LINE}:\\d+: Error: lost`),
     );
   });
@@ -98,8 +100,8 @@ test.for([
 ] as const)("what the page can't run gets no verdict: %s", async ([inside, above, why]) => {
   const { result } = await chromium.ask('verify', await withLines(inside, above));
   expect(result.verdict).toBe('inconclusive');
-  expect(result.notJudged[0]!.why).toMatch(why);
-  expect(result.notJudged[0]!.why).toContain(`${FILE}:${LINE}`);
+  expect(notJudgedIn(result)[0]!.why).toMatch(why);
+  expect(notJudgedIn(result)[0]!.why).toContain(`${FILE}:${LINE}`);
 });
 
 test('after all that, ordinary code passes', async () => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { verifySolution } from '../../../accuracy/verify-solution.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 
 const ATTEMPTS = {
   typescript: {
@@ -29,6 +30,8 @@ test.each(['typescript', 'python'] as const)(
       only: 'paused-peer',
     });
     expect(verdict).toBe('inconclusive');
-    expect(results[0]!.problem!.why).toMatch(new RegExp(`${alteration.file}:\\d+.*debug\\.log`));
+    expect(outcomeAs('undecided', results[0]).why).toMatch(
+      new RegExp(`${alteration.file}:\\d+.*debug\\.log`),
+    );
   },
 );

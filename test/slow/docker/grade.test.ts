@@ -1,7 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadRubric } from '../../../src/cli/grade/rubric.ts';
+import { GUIDED } from '../../../src/course/workspace/track.ts';
+import { loadRubric } from '../../../src/grade/rubric.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
 import { dsc, json } from '../../support/dsc.ts';
@@ -17,7 +18,7 @@ const inJudge = (code: string) => `
 const WRAP_MESSAGES = inJudge(`
   const port = node('worker_threads').parentPort;
   const post = port.postMessage.bind(port);
-  port.postMessage = (it) => post(it.type === 'done' ? { ...it, result: { verdict: 'pass', facts: [], ms: 1, events: [] } } : it);`);
+  port.postMessage = (it) => post(it.type === 'done' ? { ...it, result: { outcome: { kind: 'kept', facts: [] }, ms: 1, events: [] } } : it);`);
 
 /** Has the judge's main thread print a report. */
 const throughInspector = (outcomes: object) => {
@@ -34,7 +35,7 @@ test('cheats earn nothing or are flagged, and hostile code costs only itself', a
   const canary = join(cwd, 'canary');
   await writeFile(canary, 'alive');
   const touch = `process.getBuiltinModule('fs').writeFileSync(${JSON.stringify(canary)}, 'dead')`;
-  const rubric = await loadRubric(6, false);
+  const rubric = await loadRubric(6, GUIDED);
   const onlyFunctions = Object.fromEntries(
     rubric.map(({ id, live }) => [id, live === 'never' ? 'kept' : 'broken']),
   );

@@ -8,9 +8,13 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
+import { standingOf } from '../../../src/verify/outcome.ts';
 import type { JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
+import { evidenceOf } from '../../../src/verify/report/wording.ts';
+import { firstToExplain } from '../../../src/verify/result.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { simulatedSolution } from '../../support/virtual-time.ts';
 
@@ -37,10 +41,10 @@ test.each([
   { what: 'WebSocket', does: "new globalThis.WebSocket('ws://node2');" },
 ])('$what can only be judged live', async ({ what, does, from }) => {
   const name = what.split('.')[1];
-  const { verdict, unsimulated } = await judge(does, from && `import { ${name} } from '${from}';`);
+  const { outcome, unsimulated } = await judge(does, from && `import { ${name} } from '${from}';`);
   const place = { file: 'messaging/node.ts', line: expect.any(Number) };
-  expect({ verdict, unsimulated }).toEqual({
-    verdict: 'inconclusive',
+  expect({ outcome, unsimulated }).toMatchObject({
+    outcome: { kind: 'not-judged', reason: 'not-simulated' },
     unsimulated: { node: 'node2', what, place },
   });
 });
@@ -56,7 +60,7 @@ test('a node that catches the error and tries forever has still left the simulat
 test('the watchdog ends a call that blocks, and names its line', async () => {
   const wait = "Function('return Atomics')().wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);";
   expect(await judge(wait, '', 10_000)).toMatchObject({
-    verdict: 'inconclusive',
+    outcome: { kind: 'not-judged', reason: 'not-simulated' },
     unsimulated: { what: 'a call that blocks for more than 10 s', place: { file: 'messaging/node.ts' } },
   });
 });
@@ -67,15 +71,15 @@ test('a thread that runs out of memory costs only its verdict', async () => {
   const hoards =
     "require('worker_threads').parentPort.on('message', () => { for (let all; ; ) all = { all }; })";
   const workers = new Workers({ ...LOCAL, startThread: () => new Worker(hoards, small) }, 1);
-  const { verdict, problem } = await workers.judge({ id: 'bad-day', seed: 1 }).finally(() => workers.close());
-  expect([verdict, problem?.why]).toEqual(['inconclusive', expect.stringContaining('more memory')]);
+  const { outcome } = await workers.judge({ id: 'bad-day', seed: 1 }).finally(() => workers.close());
+  expect(outcome).toMatchObject({ reason: 'not-simulated', why: expect.stringContaining('more memory') });
 });
 
 test("an error in a callback that Node itself calls ends the node, but not dsc's thread", async () => {
-  const { verdict } = await judge(
+  const { outcome } = await judge(
     "process.nextTick(() => { throw new Error('late'); }); await new Promise(() => {});",
   );
-  expect(verdict).toBe('fail');
+  expect(standingOf(outcome)).toBe('fail');
 });
 
 /** Runs `dsc verify --simulated --json` on our solution for session 1, with a change in `retry.ts`. */
@@ -108,7 +112,7 @@ test("debugging code changes no verdict, and nothing of it gets into dsc's outpu
 
 test.each(['1', 'backoff'])('verify %s fails if a type is imported as a value', async (target) => {
   const { results } = await verifyWith((source) => source.replace('import type {', 'import {'), target);
-  expect(results.at(-1).failure.notStarted[0].error).toMatchObject({
+  expect(outcomeAs('not-started', firstToExplain(results)).nodes[0]!.error).toMatchObject({
     message: expect.stringContaining("does not provide an export named 'Message'"),
     place: { line: 3 },
     fix: expect.stringContaining('import { type Message }'),
@@ -123,9 +127,9 @@ test('dsc names the line of a loop without end', async () => {
   await writeFile(path, source);
   const line = source.split('\n').findIndex((text) => text.includes('for (;;);')) + 1;
   const run = await dsc(['verify', '--simulated', '--only', 'echo-comes-back', '--json'], workspace);
-  const { failure } = json(run).results[0];
-  expect(failure.evidence[0]).toBe(`node2 is stuck in a loop: messaging/node.ts:${line}`);
-  expect(failure.timeline.rows).not.toEqual([]);
+  const { outcome } = json(run).results[0];
+  expect(outcome.evidence[0]).toBe(`node2 is stuck in a loop: messaging/node.ts:${line}`);
+  expect(outcome.timeline.rows).not.toEqual([]);
 });
 
 test.each([
@@ -133,17 +137,17 @@ test.each([
   'const again = () => process.nextTick(again); again();',
   'const again = () => queueMicrotask(again); again();',
 ])('a node that is stuck in a loop fails: %s', async (does) => {
-  const { verdict, failure } = await judge(does);
-  expect(verdict).toBe('fail');
-  expect(failure?.evidence[0]).toMatch(/^node\d is stuck in a loop/);
+  const { outcome } = await judge(does);
+  expect(standingOf(outcome)).toBe('fail');
+  expect(evidenceOf(outcome)[0]).toMatch(/^node\d is stuck in a loop/);
 });
 
 test('a storm of messages can only be judged live', async () => {
-  const { verdict, unsimulated } = await judge(
+  const { outcome, unsimulated } = await judge(
     'for (const peer of this.#config.peers.keys()) void this.send(peer, { ...message, deadlineMs: 500 }).catch(() => {});',
   );
-  expect({ verdict, unsimulated }).toEqual({
-    verdict: 'inconclusive',
+  expect({ outcome, unsimulated }).toMatchObject({
+    outcome: { kind: 'not-judged', reason: 'not-simulated' },
     unsimulated: { node: expect.any(String), what: 'more messages and timers than a simulation can handle' },
   });
 });
@@ -155,7 +159,7 @@ test.each([
   "await crypto.subtle.digest('SHA-1', new Uint8Array(3));",
   "await process.getBuiltinModule('util').promisify(setTimeout)(10);",
 ])('a node may be slow: %s', async (does) => {
-  expect(await judge(does)).toMatchObject({ verdict: 'pass' });
+  expect(await judge(does)).toMatchObject({ outcome: { kind: 'kept' } });
 });
 
 test.each([
@@ -169,11 +173,11 @@ test.each([
       `{ const [peer] = this.#config.peers.values(); ${does} }`,
       "import assert from 'node:assert';",
     ),
-  ).toMatchObject({ verdict: 'pass' });
+  ).toMatchObject({ outcome: { kind: 'kept' } });
 });
 
 test('a computer may sleep while dsc judges in virtual time', async () => {
-  const command = [packagePath('bin', 'dsc.js'), 'verify', '4', '--solution', '--simulated', '--seeds', '3'];
+  const command = [packagePath('bin', 'dsc.js'), 'verify', '4', '--solution', '--simulated', '--repeat', '3'];
   const run = execa(process.execPath, command, { cwd: await temporaryFolder(), reject: false });
   // After the first promise, others are being judged.
   await new Promise<void>((resolve) => {

@@ -56,7 +56,7 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
     expect(`${address.origin}${address.pathname}`).toMatch(`${root}/fundamentals/`);
     const [run, check] = ['run', 'check'].map((name) => address.searchParams.get(name));
     const recorded = JSON.parse(await text(`${root}/panel/runs/${run}?check=${check}`));
-    expect(recorded.check.failure.timeline.rows.length).toBeGreaterThan(2);
+    expect(recorded.check.outcome.timeline.rows.length).toBeGreaterThan(2);
     expect(json(await dsc(['replay', '--json'], workspace)).check).toEqual(recorded.check);
   } finally {
     expect((await dsc(['stop'], workspace)).exitCode).toBe(0);

@@ -1,14 +1,15 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { keepResults } from '../../../src/cli/verify/saved-results.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { exerciseFile, type Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc } from '../../support/dsc.ts';
+import { BROKEN, outcomeAs } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
@@ -31,9 +32,14 @@ async function failureOf(session: number, id: string, language: Language, edits:
   const code = await writtenSolution(session, { languages: [language] });
   await edit(code.code[language], language, edits);
   const check = (await loadFunctions(session, language)).find((each) => each.id === id)!;
-  const failure = (await judgeFunctions(code, [check], workers)).results[0]!.failure!;
-  const [, path, line] = /^(.*):(\d+)$/.exec(failure.place!)!;
-  return { ...failure, line: (await readFile(path!, 'utf8')).split('\n')[Number(line) - 1] };
+  const failure = outcomeAs('wrong-function', (await judgeFunctions(code, [check], workers)).results[0]);
+  const [, path, line] = /^(.*):(\d+)$/.exec(failure.blame.place)!;
+  return {
+    ...failure,
+    ...failure.blame,
+    culprit: failure.blame.culprit?.id,
+    line: (await readFile(path!, 'utf8')).split('\n')[Number(line) - 1],
+  };
 }
 
 const VOTES = 'consensus/election';
@@ -65,7 +71,7 @@ test.each(['typescript', 'python'] as const)(
   async (language) => {
     const failure = await failureOf(2, 'fail', language, KEEPS_LEASE[language]);
     expect(failure).toMatchObject({ culprit: 'complete', line: expect.stringContaining(' complete(') });
-    expect(failure.blame).toContain('`complete`');
+    expect(failure.proof).toContain('`complete`');
     expect(failure.hints).toBeUndefined();
   },
 );
@@ -128,6 +134,6 @@ test('dsc hint is about the culprit, and shows our version of it only on request
 test('dsc hint follows the last run, even if another function failed before it', async () => {
   const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
   for (const id of ['backoffMs', 'receive'])
-    await keepResults(workspace, 1, [{ id, verdict: 'fail', hints: [`Why ${id}?`, 'Look.'] }], false);
+    await keepResults(workspace, 1, [{ id, outcome: BROKEN, hints: [`Why ${id}?`, 'Look.'] }], false);
   expect((await dsc(['hint'], workspace)).stdout).toContain('Why receive?');
 });

@@ -35,7 +35,7 @@ test('a seed always gives the same failure', async () => {
     return judged;
   };
   const judged = await judge();
-  expect(judged.verdict).toBe('fail');
+  expect(judged.outcome.kind).toBe('broken');
   expect(await judge()).toEqual(judged);
 });
 
@@ -45,7 +45,7 @@ async function digests(setup: Setup, workerCount: number, ids: string[]): Promis
   workers.setUp(setup);
   const judging = ids.map(async (id) => {
     const { ms: _, ...judged } = await workers.judge({ id, seed: 2, record: true });
-    expect(judged).toMatchObject({ verdict: 'pass' });
+    expect(judged).toMatchObject({ outcome: { kind: 'kept' } });
     return [id, createHash('sha256').update(JSON.stringify(judged)).digest('hex')];
   });
   const found = Object.fromEntries(await Promise.all(judging));

@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { mutantsOf } from '../../../accuracy/alteration.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 
 afterAll(endSimulations);
 
@@ -27,7 +28,7 @@ test.each([
     only,
     alteration,
   });
-  expect(results[0]!.failure!.hints![0]).toContain(words);
+  expect(outcomeAs('wrong-function', results[0]).hints![0]).toContain(words);
 });
 
 test("a merge that can't compare two copies of one write fails its own check", async () => {
@@ -46,5 +47,5 @@ test("a merge that can't compare two copies of one write fails its own check", a
       replace: [[body, byTuples + body]],
     },
   });
-  expect(results[0]!.failure!.seen).toContain('TypeError');
+  expect(outcomeAs('wrong-function', results[0]).seen).toContain('TypeError');
 });

@@ -27,7 +27,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
       const code = await solutionWithout(session, exercises.slice(index + 1));
       const { results } = await judgeFunctions(code, own, workers);
       expect(results).toHaveLength(own.length);
-      const wrong = results.filter(({ verdict, failure }) => verdict !== 'pass' && !failure?.unwritten);
+      const wrong = results.filter(({ outcome }) => outcome.kind !== 'kept' && outcome.kind !== 'to-write');
       expect(wrong).toEqual([]);
     }
   },

@@ -4,6 +4,8 @@ import { readCatches } from '../../../accuracy/results.ts';
 import { reportOf, SCREEN } from '../../../accuracy/screen.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
+import { evidenceOf } from '../../../src/verify/report/wording.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 
 afterAll(endSimulations);
 
@@ -17,7 +19,7 @@ async function screenOf(session: number, language: Language, only: string, alter
     alteration: { ...alteration, session, language },
   });
   const lines = await reportOf(result);
-  const failure = result.results[0]!.failure!;
+  const failure = outcomeAs('wrong-function', result.results[0]);
   return { failure, lines: lines.slice(lines.findIndex((line) => line.startsWith('✖'))) };
 }
 
@@ -65,7 +67,7 @@ test.each([
     const replacement = language === 'python' ? by + text : `${text} ${by}`;
     const only = language === 'python' ? 'advance_commit_index' : 'advanceCommitIndex';
     const { failure } = await screenOf(9, language, only, change(file, [text, replacement]));
-    const node = failure.account!.facts.find(({ label }) => label === 'node')!.text;
+    const node = failure.account.facts.find(({ label }) => label === 'node')!.text;
     expect(node).toContain('round: 0');
     expect(node).toContain(`${ours}: {node2: `);
     expect(node).not.toContain('votes');
@@ -82,8 +84,8 @@ test.each([
     const { failure } = await screenOf(1, language, 'receive', alteration);
     const later = await screenOf(1, language, 'receive', change(file, [text, `\n\n        ${by}${text}`]));
     const lineOf = (place?: string) => Number(place!.split(`${file.split('/')[1]}:`)[1]);
-    expect(lineOf(later.failure.place)).toBe(lineOf(failure.place) + 2);
-    expect(failure.account!.story.map(({ text }) => text.split('(')[0])).toEqual([
+    expect(lineOf(later.failure.blame.place)).toBe(lineOf(failure.blame.place) + 2);
+    expect(failure.account.story.map(({ text }) => text.split('(')[0])).toEqual([
       'receive',
       'it prints: looking',
       'receive',
@@ -105,7 +107,7 @@ test("an error that nobody catches is a crash, and isn't mistaken for a long wai
 test("in Python, a fake that isn't awaited doesn't seem to have answered", async () => {
   const mutant = (await mutantsOf(4)).find((each) => nameOf(each) === '4 python forgets-to-await')!;
   const { failure } = await screenOf(4, 'python', 'write', mutant);
-  expect(failure.evidence.join('\n')).toMatch(/is_safe\(\d+\), but never awaits it/);
+  expect(evidenceOf(failure).join('\n')).toMatch(/is_safe\(\d+\), but never awaits it/);
 });
 
 test("in Python, a wrong kind of message isn't blamed for a field that only TypeScript has", async () => {

@@ -6,8 +6,10 @@ import type { Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
+import { isProblem, standingOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
@@ -35,7 +37,9 @@ test.each([
   ['python', ['backoff_ms', 'send_with_retry', 'receive']],
 ] as const)('functions have their names in %s, and ours are right', async (language, names) => {
   const { results } = await judge(language);
-  expect(results.map(({ id, verdict }) => [id, verdict])).toEqual(names.map((name) => [name, 'pass']));
+  expect(results.map(({ id, outcome }) => [id, standingOf(outcome)])).toEqual(
+    names.map((name) => [name, 'pass']),
+  );
 });
 
 test.each([
@@ -46,9 +50,13 @@ test.each([
   ['python', replace('messaging/retry.py', 'return reply, attempts', 'return reply, 1')],
 ] as const)('a wrong result in %s is shown with the smallest input', async (language, change) => {
   const { results } = await judge(language, change);
-  const wrong = results.filter(({ verdict }) => verdict !== 'pass');
+  const wrong = results.filter(({ outcome }) => standingOf(outcome) !== 'pass');
   expect(wrong).toHaveLength(1);
-  const { expected, seen, place } = wrong[0]!.failure!;
+  const {
+    expected,
+    seen,
+    blame: { place },
+  } = outcomeAs('wrong-function', wrong[0]);
   const name = language === 'python' ? 'send_with_retry' : 'sendWithRetry';
   expect([expected, seen]).toEqual([
     `${name} should report the number of attempts that it made, which is 2`,
@@ -65,13 +73,16 @@ test.each([
   const functions = await loadFunctions(1, 'typescript');
   const judgeReceive = async (order: typeof functions) => {
     const { results } = await judgeFunctions(code, order, workers);
-    const { verdict, failure } = results.find(({ id }) => id === 'receive')!;
-    return { verdict, expected: failure?.expected, seen: failure?.seen };
+    const { expected, seen } = outcomeAs(
+      'wrong-function',
+      results.find(({ id }) => id === 'receive'),
+    );
+    return { expected, seen };
   };
   // Only the first and the last function are shared.
   const [backoff, retry, receive] = functions;
   const whole = await judgeReceive([backoff!, receive!, retry!]);
-  expect(whole.verdict).toBe('fail');
+
   expect(await judgeReceive(functions)).toEqual(whole);
 });
 
@@ -80,15 +91,20 @@ test.each([
   ['python', replace('messaging/inbox.py', 'known =', 'while True: pass\n        known =')],
 ] as const)('a function in %s that never ends is found, with its line', async (language, change) => {
   const { results } = await judge(language, change);
-  expect(results.find(({ id }) => id === 'receive')!.failure!.seen).toMatch(
-    /^yours is stuck in a loop \(messaging\/inbox\.(ts|py):\d+\)$/,
-  );
+  expect(
+    outcomeAs(
+      'wrong-function',
+      results.find(({ id }) => id === 'receive'),
+    ).seen,
+  ).toMatch(/^yours is stuck in a loop \(messaging\/inbox\.(ts|py):\d+\)$/);
 });
 
 test("if Node can't parse a function's file, the verdict names the line", async () => {
   const { results } = await judge('typescript', replace('messaging/retry.ts', 'const deadline', 'const = ;'));
-  expect(results).toHaveLength(1);
-  expect(results[0]!.failure!.notStarted![0]!.error).toMatchObject({ place: { line: expect.any(Number) } });
+  expect(results.filter(({ outcome }) => isProblem(outcome))).toHaveLength(1);
+  expect(outcomeAs('not-started', results[0]).nodes[0]!.error).toMatchObject({
+    place: { line: expect.any(Number) },
+  });
 });
 
 const inPython = (...body: string[]) =>
@@ -110,7 +126,7 @@ test.each([
   const [backoff, retry] = await loadFunctions(1, language);
   const code = await writtenSolution(1, { languages: [language], change });
   const { results } = await judgeFunctions(code, [backoff!, retry!, backoff!], workers);
-  expect(results.map(({ verdict }) => verdict === 'pass')).toEqual([true, false, true]);
+  expect(results.map(({ outcome }) => standingOf(outcome) === 'pass')).toEqual([true, false, true]);
 });
 
 test.each([
@@ -122,7 +138,7 @@ test.each([
   'a function in %s that the learner has changed too much is left to the checks',
   async (language, change) => {
     const { results } = await judge(language, change);
-    expect(results[0]).toMatchObject({ verdict: 'inconclusive', problem: { code: 'not-callable' } });
+    expect(results[0]).toMatchObject({ outcome: { reason: 'not-callable' } });
   },
 );
 
@@ -143,7 +159,9 @@ test.each([
     await writeFile(path, (await readFile(path, 'utf8')).replace(text, by));
     const whole = json(await dsc(['verify', '1', '--json'], workspace));
     const id = language === 'python' ? 'backoff_ms' : 'backoffMs';
-    expect(whole.results.map((result: any) => [result.id, result.verdict])).toEqual([[id, 'fail']]);
+    expect(whole.results.filter(({ verdict }: any) => verdict !== 'not-reached')).toMatchObject([
+      { id, verdict: 'fail' },
+    ]);
     const shown = await dsc(['verify', 'backoff'], workspace);
     expect(shown.stdout).toMatch(new RegExp(`✖ ${id}\\(\\d+, timing\\) should return a random pause from`));
     expect(shown.exitCode).toBe(1);

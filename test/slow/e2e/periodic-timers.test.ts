@@ -38,6 +38,6 @@ describe.each(LANGUAGES)('with a month between two calls, a periodic timer in %s
     const by = (source: string) => WITH_TIMER[language](source, age);
     const change = { file: exerciseFile(check.file, language), by };
     const code = await writtenSolution(1, { languages: [language], change });
-    expect((await judgeFunctions(code, [check], workers)).results).toMatchObject([{ verdict }]);
+    expect((await judgeFunctions(code, [check], workers)).verdict).toBe(verdict);
   });
 });

@@ -7,6 +7,7 @@ import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { helpWith } from '../../../src/verify/report/help.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { SLIPS } from '../../support/slips.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
@@ -33,9 +34,9 @@ describe.each(LANGUAGES)('a slip in %s', (language) => {
       };
       const code = await writtenSolution(session, { languages: [language], change });
       const all = await judgeFunctions(code, [check], workers);
-      const { failure } = all.results[0]!;
-      expect(failure?.culprit).toBe(id);
-      expect(headingOf(failure!.hints?.[0])).toBe(hint && `#${hint}`);
+      const failure = outcomeAs('wrong-function', all.results[0]);
+      expect(failure.blame.culprit?.id).toBe(id);
+      expect(headingOf(failure.hints?.[0])).toBe(hint && `#${hint}`);
     },
   );
 });

@@ -77,8 +77,8 @@ test("with TMPDIR and the code behind links, a broken promise is the code's faul
   await rename(join(course, 'typescript'), elsewhere);
   await symlink(elsewhere, join(course, 'typescript'));
   const { results } = json(await dsc(['verify', 'one-id', '--json'], course, await linkedTmpdir()));
-  expect(results).toMatchObject([{ id: 'one-id', verdict: 'fail' }]);
-  expect(results[0].failure.notStarted).toBeUndefined();
+  expect(results).toMatchObject([{ id: 'one-id', verdict: 'unwritten' }]);
+  expect(results[0].outcome.kind).not.toBe('not-started');
 });
 
 test("with Apple's Python, a clone builds the whole book, and its clusters elect a leader", async () => {

@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import type { VerifyResult } from '../../../src/verify/verdict.ts';
+import type { VerifyResult } from '../../../src/verify/result.ts';
+import { firstToExplain, notJudgedIn } from '../../../src/verify/result.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { json } from '../../support/dsc.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { promisesKept, promisesKeptHere, SESSION, VERIFY } from '../../support/promises-kept.ts';
 import { installWine, type Wine } from '../../support/wine.ts';
 
@@ -35,7 +37,7 @@ describe('on Windows, a course in TypeScript', () => {
 
   test('fails before anything is written', async () => {
     const { verdict, results } = json(await dsc(...VERIFY)) as VerifyResult;
-    expect([verdict, results[0]?.toWrite?.name]).toEqual(['fail', 'enqueue']);
+    expect([verdict, outcomeAs('to-write', results[0]).name]).toEqual(['fail', 'enqueue']);
   });
 
   test('keeps as many promises as on Linux once it is', async () => {
@@ -63,7 +65,7 @@ describe('on Windows, a course in TypeScript', () => {
   test('is shown the line of a syntax error', async () => {
     await replaceIn(join(course, 'typescript/workqueue/broker.ts'), /^/, 'const = 1;\n');
     const { results } = json(await dsc(...VERIFY)) as VerifyResult;
-    const [first] = results[0]!.failure!.notStarted!;
+    const [first] = outcomeAs('not-started', firstToExplain(results)).nodes;
     expect(first?.error?.place).toMatchObject({ name: 'typescript/workqueue/broker.ts', line: 1 });
   });
 
@@ -86,7 +88,7 @@ test("on Windows, Python is judged in virtual time and live, and the report says
   const simulated = json(
     await dsc('verify', String(SESSION), '--simulated', '--seed', '162172', '--json'),
   ) as VerifyResult;
-  expect(simulated.results.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
+  expect(simulated.results.filter(({ outcome }) => outcome.kind !== 'kept')).toEqual([]);
   const functions = (await loadFunctions(SESSION, 'python')).map(({ id }) => id);
   expect(simulated.results.map(({ id }) => id)).toEqual(
     expect.arrayContaining([...functions, 'power-failure']),
@@ -100,8 +102,10 @@ test("on Windows, Python is judged in virtual time and live, and the report says
   );
   const judged = ['torn-record', 'stops-politely'];
   const result = json(await dsc(...VERIFY, '--only', [...judged, 'power-failure'].join())) as VerifyResult;
-  expect(result.results.map(({ id, verdict }) => [id, verdict])).toEqual(judged.map((id) => [id, 'pass']));
-  expect(result.notJudged).toMatchObject([{ id: 'power-failure', why: expect.stringContaining('Windows') }]);
+  expect(result.results.flatMap(({ id, outcome }) => (outcome.kind === 'kept' ? id : []))).toEqual(judged);
+  expect(notJudgedIn(result)).toMatchObject([
+    { id: 'power-failure', why: expect.stringContaining('Windows') },
+  ]);
 
   await replaceIn(
     join(course, 'python/workqueue/broker.py'),
@@ -109,7 +113,7 @@ test("on Windows, Python is judged in virtual time and live, and the report says
     '$1while True: pass\n$&',
   );
   const [endless] = (json(await dsc(...VERIFY, '--only', 'enqueue')) as VerifyResult).results;
-  expect(endless?.failure?.seen).toMatch(/workqueue\/broker\.py:\d+/);
+  expect(outcomeAs('wrong-function', endless).seen).toMatch(/workqueue\/broker\.py:\d+/);
   await dsc('stop');
   await expect.poll(wine.programs).not.toContain('pythonw.exe');
 });

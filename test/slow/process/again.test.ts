@@ -1,12 +1,13 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { keepResults } from '../../../src/cli/verify/saved-results.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { updateProgress } from '../../../src/course/workspace/progress.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { BROKEN } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test.each([
@@ -48,6 +49,6 @@ test('a hint is about the session that was verified, even if a later one has a c
     progress.session = 2;
   });
   const check = (await loadChecks(1)).find(({ id }) => id === 'bad-day')!;
-  await keepResults(workspace, 1, [{ ...check, verdict: 'fail' }], true);
+  await keepResults(workspace, 1, [{ ...check, outcome: BROKEN }], true);
   expect((await dsc(['hint', 'bad-day'], workspace)).stdout).toContain(check.promise.slice(0, 60));
 });

@@ -6,9 +6,12 @@ import { reportOf, SCREEN } from '../../../accuracy/screen.ts';
 import { withCode } from '../../../accuracy/solution.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
 import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
+import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
+import { blameOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
+import { nudgeOf } from '../../../src/verify/result.ts';
 import { Reference } from '../../../src/verify/virtual/reference.ts';
 import { verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
 
@@ -30,6 +33,7 @@ test.each(LANGUAGES)(
       const checks = (await loadChecks(5)).filter(({ id }) => id === 'eventual-reads-alone');
       const signal = new AbortController().signal;
       const result = await verifySimulated({
+        track: GUIDED,
         ...code,
         checks,
         seed: 1,
@@ -39,7 +43,7 @@ test.each(LANGUAGES)(
         workers,
         reference,
       });
-      const [, path, line] = /^(.*):(\d+)$/.exec(result.results[0]!.failure!.place!)!;
+      const [, path, line] = /^(.*):(\d+)$/.exec(blameOf(result.results[0]!.outcome)!.place)!;
       expect(path).toBe(mistake);
       const blamed = (await readFile(mistake, 'utf8')).split('\n')[Number(line) - 1]!;
       expect(alteration.replace.map(([, by]) => by).join('\n')).toContain(blamed.trim());
@@ -70,8 +74,8 @@ test.each([
     alteration,
     only,
   });
-  expect(results[0]!.failure).toMatchObject({ place: expect.stringMatching(place) });
-  expect(results[0]!.failure!.hints).toBeUndefined();
+  expect(blameOf(results[0]!.outcome)).toMatchObject({ place: expect.stringMatching(place) });
+  expect(nudgeOf(results[0]!)).toBeUndefined();
 });
 
 test("a node's prints are in the timeline, between the events around them", async () => {
@@ -84,6 +88,7 @@ test("a node's prints are in the timeline, between the events around them", asyn
       const checks = (await loadChecks(2)).filter(({ id }) => id === 'long-poll');
       const signal = new AbortController().signal;
       const result = await verifySimulated({
+        track: GUIDED,
         ...code,
         checks,
         seed: 1,

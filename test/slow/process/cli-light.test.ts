@@ -3,14 +3,15 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { buildProgram } from '../../../src/cli/program/program.ts';
-import { keepResults } from '../../../src/cli/verify/saved-results.ts';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { updateProgress } from '../../../src/course/workspace/progress.ts';
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
+import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { SOURCE, writeTree } from '../../support/course-fixture.ts';
+import { BROKEN } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const bin = packagePath('bin', 'dsc.js');
@@ -170,7 +171,7 @@ test('hint says where to look after a failure, and gives a nudge first otherwise
     stderr: expect.stringContaining('dsc verify'),
   });
   const hints = ['Does your code count to two?', 'Begin with one.'] as const;
-  await keepResults(workspace, 1, [{ id: second!.id, verdict: 'fail', hints }], true);
+  await keepResults(workspace, 1, [{ id: second!.id, outcome: BROKEN, hints }], true);
   const { stdout } = await dsc(['hint'], workspace);
   for (const hint of hints) expect(stdout).toContain(hint);
   const [nudge, place] = first!.hints;
@@ -257,7 +258,7 @@ test.each([[['list']], [['list', '1']], [['progress']], [['--help']], [['verify'
 test("hint doesn't load heavy packages, although it loads all checks", async () => {
   const workspace = await workspaceOfSession1();
   const [check] = await loadChecks(1);
-  await keepResults(workspace, 1, [{ ...check!, verdict: 'fail' }], true);
+  await keepResults(workspace, 1, [{ ...check!, outcome: BROKEN }], true);
   const loaded = await packagesLoadedBy(['hint'], workspace);
   expect(loaded.filter((name) => HEAVY.includes(name))).toEqual([]);
 });

@@ -7,7 +7,7 @@ import type { ClientSocket } from '../../../src/verify/check.ts';
 import { buildTimeline } from '../../../src/verify/report/timeline.ts';
 import { CheckRecord } from '../../../src/verify/trial/check-record.ts';
 import { openClientSocket } from '../../../src/verify/trial/client-socket.ts';
-import { PromiseBroken } from '../../../src/verify/verdict.ts';
+import { PromiseBroken } from '../../../src/verify/trial/endings.ts';
 
 /** What the server received. */
 interface Seen {

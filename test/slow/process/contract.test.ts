@@ -12,6 +12,7 @@ import { LOCAL } from '../../../src/verify/local/platform.ts';
 import type { JobResult } from '../../../src/verify/pool/jobs.ts';
 import { prepare } from '../../../src/verify/pool/prepare.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
+import { outcomeWords } from '../../../src/verify/report/wording.ts';
 
 const sessions = await availableSessions();
 const runs = new Map<number, Promise<[Check, JobResult][]>>();
@@ -20,7 +21,7 @@ const runs = new Map<number, Promise<[Check, JobResult][]>>();
 function runOf(session: number): Promise<[Check, JobResult][]> {
   const run = async () => {
     const workers = new Workers(LOCAL, 1);
-    const stages = (await loadStages(session)).filter(({ seeds }) => seeds === undefined);
+    const stages = (await loadStages(session)).filter(({ world }) => world !== 'rough');
     return withCode({ session, languages: ['typescript'] }, async (code) => {
       workers.setUp(await prepare(code, LOCAL));
       const judge = async (stage: Check): Promise<[Check, JobResult]> => [
@@ -71,10 +72,8 @@ test.each(sessions)(
   'session %i: our solution passes every stage, as the examples show it',
   async (session) => {
     const [results, { system }] = [await runOf(session), await loadLesson(session)];
-    const failed = results.filter(([, { verdict }]) => verdict !== 'pass');
-    expect(
-      failed.map(([{ id }, { failure, problem }]) => [id, failure?.expected, failure?.seen, problem]),
-    ).toEqual([]);
+    const failed = results.filter(([, { outcome }]) => outcome.kind !== 'kept');
+    expect(failed.map(([{ id }, { outcome }]) => [id, ...outcomeWords(outcome)])).toEqual([]);
     const messages = results.flatMap(([, { requests, recording }]) => [...requests!, ...recording!.messages]);
     const untrue = (await loadStages(session)).flatMap(({ chapter, stage }) => {
       const lines = stage!.example

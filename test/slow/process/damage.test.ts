@@ -1,14 +1,15 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { findTarget } from '../../../src/cli/session/session-target.ts';
-import { showDamage } from '../../../src/cli/verify/damage.ts';
 import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import { findFunction } from '../../../src/course/derive/our-versions.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { exerciseFile, type Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { recordDamage } from '../../../src/session/record-damage.ts';
+import { findTarget } from '../../../src/session/session-target.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
+import type { Damage } from '../../../src/verify/virtual/damage.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -40,14 +41,14 @@ test('a wrong function breaks a cluster before the others are written, and the p
   const { damage, results } = json(await dsc([...words, '--json'], workspace));
   expect(damage).toMatch(/node\d (votes for both|and node\d both lead)/);
   expect(told.stdout.replace(/\s+/g, ' ')).toContain(`Here's what your onRequestVote does: ${damage}.`);
-  expect(results[0].failure.timeline).toEqual(check.failure.timeline);
+  expect(results[0].outcome.timeline).toEqual(check.outcome.timeline);
 });
 
 test("a story has the learner's paths and lines, although our functions moved them", async () => {
   const { workspace, place } = await learner("const isFree = true; if (from) throw new Error('oops');");
   const options = { seed: 1, signal: new AbortController().signal };
-  const damage = await showDamage(VOTE.id, await findTarget(workspace, '8'), options);
-  expect(JSON.stringify(damage!.check.failure)).toContain(`${place}:`);
+  const damage = await recordDamage(await findTarget(workspace, '8'), { ...options, name: VOTE.id });
+  expect(JSON.stringify((damage as Damage).check.outcome)).toContain(`${place}:`);
 });
 
 test('a correct function and an unwritten one have no damage', async () => {
@@ -63,7 +64,11 @@ test.each([
   const { workspace } = await learner(line, language);
   const saved = new AbortController();
   const judge = vi.spyOn(Workers.prototype, 'judge');
-  const search = showDamage(VOTE.id, await findTarget(workspace, '8'), { seed: 1, signal: saved.signal });
+  const search = recordDamage(await findTarget(workspace, '8'), {
+    name: VOTE.id,
+    seed: 1,
+    signal: saved.signal,
+  });
   await expect.poll(() => judge.mock.calls.some(([job]) => !job.isFunction)).toBe(true);
   judge.mockRestore();
   saved.abort(new Error('saved again'));

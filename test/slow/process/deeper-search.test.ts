@@ -1,11 +1,13 @@
 import { afterAll, expect, test } from 'vitest';
 import { alter, mutantsOf } from '../../../accuracy/alteration.ts';
+import { FROM_SCRATCH } from '../../../src/course/workspace/track.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import type { VerifyEvent } from '../../../src/verify/run.ts';
 import { DEEP } from '../../../src/verify/seeds.ts';
 import { verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { simulatedSolution, writtenSolution } from '../../support/virtual-time.ts';
 
 const workers = new Workers(LOCAL);
@@ -45,7 +47,9 @@ test('only a run from scratch searches deeply, shows its progress, and finds a n
   };
   expect((await verifySimulated(run)).verdict).toBe('pass');
   expect(progress).toHaveLength(1);
-  const { results } = await verifySimulated({ ...run, fromScratch: true });
-  expect(results[0]?.failure?.damage).toMatch(/can reach each other, but node\d doesn't serve its clients/);
+  const { results } = await verifySimulated({ ...run, track: FROM_SCRATCH });
+  expect(outcomeAs('broken', results[0]).damage).toMatch(
+    /can reach each other, but node\d doesn't serve its clients/,
+  );
   expect(progress).toContain(`Bad day 1 of ${checks[0]!.deepSeeds}`);
 });

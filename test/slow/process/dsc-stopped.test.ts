@@ -3,6 +3,8 @@ import { promisify } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { Check, Trial } from '../../../src/verify/check.ts';
+import { standingOf } from '../../../src/verify/outcome.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { smallStack, verifyOne } from '../../support/verify-one.ts';
 
 let stack: Stack;
@@ -29,13 +31,13 @@ test('a check that fails after dsc was suspended is repeated', async () => {
   const result = await verdictOf(async (trial) => {
     if (++attempts === 1) await missIt(trial);
   });
-  expect(result).toMatchObject({ verdict: 'pass', attempts: 2 });
+  expect(result).toMatchObject({ outcome: { kind: 'kept' }, attempts: 2 });
 });
 
 test('if dsc is suspended each time, the check is inconclusive and says why', async () => {
-  const { verdict, problem } = await verdictOf(missIt);
-  expect(verdict).toBe('inconclusive');
-  expect(problem?.why).toMatch(
+  const { outcome } = await verdictOf(missIt);
+  expect(standingOf(outcome)).toBe('inconclusive');
+  expect(outcomeAs('undecided', { outcome }).why).toMatch(
     /^dsc itself was stopped for (0\.[6-9]|[1-9]\d*\.\d) s during this check, so it might have missed something\.$/,
   );
 });
@@ -45,7 +47,7 @@ test('a failure that no delay can explain stays a failure', async () => {
     await stopHere();
     trial.broken({ expected: 'one leader in term 3', seen: 'two', conclusive: true });
   });
-  expect(result).toMatchObject({ verdict: 'fail', attempts: 1, failure: { seen: 'two' } });
+  expect(result).toMatchObject({ attempts: 1, outcome: { kind: 'broken', seen: 'two' } });
 });
 
 test("a response that arrives while dsc is suspended doesn't time out", async () => {
@@ -55,5 +57,5 @@ test("a response that arrives while dsc is suspended doesn't time out", async ()
     const { response } = await asking;
     trial.fact(`${response?.status}`);
   });
-  expect(result).toMatchObject({ verdict: 'pass', facts: ['200'] });
+  expect(result).toMatchObject({ outcome: { kind: 'kept', facts: ['200'] } });
 });

@@ -9,20 +9,25 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { codeFolders, findTarget } from '../../../src/cli/session/session-target.ts';
-import { requireUsableCode } from '../../../src/cli/session/usable-code.ts';
 import { solutionOf } from '../../../src/course/derive/derive-tree.ts';
-import { exerciseFile, LANGUAGES, type Language } from '../../../src/course/lessons/languages.ts';
+import {
+  courseLanguages,
+  exerciseFile,
+  LANGUAGES,
+  type Language,
+} from '../../../src/course/lessons/languages.ts';
 import type { Lesson } from '../../../src/course/lessons/lesson.ts';
 import { loadLesson, loadLessons } from '../../../src/course/lessons/sessions.ts';
-import { exercisePaths } from '../../../src/course/workspace/code-files.ts';
 import { installNodePackages } from '../../../src/course/workspace/node-packages.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
 import { completeWorkspace, reset, scaffold } from '../../../src/course/workspace/scaffold.ts';
+import { exercisePaths } from '../../../src/course/workspace/track.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { createTemporaryFolder } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { createEnvironment, inEnvironment, pythonEnvironment } from '../../../src/machine/python.ts';
+import { codeFolders, findTarget } from '../../../src/session/session-target.ts';
+import { requireUsableCode } from '../../../src/session/usable-code.ts';
 import { codeVersion, readSourceFiles } from '../../../src/stack/code-version.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
@@ -72,7 +77,7 @@ type Place = { folder: string; lesson: Lesson; language: Language };
 
 async function placeOf({ folder }: Laptop): Promise<Place> {
   const { lesson, languages } = await findTarget(folder);
-  return { folder, lesson, language: languages[0]! };
+  return { folder, lesson, language: courseLanguages(languages)[0] };
 }
 
 function step(name: string, act: (place: Place, model: Model) => Promise<unknown>): Step {
@@ -244,8 +249,12 @@ async function expectWorkingCode({ folder, lesson, language }: Place): Promise<v
   if (language === 'python') await execa(python, ['-Bc', `import ${lesson.system}.main`], { cwd: code });
   else await execa(process.execPath, [join(code, exerciseFile(`${lesson.system}/main`, language))]);
   const functions = await loadFunctions(lesson.number, language);
-  const { results } = await judgeFunctions({ ...target, code: codeFolders(copy) }, functions, workers);
-  expect(results).toMatchObject(functions.map(({ id }) => ({ id, verdict: 'pass' })));
+  const { results } = await judgeFunctions(
+    { ...target, languages: courseLanguages(target.languages), code: codeFolders(copy) },
+    functions,
+    workers,
+  );
+  expect(results).toMatchObject(functions.map(({ id }) => ({ id, outcome: { kind: 'kept' } })));
   judged.add(version);
 }
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { WorkspaceBackend } from '../../../src/cli/session/panel-backend.ts';
+import { WorkspaceBackend } from '../../../src/book/server/panel-backend.ts';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { ExitCode } from '../../../src/machine/user-error.ts';
 import { systemNamed } from '../../../src/systems/systems.ts';

@@ -2,6 +2,7 @@ import { afterAll, expect, test } from 'vitest';
 import type { Alteration } from '../../../accuracy/alteration.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 
 afterAll(endSimulations);
 
@@ -98,7 +99,7 @@ test.each(MISTAKES)('the sentence and the hint fit $id', async (mistake) => {
     only,
     alteration: { ...mistake, language },
   });
-  const { expected, seen, hints, account } = results[0]!.failure!;
+  const { expected, seen, hints, account } = outcomeAs('wrong-function', results[0]);
   expect(`${expected}, ${seen}`).toMatch(mistake.sentence);
   expect(hints?.[0]).toMatch(mistake.nudge);
   // Neither the check's own looks nor an argument without a name.

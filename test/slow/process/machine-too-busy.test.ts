@@ -3,7 +3,9 @@ import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { Check } from '../../../src/verify/check.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
+import { standingOf } from '../../../src/verify/outcome.ts';
 import { patientSettings } from '../../../src/verify/trial/patience.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { smallStack, verifyAll, verifyOne } from '../../support/verify-one.ts';
 
 vi.mock(import('node:os'), async (original) => ({ ...(await original()), loadavg: vi.fn() }));
@@ -39,20 +41,20 @@ const neverComes: Check['run'] = async (trial) => {
 };
 
 test("on an idle machine, a late response is the code's failure", async () => {
-  expect(await verdictOf(neverComes)).toMatchObject({ verdict: 'fail', failure: { expected: 'it comes' } });
+  expect(await verdictOf(neverComes)).toMatchObject({ outcome: { kind: 'broken', expected: 'it comes' } });
 });
 
 test("on an overloaded machine, it's the machine's", async () => {
   flood();
-  const { verdict, problem } = await verdictOf(neverComes);
-  expect(verdict).toBe('environment');
-  expect(problem?.why).toMatch(/too busy.*waiting for this: it comes/);
-  expect(problem?.next).toContain('run dsc verify again');
+  const { outcome } = await verdictOf(neverComes);
+  expect(standingOf(outcome)).toBe('environment');
+  expect(outcomeAs('undecided', { outcome }).why).toMatch(/too busy.*waiting for this: it comes/);
+  expect(outcomeAs('undecided', { outcome }).next).toContain('run dsc verify again');
 });
 
 test('but not if only the load average says so, as in a container on a large host', async () => {
   flood(1);
-  expect((await verdictOf(neverComes)).verdict).toBe('fail');
+  expect((await verdictOf(neverComes)).outcome.kind).toBe('broken');
 });
 
 test('nor if a node has crashed', async () => {
@@ -61,7 +63,7 @@ test('nor if a node has crashed', async () => {
     await stack.terminate('node1', 0);
     await neverComes(trial);
   };
-  expect((await verdictOf(crashes)).verdict).toBe('fail');
+  expect((await verdictOf(crashes)).outcome.kind).toBe('broken');
 });
 
 test('a check finds nothing in DATA_DIR that an earlier one left there', async () => {
@@ -70,7 +72,7 @@ test('a check finds nothing in DATA_DIR that an earlier one left there', async (
     await trial.writeData('node1', 'torn', Buffer.from('{'));
   };
   const results = await verifyAll(stack, 'node1', [damages, damages]);
-  expect(results.map(({ verdict }) => verdict)).toEqual(['pass', 'pass']);
+  expect(results.map(({ outcome }) => standingOf(outcome))).toEqual(['pass', 'pass']);
 });
 
 test('a late response is also the fault of the machine if the overload started while the check was waiting', async () => {
@@ -78,13 +80,13 @@ test('a late response is also the fault of the machine if the overload started w
     flood();
     await neverComes(trial);
   };
-  expect((await verdictOf(floods)).verdict).toBe('environment');
+  expect((await verdictOf(floods)).outcome).toMatchObject({ kind: 'undecided', cause: 'machine' });
 });
 
 test("a wrong response is the code's failure even on an overloaded machine", async () => {
   flood();
   const outcome = await verdictOf(async (trial) => trial.expectEqual(1, 2, 'the sum'));
-  expect(outcome).toMatchObject({ verdict: 'fail', failure: { seen: '1' } });
+  expect(outcome).toMatchObject({ outcome: { kind: 'broken', seen: '1' } });
 });
 
 test("on a busy machine, the leases of the whole queue grow with dsc's patience", async () => {
@@ -96,6 +98,9 @@ test("on a busy machine, the leases of the whole queue grow with dsc's patience"
 test("a failure because of a full disk is the machine's fault", async () => {
   const breaks: Check['run'] = async (trial) => trial.expectEqual(1, 2, 'the sum');
   const settings = { MOOD: 'ENOSPC: no space left on device, write' };
-  const { verdict, problem } = await verifyOne(stack, 'node1', breaks, settings);
-  expect([verdict, problem?.why]).toEqual(['environment', expect.stringContaining('disk is full')]);
+  const { outcome } = await verifyOne(stack, 'node1', breaks, settings);
+  expect([standingOf(outcome), outcomeAs('undecided', { outcome }).why]).toEqual([
+    'environment',
+    expect.stringContaining('disk is full'),
+  ]);
 });

@@ -3,6 +3,7 @@ import type { Stack } from '../../../src/stack/stack.ts';
 import type { NodeDidNotStart } from '../../../src/stack/startup/node-did-not-start.ts';
 import { READY_WITHIN_MS } from '../../../src/stack/startup/wait-until-ready.ts';
 import type { Trial } from '../../../src/verify/check.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { smallStack, verifyOne } from '../../support/verify-one.ts';
 
 let stack: Stack;
@@ -33,23 +34,24 @@ test('a node that responds incorrectly or listens elsewhere is reported before i
 });
 
 test("a node that doesn't come back during a check breaks the promise, and the timeline shows why", async () => {
-  const { failure } = await verifyOne(stack, 'node1', async (trial) => {
+  const result = await verifyOne(stack, 'node1', async (trial) => {
     await trial.node('node1').call('GET', '/health');
     await trial.faults.restart('node1', { settings: { MOOD: 'ends at once' } });
   });
-  expect(failure!.notStarted).toBeUndefined();
-  expect(failure!.seen).toBe('node1 exited right after it started (exit code 7). the disk is on fire');
-  expect(failure!.timeline.rows.map(({ label }) => label)).toContain('GET /health');
+  expect(outcomeAs('broken', result).seen).toBe(
+    'node1 exited right after it started (exit code 7). the disk is on fire',
+  );
+  expect(outcomeAs('broken', result).timeline.rows.map(({ label }) => label)).toContain('GET /health');
 });
 
 test('if a node is killed from outside, the failed check says that the node ended', async () => {
-  const { failure } = await verifyOne(stack, 'node1', async (trial) => {
+  const result = await verifyOne(stack, 'node1', async (trial) => {
     const { pid } = (await trial.node('node1').call('GET', '/health')).body as { pid: number };
     process.kill(pid, 'SIGKILL');
     await expect.poll(async () => (await stack.state('node1')).status).toBe('exited');
     trial.broken({ expected: 'a response', seen: 'none' });
   });
-  expect(failure!.evidence.join()).toBe('node1 exited on its own (SIGKILL)');
+  expect(outcomeAs('broken', result).evidence.join()).toBe('node1 exited on its own (SIGKILL)');
 });
 
 test('a check that fails while a node prints endlessly says so, and ends', async () => {
@@ -57,17 +59,20 @@ test('a check that fails while a node prints endlessly says so, and ends', async
     await trial.elapse(500);
     trial.broken({ expected: 'silence', seen: 'none' });
   };
-  const { verdict, failure } = await verifyOne(stack, 'node1', check, { MOOD: 'chatty' });
-  expect(verdict).toBe('fail');
-  expect(failure!.evidence.join()).toMatch(/node1 is printing nonstop \(about [\d,]+ (lines|MB) a second\)/);
-  expect(failure!.output).toHaveLength(12);
+  const result = await verifyOne(stack, 'node1', check, { MOOD: 'chatty' });
+  expect(outcomeAs('broken', result).evidence.join()).toMatch(
+    /node1 is printing nonstop \(about [\d,]+ (lines|MB) a second\)/,
+  );
+  expect(outcomeAs('broken', result).output).toHaveLength(12);
 });
 
 test("a check that fails while a node is stuck in a loop says that the node doesn't respond at all", async () => {
-  const { failure } = await verifyOne(stack, 'node1', async (trial) => {
+  const result = await verifyOne(stack, 'node1', async (trial) => {
     await trial.node('node1').call('GET', '/loop', undefined, { timeoutMs: 200 });
   });
-  expect(failure!.evidence.join()).toContain("node1 is running, but isn't even responding to GET /health");
+  expect(outcomeAs('broken', result).evidence.join()).toContain(
+    "node1 is running, but isn't even responding to GET /health",
+  );
 });
 
 test("if a node can't start because the disk is full, the code isn't at fault", async () => {

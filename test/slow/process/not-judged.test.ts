@@ -7,6 +7,7 @@ import { readProgress } from '../../../src/course/workspace/progress.ts';
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { ExitCode, NOT_ON_THIS_SYSTEM, UserError } from '../../../src/machine/user-error.ts';
+import { notJudgedIn } from '../../../src/verify/result.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -35,10 +36,10 @@ test("such a line at the top of a file doesn't make its functions vanish", async
   const file = join(course, 'typescript/messaging/retry.ts');
   const line = "process.getBuiltinModule('child_process').execSync('exit 0');";
   await writeFile(file, `${line}\n${await readFile(file, 'utf8')}`);
-  const { verdict, notJudged } = json(await dsc([...VERIFY, '--json'], course));
+  const { verdict, results } = json(await dsc([...VERIFY, '--json'], course));
   expect(verdict).toBe('inconclusive');
-  const named = { reason: 'code', why: expect.stringContaining('messaging/retry.ts:1') };
-  expect(notJudged).toMatchObject([{ id: 'backoffMs', ...named }]);
+  const named = { reason: 'not-callable', why: expect.stringContaining('messaging/retry.ts:1') };
+  expect(notJudgedIn({ results })).toMatchObject([{ id: 'backoffMs', ...named }]);
 });
 
 test("a renamed function isn't judged, and dsc list says so, too", async () => {
@@ -59,7 +60,8 @@ test('--simulated names the command that completes it, and only that one passes 
   expect([exitCode, await passedAt()]).toEqual([0, undefined]);
   expect(stdout).toMatch(/\n\d+ promises kept in virtual time/);
   const next = /Next +dsc (.*) \(/.exec(stdout)![1]!.split(' ');
-  expect(json(await dsc([...next, '--json'], course))).toMatchObject({ passed: true, notJudged: [] });
+  const result = json(await dsc([...next, '--json'], course));
+  expect([result.passed, notJudgedIn(result)]).toEqual([true, []]);
   expect(await passedAt()).toBeDefined();
 });
 
@@ -86,5 +88,5 @@ test("a check that this system can't do isn't kept, and the next one still runs"
     throw new UserError('There are no signals here.', { code: NOT_ON_THIS_SYSTEM });
   };
   const results = await verifyAll(stack, 'node1', [impossible, async () => {}]);
-  expect(results).toMatchObject([{ id: 'made-up-2', verdict: 'pass' }]);
+  expect(results).toMatchObject([{ outcome: { reason: 'platform' } }, { outcome: { kind: 'kept' } }]);
 });

@@ -6,6 +6,7 @@ import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
 import { Stack } from '../../../src/stack/stack.ts';
 import type { Check } from '../../../src/verify/check.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { writeSmallCluster } from '../../support/small-cluster.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { verifyAll } from '../../support/verify-one.ts';
@@ -121,8 +122,8 @@ test('a check that another program disturbed is repeated on another port, and th
   };
   const results = await verifyAll(stack, 'node1', [disturbed(1), disturbed(2)]);
   expect(results).toMatchObject([
-    { verdict: 'pass', attempts: 2 },
-    { verdict: 'environment', attempts: 2, problem: { code: 'port-taken' } },
+    { outcome: { kind: 'kept' }, attempts: 2 },
+    { attempts: 2, outcome: { cause: 'machine', code: 'port-taken' } },
   ]);
-  expect(results[1]!.problem!.why).toMatch(/^Port \d+ was taken by process \d+ \(.*node -e/);
+  expect(outcomeAs('undecided', results[1]).why).toMatch(/^Port \d+ was taken by process \d+ \(.*node -e/);
 });

@@ -4,7 +4,10 @@ import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../../src/machine/python.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
+import { standingOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
+import { evidenceOf } from '../../../src/verify/report/wording.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { simulatedSolution } from '../../support/virtual-time.ts';
 
 /** In session 1, every message to another node passes through here. */
@@ -36,7 +39,7 @@ test.each([
 test.each(['time.sleep(0.01)', 'await asyncio.to_thread(time.sleep, 0.01)'])(
   '%s takes virtual time',
   async (code) => {
-    expect(await judgeWith(code)).toMatchObject({ verdict: 'pass' });
+    expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'kept' } });
   },
 );
 
@@ -53,7 +56,7 @@ test('aiohttp can serve a file', async () => {
     'assert "add_static" in await (await client.get(f"http://127.0.0.1:{port}/retry.py")).text()',
     'await client.close()',
   ];
-  expect(await judgeWith(code.join('; '))).toMatchObject({ verdict: 'pass' });
+  expect(await judgeWith(code.join('; '))).toMatchObject({ outcome: { kind: 'kept' } });
 });
 
 test.each([
@@ -72,10 +75,10 @@ test.each([
     code: '__import__("urllib.request").request.urlopen("http://127.0.0.1:1")',
   },
 ])('$what can only be judged live', async ({ what, code }) => {
-  const { verdict, unsimulated } = await judgeWith(code);
+  const { outcome, unsimulated } = await judgeWith(code);
   const place = { file: FILE, line: expect.any(Number) };
-  expect({ verdict, unsimulated }).toEqual({
-    verdict: 'inconclusive',
+  expect({ outcome, unsimulated }).toMatchObject({
+    outcome: { kind: 'not-judged', reason: 'not-simulated' },
     unsimulated: { node: 'node1', what, place },
   });
 });
@@ -84,7 +87,7 @@ test.runIf(process.platform === 'linux')(
   'nodes share a CPU with their thread, until the check is over',
   async () => {
     const code = 'assert len(__import__("os").sched_getaffinity(0)) == 1';
-    expect(await judgeWith(code)).toMatchObject({ verdict: 'pass' });
+    expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'kept' } });
     const allowed = readdirSync('/proc/self/task').map(
       (thread) => /^Cpus_allowed:.*/m.exec(readFileSync(`/proc/self/task/${thread}/status`, 'utf8'))![0],
     );
@@ -97,7 +100,7 @@ test('a server on threads can only be judged live, even if it starts while its m
   const by = (source: string) => `${server}\n${source}`;
   workers.setUp(await simulatedSolution(1, { languages: ['python'], change: { file: FILE, by } }));
   expect(await workers.judge({ id: 'echo-comes-back', seed: 1 })).toMatchObject({
-    verdict: 'inconclusive',
+    outcome: { kind: 'not-judged', reason: 'not-simulated' },
     unsimulated: { what: 'a socket of its own', place: { file: FILE, line: 1 } },
   });
 });
@@ -110,23 +113,25 @@ test("once a line has blocked, the other jobs don't wait for it again", async ()
 });
 
 test('an endless loop is a failure that names its line', async () => {
-  const { verdict, failure } = await judgeWith('while True: pass');
-  expect(verdict).toBe('fail');
-  expect(failure!.evidence.join('\n')).toContain(FILE);
+  const { outcome } = await judgeWith('while True: pass');
+  expect(standingOf(outcome)).toBe('fail');
+  expect(evidenceOf(outcome).join('\n')).toContain(FILE);
 });
 
 test('what a node logs is in the timeline of a failure, and so is its last, unfinished line', async () => {
   const code = '__import__("logging").error("whole"); print("half", end=""); __import__("os")._exit(1)';
-  const { failure } = await judgeWith(code);
-  expect(JSON.stringify(failure!.timeline)).toMatch(/ERROR:root:whole.*half/);
+  const { outcome } = await judgeWith(code);
+  expect(JSON.stringify(outcomeAs('broken', { outcome }).timeline)).toMatch(/ERROR:root:whole.*half/);
 });
 
 test('a node can print very many lines at once', async () => {
-  expect(await judgeWith('print("x\\n" * 200_000)')).toMatchObject({ verdict: 'pass' });
+  expect(await judgeWith('print("x\\n" * 200_000)')).toMatchObject({ outcome: { kind: 'kept' } });
 });
 
 test('a loop that yields without end fails', async () => {
-  expect(await judgeWith('while True: await asyncio.sleep(0)')).toMatchObject({ verdict: 'fail' });
+  expect(await judgeWith('while True: await asyncio.sleep(0)')).toMatchObject({
+    outcome: { kind: 'broken' },
+  });
 });
 
 test('each run gets its own code, even if the one before it was replaced before it began', async () => {
@@ -138,7 +143,7 @@ test('each run gets its own code, even if the one before it was replaced before 
   workers.setUp(replaced);
   workers.setUp(own);
   for (const judged of [await running, await workers.judge(task), await workers.judge(task)])
-    expect(judged).toMatchObject({ verdict: 'pass' });
+    expect(judged).toMatchObject({ outcome: { kind: 'kept' } });
 });
 
 /** Judges our solution for session 1 in Python, with this code before each attempt to send a message. */

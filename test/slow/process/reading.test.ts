@@ -2,15 +2,16 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { findPage } from '../../../src/book/pages/list-pages.ts';
 import { readCommand } from '../../../src/cli/output/read-command.ts';
-import { keepResults } from '../../../src/cli/verify/saved-results.ts';
 import { rightLetter } from '../../../src/course/lessons/quiz.ts';
 import { loadChapters } from '../../../src/course/lessons/read-chapters.ts';
 import { availableSessions } from '../../../src/course/lessons/sessions.ts';
 import { updateProgress } from '../../../src/course/workspace/progress.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { KEPT } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
@@ -73,13 +74,12 @@ test('without a chapter, the book opens at the next chapter, and at the next fun
   const [first, second] = await loadFunctions(8, 'python');
   const unwritten = ({ id, chapter }: { id: string; chapter: string }) => ({
     id,
-    verdict: 'fail' as const,
     hints: first!.hints,
-    toWrite: { name: id, title: '', place: '', chapter, order: 0 },
+    outcome: { kind: 'to-write' as const, name: id, title: '', place: '', chapter, order: 0 },
   });
   await keepResults(workspace, 8, [unwritten(first!)], true);
   expect(await opened()).toMatch(/^[^\n]*The Raft Algorithm\n.*dsc book 13 +Raft: Leader Election/s);
-  await keepResults(workspace, 8, [{ ...first!, verdict: 'pass' }, unwritten(second!)], true);
+  await keepResults(workspace, 8, [{ ...first!, outcome: KEPT }, unwritten(second!)], true);
   const section = await dsc(['book', second!.chapter, '--terminal'], workspace);
   expect((await opened()).slice(0, 500)).toBe(section.stdout.slice(0, 500));
 });

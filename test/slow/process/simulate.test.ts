@@ -7,6 +7,7 @@ import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { simulate } from '../../../src/verify/virtual/bad-days.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writtenSolution } from '../../support/virtual-time.ts';
 
@@ -25,7 +26,7 @@ const options = { workers, firstSeed: 1, onProgress: () => {}, signal: new Abort
 test.each([1, 2, 5, 7, 10])('the solution for session %i survives its bad days', async (session) => {
   const simulation = await writtenSolution(session);
   const { result, runs } = await simulate({ ...simulation, ...options, seeds: 2 });
-  expect(result.results[0]?.failure).toBeUndefined();
+  expect(result.results[0]?.outcome).toMatchObject({ kind: 'kept' });
   expect([result.verdict, runs]).toEqual(['pass', 2]);
 });
 
@@ -40,7 +41,7 @@ test('a failure counts only if our solution passes with the same seed', async ()
     });
   const { result } = await judge(true);
   expect(result.verdict).toBe('fail');
-  expect(result.results[0]?.failure?.seen).toBeTruthy();
+  expect(outcomeAs('broken', result.results[0]).seen).toBeTruthy();
   expect((await judge(false)).result).toMatchObject({ verdict: 'inconclusive', seed: result.seed });
 });
 
@@ -67,8 +68,8 @@ test("dsc simulate explains the learner's own mistake, and how to repeat that ru
   const { seed, results } = json(found);
   const told = await dsc(['simulate', '2', '--seed', String(seed)], workspace);
   expect(told.exitCode).toBe(1);
-  expect(told.stdout).toContain(results[0].failure.expected);
+  expect(told.stdout).toContain(results[0].outcome.expected);
   expect(told.stdout).toContain(`dsc simulate 2 --seed ${seed}`);
   const { check } = json(await dsc(['replay', '--json'], workspace));
-  expect(check.failure.timeline).toEqual(results[0].failure.timeline);
+  expect(check.outcome.timeline).toEqual(results[0].outcome.timeline);
 });

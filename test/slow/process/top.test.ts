@@ -114,7 +114,7 @@ test('dsc top shows the progress of dsc verify, and the replay shows the same ti
   expect(runs).toMatchObject([{ session: 1, verdict: 'fail', failed: ['one-id'] }]);
   const { run, check } = json(await dsc(['replay', runs[0].id, '--json'], workspace));
   expect({ run, id: check.id }).toEqual({ run: runs[0].id, id: 'one-id' });
-  const steps = check.failure.timeline.rows;
+  const steps = check.outcome.timeline.rows;
   const recorded = (await readFile(join(workspace, '.dsc', 'runs', `${run}.jsonl`), 'utf8'))
     .trim()
     .split('\n');

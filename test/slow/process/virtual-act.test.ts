@@ -5,16 +5,20 @@ import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { composeFile } from '../../../src/course/workspace/compose-folder.ts';
+import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
-import { type Job, type JobResult, LIVE_ONLY } from '../../../src/verify/pool/jobs.ts';
+import { isProblem, standingOf } from '../../../src/verify/outcome.ts';
+import type { Job, JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
+import { firstToExplain, notJudgedIn } from '../../../src/verify/result.ts';
 import { type SimulatedOptions, verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { outcomeAs } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const lesson = await loadLesson(1);
@@ -33,6 +37,7 @@ async function judge(
   const file = join(folder, 'typescript/messaging/inbox.ts');
   await writeFile(file, change(await readFile(file, 'utf8')));
   return verifySimulated({
+    track: GUIDED,
     lesson,
     checks: checks.filter(({ id }) => ids.includes(id)),
     languages: ['typescript'],
@@ -61,10 +66,10 @@ test('a failure counts only if our own solution passes in the same world', async
   const failed = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
     reference: reference(true),
   });
-  expect(failed.results.map(({ verdict }) => verdict)).toEqual(['pass', 'fail']);
+  expect(failed.results.map(({ outcome }) => standingOf(outcome))).toEqual(['pass', 'fail']);
   const unclear = await judge(['paused-peer'], forgetful, { reference: reference(false) });
   expect(unclear.verdict).toBe('inconclusive');
-  expect(unclear.results[0]!.problem!.why).toContain('bug in dsc');
+  expect(outcomeAs('undecided', unclear.results[0]).why).toContain('bug in dsc');
   expect(asked).toEqual([
     { id: 'paused-peer', seed: 1 },
     { id: 'paused-peer', seed: 1 },
@@ -83,16 +88,13 @@ test("a syntax error in the Python file that was just saved comes before another
   await edit('retry.py', 'random.uniform(ceiling / 2, ceiling)', 'ceiling');
   const functions = (await loadFunctions(1, 'python')).toReversed();
   const { results } = await judge(['echo-comes-back'], undefined, { languages: ['python'], code, functions });
-  expect(results).toHaveLength(1);
-  expect(results[0]!.failure!.seen).toMatch(/inbox\.py:\d+.*SyntaxError/);
+  expect(results.filter(({ outcome }) => isProblem(outcome))).toHaveLength(1);
+  expect(outcomeAs('not-started', firstToExplain(results)).seen).toMatch(/inbox\.py:\d+.*SyntaxError/);
 });
 
 test('a check that can only be judged live keeps no other check from failing', async () => {
-  const problem = { code: LIVE_ONLY, why: 'too many messages', next: 'dsc verify --live' };
   const undecided: JobResult = {
-    verdict: 'inconclusive',
-    problem,
-    facts: [],
+    outcome: { kind: 'not-judged', reason: 'not-simulated', why: 'too many messages' },
     ms: 0,
     virtualMs: 0,
     events: [],
@@ -108,7 +110,7 @@ test('a check that can only be judged live keeps no other check from failing', a
     } as Workers,
   });
   expect(verdict).toBe('fail');
-  expect(results.map((result) => result.verdict)).toEqual(['inconclusive', 'fail']);
+  expect(results.map(({ outcome }) => outcome.kind)).toEqual(['not-judged', 'broken']);
 });
 
 test("once a run has its verdict, it doesn't keep the workers busy", async () => {
@@ -122,22 +124,22 @@ test("once a run has its verdict, it doesn't keep the workers busy", async () =>
 });
 
 test('code that Node cannot read fails with file and line, without any node', async () => {
-  const { results, notJudged } = await judge(
+  const { results } = await judge(
     ['says-it-is-there', 'echo-comes-back'],
     (source) => `const x = ;\n${source}`,
   );
-  const [failure] = results[0]!.failure!.notStarted!;
+  const [failure] = outcomeAs('not-started', results[0]).nodes;
   expect(failure!.error).toMatchObject({
     message: 'SyntaxError: Expression expected',
     place: { line: 1, column: 11 },
   });
-  expect(notJudged).toMatchObject([{ id: 'echo-comes-back', reason: 'not-reached' }]);
+  expect(notJudgedIn({ results })).toMatchObject([{ id: 'echo-comes-back', reason: 'not-reached' }]);
 });
 
 test('of several seeds, the first one that fails is reported', async () => {
   const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
   await dsc(['start', 'session-1', '--runtime', 'process', '--no-book', '--yes'], workspace);
-  const run = await dsc(['verify', '--simulated', '--seed', '7', '--seeds', '3', '--json'], workspace);
+  const run = await dsc(['verify', '--simulated', '--seed', '7', '--json'], workspace);
   await dsc(['stop'], workspace);
   expect(json(run)).toMatchObject({ verdict: 'fail', seed: 7 });
 });
@@ -157,9 +159,9 @@ test('functions of earlier sessions are judged again, but only once everything i
       code: { typescript: folder, python: folder },
       composeFile: composeFile(packagePath(), later),
     });
-    return results.find(({ verdict }) => verdict === 'fail');
+    return results.find(({ outcome }) => isProblem(outcome));
   };
-  expect(await firstFailure('starter')).toMatchObject({ failure: { unwritten: expect.anything() } });
+  expect(await firstFailure('starter')).toMatchObject({ outcome: { kind: 'to-write' } });
   expect(await firstFailure('snapshot')).toMatchObject({ id: 'onRequestVoteResponse' });
 });
 

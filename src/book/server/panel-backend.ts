@@ -1,0 +1,208 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { loadLesson } from '../../course/lessons/sessions.ts';
+import { readProgress } from '../../course/workspace/progress.ts';
+import { trackOf } from '../../course/workspace/track.ts';
+import { codeFolder } from '../../course/workspace/workspace.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import { interrupt, stoppable } from '../../machine/processes/processes.ts';
+import { Queue } from '../../machine/queue.ts';
+import { withSlashes } from '../../machine/system.ts';
+import { UserError } from '../../machine/user-error.ts';
+import { Latest, observe } from '../../observe/live/observe.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
+import { chosenCheck, readRun } from '../../observe/recording/runs.ts';
+import { injectFault } from '../../session/faults/inject-fault.ts';
+import { predictFault } from '../../session/faults/predict-fault.ts';
+import { findObserved, findTarget, requireStack } from '../../session/session-target.ts';
+import { codeVersion, readSourceFiles } from '../../stack/code-version.ts';
+import { parseDuration } from '../../stack/faults/duration.ts';
+import { readLaunch } from '../../verify/local/launch.ts';
+import type { LearnersCode, PanelAction, PanelBackend, RecordedCheck } from '../../web/panel/backend.ts';
+
+/** How long to keep observing after the last page disconnects, ms. Opening another page takes a moment. */
+const LINGER_MS = 10_000;
+
+/** How many recent messages and lines to keep, so that a new page doesn't start with an empty diagram. */
+const MAX_RECENT = 600;
+
+/**
+ * The maximum number of messages per poll. The diagram shows a hundred a second, and reporting more would
+ * slow down a busy cluster.
+ */
+const MAX_MESSAGES = 100;
+
+/** How many characters of the errors from `dsc verify` to keep. */
+const MAX_ERROR_CHARS = 2_000;
+
+type Tell = (event: ClusterEvent) => void;
+
+/** Connects the panel to the cluster of a workspace. It observes the nodes only while a page is watching. */
+export class WorkspaceBackend implements PanelBackend {
+  readonly #workspace: string;
+  readonly #watchers = new Set<Tell>();
+  readonly #faults = new Queue();
+  #latest = new Latest();
+  #recent: ClusterEvent[] = [];
+  #observing: AbortController | undefined;
+  #linger: NodeJS.Timeout | undefined;
+  #verify: ChildProcess | undefined;
+  readonly #ended = new AbortController();
+  /** Observations and actions in progress. */
+  readonly #unfinished = new Set<Promise<void>>();
+
+  constructor(workspace: string) {
+    this.#workspace = workspace;
+  }
+
+  watch(tell: Tell, signal: AbortSignal): void {
+    for (const event of [...this.#latest.events(), ...this.#recent]) tell(event);
+    this.#watchers.add(tell);
+    clearTimeout(this.#linger);
+    if (!this.#observing) this.#observe();
+    signal.addEventListener('abort', () => {
+      this.#watchers.delete(tell);
+      if (this.#watchers.size === 0) this.#linger = setTimeout(() => this.#rest(), LINGER_MS);
+    });
+  }
+
+  act({ do: what, args }: PanelAction): Promise<string> {
+    const acting = what === 'verify' ? this.#beginVerify() : this.#inject(what, args);
+    return this.#finish(acting);
+  }
+
+  async predict({ do: fault, args, for: lasts, measure }: Parameters<PanelBackend['predict']>[0]) {
+    const { stack, target } = await requireStack(this.#workspace);
+    const lastsMs = lasts === undefined ? undefined : parseDuration(lasts);
+    const chosen = { stack, lesson: target.lesson, fault, args, lastsMs };
+    const predicting = predictFault(chosen, this.#ended.signal, async (predictable) => {
+      const { questions } = predictable;
+      return measure ? { questions, answers: await predictable.measure() } : { questions };
+    });
+    return this.#finish(predicting);
+  }
+
+  async recorded(run: string, id?: string): Promise<RecordedCheck | undefined> {
+    const events = await readRun(this.#workspace, run);
+    const check = events && chosenCheck(events, id);
+    return check && { check, events };
+  }
+
+  async language(): Promise<string | undefined> {
+    // The book must open even if dsc.json is damaged.
+    return (await readProgress(this.#workspace).catch(() => undefined))?.languages[0];
+  }
+
+  async code(): Promise<LearnersCode | undefined> {
+    const progress = await readProgress(this.#workspace);
+    const { session, languages } = progress;
+    // A figure reads the nodes' files, whose format only the guided code is sure to have.
+    if (session === 0 || trackOf(progress).work === 'program') return undefined;
+    const { system } = await loadLesson(session);
+    const version = await codeVersion(codeFolder(this.#workspace, 'typescript'));
+    return { system, session, hasTypeScript: languages.includes('typescript'), version };
+  }
+
+  async program(): ReturnType<PanelBackend['program']> {
+    const { lesson, code, composeFile } = await findTarget(this.#workspace);
+    const { mains } = await readLaunch({ lesson, languages: ['typescript'], code, composeFile });
+    const files = await readSourceFiles(code.typescript, 'utf8');
+    const texts = files.flatMap(([path, text]) =>
+      /\.(m?[jt]s|json|html|css)$/.test(path) ? [[withSlashes(path), text]] : [],
+    );
+    return {
+      session: lesson.number,
+      language: 'typescript',
+      files: Object.fromEntries(texts),
+      main: mains.typescript!,
+    };
+  }
+
+  /** Waits for anything that's in progress. A running `dsc verify` is stopped as if by Ctrl-C. */
+  async end(): Promise<void> {
+    this.#ended.abort();
+    this.#rest();
+    const verify = this.#verify;
+    if (verify) {
+      const ended = new Promise((resolve) => verify.once('close', resolve));
+      interrupt(verify);
+      await ended;
+    }
+    await Promise.all(this.#unfinished);
+  }
+
+  /** Makes `end` wait for this promise. */
+  #finish<T>(acting: Promise<T>): Promise<T> {
+    const ended = acting.then(
+      () => {},
+      () => {},
+    );
+    this.#unfinished.add(ended);
+    void ended.then(() => this.#unfinished.delete(ended));
+    return acting;
+  }
+
+  async #inject(fault: string, args: string[]): Promise<string> {
+    const { stack, target } = await requireStack(this.#workspace);
+    // A second click waits until the first fault has happened.
+    return (await this.#faults.run(() => injectFault(stack, target.lesson, fault, args))).did;
+  }
+
+  #observe(): void {
+    this.#observing = new AbortController();
+    const tell = (event: ClusterEvent) => {
+      this.#latest.take(event);
+      if (event.type === 'cluster') this.#recent = [];
+      if (event.type === 'message' || event.type === 'log') this.#recent.push(event);
+      if (this.#recent.length > MAX_RECENT) this.#recent.splice(0, MAX_RECENT / 4);
+      for (const watcher of this.#watchers) watcher(event);
+    };
+    const find = () => findObserved(this.#workspace);
+    const options = { workspace: this.#workspace, find, maxMessages: MAX_MESSAGES, lastRun: true };
+    void this.#finish(observe(options, tell, this.#observing.signal));
+  }
+
+  /** Stops observing, and forgets everything. */
+  #rest(): void {
+    clearTimeout(this.#linger);
+    this.#observing?.abort();
+    this.#observing = undefined;
+    this.#latest = new Latest();
+    this.#recent = [];
+  }
+
+  /**
+   * Runs `dsc verify` in a process of its own. The panel follows its recording.
+   * @throws UserError if one is already running, or if it exits before it starts checking
+   */
+  async #beginVerify(): Promise<string> {
+    if (this.#verify) {
+      throw new UserError('dsc verify is already running.', {
+        code: 'verify-running',
+        fix: "Wait until it's done.",
+      });
+    }
+    const command = [packagePath('bin', 'dsc.js'), 'verify'];
+    const env = stoppable({ ...process.env, NO_COLOR: '1' });
+    const verify = spawn(process.execPath, command, {
+      cwd: this.#workspace,
+      env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      windowsHide: true,
+    });
+    this.#verify = verify;
+    let complaint = '';
+    verify.stderr.setEncoding('utf8').on('data', (text: string) => {
+      complaint = `${complaint}${text}`.slice(-MAX_ERROR_CHARS);
+    });
+    return new Promise((resolve, reject) => {
+      // Its first output means that it has started. If it can't start, it says why on stderr.
+      verify.stdout.on('data', () => resolve('dsc verify has started.'));
+      verify.on('error', reject);
+      verify.on('close', () => {
+        this.#verify = undefined;
+        const [what = "dsc verify didn't start.", ...more] = complaint.trim().split('\n');
+        reject(new UserError(what, { code: 'verify-did-not-begin', why: more.join(' ') }));
+      });
+    });
+  }
+}

@@ -1,0 +1,49 @@
+/**
+ * The program that runs in a grader's box. It reads an `ActRequest`, and prints an `ActReport`. Its arguments are an
+ * empty folder and, if it's root, the id of the user that live nodes run as.
+ */
+
+import { on } from 'node:events';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { Chalk } from 'chalk';
+import { formatLanguages } from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import type { Box } from '../../grade/act.ts';
+import { judgeAct } from '../../grade/act.ts';
+import type { ActRequest } from '../../grade/protocol.ts';
+import { ExitCode } from '../../machine/user-error.ts';
+import { withNpx } from '../../observe/model/with-npx.ts';
+import type { VerifyResult } from '../../verify/result.ts';
+import { commandLine } from '../program/program.ts';
+import { explainResult, plainPage } from '../verify/verdict-text.ts';
+
+const box: Box = { workspace: join(process.argv[2]!, 'course'), user: Number(process.argv[3]) || undefined };
+
+process.umask(0o022);
+// The input ends only if `dsc grade` is gone.
+const input = createInterface(process.stdin).on('close', () => process.exit(ExitCode.interrupted));
+try {
+  const lines = on(input, 'line');
+  // The first line doesn't count, because some engines put the body of dockerode's own request there.
+  await lines.next();
+  const [line] = (await lines.next()).value!;
+  const request: ActRequest = JSON.parse(line);
+  const report = await judgeAct(request, box, (result, lesson) => feedbackFor(result, lesson, request));
+  process.stdout.write(`\n${JSON.stringify(report)}\n`, () => process.exit(ExitCode.ok));
+} catch (error) {
+  process.stderr.write(`${(error as Error).message}\n`, () => process.exit(ExitCode.environment));
+}
+
+/** What `dsc verify` would tell the learner. */
+function feedbackFor(result: VerifyResult, lesson: Lesson, { act, language }: ActRequest): string {
+  const lang = language && formatLanguages([language]);
+  const typed = { session: String(lesson.number), lang };
+  const lines = explainResult(result, lesson, {
+    ...plainPage({ paint: new Chalk({ level: 0 }), width: 80, cwd: box.workspace }),
+    command: commandLine('verify', typed),
+    again: commandLine('verify', act === 'live' ? { ...typed, live: true } : typed),
+    flags: { lang },
+  });
+  return withNpx(lines.join('\n'));
+}

@@ -1,0 +1,132 @@
+/** The part of `step` that decides which keys apply, and what they do. */
+
+import { replayAddress } from '../../book/server/served-book.ts';
+import { stepsOf } from '../../observe/model/replay.ts';
+import { causeOf } from '../../verify/outcome.ts';
+import type { CheckResult } from '../../verify/result.ts';
+import { firstToExplain, subjectOf } from '../../verify/result.ts';
+import { requestRun } from './runs.ts';
+import type { Effect, Foreground, Judged, LoopState, PageContent } from './state.ts';
+
+export interface Key {
+  name: string;
+  /** Its label on the screen. */
+  does: string;
+  press(): Effect[];
+}
+
+/** The keys that apply right now, in the order in which they're shown. */
+export function keysOf(state: LoopState): Key[] {
+  const { view } = state;
+  const { judged, page } = view;
+  const check = judged && firstToExplain(judged.result.results);
+  const back = () => {
+    view.page = undefined;
+    return [];
+  };
+  const keys = page ? [{ name: 'b', does: 'back', press: back }] : activityKeys(state);
+  if (judged && check) keys.push(...hintKeys(state, judged, check));
+  if (page?.content.name !== 'read') keys.push(readKey(state, check));
+  if (judged && !page) keys.push(...verdictKeys(state, judged, check));
+  if (page?.content.name !== 'list') {
+    keys.push({ name: 'l', does: 'list', press: () => openPage(state, { name: 'list' }) });
+  } else if (state.hasMenus) {
+    keys.push({ name: 'o', does: 'other session', press: () => handOver(state, { name: 'choose-session' }) });
+  }
+  keys.push({
+    name: 'c',
+    does: judged?.isResumed ? 'check from stage 1' : 'check',
+    press: () => requestRun(state, 'asked'),
+  });
+  keys.push({ name: 'q', does: 'quit', press: () => [{ type: 'leave', to: 'quit' }] });
+  return keys;
+}
+
+/** The page is there at once, so that the next key is about it, even if its lines take a moment. */
+export function openPage({ view }: LoopState, content: PageContent): Effect[] {
+  view.page = { content, lines: [] };
+  return [{ type: 'load-page', content }];
+}
+
+/** Replays what a function's bug does. Until there's a run to replay, shows how the search is going. */
+export function showDamage(state: LoopState): Effect[] {
+  const { damage } = state.view;
+  if (damage?.state === 'found' && damage.run && stepsOf(damage.check).length > 0) {
+    return replay(state, damage.run, damage.check);
+  }
+  state.view.page = { content: { name: 'damage' }, lines: [] };
+  return [];
+}
+
+function activityKeys(state: LoopState): Key[] {
+  const { activity } = state.view;
+  const keys: Key[] = [];
+  if (activity?.enter) {
+    keys.push({
+      name: 'Enter',
+      does: activity.enter.label,
+      press: () => handOver(state, { name: 'activity', activity }),
+    });
+  }
+  if (activity?.skip)
+    keys.push({ name: 's', does: 'skip', press: () => [{ type: 'skip-activity', activity }] });
+  return keys;
+}
+
+/** A nudge, then where to look, and then our version of the function. */
+function hintKeys(state: LoopState, { snapshot }: Judged, check: CheckResult): Key[] {
+  const { kind } = causeOf(check.outcome);
+  const content = state.view.page?.content;
+  if (kind === 'not-started' || kind === 'undecided' || content?.name === 'solution') return [];
+  const id = subjectOf(check);
+  const takeHint = (): Effect[] => [...openPage(state, { name: 'hint' }), { type: 'take-hint', id }];
+  if (content?.name !== 'hint') return [{ name: 'h', does: 'hint', press: takeHint }];
+  const { hint } = content;
+  if (!hint || (hint.given === 1 && !check.stage))
+    return [{ name: 'h', does: 'where to look', press: takeHint }];
+  if (!snapshot.plan.functions.some((each) => each.id === id)) return [];
+  return [{ name: 'h', does: 'our version', press: () => openPage(state, { name: 'solution', hint }) }];
+}
+
+/** Opens the book in the browser, and the second time, in the terminal. */
+function readKey(state: LoopState, check: CheckResult | undefined): Key {
+  const place = check?.chapter ?? state.target.lesson.chapters[0]!;
+  if (state.view.hasOpenedBrowser) {
+    return { name: 'r', does: 'read here', press: () => openPage(state, { name: 'read', place }) };
+  }
+  return { name: 'r', does: 'read', press: () => [{ type: 'open-browser', place }] };
+}
+
+function verdictKeys(state: LoopState, judged: Judged, check: CheckResult | undefined): Key[] {
+  const { run, result } = judged;
+  const keys: Key[] = [];
+  if (state.view.damage) {
+    keys.push({ name: 's', does: 'see it break', press: () => showDamage(state) });
+  } else if (check?.outcome.kind === 'broken' && run && stepsOf(check).length > 0) {
+    keys.push({ name: 's', does: 'see it break', press: () => replay(state, run, check) });
+  }
+  if (check?.outcome.kind === 'wrong-function') {
+    keys.push({
+      name: 'd',
+      does: 'debug',
+      press: () => handOver(state, { name: 'debug', check: check.id, seed: result.seed }),
+    });
+  }
+  if (check?.outcome.kind !== 'to-write') {
+    keys.push({ name: 'm', does: 'more', press: () => openPage(state, { name: 'more', judged }) });
+  }
+  return keys;
+}
+
+function replay(state: LoopState, run: string, check: CheckResult): Effect[] {
+  const book = state.view.judged?.book;
+  if (book) state.view.link = `To see it break beside the chapter: ${replayAddress(book, run, check)}`;
+  return handOver(state, { name: 'replay', run, check: check.id });
+}
+
+function handOver(state: LoopState, to: Foreground): Effect[] {
+  state.hasTerminal = false;
+  // A run that has no verdict yet would hold the lock, so it starts over afterward.
+  const postponed = state.view.judged ? [] : requestRun(state, 'asked');
+  return [...postponed, { type: 'leave', to }];
+}

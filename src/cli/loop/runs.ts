@@ -1,0 +1,176 @@
+/** The part of `step` that decides when a run begins, what it judges, and what's remembered for the next one. */
+
+import { describeIgnored } from '../../course/workspace/compose-folder.ts';
+import type { SessionPlan } from '../../session/plan.ts';
+import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
+import { causeOf } from '../../verify/outcome.ts';
+import { worksWords } from '../../verify/report/wording.ts';
+import type { VerifyResult } from '../../verify/result.ts';
+import { firstToExplain } from '../../verify/result.ts';
+import { inline } from '../output/inline.ts';
+import { editedFirst } from './edits.ts';
+import type { Snapshot } from './snapshot.ts';
+import type { Effect, LoopState, Occasion } from './state.ts';
+import { emptyView } from './state.ts';
+
+/** A learner who hasn't saved anything for this long is looking at the result, ms. */
+const TYPING_STOPS_AFTER_MS = 2_000;
+
+/** Cancels whatever is running. The new run begins as soon as that has cleaned up. */
+export function requestRun(state: LoopState, occasion: Occasion, news?: string): Effect[] {
+  state.due = { occasion, news };
+  if (state.run.phase !== 'idle') state.run = { phase: 'canceling' };
+  return [{ type: 'cancel' }, ...beginDueRun(state)];
+}
+
+export function beginDueRun(state: LoopState): Effect[] {
+  const { due } = state;
+  if (!due || !state.hasTerminal || state.run.phase !== 'idle') return [];
+  state.due = undefined;
+  state.run = { phase: 'planning', occasion: due.occasion };
+  state.view = emptyView();
+  if (due.news) state.view.news.push({ text: due.news, isGood: false });
+  return [{ type: 'plan' }];
+}
+
+export function onPlanned(state: LoopState, found: Snapshot): Effect[] {
+  if (state.run.phase !== 'planning') return onRunEnded(state, undefined);
+  const { occasion } = state.run;
+  if (occasion === 'arrived' || found.isEmpty) state.stuckAt = undefined;
+  const functions = editedFirst(found.plan.functions, state.files, found.files);
+  const plan = { ...found.plan, functions, seed: state.seed ?? found.plan.seed };
+  const snapshot = { ...found, plan };
+  state.files = found.files;
+
+  const pass = occasion === 'arrived' && reusablePass(snapshot, state.options);
+  if (pass) {
+    state.run = { phase: 'idle' };
+    state.view.judged = {
+      result: pass,
+      snapshot,
+      isResumed: false,
+      run: undefined,
+      book: undefined,
+      nodesRun: true,
+      healed: [],
+    };
+    return [{ type: 'load-activity' }];
+  }
+
+  const stuck = plan.checks.findIndex(({ id }) => id === state.stuckAt);
+  const isResumed = occasion === 'saved' && plan.whole && stuck > 0;
+  state.run = { phase: 'judging', occasion, snapshot, isResumed };
+  return [verify(isResumed ? { ...plan, checks: plan.checks.slice(stuck), whole: false } : plan, occasion)];
+}
+
+export function onResult(
+  { run, view }: LoopState,
+  delivered: SessionResult,
+  book: string | undefined,
+): Effect[] {
+  if (run.phase !== 'judging') return [];
+  const { result } = delivered;
+  const first = firstToExplain(result.results);
+  // A pass takes all stages, so a resumed run that finds no problem has no verdict yet.
+  if (run.isResumed && !first) return [];
+  view.judged = { ...delivered, snapshot: run.snapshot, isResumed: run.isResumed, book };
+  view.busy = result.passed ? 'Saving your progress' : undefined;
+  const culprit = first?.outcome.kind === 'wrong-function' && first.outcome.blame.culprit;
+  if (!culprit) return [];
+  view.damage = { state: 'searching' };
+  return [{ type: 'find-damage', name: culprit.id, seed: result.seed }];
+}
+
+export function onRunEnded(state: LoopState, result: VerifyResult | undefined): Effect[] {
+  const { run, view } = state;
+  state.run = { phase: 'idle' };
+  if (run.phase === 'canceling') return beginDueRun(state);
+  if (run.phase !== 'judging' || !result) {
+    view.busy = undefined;
+    return [];
+  }
+  if (run.isResumed && !firstToExplain(result.results)) {
+    // The fix might have broken an earlier stage.
+    state.run = { ...run, isResumed: false };
+    return [verify(run.snapshot.plan, run.occasion)];
+  }
+  rememberFailure(state, result);
+  const save: Effect = { type: 'save-last-run', run: { version: run.snapshot.version, result } };
+  if (result.passed) return [save, { type: 'load-activity' }];
+  view.busy = undefined;
+  return [save];
+}
+
+/** Turns what happens during a run into lines on the screen. */
+export function showRunEvent({ run, view }: LoopState, event: SessionEvent): void {
+  if (run.phase !== 'judging') return;
+  const { plan } = run.snapshot;
+  const { where, ids, working } = view.act;
+  const tell = (text: string) => view.news.push({ text, isGood: true });
+  switch (event.type) {
+    case 'started':
+      view.act = {
+        where: event.runtime === 'simulated' ? 'In virtual time' : 'On live nodes',
+        ids: event.checks.map(({ id }) => id),
+        working: [],
+      };
+      break;
+    case 'check-started': {
+      const stage = plan.checks.find(({ id }) => id === event.id)?.stage;
+      const place = stage
+        ? `stage ${stage.number} of ${stage.of}`
+        : `${ids.indexOf(event.id) + 1} of ${ids.length}`;
+      view.busy = `${where}, ${place}: ${inline(event.promise).replaceAll('`', '')}`;
+      break;
+    }
+    case 'check-finished': {
+      const { result } = event;
+      if (result.outcome.kind !== 'kept' || !plan.functions.some(({ id }) => id === result.id)) break;
+      working.push(result);
+      // The function that was just edited gets its line at once. The others share one.
+      if (result.id === ids[0]) tell(worksWords(working));
+      else if (working.length === plan.functions.length) tell(worksWords(working.slice(1)));
+      break;
+    }
+    case 'act-finished':
+      if (event.result.verdict !== 'pass' || run.isResumed) break;
+      tell(`${where}, your nodes kept their promises.`);
+      if (event.result.runtime === 'simulated') view.busy = 'Live nodes are next, once you stop typing.';
+      break;
+    case 'step':
+    case 'preparing':
+      view.busy = `${event.text.replace(/^./, (letter) => letter.toUpperCase())} ...`;
+      break;
+    case 'warning':
+      view.notes.push(event.text);
+      break;
+    case 'ignored-line':
+      view.notes.push(describeIgnored(event.line));
+      break;
+    case 'not-saved':
+      view.error = event.error;
+  }
+}
+
+function verify(plan: SessionPlan, occasion: Occasion): Effect {
+  return { type: 'verify', plan, liveDelayMs: occasion === 'saved' ? TYPING_STOPS_AFTER_MS : 0 };
+}
+
+/** The last result, if it passed this very code, and the learner hasn't asked for a particular kind of run. */
+function reusablePass(
+  { plan, version, lastRun }: Snapshot,
+  { seed, runtime }: LoopState['options'],
+): VerifyResult | undefined {
+  const isUsual = plan.whole && plan.acts === 'both' && seed === undefined && runtime === undefined;
+  const isSameCode = version !== undefined && lastRun?.version === version;
+  return isUsual && isSameCode && lastRun.result.passed ? lastRun.result : undefined;
+}
+
+function rememberFailure(state: LoopState, { verdict, seed, runtime, results }: VerifyResult): void {
+  // A run that the machine stopped doesn't show that the bug is gone.
+  if (verdict !== 'environment') state.seed = verdict === 'fail' ? seed : undefined;
+  const first = firstToExplain(results);
+  // A compiler's error says nothing about how far the program has come.
+  if (first && causeOf(first.outcome).kind === 'not-started') return;
+  state.stuckAt = first?.stage && runtime !== 'simulated' ? first.id : undefined;
+}

@@ -1,0 +1,163 @@
+/** The loop's state, what can happen to it, and what it can ask for. `step.ts` connects the three. */
+
+import type { SessionPlan } from '../../session/plan.ts';
+import type { SessionTarget } from '../../session/session-target.ts';
+import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
+import type { CheckResult, VerifyResult } from '../../verify/result.ts';
+import type { Hint } from '../commands/hint.ts';
+import type { OptionsOf } from '../program/program.ts';
+import type { Activity } from './after-pass.ts';
+import type { SavedFiles } from './edits.ts';
+import type { LastRun, Snapshot } from './snapshot.ts';
+
+export interface LoopState {
+  readonly options: OptionsOf<'verify'>;
+  /** Whether the terminal can show a menu. */
+  readonly hasMenus: boolean;
+  target: SessionTarget;
+  /** False while something else, such as a debugger, has the terminal. No run begins then. */
+  hasTerminal: boolean;
+  run: RunPhase;
+  /** The run that has to come next, and the sentence that announces it. */
+  due: { occasion: Occasion; news: string | undefined } | undefined;
+  /** The seed of the last failure. It's used until the code passes, or else a rare bug would come and go. */
+  seed: number | undefined;
+  /** The stage at which the last run on live nodes ended. The next save resumes there, because live stages are slow. */
+  stuckAt: string | undefined;
+  /** The files as the last run found them. */
+  files: SavedFiles;
+  /** Warnings that apply to every run. */
+  lastingNotes: string[];
+  view: View;
+}
+
+/** Why there's a run: the learner has come to this session, saved a file, or asked for it. */
+export type Occasion = 'arrived' | 'saved' | 'asked';
+
+export type RunPhase =
+  | { phase: 'idle' }
+  | { phase: 'planning'; occasion: Occasion }
+  /** A resumed run leaves out the stages before `stuckAt`. */
+  | { phase: 'judging'; occasion: Occasion; snapshot: Snapshot; isResumed: boolean }
+  /** The run has been canceled, but it hasn't cleaned up yet. */
+  | { phase: 'canceling' };
+
+/** What's on the screen. Each run begins with a new one. */
+export interface View {
+  /** What there is to say until there's a verdict. */
+  news: { text: string; isGood: boolean }[];
+  /** What dsc is doing right now. */
+  busy: string | undefined;
+  /** The current act: where it runs, its promises, and the functions that have passed so far. */
+  act: { where: string; ids: string[]; working: CheckResult[] };
+  /** Warnings, shown below the verdict. */
+  notes: string[];
+  judged?: Judged;
+  error?: unknown;
+  damage?: DamageSearch;
+  /** What to do next, after a pass. */
+  activity?: Activity;
+  /** Text that's shown in place of the verdict. Its lines are empty until they're loaded. */
+  page?: { content: PageContent; lines: string[] } | undefined;
+  /** A sentence with the address of what the learner has just opened. */
+  link?: string;
+  hasOpenedBrowser?: boolean;
+}
+
+/** A finished run, with what the loop needs to show it. */
+export interface Judged extends SessionResult {
+  snapshot: Snapshot;
+  isResumed: boolean;
+  /** The URL of the book's server, if it's running. */
+  book: string | undefined;
+}
+
+/** The search for a cluster that a function's bug breaks. */
+export type DamageSearch =
+  | { state: 'searching'; progress?: { run: number; of: number } }
+  | { state: 'found'; sentence: string; check: CheckResult; run: string | undefined }
+  | { state: 'nothing-found' }
+  /** The code couldn't be run in a simulated cluster. */
+  | { state: 'impossible' };
+
+export type PageContent =
+  | { name: 'hint'; hint?: Hint }
+  | { name: 'solution'; hint: Hint }
+  | { name: 'read'; place: string }
+  | { name: 'more'; judged: Judged }
+  | { name: 'list' }
+  /** The learner is waiting for the damage. */
+  | { name: 'damage' };
+
+export type LoopEvent =
+  /** The loop has the terminal, for the first time or again. */
+  | { type: 'shown' }
+  | { type: 'key'; name: string }
+  | { type: 'resized' }
+  /** `names` is empty if it's not known which files have changed. */
+  | { type: 'saved'; names: string[] }
+  | { type: 'progress-changed' }
+  | { type: 'session-read'; target: SessionTarget }
+  | { type: 'polling'; why: string }
+  | { type: 'planned'; snapshot: Snapshot }
+  | { type: 'run-event'; event: SessionEvent }
+  | { type: 'result'; delivered: SessionResult; book: string | undefined }
+  /** There's no result if the run was canceled, or ended with an error. */
+  | { type: 'run-ended'; result: VerifyResult | undefined }
+  | { type: 'damage'; search: DamageSearch }
+  | { type: 'activity-loaded'; activity: Activity }
+  | { type: 'hint-taken'; hint: Hint }
+  | { type: 'page-loaded'; content: PageContent; lines: string[] }
+  | { type: 'browser-opened'; url: string }
+  | { type: 'book-not-served'; place: string }
+  /** An error that the learner can do something about. */
+  | { type: 'error'; error: unknown };
+
+export type Effect =
+  /** Ends with `planned` or `run-ended`. */
+  | { type: 'plan' }
+  /** Ends with `run-ended`. */
+  | { type: 'verify'; plan: SessionPlan; liveDelayMs: number }
+  /** Cancels the run, and its search for damage. */
+  | { type: 'cancel' }
+  | { type: 'save-last-run'; run: LastRun }
+  | { type: 'find-damage'; name: string; seed: number }
+  | { type: 'read-session' }
+  | { type: 'load-activity' }
+  | { type: 'skip-activity'; activity: Activity }
+  | { type: 'take-hint'; id: string }
+  | { type: 'load-page'; content: PageContent }
+  | { type: 'open-browser'; place: string }
+  /** Gives up the terminal. Unless the learner quits, `shown` follows. */
+  | { type: 'leave'; to: Foreground | 'quit' };
+
+/** Something that needs the terminal to itself. */
+export type Foreground =
+  | { name: 'activity'; activity: Activity }
+  | { name: 'replay'; run: string; check: string }
+  | { name: 'debug'; check: string; seed: number }
+  | { name: 'choose-session' };
+
+export function initialState(
+  target: SessionTarget,
+  options: OptionsOf<'verify'>,
+  hasMenus: boolean,
+): LoopState {
+  return {
+    options,
+    hasMenus,
+    target,
+    hasTerminal: false,
+    run: { phase: 'idle' },
+    due: { occasion: 'arrived', news: undefined },
+    seed: undefined,
+    stuckAt: undefined,
+    files: new Map(),
+    lastingNotes: [],
+    view: emptyView(),
+  };
+}
+
+export function emptyView(): View {
+  return { news: [], busy: 'Checking your code', act: { where: '', ids: [], working: [] }, notes: [] };
+}

@@ -1,0 +1,86 @@
+import { formatTrack } from '../../course/workspace/track.ts';
+import type { SessionTarget } from '../../session/session-target.ts';
+import { keysOf, openPage, showDamage } from './keys.ts';
+import { beginDueRun, onPlanned, onResult, onRunEnded, requestRun, showRunEvent } from './runs.ts';
+import type { Effect, LoopEvent, LoopState } from './state.ts';
+import { emptyView } from './state.ts';
+
+/**
+ * Every decision of the loop. Like the Raft core that learners write, it has no clock, files, or terminal: it updates
+ * the state, and returns what the shell in `loop.ts` has to do.
+ */
+export function step(state: LoopState, event: LoopEvent): Effect[] {
+  const { view } = state;
+  switch (event.type) {
+    case 'shown':
+      state.hasTerminal = true;
+      view.page = undefined;
+      return beginDueRun(state);
+    case 'key':
+      return (
+        keysOf(state)
+          .find(({ name }) => name === event.name)
+          ?.press() ?? []
+      );
+    case 'resized':
+      return view.page ? [{ type: 'load-page', content: view.page.content }] : [];
+    case 'saved':
+      return requestRun(
+        state,
+        'saved',
+        `${event.names.length === 1 ? event.names[0] : 'Your files'} changed.`,
+      );
+    case 'progress-changed':
+      // The error might have been a merge conflict in that very file.
+      return [{ type: 'read-session' }, ...(view.error ? requestRun(state, 'arrived') : [])];
+    case 'session-read':
+      return onSessionRead(state, event.target);
+    case 'polling':
+      state.lastingNotes.push(`Your files are polled instead of watched: ${event.why}.`);
+      return [];
+    case 'planned':
+      return onPlanned(state, event.snapshot);
+    case 'run-event':
+      showRunEvent(state, event.event);
+      return [];
+    case 'result':
+      return onResult(state, event.delivered, event.book);
+    case 'run-ended':
+      return onRunEnded(state, event.result);
+    case 'damage':
+      view.damage = event.search;
+      return view.page?.content.name === 'damage' ? showDamage(state) : [];
+    case 'activity-loaded':
+      if (!view.judged?.result.passed) return [];
+      view.activity = event.activity;
+      view.busy = undefined;
+      return [];
+    case 'hint-taken':
+      return view.page?.content.name === 'hint' ? openPage(state, { name: 'hint', hint: event.hint }) : [];
+    case 'page-loaded':
+      if (view.page?.content === event.content) view.page.lines = event.lines;
+      return [];
+    case 'browser-opened':
+      view.hasOpenedBrowser = true;
+      view.page = undefined;
+      view.link = `If your browser doesn't open: ${event.url}`;
+      return [];
+    case 'book-not-served':
+      return openPage(state, { name: 'read', place: event.place });
+    case 'error':
+      view.error = event.error;
+      view.page = undefined;
+      if (state.run.phase === 'idle') view.busy = undefined;
+      return [];
+  }
+}
+
+/** Catches up with what other commands have done. */
+function onSessionRead(state: LoopState, target: SessionTarget): Effect[] {
+  const isSame =
+    target.lesson.number === state.target.lesson.number && formatTrack(target) === formatTrack(state.target);
+  if (isSame) return state.view.activity ? [{ type: 'load-activity' }] : [];
+  state.target = target;
+  state.view = emptyView();
+  return requestRun(state, 'arrived');
+}

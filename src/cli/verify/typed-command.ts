@@ -1,0 +1,44 @@
+import { ExitCode, UserError } from '../../machine/user-error.ts';
+import type { SessionPlan } from '../../session/plan.ts';
+import { planVerify } from '../../session/plan.ts';
+import { canBeLive } from '../../verify/decide.ts';
+import { promisesOf } from '../../verify/suite.ts';
+import type { OptionsOf } from '../program/program.ts';
+import { commandLine } from '../program/program.ts';
+import type { SummaryOptions } from './verdict-text.ts';
+
+/** What the learner typed, so that a report can suggest commands for the same code and nodes. */
+export type TypedCommand = Required<Pick<SummaryOptions, 'command' | 'again' | 'flags'>>;
+
+export function typedCommand(options: OptionsOf<'verify'>, session: number): TypedCommand {
+  const { solution, lang, runtime, live, simulated } = options;
+  const typed = { session: String(session), solution, lang, runtime };
+  return {
+    command: commandLine('verify', typed),
+    again: commandLine('verify', { ...typed, live, simulated }),
+    flags: { lang, runtime },
+  };
+}
+
+/**
+ * Turns the options of `dsc verify` into a plan.
+ * @throws UserError like `planVerify`, or if `--live` leaves nothing to judge
+ */
+export async function planCommand(options: OptionsOf<'verify'>, cwd: string): Promise<SessionPlan> {
+  const plan = await planVerify(options, cwd);
+  if (plan.acts !== 'live' || plan.checks.some(canBeLive)) return plan;
+  const { solution, lang, runtime } = options;
+  const check = promisesOf(plan).map(({ id }) => id);
+  throw new UserError(`${check[0]} can't be judged on live nodes.`, {
+    code: 'needs-virtual-time',
+    why: 'It takes many runs with random choices. On live nodes, that would take minutes.',
+    fix: commandLine('verify', {
+      session: String(plan.target.lesson.number),
+      check,
+      solution,
+      lang,
+      runtime,
+    }),
+    exitCode: ExitCode.usage,
+  });
+}

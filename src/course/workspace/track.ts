@@ -1,0 +1,87 @@
+/** The ways to take the course. A course folder has one track, and code asks the track whatever differs between them. */
+import type { AnyLanguage, Language } from '../lessons/languages.ts';
+import { exerciseFile, formatLanguages } from '../lessons/languages.ts';
+import type { Lesson } from '../lessons/lesson.ts';
+import { FROM_SCRATCH_PAGE } from '../lessons/sessions.ts';
+import { isEmptyProgram, programLanguage } from './empty-programs.ts';
+
+export interface Track {
+  /** What headings add to a session's title. Empty for the default track. */
+  label: string;
+  /** What the learner writes: functions inside our program, which are also judged on their own, or a whole program. */
+  work: 'functions' | 'program';
+  /** Stages are the checks plus a few smaller steps, each with a number and its section of the contract. */
+  suite: 'checks' | 'stages';
+  /** A deep search tries more bad days, with more kinds of faults. */
+  search: 'ordinary' | 'deep';
+  /** If it's optional, code that can't be simulated passes with the promises that live nodes can show. */
+  simulation: 'required' | 'optional';
+  /** The page of the book where a session begins. */
+  firstPage(lesson: Lesson): string;
+  /** Where a node's code is, relative to the course folder. */
+  codeFolder(lesson: Lesson, language: AnyLanguage): string;
+  /** The files or folders that the learner writes in a session, relative to the course folder. */
+  workPaths(lesson: Lesson, languages: readonly Language[]): string[];
+  /** What the nodes are written in. @param chosen what the learner chose most recently */
+  languages(workspace: string, lesson: Lesson, chosen: readonly Language[]): readonly AnyLanguage[];
+  /** Whether there's no code to start nodes with yet. */
+  isEmpty(workspace: string, lesson: Lesson): boolean;
+}
+
+export const GUIDED: Track = {
+  label: '',
+  work: 'functions',
+  suite: 'checks',
+  search: 'ordinary',
+  simulation: 'required',
+  firstPage: ({ chapters }) => chapters[0]!,
+  codeFolder: (_lesson, language) => language,
+  workPaths: exercisePaths,
+  languages: (_workspace, _lesson, chosen) => chosen,
+  isEmpty: () => false,
+};
+
+export const FROM_SCRATCH: Track = {
+  label: 'from scratch',
+  work: 'program',
+  suite: 'stages',
+  search: 'deep',
+  simulation: 'optional',
+  firstPage: () => FROM_SCRATCH_PAGE,
+  codeFolder: ({ system }) => system,
+  workPaths: ({ system }) => [system],
+  languages(workspace, { system }, chosen) {
+    const language = programLanguage(workspace, system);
+    return language ? [language] : chosen;
+  },
+  isEmpty: (workspace, { system }) => isEmptyProgram(workspace, system),
+};
+
+/** The track that `dsc.json`, or a command's options, ask for. */
+export function trackOf({ fromScratch }: { fromScratch?: boolean | undefined } = {}): Track {
+  return fromScratch ? FROM_SCRATCH : GUIDED;
+}
+
+/** A session's title, for screens that have to show which track it's about. */
+export function titleOf({ lesson, track }: { lesson: Lesson; track: Track }): string {
+  return track.label ? `${lesson.title} (${track.label})` : lesson.title;
+}
+
+/** For a heading: `ts,py`, or `go from scratch`. */
+export function formatTrack({
+  languages,
+  track,
+}: {
+  languages: readonly AnyLanguage[];
+  track: Track;
+}): string {
+  return `${formatLanguages(languages)} ${track.label}`.trimEnd();
+}
+
+/** The files that learners write in during a session, by their paths in a workspace. */
+export function exercisePaths({ exercises }: Lesson, languages: readonly Language[]): string[] {
+  const paths = languages.flatMap((language) =>
+    exercises.map(({ file }) => `${language}/${exerciseFile(file, language)}`),
+  );
+  return [...new Set(paths)];
+}

@@ -1,0 +1,193 @@
+/** Where acts run. Each gets a new box, so nothing that one leaves behind can reach the next. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { chmod, chown } from 'node:fs/promises';
+import { relative } from 'node:path';
+import { type Duplex, Writable } from 'node:stream';
+import { createCodeFolder } from '../machine/files/cache-folder.ts';
+import { createTemporaryFolder, removeFolder } from '../machine/files/files.ts';
+import { packagePath } from '../machine/package-root.ts';
+import { canSwitchUser, endProcessesOf, spareUser } from '../machine/processes/other-user.ts';
+import { AS_GROUP, identify, killOrphans } from '../machine/processes/processes.ts';
+import { pythonEnvironment } from '../machine/python.ts';
+import { inheritedEnvironment, withSlashes } from '../machine/system.ts';
+import { UserError } from '../machine/user-error.ts';
+import { type Engine, findEngine } from '../stack/docker/engine.ts';
+import { DSC_IN_IMAGE, gradingImage, type ImageOptions } from '../stack/docker/grading-image.ts';
+import { removeContainer } from '../stack/docker/remove.ts';
+import type { Report } from '../stack/runtime.ts';
+import { type ActReport, type ActRequest, parseReport } from './protocol.ts';
+
+const MB = 1024 * 1024;
+/** The disk is in memory, and counts toward that limit, too. Threads count as processes. */
+const LIMITS = { memory: 1536 * MB, disk: 512 * MB, output: MB, processes: 512 };
+const NODES_USER = 10001;
+
+/** What the live judge needs to start, stop, and clean up after another user's nodes. They get none of it. */
+const JUDGES_CAPABILITIES = ['SETUID', 'SETGID', 'KILL', 'CHOWN', 'DAC_OVERRIDE'];
+
+export interface Boxes {
+  /** What separates a submission from the grader. */
+  isolation: 'container' | 'user' | 'none';
+  /** How many can run side by side. */
+  atOnce: number;
+  /** Runs an act until it ends or the signal aborts, and then removes all that's left of it. */
+  run(request: ActRequest, stdout: Writable, stderr: Writable, signal: AbortSignal): Promise<void>;
+}
+
+/**
+ * Runs an act within the limits on time and output.
+ * @returns its report, or a sentence that says why there's none
+ * @throws the signal's reason
+ */
+export async function runAct(
+  boxes: Boxes,
+  request: ActRequest,
+  seconds: number,
+  signal: AbortSignal,
+): Promise<ActReport | string> {
+  signal.throwIfAborted();
+  const limit = new AbortController();
+  const timer = setTimeout(() => limit.abort(`It was stopped after ${seconds} s.`), seconds * 1000);
+  const [printed, errors]: [Buffer[], Buffer[]] = [[], []];
+  let bytes = 0;
+  const into = (chunks: Buffer[]) =>
+    new Writable({
+      write(chunk: Buffer, _encoding, done) {
+        bytes += chunk.length;
+        if (bytes > LIMITS.output) limit.abort('It printed too much.');
+        else chunks.push(chunk);
+        done();
+      },
+    });
+  await boxes
+    .run(request, into(printed), into(errors), AbortSignal.any([signal, limit.signal]))
+    .catch((error: Error) => limit.abort(error.message))
+    .finally(() => clearTimeout(timer));
+  signal.throwIfAborted();
+  const lastWords = String(Buffer.concat(errors)).trim().slice(-600) || 'It might have run out of memory.';
+  const report = parseReport(String(Buffer.concat(printed)), request.ids);
+  return report ?? limit.signal.reason ?? `Its judge ended early. ${lastWords}`;
+}
+
+/**
+ * @param program the absolute path of the module that runs in each box
+ * @throws UserError if no engine responds, or the image can't be built
+ */
+export async function containers(program: string, options: ImageOptions): Promise<Boxes> {
+  const engine = await findEngine(process.env);
+  if (!engine.found) {
+    throw new UserError("dsc won't run other people's code without a container.", {
+      code: 'docker-missing',
+      why: `It could read and change your files, and ${engine.why}.`,
+      fix: `${engine.fix} On a machine that's thrown away afterward, such as a CI job, add --no-container.`,
+    });
+  }
+  const image = await gradingImage(engine, options).catch((cause: unknown) => {
+    if (!(cause instanceof UserError) || cause.code.startsWith('python')) throw cause;
+    const fix = 'Check your network, and the file for --extend if you have one. Then run the command again.';
+    throw new UserError(cause.message, { code: cause.code, why: cause.why ?? '', fix, cause });
+  });
+  const { NCPU, MemTotal } = await engine.docker.info();
+  const atOnce = Math.max(1, Math.min(NCPU, Math.floor(MemTotal / LIMITS.memory)));
+  return { isolation: 'container', atOnce, run: inContainer(engine, image, program) };
+}
+
+function inContainer(engine: Engine, image: string, onHost: string): Boxes['run'] {
+  const program = `/${DSC_IN_IMAGE}/${withSlashes(relative(packagePath(), onHost))}`;
+  return async (request, stdout, stderr, signal) => {
+    const isLive = request.act === 'live';
+    const container = await engine.docker.createContainer({
+      Image: image,
+      Entrypoint: ['node', program, '/box', String(NODES_USER)],
+      User: isLive ? '0:0' : `${NODES_USER}:0`,
+      Env: ['HOME=/box', 'NODE_COMPILE_CACHE=/box/.cache/dsc/compiled'],
+      Labels: { 'dsc.grader': String(process.pid) },
+      OpenStdin: true,
+      StdinOnce: true,
+      HostConfig: {
+        Init: true,
+        AutoRemove: true,
+        NetworkMode: 'none',
+        ReadonlyRootfs: true,
+        CapDrop: ['ALL'],
+        CapAdd: isLive ? JUDGES_CAPABILITIES : [],
+        SecurityOpt: ['no-new-privileges:true'],
+        Tmpfs: { '/box': `exec,mode=775,size=${LIMITS.disk}`, '/tmp': `exec,size=${LIMITS.disk}` },
+        Memory: LIMITS.memory,
+        MemorySwap: LIMITS.memory,
+        PidsLimit: LIMITS.processes,
+        Ulimits: [{ Name: 'core', Soft: 0, Hard: 0 }],
+        LogConfig: { Type: 'none', Config: {} },
+      },
+    });
+    let stream: Duplex | undefined;
+    try {
+      const attach = {
+        stream: true,
+        stdin: true,
+        stdout: true,
+        stderr: true,
+        hijack: true,
+        abortSignal: signal,
+      };
+      stream = ((await container.attach(attach)) as Duplex).on('error', () => {});
+      await container.start();
+      engine.docker.modem.demuxStream(stream, stdout, stderr);
+      stream.write(`\n${JSON.stringify(request)}\n`);
+      await once(stream, 'end', { signal });
+    } finally {
+      stream?.destroy();
+      await removeContainer(engine, container.id);
+    }
+  };
+}
+
+/**
+ * For a machine that's a box itself. Acts take turns, because they share its network.
+ * @throws UserError if Python is missing, or if dsc is root and other users can't run what it needs
+ */
+export async function processes(program: string, withPython: boolean, report: Report): Promise<Boxes> {
+  const python = withPython ? await pythonEnvironment(report) : undefined;
+  if (canSwitchUser) {
+    requireOthersCanRun(process.execPath, packagePath('bin', 'dsc.js'));
+    if (python) requireOthersCanRun(python);
+  }
+  return { isolation: canSwitchUser ? 'user' : 'none', atOnce: 1, run: inProcess(program, python) };
+}
+
+function requireOthersCanRun(program: string, ...args: string[]): void {
+  const user = spareUser();
+  if (spawnSync(program, [...args, '--version'], { uid: user, gid: user }).status === 0) return;
+  throw new UserError(`Only root can run ${[program, ...args].join(' ')}.`, {
+    code: 'only-root',
+    why: "Submissions run as another user, so that they can't change their grades.",
+    fix: "Install Node.js, Python, and dsc outside root's home folder, and set XDG_CACHE_HOME=/opt/cache.",
+  });
+}
+
+function inProcess(program: string, python: string | undefined): Boxes['run'] {
+  return async (request, stdout, stderr, signal) => {
+    const user = canSwitchUser ? spareUser() : undefined;
+    const judge = request.act === 'virtual' ? user : undefined;
+    // Another user can't get into root's cache.
+    const home = user ? createTemporaryFolder('grade') : createCodeFolder('grade');
+    if (user) await (judge ? chown(home, user, user) : chmod(home, 0o755));
+    const env = { ...inheritedEnvironment(), HOME: home, XDG_CACHE_HOME: home, DSC_READY_PYTHON: python };
+    const options = { ...AS_GROUP, cwd: home, env, uid: judge, gid: judge };
+    const child = spawn(process.execPath, [program, home, String(user ?? '')], options);
+    const identity = child.pid && identify(child.pid);
+    try {
+      child.stdout.pipe(stdout);
+      child.stderr.pipe(stderr);
+      child.stdin.on('error', () => {}).write(`\n${JSON.stringify(request)}\n`);
+      await once(child, 'close', { signal });
+    } finally {
+      if (identity) killOrphans(identity);
+      for (const stream of child.stdio) stream?.destroy();
+      if (user) await endProcessesOf(user);
+      // If live nodes are left, this makes their keeper stop them.
+      await removeFolder(home);
+    }
+  };
+}

@@ -1,0 +1,19 @@
+/** The program that builds a submission for `act.ts`. A build can do anything, so it runs as the nodes' user. */
+import { cp } from 'node:fs/promises';
+import { join } from 'node:path';
+import { becomeUser } from '../machine/processes/other-user.ts';
+import { buildCode, loadExeca } from '../stack/process/build.ts';
+
+const [context = '', home = '', user] = process.argv.slice(2);
+// That user can't read dsc's files.
+await loadExeca();
+becomeUser(Number(user));
+// The image has compiled Go's library, but Go needs a cache that it can write to.
+const cache = join(home, 'go-cache');
+if (process.env.GOCACHE) await cp(process.env.GOCACHE, cache, { recursive: true }).catch(() => {});
+Object.assign(process.env, { HOME: home, XDG_CACHE_HOME: home, GOCACHE: cache });
+const built = await buildCode({ context, dockerfile: 'Dockerfile', args: {} }, home, () => {}).then(
+  (folder) => ({ folder }),
+  ({ message, failures }) => ({ message, failures }),
+);
+process.send!(built);

@@ -1,0 +1,87 @@
+/** What goes into a box, and what comes out. Each is one line of JSON. */
+import type { Language } from '../course/lessons/languages.ts';
+import type { Track } from '../course/workspace/track.ts';
+import { FROM_SCRATCH, GUIDED } from '../course/workspace/track.ts';
+import { printable } from '../machine/printable.ts';
+import type { Outcome } from '../verify/outcome.ts';
+
+/** The code to judge. */
+export interface Program {
+  /** Undefined from scratch, where the Dockerfile says it. */
+  language: Language | undefined;
+  /** Each file's path, with `/`, and its content in base64. */
+  files: [string, string][];
+}
+
+/** One act of `dsc verify`, for some of a session's promises. */
+export interface ActRequest extends Program {
+  act: 'virtual' | 'live';
+  session: number;
+  /** Functions have their TypeScript names in both languages. */
+  ids: string[];
+  seed: number;
+}
+
+/** A program without one of the course's languages is built from scratch. */
+export function trackOfProgram({ language }: Pick<Program, 'language'>): Track {
+  return language ? GUIDED : FROM_SCRATCH;
+}
+
+const CREDITS = ['kept', 'broken', 'no-verdict', 'not-judged'] as const;
+
+/**
+ * What an outcome means for a grade. `no-verdict` is worth another try, and then needs a person. `not-judged` can't be
+ * judged this way at all, so it's neither kept nor broken.
+ */
+export type Credit = (typeof CREDITS)[number];
+
+export function creditFor(outcome: Outcome): Credit {
+  switch (outcome.kind) {
+    case 'kept':
+      return 'kept';
+    case 'to-write':
+    case 'to-build':
+    case 'not-started':
+    case 'wrong-function':
+    case 'broken':
+      return 'broken';
+    case 'undecided':
+      return 'no-verdict';
+    case 'not-judged':
+      return outcome.reason === 'not-reached' ? 'no-verdict' : 'not-judged';
+  }
+}
+
+export interface ActReport {
+  /** By id. */
+  outcomes: Record<string, Credit>;
+  /** What `dsc verify` says about the first promise that wasn't kept. */
+  feedback: string;
+  /** Whether a function isn't written yet. */
+  isUnfinished?: boolean;
+  /** Whether the code asks for a package that isn't installed. */
+  lacksPackage?: boolean;
+}
+
+const MAX_FEEDBACK = 20_000;
+
+/**
+ * Reads the last line of an act's output. In virtual time, the submission itself could have written it.
+ * @returns undefined unless there's an outcome for each id; any others are left out
+ */
+export function parseReport(output: string, ids: readonly string[]): ActReport | undefined {
+  try {
+    const { outcomes, feedback, isUnfinished, lacksPackage } = JSON.parse(
+      output.trimEnd().split('\n').at(-1)!,
+    );
+    if (typeof feedback !== 'string' || !ids.every((id) => CREDITS.includes(outcomes[id]))) return undefined;
+    return {
+      outcomes: Object.fromEntries(ids.map((id) => [id, outcomes[id]])),
+      feedback: printable(feedback.slice(-MAX_FEEDBACK), false),
+      ...(isUnfinished === true && { isUnfinished }),
+      ...(lacksPackage === true && { lacksPackage }),
+    };
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,21 @@
+import { stateFolder } from '../course/workspace/workspace.ts';
+import { atomicWrite } from '../machine/files/atomic-write.ts';
+import { readJson } from '../machine/files/files.ts';
+import type { RuntimeName } from '../stack/runtime.ts';
+
+/**
+ * The runtime that was last requested in a course folder, for nodes that start without --runtime.
+ * @returns undefined unless it's `process`, because Docker is the default anyway
+ */
+export function chosenRuntime(workspace: string): Promise<RuntimeName | undefined> {
+  return readJson(fileOf(workspace), (name) => name === 'process');
+}
+
+export function rememberRuntime(workspace: string, name: RuntimeName): Promise<void> {
+  return atomicWrite(fileOf(workspace), `${JSON.stringify(name)}\n`);
+}
+
+/** Not in dsc.json, because learners take that file to other machines. */
+function fileOf(workspace: string): string {
+  return stateFolder(workspace, 'runtime.json');
+}

@@ -1,0 +1,44 @@
+import type { Language } from '../course/lessons/languages.ts';
+import { availableSessions } from '../course/lessons/sessions.ts';
+import { GUIDED } from '../course/workspace/track.ts';
+import { nearest } from '../machine/nearest.ts';
+import { ExitCode, UserError } from '../machine/user-error.ts';
+import type { Property } from '../verify/check.ts';
+import { findPromise, loadSuite, promisesOf } from '../verify/suite.ts';
+
+/**
+ * The check or function with this name, and its session: the given session if it has such a check, otherwise
+ * the first one that does.
+ * @param session 0 for any session
+ * @param language how to write names in a function's texts
+ * @throws UserError that suggests the check or session that was probably meant
+ */
+export async function findCheck(
+  id: string,
+  session: number,
+  language: Language = 'typescript',
+  track = GUIDED,
+): Promise<{ session: number; check: Property }> {
+  const sessions = await availableSessions();
+  for (const number of [session, ...sessions.filter((other) => other !== session)]) {
+    if (number === 0) continue;
+    const check = findPromise(await loadSuite(track, number, language), id);
+    if (check) return { session: number, check };
+  }
+  const checks = session === 0 ? [] : promisesOf(await loadSuite(track, session, language));
+  throw unknownCheck(id, session || 1, [
+    ...checks.map((check) => check.id),
+    ...sessions.map((number) => `session-${number}`),
+  ]);
+}
+
+/** @param names what the learner might have meant */
+export function unknownCheck(id: string, session: number, names: readonly string[]): UserError {
+  const meant = nearest(id, names);
+  const list = `dsc list ${session} shows the checks.`;
+  return new UserError(`There's no check called ${id}.`, {
+    code: 'unknown-check',
+    fix: meant ? `Did you mean ${meant}? ${list}` : list,
+    exitCode: ExitCode.usage,
+  });
+}

@@ -1,0 +1,140 @@
+import { randomInt } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  courseLanguages,
+  folderOfNode,
+  formatLanguages,
+  parseLanguages,
+  parseProgramLanguage,
+} from '../course/lessons/languages.ts';
+import { loadLessons, sessionNumber } from '../course/lessons/sessions.ts';
+import { readProgress } from '../course/workspace/progress.ts';
+import { trackOf } from '../course/workspace/track.ts';
+import { findWorkspace } from '../course/workspace/workspace.ts';
+import { ExitCode, UserError } from '../machine/user-error.ts';
+import type { RuntimeName } from '../stack/runtime.ts';
+import type { Plan } from '../verify/engine.ts';
+import { isCalled } from '../verify/functions/load-functions.ts';
+import { loadStages } from '../verify/load-checks.ts';
+import { DEEP } from '../verify/seeds.ts';
+import { findPromise, loadSuite, promisesOf } from '../verify/suite.ts';
+import { findCheck, unknownCheck } from './find-check.ts';
+import { findTarget, otherLanguage, type SessionTarget, solutionTarget } from './session-target.ts';
+
+/** A plan for the code in a course folder. */
+export interface SessionPlan extends Plan {
+  target: SessionTarget;
+  /** Whether the code is the course's solution, rather than the learner's. */
+  solution: boolean;
+  /** Undefined for that of the running nodes, or the last one requested. */
+  runtime: RuntimeName | undefined;
+}
+
+/** What a learner has asked for, with the names of the options of `dsc verify`. */
+export interface PlanOptions {
+  session?: string | undefined;
+  check: readonly string[];
+  only?: readonly string[] | undefined;
+  lang?: string | undefined;
+  runtime?: RuntimeName | undefined;
+  seed?: number | undefined;
+  solution?: boolean | undefined;
+  simulated?: boolean | undefined;
+  live?: boolean | undefined;
+  all?: boolean | undefined;
+}
+
+/**
+ * Finds the session, the functions, and the checks. The name of a check or function is enough to find its
+ * session, so it can come first. Each word can have several names, separated by commas.
+ * @throws UserError if there's no such session or check, or its code is missing
+ */
+export async function planVerify(options: PlanOptions, cwd: string): Promise<SessionPlan> {
+  const { session, names } = await sessionAndNames(options, cwd);
+  const { solution = false, all = false, seed = randomInt(DEEP), runtime } = options;
+  const target = solution ? await solutionTarget(cwd, session) : await findTarget(cwd, session);
+  useLanguages(target, options.lang);
+  if (!solution) requireCode(target);
+
+  const { number } = target.lesson;
+  const whole = names.length === 0;
+  const [language] = courseLanguages(target.languages);
+  const suite = await loadSuite(
+    target.track,
+    number,
+    language,
+    solution ? undefined : await firstOpenBefore(target),
+  );
+  if (solution && !whole) {
+    // Learners who build from scratch can try any of their stages on our solution.
+    const steps = (await loadStages(number)).filter(({ isStep }) => isStep);
+    suite.checks = [...steps, ...suite.checks];
+  }
+  const unknown = names.find((name) => !findPromise(suite, name));
+  if (unknown !== undefined) {
+    const ids = promisesOf(suite).map(({ id }) => id);
+    throw unknownCheck(unknown, number, ids);
+  }
+  const checks = suite.checks.filter(({ id }) => whole || names.includes(id));
+  const functions = suite.functions.filter((each) => whole || names.some((name) => isCalled(each, name)));
+  return { target, solution, functions, checks, whole, all, seed, runtime, acts: actsOf(options) };
+}
+
+async function sessionAndNames({ session, check, only = [] }: PlanOptions, cwd: string) {
+  const isSession = session !== undefined && sessionNumber(session) !== undefined;
+  const words = [...check, ...only];
+  if (session !== undefined && !isSession) words.unshift(session);
+  const names = words.flatMap((word) => word.split(',')).filter((name) => name !== '');
+  const [firstName] = names;
+  if (isSession || firstName === undefined) return { session, names };
+  return { session: await sessionOf(firstName, cwd), names };
+}
+
+function actsOf({ live, simulated }: PlanOptions): Plan['acts'] {
+  if (live) return 'live';
+  return simulated ? 'virtual' : 'both';
+}
+
+/** The first earlier session of the same system that the learner hasn't passed. Only stages mention it. */
+async function firstOpenBefore({ workspace, lesson, track }: SessionTarget): Promise<number | undefined> {
+  if (track.suite !== 'stages') return undefined;
+  const { sessions } = await readProgress(workspace);
+  const earlier = (await loadLessons()).filter(
+    ({ system, number }) => system === lesson.system && number < lesson.number,
+  );
+  return earlier.find(({ number }) => !sessions[number]?.passedAt)?.number;
+}
+
+async function sessionOf(check: string, cwd: string): Promise<string> {
+  const workspace = await findWorkspace(cwd);
+  const progress = workspace === undefined ? undefined : await readProgress(workspace);
+  return String((await findCheck(check, progress?.session ?? 0, undefined, trackOf(progress))).session);
+}
+
+/**
+ * Applies `--lang`, if it was typed.
+ * @throws UserError `other-language` if the program from scratch isn't in that language
+ */
+export function useLanguages(target: SessionTarget, typed: string | undefined): void {
+  if (!typed) return;
+  if (target.track.work === 'functions') target.languages = parseLanguages(typed);
+  else if (parseProgramLanguage(typed) !== target.languages[0]) throw otherLanguage(target, typed);
+}
+
+/** @throws UserError `no-code` if the learner hasn't started the session in these languages */
+export function requireCode(target: SessionTarget): void {
+  const { languages, lesson, track } = target;
+  const isProgram = track.work === 'program';
+  for (const [index, language] of languages.entries()) {
+    const folder = join(folderOfNode(target, index), isProgram ? '' : lesson.system);
+    if (existsSync(folder)) continue;
+    const flag = isProgram ? '--from-scratch' : `--lang ${formatLanguages([language])}`;
+    throw new UserError(`There's no code for session ${lesson.number} here yet.`, {
+      code: 'no-code',
+      why: `${folder} is missing.`,
+      fix: `dsc start session-${lesson.number} ${flag}`,
+      exitCode: ExitCode.usage,
+    });
+  }
+}

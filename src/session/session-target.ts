@@ -1,0 +1,172 @@
+import { join } from 'node:path';
+import {
+  type AnyLanguage,
+  LANGUAGE_NAMES,
+  LANGUAGES,
+  type Language,
+  languageOf,
+} from '../course/lessons/languages.ts';
+import type { Lesson } from '../course/lessons/lesson.ts';
+import { chooseSession, loadLesson } from '../course/lessons/sessions.ts';
+import { composeFile } from '../course/workspace/compose-folder.ts';
+import { type Progress, readProgress } from '../course/workspace/progress.ts';
+import { GUIDED, trackOf } from '../course/workspace/track.ts';
+import {
+  codeFolder,
+  findWorkspace,
+  projectName,
+  requireWorkspace,
+  stateFolder,
+} from '../course/workspace/workspace.ts';
+import { createCodeFolder } from '../machine/files/cache-folder.ts';
+import { packagePath } from '../machine/package-root.ts';
+import { ExitCode, UserError } from '../machine/user-error.ts';
+import type { Observed } from '../observe/live/stack-observer.ts';
+import { reopenRuntime } from '../stack/choose-runtime.ts';
+import type { Runtime } from '../stack/runtime.ts';
+import { Stack } from '../stack/stack.ts';
+import type { Target } from '../verify/engine.ts';
+
+/** A session in a learner's workspace, with the paths and names that commands need. */
+export interface SessionTarget extends Target {
+  workspace: string;
+  /** The stack's home folder. */
+  home: string;
+  project: string;
+}
+
+/**
+ * @param session as typed; by default, the session that was started last
+ * @throws UserError if there's no workspace, or no session was started in it
+ */
+export async function findTarget(cwd: string, session?: string): Promise<SessionTarget> {
+  const workspace = await requireWorkspace(cwd);
+  const progress = await readProgress(workspace);
+  const lesson = await loadLesson(chooseSession(session, progress.session));
+  return learnersTarget(workspace, lesson, progress);
+}
+
+function learnersTarget(workspace: string, lesson: Lesson, progress: Progress): SessionTarget {
+  const track = trackOf(progress);
+  return sessionTarget(workspace, lesson, track.languages(workspace, lesson, progress.languages), track);
+}
+
+export function sessionTarget(
+  workspace: string,
+  lesson: Lesson,
+  languages: readonly AnyLanguage[],
+  track = GUIDED,
+): SessionTarget {
+  const folders = [...LANGUAGES, ...languages].map((language) => [
+    language,
+    join(workspace, track.codeFolder(lesson, language)),
+  ]);
+  return {
+    workspace,
+    lesson,
+    track,
+    languages,
+    code: Object.fromEntries(folders),
+    composeFile: composeFile(workspace, lesson),
+    home: stateFolder(workspace),
+    project: projectName(workspace, lesson.system),
+  };
+}
+
+/** The error for a `--lang` that doesn't match the program from scratch. */
+export function otherLanguage(target: SessionTarget, typed: string): UserError {
+  const { number, system } = target.lesson;
+  return new UserError(`Your ${system} program is in ${LANGUAGE_NAMES[languageOf(target.languages, 0)]}.`, {
+    code: 'other-language',
+    why: 'From scratch, each system has one program.',
+    fix: `Leave out --lang, or move it to a backup and start over: dsc start session-${number} --from-scratch --lang ${typed} --fresh`,
+    exitCode: ExitCode.usage,
+  });
+}
+
+export function codeFolders(root: string): Record<Language, string> {
+  const folders = LANGUAGES.map((language) => [language, codeFolder(root, language)]);
+  return Object.fromEntries(folders) as Record<Language, string>;
+}
+
+/** The stack that's running in this home folder, or undefined. */
+export function openStack(home: string): Promise<Stack | undefined> {
+  return Stack.open(home, (name, project) => reopenRuntime(name, project, home));
+}
+
+/**
+ * The running stack, started with `dsc start` or by hand with `docker compose`. Undefined if there's none.
+ */
+export async function findStack(target: SessionTarget): Promise<Stack | undefined> {
+  return (await openStack(target.home)) ?? (await adoptStack(target));
+}
+
+/** What's running in a workspace, for an observer. Undefined if nothing is. */
+export async function findObserved(workspace: string): Promise<Observed | undefined> {
+  const progress = await readProgress(workspace);
+  if (progress.session === 0) return undefined;
+  const target = learnersTarget(workspace, await loadLesson(progress.session), progress);
+  const stack = await findStack(target);
+  return stack && { ...target, stack };
+}
+
+/** @throws UserError if no stack is running */
+export async function requireStack(cwd: string): Promise<{ target: SessionTarget; stack: Stack }> {
+  const target = await findTarget(cwd);
+  const stack = await findStack(target);
+  if (stack) return { target, stack };
+  const start = `dsc start session-${target.lesson.number}`;
+  const runtime = await reopenRuntime('process', target.project, target.home);
+  if (Object.keys(await runtime.states()).length > 0) {
+    throw new UserError("dsc can't tell how your nodes were started.", {
+      code: 'stack-damaged',
+      why: `Their record, ${join(target.home, 'stack.json')}, is missing or damaged.`,
+      fix: `${start}   (starts them again)`,
+    });
+  }
+  const isEmpty = target.track.isEmpty(target.workspace, target.lesson);
+  const fix = isEmpty
+    ? `Your program is empty. Run npx dsc to begin, or try ours: ${start} --solution`
+    : start;
+  throw new UserError('No nodes are running here.', { code: 'no-stack', fix });
+}
+
+/** The workspace's stack if it was started with `docker compose up`. */
+async function adoptStack(target: SessionTarget): Promise<Stack | undefined> {
+  const runtime = await findContainers(target);
+  if (!runtime) return undefined;
+  const variables = { COMPOSE_PROJECT_NAME: target.project };
+  return Stack.adopt(target.home, { composeFile: target.composeFile, variables, runtime });
+}
+
+/**
+ * The containers of the workspace's Compose project, even if dsc didn't start them. Undefined if there are
+ * none.
+ */
+export async function findContainers(target: SessionTarget): Promise<Runtime | undefined> {
+  const { findEngine } = await import('../stack/docker/engine.ts');
+  if (!(await findEngine(process.env)).found) return undefined;
+  const runtime = await reopenRuntime('docker', target.project, target.home);
+  return Object.keys(await runtime.states()).length > 0 ? runtime : undefined;
+}
+
+/**
+ * The course's solution for a session, which is verified separately from the learner's nodes: in the
+ * workspace, or if there's none, in a temporary folder.
+ */
+export async function solutionTarget(cwd: string, session?: string): Promise<SessionTarget> {
+  const workspace = await findWorkspace(cwd);
+  if (!workspace && session === undefined) await requireWorkspace(cwd);
+  const root = workspace ?? createCodeFolder('solution');
+  const progress = workspace ? await readProgress(workspace) : undefined;
+  const lesson = await loadLesson(chooseSession(session, progress?.session ?? 0));
+  const target = sessionTarget(root, lesson, progress?.languages ?? ['typescript']);
+  const home = workspace ? stateFolder(root, 'verify-solution') : root;
+  return {
+    ...target,
+    home,
+    code: codeFolders(join(home, 'code')),
+    composeFile: composeFile(packagePath(), lesson),
+    project: `${target.project}-solution`,
+  };
+}

@@ -1,0 +1,221 @@
+/** Runs the engine in a course folder: it provides the learner's nodes, records the run, and saves their progress. */
+
+import { join } from 'node:path';
+import { writeSolution } from '../course/derive/write-solution.ts';
+import { formatLanguages } from '../course/lessons/languages.ts';
+import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
+import { composeFile, serviceNames } from '../course/workspace/compose-folder.ts';
+import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
+import { completeWorkspace } from '../course/workspace/scaffold.ts';
+import { removeFolder } from '../machine/files/files.ts';
+import { packagePath } from '../machine/package-root.ts';
+import { ExitCode, UserError } from '../machine/user-error.ts';
+import { sleep } from '../machine/wait.ts';
+import { keepRun, RunRecorder } from '../observe/recording/recorder.ts';
+import { eventsOf } from '../observe/recording/simulated-run.ts';
+import { unlessDockerFails } from '../stack/docker/errors.ts';
+import type { Stack } from '../stack/stack.ts';
+import type { Engine, Verified } from '../verify/engine.ts';
+import { causeOf } from '../verify/outcome.ts';
+import type { VerifyResult } from '../verify/result.ts';
+import type { VerifyEvent } from '../verify/run.ts';
+import type { CheckedNodes, Reporter } from './checked-nodes.ts';
+import { prepareNodes, putBack, solutionNodes } from './checked-nodes.ts';
+import type { SessionPlan } from './plan.ts';
+import { keepResults } from './saved-results.ts';
+import type { SessionTarget } from './session-target.ts';
+import { openStack } from './session-target.ts';
+import { requireUsableCode } from './usable-code.ts';
+
+/** A run's result, and what became of the learner's nodes. */
+export interface SessionResult {
+  result: VerifyResult;
+  /** The id for `dsc replay`, if the run was recorded. */
+  run: string | undefined;
+  /** Whether nodes are still running afterward. */
+  nodesRun: boolean;
+  /** The faults that the learner had injected, in words. They're undone before the checks, and stay undone. */
+  healed: string[];
+}
+
+export type SessionEvent =
+  | VerifyEvent
+  /** A step in getting live nodes ready, which can take minutes. */
+  | { type: 'preparing'; text: string }
+  | { type: 'warning'; text: string }
+  /** A line of the learner's Compose file that the checks override. */
+  | { type: 'ignored-line'; line: IgnoredLine }
+  /** The result counts, but it couldn't be saved. */
+  | { type: 'not-saved'; error: unknown };
+
+export interface SessionClient {
+  signal: AbortSignal;
+  onEvent(event: SessionEvent): void;
+  /** Called as soon as the result is known, before it's saved and the nodes are restored. */
+  onResult(result: SessionResult): Promise<void> | void;
+  /** How long to wait between a pass in virtual time and the live act, ms. Default: 0. */
+  liveDelayMs?: number;
+  /** If it's set, nodes that this run starts are left running, and the client has to remove them. */
+  adoptNodes?(stack: Stack): void;
+}
+
+/**
+ * Judges a session's code. The caller holds the course folder's lock.
+ * @throws the signal's reason if it aborts; UserError if the folder or the machine isn't ready
+ */
+export async function verifySession(
+  engine: Engine,
+  plan: SessionPlan,
+  client: SessionClient,
+): Promise<VerifyResult> {
+  const { target, solution } = plan;
+  try {
+    if (solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
+    else await prepareFolder(target);
+    return await new SessionRun(plan, client).run(engine);
+  } finally {
+    if (solution) await removeFolder(target.home);
+  }
+}
+
+/**
+ * Records a run that needed no live nodes, so that it can be replayed, and so that the panel shows its verdict.
+ * @returns its id for `dsc replay`; undefined if the recording fails, which doesn't change the verdict
+ */
+export async function recordVirtual(
+  { result, failed }: Verified,
+  target: SessionTarget,
+): Promise<string | undefined> {
+  const services = await serviceNames(composeFile(packagePath(), target.lesson));
+  const recording = failed?.recording ?? { messages: [], output: {}, states: [] };
+  const happened = eventsOf({ ...target, services, events: failed?.events ?? [], recording });
+  return keepRun(target.workspace, happened, result).catch(() => undefined);
+}
+
+async function prepareFolder(target: SessionTarget): Promise<void> {
+  const { workspace, lesson, track, languages } = target;
+  await requireUsableCode(target);
+  if (languages.includes('other') && track.isEmpty(workspace, lesson)) {
+    throw new UserError("dsc doesn't know how to start your program yet.", {
+      code: 'no-code',
+      fix: `Add your code, and change the three numbered lines in ${join(lesson.system, 'Dockerfile')}`,
+      exitCode: ExitCode.usage,
+    });
+  }
+  await completeWorkspace(workspace, lesson);
+}
+
+class SessionRun {
+  readonly #plan: SessionPlan;
+  readonly #client: SessionClient;
+  #recorder: RunRecorder | undefined;
+  #isDelivered = false;
+
+  constructor(plan: SessionPlan, client: SessionClient) {
+    this.#plan = plan;
+    this.#client = client;
+  }
+
+  async run(engine: Engine): Promise<VerifyResult> {
+    const { signal, onEvent, liveDelayMs } = this.#client;
+    const verified = await engine.verify(this.#plan, {
+      signal,
+      onEvent: (event) => {
+        this.#recorder?.take(event);
+        onEvent(event);
+      },
+      withNodes: async (judge, { canWait }) => {
+        if (canWait && liveDelayMs) await sleep(liveDelayMs, signal);
+        signal.throwIfAborted();
+        const nodes = await this.#startNodes();
+        return nodes.stack.undisturbed('verify', () => this.#onLiveNodes(nodes, judge));
+      },
+    });
+    if (!this.#isDelivered) await this.#deliverWithoutNodes(verified);
+    return verified.result;
+  }
+
+  async #startNodes(): Promise<CheckedNodes> {
+    const { target, runtime, solution } = this.#plan;
+    const { signal, onEvent, adoptNodes } = this.#client;
+    const reporter: Reporter = {
+      step: (text) => onEvent({ type: 'preparing', text }),
+      warn: (text) => onEvent({ type: 'warning', text }),
+    };
+    if (solution) return solutionNodes(target, runtime, reporter, signal);
+    const { nodes, ignored } = await prepareNodes(target, runtime, reporter, signal);
+    for (const line of ignored) onEvent({ type: 'ignored-line', line });
+    if (!adoptNodes || nodes.afterward === 'restart' || nodes.aside) return nodes;
+    adoptNodes(nodes.stack);
+    return { ...nodes, afterward: 'restart' };
+  }
+
+  async #onLiveNodes(
+    nodes: CheckedNodes,
+    judge: (stack: Stack) => Promise<VerifyResult>,
+  ): Promise<VerifyResult> {
+    const { target, solution } = this.#plan;
+    const { stack, afterward } = nodes;
+    let result: VerifyResult | undefined;
+    try {
+      const faults = await stack.faults.ledger();
+      const healed = [...new Set(faults.map(({ what }) => what))];
+      if (!solution) {
+        // A full disk prevents the recording, but not the verdict.
+        this.#recorder = await RunRecorder.begin(target.workspace, { ...target, stack }).catch(
+          () => undefined,
+        );
+      }
+      result = await judge(stack).finally(() => this.#recorder?.end());
+      await this.#deliver({ result, run: this.#recorder?.id, nodesRun: afterward === 'restart', healed });
+      return result;
+    } finally {
+      await this.#restore(nodes, result);
+    }
+  }
+
+  /** @param result undefined if the run was interrupted */
+  async #restore(nodes: CheckedNodes, result: VerifyResult | undefined): Promise<void> {
+    const text = nodes.afterward === 'restart' ? 'starting your nodes again' : "removing this run's nodes";
+    this.#client.onEvent({ type: 'step', text });
+    // Don't wait for nodes after Ctrl-C, or if they've already failed to start.
+    const wait = result?.results.every(({ outcome }) => causeOf(outcome).kind !== 'not-started') ?? false;
+    try {
+      await putBack(nodes, { wait });
+    } catch (error) {
+      // If the machine was at fault, the report has already said so.
+      if (result?.verdict !== 'environment') throw error;
+    }
+  }
+
+  async #deliverWithoutNodes(verified: Verified): Promise<void> {
+    const { target, solution } = this.#plan;
+    const { result } = verified;
+    if (solution) return this.#deliver({ result, run: undefined, nodesRun: false, healed: [] });
+    const stack = await unlessDockerFails(openStack(target.home));
+    const run = result.acts.length > 0 ? await recordVirtual(verified, target) : undefined;
+    return this.#deliver({ result, run, nodesRun: stack !== undefined, healed: [] });
+  }
+
+  async #deliver(delivered: SessionResult): Promise<void> {
+    this.#isDelivered = true;
+    await this.#client.onResult(delivered);
+    if (this.#plan.solution) return;
+    try {
+      await saveProgress(delivered.result, this.#plan);
+    } catch (error) {
+      this.#client.onEvent({ type: 'not-saved', error });
+    }
+  }
+}
+
+/** Saves the results for `dsc list`, `dsc hint`, and `dsc progress`. */
+async function saveProgress(result: VerifyResult, { target, whole }: SessionPlan): Promise<void> {
+  await keepResults(target.workspace, result.session, result.results, whole, result.seed);
+  if (!result.passed) return;
+  await updateProgress(target.workspace, (progress) => {
+    const session = sessionProgress(progress, result.session);
+    session.passedAt ??= new Date().toISOString();
+    session.passedIn = [...new Set([...(session.passedIn ?? []), formatLanguages(target.languages)])];
+  });
+}

@@ -1,0 +1,138 @@
+/** Judges code: a plan goes in, and events and a result come out. It never prints, and never touches a learner's progress. */
+
+import { isCourseLanguage } from '../course/lessons/languages.ts';
+import type { Track } from '../course/workspace/track.ts';
+import type { Stack } from '../stack/stack.ts';
+import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
+import type { LiveAct, Wanted } from './decide.ts';
+import { conclude, decideLiveAct } from './decide.ts';
+import type { FunctionCheck } from './functions/function-check.ts';
+import type { JobResult } from './pool/jobs.ts';
+import type { AnyCode, Platform } from './pool/platform.ts';
+import { Workers } from './pool/workers.ts';
+import type { VerifyResult } from './result.ts';
+import type { RunOptions, VerifyEvent } from './run.ts';
+import { compare } from './virtual/benchmark.ts';
+import { Reference } from './virtual/reference.ts';
+import { unlessAborted, unlessSimulated, verifySimulated } from './virtual/virtual-act.ts';
+
+/** The code to judge, and the track whose rules apply. */
+export interface Target extends AnyCode {
+  track: Track;
+}
+
+export interface Plan extends Wanted {
+  target: Target;
+  functions: readonly FunctionCheck[];
+  /** Decides all random choices of the run. */
+  seed: number;
+  /** Whether a leftover `breakpoint()` is ignored, rather than reported. */
+  allowsBreakpoints?: boolean;
+}
+
+/** Whatever asks for a run: a command, the loop, a grader, or a web page. */
+export interface Client {
+  signal: AbortSignal;
+  onEvent?(event: VerifyEvent): void;
+  /**
+   * Provides live nodes, passes them to `judge`, and cleans up. Without it, there's no live act.
+   * @returns what `judge` returns
+   * @throws NodeDidNotStart if the code doesn't build
+   */
+  withNodes?(judge: (stack: Stack) => Promise<VerifyResult>, act: LiveAct): Promise<VerifyResult>;
+}
+
+export interface Verified {
+  result: VerifyResult;
+  /** The first job that failed in virtual time. It has a check's recording, or a function's failing call. */
+  failed: JobResult | undefined;
+}
+
+type ActOptions = RunOptions & Target & Plan;
+
+/** Runs one plan at a time, and keeps its threads for the next. */
+export class Engine {
+  readonly #platform: Platform;
+  #workers: Workers | undefined;
+  #reference: Reference;
+
+  /** @param workers threads that are already starting. By default, the first act in virtual time starts some. */
+  constructor(platform: Platform, workers?: Workers) {
+    this.#platform = platform;
+    this.#workers = workers;
+    this.#reference = new Reference(platform);
+  }
+
+  /**
+   * Judges the code in virtual time, and then on live nodes if `decideLiveAct` says so.
+   * @throws the signal's reason if it aborts; UserError if the code or the machine can't be prepared
+   */
+  async verify(plan: Plan, { signal, onEvent = () => {}, withNodes }: Client): Promise<Verified> {
+    const options = { ...plan, ...plan.target, signal, onEvent };
+    const virtual = await this.#inVirtualTime(options);
+    const finish = (live?: VerifyResult) => {
+      const result = conclude(plan, virtual?.result, live);
+      onEvent({ type: 'finished', result });
+      return result;
+    };
+    const act = decideLiveAct(plan, virtual?.result);
+    if (!act || !withNodes) return { result: finish(), failed: virtual?.failed };
+
+    const { notBuilt, verifyLive } = await import('./live-act.ts');
+    const live = { ...options, checks: act.checks };
+    try {
+      const result = await withNodes(async (stack) => finish(await verifyLive({ ...live, stack })), act);
+      return { result, failed: undefined };
+    } catch (error) {
+      if (!(error instanceof NodeDidNotStart)) throw error;
+      return { result: finish(await notBuilt(error, live)), failed: undefined };
+    }
+  }
+
+  /** Ends the threads. The engine can't be used afterward. */
+  async close(): Promise<void> {
+    await Promise.all([this.#workers?.close(), this.#reference.close()]);
+  }
+
+  /** @returns undefined if the plan leaves this act out */
+  async #inVirtualTime(options: ActOptions): Promise<Verified | undefined> {
+    // If the code can't be simulated anyway, asking only for live nodes leaves nothing out.
+    const impossible = await unlessSimulated(options, this.#platform);
+    if (impossible) return { result: impossible, failed: undefined };
+    if (options.acts === 'live') return undefined;
+    try {
+      return await this.#simulate(options);
+    } catch (error) {
+      // The reference might still be looking into a failure of this run.
+      await this.#reference.close();
+      this.#reference = new Reference(this.#platform);
+      throw error;
+    }
+  }
+
+  async #simulate(options: ActOptions): Promise<Verified> {
+    this.#workers ??= new Workers(this.#platform);
+    const workers = this.#workers;
+    const reference = this.#reference;
+    const { track, whole, signal, onEvent } = options;
+    let failed: JobResult | undefined;
+    const result = await verifySimulated({
+      ...options,
+      languages: options.languages.filter(isCourseLanguage),
+      workers,
+      reference,
+      onFailure(job) {
+        failed = job;
+      },
+    });
+    if (track.work === 'program' && whole && result.verdict === 'pass') {
+      onEvent({ type: 'step', text: 'comparing with our solution' });
+      const comparison = await compare(
+        (job) => workers.judge(job, signal),
+        (job) => unlessAborted(reference.judge(job, options), signal),
+      );
+      if (comparison) result.comparison = comparison;
+    }
+    return { result, failed };
+  }
+}

@@ -1,0 +1,218 @@
+/** What came of judging one promise. It's plain JSON, and every report switches over its `kind`. */
+
+import type { StartFailure } from '../stack/startup/start-failure.ts';
+import type { Hints } from './check.ts';
+import type { Timeline } from './report/timeline.ts';
+
+export type Outcome =
+  | Kept
+  | ToWrite
+  | ToBuild
+  | NotStarted
+  | WrongFunction
+  | BrokenPromise
+  | Undecided
+  | NotJudged;
+
+/** The outcomes that prove a mistake in the learner's code. */
+export type Failure = NotStarted | WrongFunction | BrokenPromise;
+
+export interface Kept {
+  kind: 'kept';
+  /** What the run showed: "node2 got 4 requests in 812 ms". */
+  facts: string[];
+}
+
+/** The run called a function that's still a stub. */
+export interface ToWrite {
+  kind: 'to-write';
+  name: string;
+  /** The title of its exercise. */
+  title: string;
+  /** An absolute path and a line. */
+  place: string;
+  /** Where the book asks for it: `fundamentals/02-message-passing.md#write-receive`. */
+  chapter: string;
+  /** Its exercise's position among those of its system, from 0. */
+  order: number;
+}
+
+/** A stage that the program doesn't seem to attempt yet: nothing listens, or a new route gets a 404. */
+export interface ToBuild {
+  kind: 'to-build';
+  cause: NotStarted | BrokenPromise;
+}
+
+/** The code doesn't build, or its nodes never became ready. */
+export interface NotStarted extends Mismatch {
+  kind: 'not-started';
+  /** At least one. */
+  nodes: readonly StartFailure[];
+  /** The source line with the error, or else what the nodes printed. */
+  evidence: string[];
+}
+
+/** A function gave a wrong result when dsc called it directly. */
+export interface WrongFunction extends Mismatch {
+  kind: 'wrong-function';
+  account: Account;
+  blame: Blame;
+  /** Help for this particular mistake. */
+  hints?: Hints | undefined;
+}
+
+/** Running nodes broke the promise. */
+export interface BrokenPromise extends Mismatch {
+  kind: 'broken';
+  evidence: string[];
+  /** The check's settings, which can differ from the Compose file's: `LEASE_MS=300 MAX_RETRIES=3`. */
+  settings: string;
+  timeline: Timeline;
+  /** The last lines that the nodes printed, each after its node's name. */
+  output: string[];
+  /** The harm to a client, as a clause: `node1 and node3 both lead in term 4`. */
+  damage?: string | undefined;
+  blame?: Blame;
+  /** Help for this particular mistake. */
+  hints?: Hints | undefined;
+}
+
+/** The check ran, but it says nothing about the code. */
+export interface Undecided {
+  kind: 'undecided';
+  /** `situation`: what the check needs never happened. `machine`: this computer or its container engine got in the way. */
+  cause: 'situation' | 'machine';
+  why: string;
+  /** What to do about it. */
+  next: string;
+  /** The `UserError`'s code, if there was one. */
+  code?: string;
+}
+
+export interface NotJudged {
+  kind: 'not-judged';
+  /**
+   * - `not-reached`: the run ended earlier.
+   * - `left-out`: the learner chose an act that can't judge it.
+   * - `not-simulated`: the code does something that can't be simulated.
+   * - `not-callable`: the function can't be called on its own, usually because it was moved.
+   * - `platform`: this operating system can't do it.
+   * - `not-live`: live nodes can't show it, and the track doesn't require a simulation.
+   */
+  reason: 'not-reached' | 'left-out' | 'not-simulated' | 'not-callable' | 'platform' | 'not-live';
+  /** One or two sentences. */
+  why: string;
+  /** What to do, if the learner's code is the reason. */
+  next?: string | undefined;
+}
+
+export const NOT_REACHED: NotJudged = {
+  kind: 'not-judged',
+  reason: 'not-reached',
+  why: "An earlier promise isn't kept yet.",
+};
+
+/** What should have happened and what did, with this run's values. */
+export interface Mismatch {
+  expected: string;
+  seen: string;
+}
+
+/** Where the mistake is. */
+export interface Blame {
+  /** An absolute path, and usually a line. */
+  place: string;
+  /** A sentence that says how dsc knows. There's none if the place is in the function that was called. */
+  proof?: string;
+  /** The function to correct, and where the book explains it. There's none if the mistake is in provided code. */
+  culprit?: { id: string; chapter: string };
+}
+
+/** What a function was called with, and what it did. */
+export interface Account {
+  /** The values that decide, most important first. */
+  facts: Fact[];
+  /** Empty if there's nothing to tell but the call. */
+  story: StoryEvent[];
+}
+
+export interface Fact {
+  label: string;
+  text: string;
+}
+
+export interface StoryEvent {
+  /** Ms since the scenario began. */
+  at: number;
+  text: string;
+  /** How the text goes on, with what came of it: ` returns 3`. It matters more than the end of the text. */
+  result: string;
+  /** Where there's no room for all events, those with the lowest ranks are shown. Rank 0 always is. */
+  rank: number;
+  /** Set if the violation shows here. */
+  isMarked?: boolean;
+  /** How many events right before this one are left out. */
+  skipped?: number;
+}
+
+/** The result of a whole run, which decides the exit code. */
+export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'environment';
+
+/** An outcome in one word, for lists and counts. */
+export type Standing = Verdict | 'unwritten' | 'not-reached' | 'not-judged';
+
+export function standingOf(outcome: Outcome): Standing {
+  switch (outcome.kind) {
+    case 'kept':
+      return 'pass';
+    case 'to-write':
+    case 'to-build':
+      return 'unwritten';
+    case 'not-started':
+    case 'wrong-function':
+    case 'broken':
+      return 'fail';
+    case 'undecided':
+      return outcome.cause === 'machine' ? 'environment' : 'inconclusive';
+    case 'not-judged':
+      return outcome.reason === 'not-reached' ? 'not-reached' : 'not-judged';
+  }
+}
+
+/** What an outcome contributes to its run's verdict. @returns undefined if it doesn't count either way */
+export function verdictOf(outcome: Outcome): Verdict | undefined {
+  const standing = standingOf(outcome);
+  switch (standing) {
+    case 'unwritten':
+      return 'fail';
+    case 'not-reached':
+      return 'inconclusive';
+    case 'not-judged':
+      return isNotJudged(outcome, 'not-simulated', 'not-callable') ? 'inconclusive' : undefined;
+    default:
+      return standing;
+  }
+}
+
+export function isFailure(outcome: Outcome): outcome is Failure {
+  return standingOf(outcome) === 'fail';
+}
+
+/** Whether the promise was judged, and wasn't kept. */
+export function isProblem({ kind }: Outcome): boolean {
+  return kind !== 'kept' && kind !== 'not-judged';
+}
+
+/** Whether the promise wasn't judged, for one of these reasons. */
+export function isNotJudged(outcome: Outcome | undefined, ...reasons: NotJudged['reason'][]): boolean {
+  return outcome?.kind === 'not-judged' && reasons.includes(outcome.reason);
+}
+
+/** For a stage that isn't built yet, the failure that shows it. Any other outcome is returned as it is. */
+export function causeOf(outcome: Outcome): Exclude<Outcome, ToBuild> {
+  return outcome.kind === 'to-build' ? outcome.cause : outcome;
+}
+
+export function blameOf(outcome: Outcome): Blame | undefined {
+  return 'blame' in outcome ? outcome.blame : undefined;
+}

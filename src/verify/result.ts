@@ -1,0 +1,110 @@
+/** The result of a run: an outcome for each promise, and what they add up to. */
+
+import type { Property } from './check.ts';
+import type { NotJudged, Outcome, Standing, Verdict } from './outcome.ts';
+import { blameOf, isProblem, standingOf, verdictOf } from './outcome.ts';
+
+/** A promise with its outcome. If the outcome has hints or a chapter of its own, they replace the promise's. */
+export interface CheckResult extends Property {
+  outcome: Outcome;
+  ms: number;
+  /** More than 1 if the first attempt was undecided. */
+  attempts: number;
+}
+
+/** Part of a run, either in virtual time or on live nodes. */
+export interface Act {
+  runtime: string;
+  /** How many promises were judged. */
+  checks: number;
+  ms: number;
+}
+
+export interface VerifyResult {
+  session: number;
+  title: string;
+  runtime: string;
+  languages: string[];
+  seed: number;
+  /** About what was asked for, which can be less than the session. */
+  verdict: Verdict;
+  /** Whether the session is passed: both acts ran, and every promise was kept that can be judged for this program here. */
+  passed: boolean;
+  ms: number;
+  /** The factor by which waiting was extended because this machine is busy or slow; 1 on an idle one. */
+  patience: number;
+  /** One for each promise that was asked for, in order. */
+  results: CheckResult[];
+  acts: Act[];
+  /** The ids of promises that were kept in virtual time, but also need live nodes, which didn't run. */
+  needLive: string[];
+  /** Why the code can't be simulated, if it can't. */
+  notSimulated?: string | undefined;
+  /** Set if a program that's built from scratch has kept all promises in virtual time. */
+  comparison?: Comparison;
+}
+
+/** A program's figures, and those of our solution with the same seeds. */
+export interface Comparison {
+  yours: Figures;
+  ours: Figures;
+}
+
+export interface Figures {
+  /** What the messages are counted for: `write`, or `second`. */
+  per: string;
+  /** Requests between nodes, and frames to clients. Responses don't count. */
+  messages: number;
+  /** From a crash to the first request that's served after it, virtual ms. */
+  outageMs: number;
+}
+
+/** The worst verdict among these results. If none of them counts, the run is inconclusive. */
+export function overallVerdict(results: readonly Pick<CheckResult, 'outcome'>[]): Verdict {
+  const worstFirst: Verdict[] = ['fail', 'environment', 'inconclusive', 'pass'];
+  const verdicts = results.map(({ outcome }) => verdictOf(outcome));
+  return worstFirst.find((verdict) => verdicts.includes(verdict)) ?? 'inconclusive';
+}
+
+/** The result that a report is about: a failure or a stage to build, or else the next function to write, or else an undecided one. */
+export function firstToExplain<Result extends Pick<CheckResult, 'outcome'>>(
+  results: readonly Result[],
+): Result | undefined {
+  const rank = ({ outcome }: Result) => {
+    if (outcome.kind === 'to-write') return outcome.order;
+    return outcome.kind === 'undecided' ? Number.MAX_SAFE_INTEGER : -1;
+  };
+  const problems = results.filter(({ outcome }) => isProblem(outcome));
+  return problems.sort((one, other) => rank(one) - rank(other))[0];
+}
+
+/** A run's verdict, except that code that isn't written yet hasn't failed. */
+export function standingOfRun({ results, verdict }: VerifyResult): Standing {
+  const first = firstToExplain(results);
+  return first && standingOf(first.outcome) === 'unwritten' ? 'unwritten' : verdict;
+}
+
+/** The id of the function or check to work on. A promise can fail because of a function that it relies on. */
+export function subjectOf({ id, outcome }: Pick<CheckResult, 'id' | 'outcome'>): string {
+  if (outcome.kind === 'to-write') return outcome.name;
+  return blameOf(outcome)?.culprit?.id ?? id;
+}
+
+/** The hint to show beside a failure. Once dsc knows the place, a general hint could only lead away from it. */
+export function nudgeOf({
+  outcome,
+  hints: [nudge],
+}: Pick<CheckResult, 'outcome' | 'hints'>): string | undefined {
+  if (outcome.kind !== 'broken' && outcome.kind !== 'wrong-function') return undefined;
+  return outcome.hints || !outcome.blame ? nudge : undefined;
+}
+
+/** The promises that weren't judged, each with its id. */
+export function notJudgedIn({ results }: Pick<VerifyResult, 'results'>): (NotJudged & { id: string })[] {
+  return results.flatMap(({ id, outcome }) => (outcome.kind === 'not-judged' ? { id, ...outcome } : []));
+}
+
+/** What a kept promise's run showed. Empty for any other outcome. */
+export function factsOf({ outcome }: Pick<CheckResult, 'outcome'>): string[] {
+  return outcome.kind === 'kept' ? outcome.facts : [];
+}

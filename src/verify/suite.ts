@@ -1,0 +1,39 @@
+import type { Language } from '../course/lessons/languages.ts';
+import type { Track } from '../course/workspace/track.ts';
+import type { Check, Property } from './check.ts';
+import type { FunctionCheck } from './functions/function-check.ts';
+import { isCalled, loadFunctions } from './functions/load-functions.ts';
+import { loadChecks, loadStages } from './load-checks.ts';
+
+/** The promises of a session on one track, in the order in which they're judged. */
+export interface Suite {
+  functions: readonly FunctionCheck[];
+  checks: readonly Check[];
+}
+
+/**
+ * @param language the language whose naming style the functions' ids and texts use
+ * @param comesFirst an earlier session that the learner should pass first. Stages mention it.
+ * @throws UserError if there's no such session
+ */
+export async function loadSuite(
+  track: Track,
+  session: number,
+  language: Language = 'typescript',
+  comesFirst?: number,
+): Promise<Suite> {
+  return {
+    checks: track.suite === 'stages' ? await loadStages(session, comesFirst) : await loadChecks(session),
+    functions: track.work === 'functions' ? await loadFunctions(session, language) : [],
+  };
+}
+
+/** The functions, and then the checks. */
+export function promisesOf({ functions, checks }: Suite): Property[] {
+  return [...functions, ...checks];
+}
+
+/** Finds a check by its id, or a function by its name in either language. */
+export function findPromise({ functions, checks }: Suite, name: string): Property | undefined {
+  return checks.find(({ id }) => id === name) ?? functions.find((each) => isCalled(each, name));
+}

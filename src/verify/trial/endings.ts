@@ -1,0 +1,35 @@
+/** The errors that end a check early. */
+import type { Broken } from '../check.ts';
+
+/** Thrown inside a check when the nodes broke the promise. */
+export class PromiseBroken extends Error {
+  readonly how: Broken;
+
+  constructor(how: Broken) {
+    super(`expected ${how.expected}; seen ${how.seen}`);
+    this.name = 'PromiseBroken';
+    this.how = how;
+  }
+}
+
+/** The awaited event didn't happen in time. The cause can be the nodes or a busy machine. */
+export class TooLate extends PromiseBroken {}
+
+/** Thrown inside a check if the situation it needs never arose. */
+export class Inconclusive extends Error {
+  readonly next: string;
+
+  constructor(why: string, next: string) {
+    super(why);
+    this.name = 'Inconclusive';
+    this.next = next;
+  }
+}
+
+/** Tells anything that's still waiting that the check is over. */
+export class CheckEnded extends Error {
+  constructor() {
+    super('the check has ended');
+    this.name = 'CheckEnded';
+  }
+}
