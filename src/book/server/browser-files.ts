@@ -4,7 +4,17 @@ import { withoutTypes } from '../../machine/without-types.ts';
 import { SITE_ONLY } from '../site-only.ts';
 
 /** The browser gets these parts of `src/` under the same relative paths, so that their imports work. */
-const FILES = /^(?:(?:web|observe\/model|systems)\/(?:[\w-]+\/)*[\w-]+|verify\/verdict)\.(?<type>ts|css)$/;
+const FILES = /^(web|observe\/model|systems)\/([\w-]+\/)*[\w-]+\.(ts|css)$/;
+
+/** It also gets what it takes to show a verdict. */
+const VERDICT_FILES = [
+  'stack/startup/start-failure.ts',
+  'verify/linearizability/draw.ts',
+  'verify/linearizability/history.ts',
+  'verify/outcome.ts',
+  'verify/report/wording.ts',
+  'verify/result.ts',
+];
 
 export interface BrowserFile {
   type: 'text/javascript' | 'text/css';
@@ -18,10 +28,10 @@ export interface BrowserFile {
  */
 export async function browserFile(path: string): Promise<BrowserFile | undefined> {
   if (SITE_ONLY.some((folder) => path.startsWith(`${folder}/`))) return undefined;
-  const type = FILES.exec(path)?.groups?.type;
-  const content = type && (await readFile(packagePath('src', path), 'utf8').catch(() => undefined));
+  if (!FILES.test(path) && !VERDICT_FILES.includes(path)) return undefined;
+  const content = await readFile(packagePath('src', path), 'utf8').catch(() => undefined);
   if (!content) return undefined;
-  return type === 'css'
+  return path.endsWith('.css')
     ? { type: 'text/css', content }
     : { type: 'text/javascript', content: withoutTypes(content) };
 }
