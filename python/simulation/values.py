@@ -127,23 +127,30 @@ class Values:
             return set(made) if isinstance(kind, type) and issubclass(kind, AbstractSet) else made
         return hint(value) if isinstance(hint, type) and issubclass(hint, enum.Enum) else value
 
-    def plain(self, value: Any) -> Any:
-        """Converts a value to JSON. Objects that the scenario names are replaced by their names."""
+    def plain(self, value: Any, around: tuple[int, ...] = ()) -> Any:
+        """Converts a value to JSON. Objects that the scenario names are replaced by their names.
+
+        `around` has the addresses of the objects that contain this value.
+        """
         kind: Any = type(value)
         if kind in _PLAIN:
             return value
         if kind is float:
             return value if math.isfinite(value) else str(value)
-        if name := self._names.get(address_of(value)):
+        address = address_of(value)
+        if name := self._names.get(address):
             return name
+        if address in around:
+            return "a circular reference"
+        path = (*around, address)
         if (fields := _fields(kind)) is not None:
-            return {outside: self.plain(getattr(value, name)) for name, outside, _, _ in fields}
+            return {outside: self.plain(getattr(value, name), path) for name, outside, _, _ in fields}
         if isinstance(value, (list, tuple)):
-            return [self.plain(item) for item in value]
+            return [self.plain(item, path) for item in value]
         if isinstance(value, dict):
-            return {str(key): self.plain(item) for key, item in value.items()}
+            return {str(key): self.plain(item, path) for key, item in value.items()}
         if isinstance(value, AbstractSet):
-            return sorted((self.plain(item) for item in value), key=str)
+            return sorted((self.plain(item, path) for item in value), key=str)
         if inspect.isawaitable(value):
             return "a coroutine that was never awaited"
         return value.value if isinstance(value, enum.Enum) else None

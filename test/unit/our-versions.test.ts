@@ -6,6 +6,7 @@ import { LANGUAGES } from '../../src/course/lessons/languages.ts';
 import { availableSessions } from '../../src/course/lessons/sessions.ts';
 import { findCulprit } from '../../src/verify/functions/culprit.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
+import { TwoVersions } from '../../src/verify/source/versions.ts';
 
 const sessions = await availableSessions();
 
@@ -72,7 +73,7 @@ test.each([
   const functions = [...'abc'].map((id) => ({ id, file: id }));
   const code = (body: string) =>
     new Map(functions.map(({ id }) => [`${id}.py`, `def ${id}():\n    ${body}`]));
-  const versions = { theirs: code('1'), ours: code('2'), functions, language: 'python' } as const;
+  const versions = new TwoVersions(code('1'), code('2'), functions, 'python');
   const found = await findCulprit(
     functions[0]!,
     versions,

@@ -106,6 +106,8 @@ export const apply: FunctionDescription = {
     if (!('clientId' in command)) return '#no-request-number';
     // The example is as simple as it can be, so it has a pause only if that matters.
     if (calls.slice(0, Number(index) + 1).some(({ at }) => at)) return '#forgotten-in-time';
+    // The simplest example begins with request 8, so it has a request 0 only if that number matters.
+    if (command.requestId === 0) return '#request-zero';
     if (expected.calls[Number(index)]!.returned.result === 'stale_request') return '#stale-request';
     const { clientId, requestId = 0 } = command;
     const earlier = commands.slice(0, Number(index)).filter((each) => each?.requestId !== undefined);

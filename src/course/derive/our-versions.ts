@@ -37,16 +37,19 @@ export function definitionLine(lines: readonly string[], name: string): number {
   return lines.findIndex((line) => definition.test(line)) + 1;
 }
 
+/** A function's name in this language. @param id its name in either language */
+export function nameIn(id: string, language: Language): string {
+  const camelCase = id.replace(/_(.)/g, (_, letter) => letter.toUpperCase());
+  return inLanguage(camelCase, language);
+}
+
 /** @returns undefined if the file has no such function. Its end is only as reliable as the file's indentation. */
 export function findFunction(
   sources: Sources,
   { id, file }: Named,
   language: Language,
 ): Definition | undefined {
-  const name = inLanguage(
-    id.replace(/_(.)/g, (_, letter) => letter.toUpperCase()),
-    language,
-  );
+  const name = nameIn(id, language);
   const lines = sources.get(exerciseFile(file, language))?.split(/\r?\n/) ?? [];
   const start = definitionLine(lines, name) - 1;
   if (start < 0) return undefined;

@@ -1,13 +1,5 @@
-import { findFunction, type Named, type Sources, withOurVersions } from '../../course/derive/our-versions.ts';
-import type { Language } from '../../course/lessons/languages.ts';
-
-/** The learner's code and ours, and the functions of a session. */
-export interface Versions {
-  theirs: Sources;
-  ours: Sources;
-  functions: readonly Named[];
-  language: Language;
-}
+import type { Named, Sources } from '../../course/derive/our-versions.ts';
+import type { TwoVersions } from '../source/versions.ts';
 
 /**
  * Finds the function that made another one fail. It takes two things to be blamed: the scenario passes if only this
@@ -17,15 +9,16 @@ export interface Versions {
  */
 export async function findCulprit(
   failed: Named,
-  { theirs, ours, functions, language }: Versions,
+  versions: TwoVersions,
   judge: (changed: Sources) => Promise<'pass' | 'fail' | undefined>,
 ): Promise<Named | undefined> {
-  const differing = functions.filter((each) => {
-    const their = findFunction(theirs, each, language);
-    return their && their.text !== findFunction(ours, each, language)!.text;
-  });
+  const isPresent = (each: Named) => versions.statementsOf(each, 'theirs').length > 0;
+  const differing = versions.functions.filter((each) => isPresent(each) && versions.differs(each));
   const suspects = differing.filter((each) => each !== failed);
-  const withOurs = (some: readonly Named[]) => judge(withOurVersions(theirs, ours, some, language)!);
+  const withOurs = (some: readonly Named[]) => {
+    const changed = versions.withOurs(some);
+    return changed && judge(changed);
+  };
   // Usually, the failed function is wrong, and one try shows that.
   if (suspects.length === 0 || (await withOurs(suspects)) !== 'pass') return undefined;
   for (const suspect of suspects) {

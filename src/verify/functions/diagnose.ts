@@ -2,19 +2,24 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
-import { findFunction, type Sources } from '../../course/derive/our-versions.ts';
+import { nameIn, type Sources } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import { lessonsPath } from '../../machine/package-root.ts';
-import type { WrongFunction } from '../outcome.ts';
+import type { Blame } from '../outcome.ts';
 import type { Setup } from '../pool/jobs.ts';
+import { INPUTS } from '../pool/jobs.ts';
 import type { Swap } from '../pool/platform.ts';
 import { blameProvidedCode } from '../report/blame.ts';
 import { helpWith } from '../report/help.ts';
+import { violationWords } from '../report/wording.ts';
+import { isPartOf, TwoVersions } from '../source/versions.ts';
 import { findCulprit } from './culprit.ts';
+import type { Explained } from './explain-counterexample.ts';
+import { explainCounterexample } from './explain-counterexample.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { lookUpHint, parseHints } from './hints.ts';
-import { type Counterexample, type Judging, judgeFunction } from './judge-function.ts';
-import type { Library, Scenario } from './scenario.ts';
+import { type Counterexample, ignoreIfNotCallable, type Judging, judgeFunction } from './judge-function.ts';
+import type { Library } from './scenario.ts';
 import { findSlip } from './slips.ts';
 
 export interface Diagnosing extends Judging {
@@ -24,62 +29,144 @@ export interface Diagnosing extends Judging {
   libraryWith(changed: Sources): Promise<Library>;
 }
 
-/** Adds to a function's failure which function or line has the mistake, and a hint if that's a slip. */
+/**
+ * Finds out which function or line has the mistake. If it's another function, the result is that function's own
+ * failure, so that a bug is explained in the same way, whichever function ran into it first.
+ */
 export async function diagnose(
-  failure: WrongFunction,
   check: FunctionCheck,
-  { scenario, outcome: seen, place }: Counterexample,
+  found: Counterexample,
   diagnosing: Diagnosing,
   setup: Setup,
-): Promise<WrongFunction> {
-  const { functions, language, reference } = diagnosing;
+): Promise<Explained> {
+  const { functions, language, library } = diagnosing;
   const ours = await solutionOf(language, setup.lesson.number);
-  const versions = { theirs: setup.texts[language], ours, functions, language };
-  const judge = (changed: Sources) => judgeAgain(check, scenario, changed, diagnosing).catch(() => undefined);
-  // Each try of an endless loop would take seconds, and the failure already has its line.
-  const isEndless = seen.calls.some(({ endless }) => endless);
-  const other = isEndless ? undefined : await findCulprit(check, versions, judge);
-  const passesWith = async ({ file, text }: Swap) =>
-    !isEndless && (await judge(new Map([[file, text]]))) === 'pass';
-  const provided =
-    !other && (await blameProvidedCode({ ...setup, languages: [language] }, functions, passesWith));
-  if (provided) return { ...failure, blame: provided, hints: undefined };
-  const culprit = functions.find((each) => each === other) ?? check;
-  const [expected] = await reference.perform([scenario]);
-  let slip = findSlip(culprit, versions, { scenario, seen, expected: expected!, hasCrashed: Boolean(place) });
-  const path = exerciseFile(culprit.file, language);
-  const at = (line: number) => `${join(setup.code[language], path)}:${line}`;
-  const blame = { ...failure.blame, culprit: { id: culprit.id, chapter: culprit.chapter } };
-  const result = { ...failure, blame };
-  if (other) {
-    const { name, line, lastLine } = findFunction(versions.theirs, other, language)!;
-    blame.proof = `The mistake is in \`${name}\`. With our version of it, this works.`;
-    delete result.hints;
-    // An error in the innocent function says nothing about the culprit.
-    if (!(place?.file === path && place.line >= line && place.line <= lastLine)) {
-      blame.place = at(line);
-      if (!slip?.line) slip = undefined;
-    }
-  }
-  if (!slip) return result;
-  const texts = parseHints(await readFile(join(lessonsPath(), 'shared', 'slips.md'), 'utf8'));
-  const hints = helpWith({ hints: lookUpHint(texts, slip.hint) }, undefined, [language]);
-  if (slip.line) blame.place = at(slip.line);
-  return { ...result, hints };
+  const versions = new TwoVersions(setup.texts[language], ours, functions, language);
+  const inquiry = { ...diagnosing, versions, setup };
+  const other = await findCulprit(check, versions, (changed) => verdictWith(changed, check, found, inquiry));
+  const culprit = functions.find((each) => each === other);
+  if (!culprit) return explainOwnMistake(check, found, inquiry);
+
+  const proof = `The mistake is in \`${nameIn(culprit.id, language)}\`. With our version of it, \`${check.id}\` works.`;
+  const own = await judgeFunction(culprit, { ...diagnosing, inputs: INPUTS, half: undefined })
+    .catch(ignoreIfNotCallable)
+    .finally(() => library.reset());
+  const isUsable = own && !own.unwritten && !own.outcome.leftover;
+  const explained = isUsable
+    ? await explainOwnMistake(culprit, own, inquiry)
+    : await explainThroughCaller(culprit, check, found, inquiry);
+  explained.outcome.blame.proof ??= proof;
+  return explained;
 }
 
-/** Tries one scenario on changed code. @returns undefined if it runs into a function that isn't written yet */
-async function judgeAgain(
-  { largest: _, ...check }: FunctionCheck,
-  scenario: Scenario,
-  changed: Sources,
-  { libraryWith, reference, language, seed, allowsBreakpoints }: Diagnosing,
-): Promise<'pass' | 'fail' | undefined> {
-  const library = await libraryWith(changed);
-  const judging = { library, reference, language, seed, allowsBreakpoints, inputs: 1 };
-  const found = await judgeFunction({ ...check, scenarios: fc.constant(scenario) }, judging).finally(() =>
-    library.reset(),
+interface Inquiry extends Diagnosing {
+  versions: TwoVersions;
+  setup: Setup;
+}
+
+/** The mistake is in this function, or in provided code that it uses. */
+async function explainOwnMistake(
+  check: FunctionCheck,
+  found: Counterexample,
+  inquiry: Inquiry,
+): Promise<Explained> {
+  const { functions, language, setup } = inquiry;
+  const { outcome, call } = explainCounterexample(check, found, language, setup);
+  const passesWith = async ({ file, text }: Swap) =>
+    (await verdictWith(new Map([[file, text]]), check, found, inquiry)) === 'pass';
+  const provided = await blameProvidedCode({ ...setup, languages: [language] }, functions, passesWith);
+  if (provided) return { outcome: { ...outcome, blame: provided, hints: undefined }, call };
+
+  const slip = await slipIn(check, check, found, inquiry);
+  const blame = blameFunction(check, slip?.line, inquiry);
+  if (found.place && !slip?.line) blame.place = outcome.blame.place;
+  return { outcome: { ...outcome, blame, hints: slip?.hints ?? outcome.hints }, call };
+}
+
+/** The culprit passes on its own, so only its caller shows the mistake. The caller's hints would lead away from it. */
+async function explainThroughCaller(
+  culprit: FunctionCheck,
+  caller: FunctionCheck,
+  found: Counterexample,
+  inquiry: Inquiry,
+): Promise<Explained> {
+  const { language, setup, versions } = inquiry;
+  const { outcome, call } = explainCounterexample(caller, found, language, setup);
+  const crash = found.place?.file === exerciseFile(culprit.file, language) ? found.place.line : 0;
+  const crashed = versions.fileOf(culprit, 'theirs').findLast(({ line }) => line <= crash);
+  const slip = await slipIn(culprit, caller, found, inquiry);
+  const line = slip?.line ?? (crashed && isPartOf(crashed, culprit, language) ? crash : undefined);
+  const hints = line === undefined ? undefined : slip?.hints;
+  return { outcome: { ...outcome, blame: blameFunction(culprit, line, inquiry), hints }, call };
+}
+
+/** @param line by default, the function's first */
+function blameFunction(
+  culprit: FunctionCheck,
+  line: number | undefined,
+  { versions, language, setup }: Inquiry,
+): Blame {
+  const { id, chapter, file } = culprit;
+  const [signature] = versions.statementsOf(culprit, 'theirs');
+  const path = join(setup.code[language], exerciseFile(file, language));
+  return { place: `${path}:${line ?? signature?.line ?? 1}`, culprit: { id, chapter } };
+}
+
+/** @param called the function that `found` is a counterexample for */
+async function slipIn(
+  culprit: FunctionCheck,
+  called: FunctionCheck,
+  found: Counterexample,
+  inquiry: Inquiry,
+) {
+  const { reference, versions, language } = inquiry;
+  const { scenario, outcome: seen, place } = found;
+  const [expected] = await reference.perform([scenario]);
+  if (!expected) return undefined;
+  const failsAlike = async (text: string) => {
+    const again = await tryAgain(
+      new Map([[exerciseFile(culprit.file, language), text]]),
+      called,
+      found,
+      inquiry,
+    );
+    return typeof again === 'object' && violationWords(again) === violationWords(found);
+  };
+  const slip = await findSlip(
+    culprit,
+    versions,
+    { scenario, seen, expected, hasCrashed: Boolean(place) },
+    failsAlike,
   );
-  if (!found) return 'pass';
-  return found.unwritten ? undefined : 'fail';
+  if (!slip) return undefined;
+  const texts = parseHints(await readFile(join(lessonsPath(), 'shared', 'slips.md'), 'utf8'));
+  return { line: slip.line, hints: helpWith({ hints: lookUpHint(texts, slip.hint) }, undefined, [language]) };
+}
+
+async function verdictWith(...attempt: Parameters<typeof tryAgain>): Promise<'pass' | 'fail' | undefined> {
+  const again = await tryAgain(...attempt);
+  return typeof again === 'object' ? 'fail' : again;
+}
+
+/** Tries a counterexample on changed code. @returns undefined if that doesn't load, or runs into a stub */
+async function tryAgain(
+  changed: Sources,
+  { largest: _, ...check }: FunctionCheck,
+  { scenario, outcome }: Counterexample,
+  { libraryWith, reference, language, seed, allowsBreakpoints }: Inquiry,
+): Promise<'pass' | Counterexample | undefined> {
+  // Each try of an endless loop would take seconds, and the failure already has its line.
+  if (outcome.calls.some(({ endless }) => endless)) return undefined;
+  let library: Library | undefined;
+  try {
+    library = await libraryWith(changed);
+    const judging = { library, reference, language, seed, allowsBreakpoints, inputs: 1 };
+    const found = await judgeFunction({ ...check, scenarios: fc.constant(scenario) }, judging);
+    if (!found) return 'pass';
+    return found.unwritten ? undefined : found;
+  } catch {
+    return undefined;
+  } finally {
+    library?.reset();
+  }
 }

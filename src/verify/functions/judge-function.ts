@@ -34,7 +34,7 @@ export interface Judging {
   seed: number;
   inputs: number;
   /** Which half of the work to do. Default: both. */
-  half?: Half;
+  half?: Half | undefined;
   /** Whether a leftover `breakpoint()` is no violation. */
   allowsBreakpoints?: boolean | undefined;
 }
@@ -104,7 +104,7 @@ async function simplest(check: FunctionDescription, first: Found, judging: Judgi
 }
 
 /** A violation has been found already, so it doesn't matter if other inputs can't be tried. */
-function ignoreIfNotCallable(error: unknown): undefined {
+export function ignoreIfNotCallable(error: unknown): undefined {
   if (error instanceof NotCallable || error instanceof LeftSimulation) return undefined;
   throw error;
 }

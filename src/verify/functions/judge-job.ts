@@ -1,28 +1,15 @@
-import { join } from 'node:path';
-import { definitionLine, type Sources } from '../../course/derive/our-versions.ts';
-import type { Language } from '../../course/lessons/languages.ts';
-import { exerciseFile } from '../../course/lessons/languages.ts';
+import type { Sources } from '../../course/derive/our-versions.ts';
 import type { Callable } from '../../simulator/index.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
-import type { Hints } from '../check.ts';
-import type { WrongFunction } from '../outcome.ts';
-import { type Job, type JobResult, leftSimulation, type Setup } from '../pool/jobs.ts';
+import { INPUTS, type Job, type JobResult, leftSimulation, type Setup } from '../pool/jobs.ts';
 import type { ThreadPlatform } from '../pool/platform.ts';
-import { helpWith } from '../report/help.ts';
-import { diagnose } from './diagnose.ts';
+import { explainCounterexample } from './explain-counterexample.ts';
 import type { FunctionCheck } from './function-check.ts';
-import { lookUpHint } from './hints.ts';
-import { type Counterexample, judgeFunction } from './judge-function.ts';
-import { formatName, sameName } from './names.ts';
+import { judgeFunction } from './judge-function.ts';
 import { rebuild } from './prepare-functions.ts';
 import { PythonLibrary } from './python-library.ts';
 import { type Library, NotCallable } from './scenario.ts';
 import { TypeScriptLibrary } from './typescript-library.ts';
-
-const LEFTOVER: Hints = [
-  'Remove it. To stop there, run dsc verify --debug.',
-  'Without --debug, dsc calls your function hundreds of times, and no one is there to type.',
-];
 
 /**
  * Judges one of the learner's functions, in each language that the nodes run.
@@ -52,23 +39,24 @@ export async function judgeFunctionJob(
       if (!library) throw new NotCallable("the code can't be loaded");
       const judging = {
         ...job,
-        inputs: job.inputs!,
+        inputs: job.inputs ?? INPUTS,
         library,
         reference: new TypeScriptLibrary(reference),
         language,
       };
       const found = await judgeFunction(check, judging).finally(() => library.reset());
       if (!found) continue;
+      if (found.unwritten || found.outcome.leftover) {
+        const unwritten = found.unwritten ? [found.unwritten] : undefined;
+        return judged({ ...explainCounterexample(check, found, language, setup), unwritten });
+      }
       const libraryWith = async (changed: Sources) =>
         language === 'python'
           ? new PythonLibrary(python!, changed)
           : new TypeScriptLibrary(await rebuild(setup, changed, platform), counter, hanging);
-      let failure = explain(check, found, language, setup);
-      if (found.outcome.leftover) failure.hints = LEFTOVER;
-      else if (!found.unwritten)
-        failure = await diagnose(failure, check, found, { ...judging, functions, libraryWith }, setup);
-      const unwritten = found.unwritten ? [found.unwritten] : undefined;
-      return judged({ outcome: failure, unwritten, call: { scenario: found.scenario, language } });
+      // Only a failure needs the parsers, which take a moment to load.
+      const { diagnose } = await import('./diagnose.ts');
+      return judged(await diagnose(check, found, { ...judging, functions, libraryWith }, setup));
     }
     return judged({ outcome: { kind: 'kept', facts: [] } });
   } catch (error) {
@@ -79,25 +67,4 @@ export async function judgeFunctionJob(
     const next = 'Keep each function in its file and under its name, as in the starter code.';
     return judged({ outcome: { kind: 'not-judged', reason: 'not-callable', why, next } });
   }
-}
-
-function explain(
-  { id, file, hintTexts }: FunctionCheck,
-  { expected, seen, hint, scenario, account, place, unwritten }: Counterexample,
-  language: Language,
-  { code, texts }: Setup,
-): WrongFunction {
-  const path = join(code[language], exerciseFile(file, language));
-  const lines = (texts[language].get(exerciseFile(file, language)) ?? '').split('\n');
-  const { name } = scenario.calls.find((call) => sameName(call.name, id)) ?? { name: id };
-  const definition = `${path}:${definitionLine(lines, formatName(name, language)) || 1}`;
-  return {
-    kind: 'wrong-function',
-    expected: unwritten ? `${id} is written` : expected,
-    seen: unwritten ? `it throws "not implemented: ${unwritten}"` : seen,
-    // In a mixed cluster, only the function's own language counts.
-    ...(hint && { hints: helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]) }),
-    account,
-    blame: { place: place ? `${join(code[language], place.file)}:${place.line}` : definition },
-  };
 }

@@ -1,7 +1,8 @@
 /** Recognizes the mistakes that have nothing to do with a lesson. Their hints are in `lessons/shared/slips.md`. */
 import { findFunction, type Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
-import type { Versions } from './culprit.ts';
+import type { Statement } from '../source/statement.ts';
+import { isPartOf, type TwoVersions } from '../source/versions.ts';
 import type { Hint } from './function-check.ts';
 import { sameName } from './names.ts';
 import type { CallResults, Scenario } from './scenario.ts';
@@ -11,6 +12,12 @@ export interface Slip {
   /** The line in the function's file, if the source shows the slip. */
   line?: number;
 }
+
+/** Tries a new text for the function's file. @returns whether the function still fails in exactly the same way */
+type FailsAlike = (text: string) => Promise<boolean>;
+
+/** A hint with the values for its gaps. */
+type Recognized = Exclude<Hint, string>;
 
 /** The learner's outcome of a scenario, and ours. */
 interface Evidence {
@@ -51,18 +58,37 @@ const OTHER_ERRORS: Sign[] = [
   ['#out-of-range', /^IndexError/],
 ];
 
+/** How to correct a statement with a slip, well enough to see whether the failure has anything to do with it. */
+const REPAIRS: Record<string, (text: string, values: Recognized['values']) => string> = {
+  '#spelling': (text, { name, found }) => text.replaceAll(String(name), String(found)),
+  '#power': (text) => text.replaceAll('^', '**'),
+  '#missing-await': (text, { name }) => text.replace(new RegExp(`[\\w.#]*\\b${name}\\(`), 'await $&'),
+  '#blocking-sleep': (text) => text.replace('time.sleep', 'await asyncio.sleep'),
+  '#seconds': (text) => text.replace(/sleep(\(.*\))/s, 'sleep($1 / 1000)'),
+  '#milliseconds': (text) => text.replace(/[/*]\s*1_?000/, ''),
+  '#size': (text, { name }) => text.replaceAll(`${name}.length`, `${name}.size`),
+  '#for-in': (text) => text.replace(/\bin\b/, 'of'),
+  '#sorted-as-text': (text) => text.replace(/(sort|toSorted)\(\)/, '$1((a, b) => a - b)'),
+};
+
 /** Looks for a slip in a function that has failed: in its error, in its source, and in the values that it made. */
-export function findSlip(named: Named, versions: Versions, evidence: Evidence): Slip | undefined {
+export async function findSlip(
+  named: Named,
+  versions: TwoVersions,
+  evidence: Evidence,
+  failsAlike: FailsAlike,
+): Promise<Slip | undefined> {
   const { threw } = evidence.seen.calls.find(({ crashed }) => crashed && evidence.hasCrashed) ?? {};
   const error = threw ? `${threw.error}: ${threw.message}` : '';
-  const source = inSource(named, versions, evidence);
   const clear = recognize(CLEAR_ERRORS, error);
-  if (source && !clear) return source;
-  const hint = clear ?? (threw ? recognize(OTHER_ERRORS, error) : inValues(named, versions, evidence));
+  if (clear) return { hint: clear };
+  const source = await inSource(named, versions, evidence, failsAlike);
+  if (source) return source;
+  const hint = threw ? recognize(OTHER_ERRORS, error) : inValues(named, versions, evidence);
   return hint && { hint };
 }
 
-function recognize(signs: readonly Sign[], text: string): Hint | undefined {
+function recognize(signs: readonly Sign[], text: string): Recognized | undefined {
   for (const [key, pattern, test = () => true] of signs) {
     for (const { groups } of text.matchAll(new RegExp(pattern, 'g'))) {
       const result = test({ ...groups });
@@ -72,29 +98,43 @@ function recognize(signs: readonly Sign[], text: string): Hint | undefined {
   return undefined;
 }
 
-/** Reads the lines that the learner wrote in this function and in helpers, but not in the session's other functions. */
-function inSource(named: Named, versions: Versions, { scenario }: Evidence): Slip | undefined {
-  const { theirs, ours, functions, language } = versions;
-  const path = exerciseFile(named.file, language);
+/** Reads the statements that the learner wrote in this function and in helpers, but not in the session's other functions. */
+async function inSource(
+  named: Named,
+  versions: TwoVersions,
+  { scenario }: Evidence,
+  failsAlike: FailsAlike,
+): Promise<Slip | undefined> {
+  const { theirs, functions, language } = versions;
   const others = functions.filter((each) => each !== named && each.file === named.file);
-  const extents = others.flatMap((each) => findFunction(theirs, each, language) ?? []);
-  const lines = (theirs.get(path) ?? '').split(/\r?\n/).map((text, index) => {
-    const isOwn = !extents.some(({ line, lastLine }) => line <= index + 1 && index < lastLine);
-    return isOwn ? text.replace(TEXT[language], '').trimEnd() : '';
+  const statements = versions
+    .fileOf(named, 'theirs')
+    .filter(
+      (statement) =>
+        statement.kind !== 'print' && !others.some((each) => isPartOf(statement, each, language)),
+    );
+  const given = new Set(versions.fileOf(named, 'ours').map(({ key }) => key));
+  const signs = signsInSource(statements.map(({ code }) => code).join('\n'), named, versions, scenario);
+  const found = statements.flatMap((statement) => {
+    const hint = given.has(statement.key) ? undefined : recognize(signs, statement.code);
+    return hint ? { ...statement, hint } : [];
   });
-  const ourLines = ours.get(path)!.split('\n');
-  const given = new Set(ourLines.map((text) => text.replace(TEXT[language], '').trim()));
-  const signs = signsInSource(lines.join('\n'), named, versions, scenario);
-  for (const [index, text] of lines.entries()) {
-    // A line after an opening bracket is only a part of a statement.
-    const part = /[([,]$/.test(lines[index - 1] ?? '') ? ', ' : '';
-    const hint = given.has(text.trim()) ? undefined : recognize(signs, part + text.trim());
-    if (hint) return { hint, line: index + 1 };
+
+  const source = theirs.get(exerciseFile(named.file, language)) ?? '';
+  for (const { hint, line } of found) {
+    // The same slip can be in several statements. Repairing the last one first keeps the offsets valid.
+    let repaired = source;
+    for (const each of found.filter((other) => other.hint.key === hint.key).toReversed()) {
+      const text = REPAIRS[hint.key]?.(each.text, each.hint.values) ?? each.text;
+      repaired = repaired.slice(0, each.offset) + text + repaired.slice(each.offset + each.text.length);
+    }
+    // If a repair changes nothing, this slip is a second bug. It gets its own screen once the first is fixed.
+    if (repaired === source || !(await failsAlike(repaired))) return { hint, line };
   }
   return undefined;
 }
 
-/** Comments, and the strings that have no code in them. */
+/** Comments and plain strings in our own code, whose style is known. */
 const TEXT = { python: /"[^"]*"|'[^']*'|#.*/g, typescript: /"[^"]*"|'[^']*'|\/[/*].*|^\s*\*.*/g };
 
 /** A call without `await` that's a whole statement, is part of a condition, or whose result is `kept` in a variable. */
@@ -105,7 +145,7 @@ const BARE_CALL =
 function signsInSource(
   their: string,
   named: Named,
-  { ours, language }: Versions,
+  { ours, language }: TwoVersions,
   scenario: Scenario,
 ): Sign[] {
   const our = findFunction(ours, named, language)!.text;
@@ -169,7 +209,7 @@ function signsInSource(
 
 function inValues(
   named: Named,
-  { theirs, language }: Versions,
+  versions: TwoVersions,
   { scenario, seen, expected }: Evidence,
 ): Hint | undefined {
   if (
@@ -182,15 +222,14 @@ function inValues(
     const isDue = sameName(scenario.calls[index]!.name, named.id) && expected.calls[index]!.returned != null;
     return isDue && at !== undefined && !threw && returned == null;
   });
-  const text = findFunction(theirs, named, language)?.text ?? '';
+  const [signature, ...body] = versions.statementsOf(named, 'theirs');
+  const returns = body.filter(({ key }) => / return\b/.test(key));
+  const isEmpty = ({ key }: Statement) => / return( None| undefined| null)?$/.test(key);
+  const isUnconditional = ({ depth, code }: Statement) =>
+    depth - 1 === signature?.depth && code.startsWith('return');
+  const endsWithOne = returns.some((each) => isUnconditional(each) && !isEmpty(each));
   // Code that returns nothing on purpose may have decided wrongly, but it hasn't forgotten anything.
-  const returns = text.match(/\breturn\b.*/g) ?? [];
-  const endsWithOne = new RegExp(
-    `^ {${text.search(/\S/) + (language === 'python' ? 4 : 2)}}return (?!None|undefined)`,
-    'm',
-  ).test(text);
-  const isOnPurpose =
-    returns.some((each) => /^return( None| undefined| null)?;?$/.test(each)) && returns.length > 1;
+  const isOnPurpose = returns.some(isEmpty) && returns.length > 1;
   if (isEmptyHanded && !endsWithOne && !isOnPurpose) return '#no-return';
   return inValue([expected.calls, expected.fakes], [seen.calls, seen.fakes]);
 }

@@ -144,17 +144,17 @@ class Sandbox {
     this.#process.busyUntil = scheduler.now = 0;
     const seeded = seededRandom(SEED);
     this.#random = () => scenario.chance ?? seeded();
-    const performance = new ScenarioRun(scenario, (file) => this.#load(file), this.#process);
+    const current = new ScenarioRun(scenario, (file) => this.#load(file), this.#process);
     const last = scenario.calls.findLast(({ at }) => at !== undefined)?.at ?? 0;
     const { output, printedAt } = this.#process;
     output.length = printedAt.length = 0;
     await new Promise<void>((resolve, reject) => {
-      this.#process.after(0, () => performance.run().then(resolve, reject));
+      this.#process.after(0, () => current.run().then(resolve, reject));
       scheduler.after(last + FOREVER_MS, undefined, resolve);
     });
-    performance.notePrints();
-    if (!this.isAlive) performance.noteCrash();
-    return performance.outcome;
+    current.notePrints();
+    if (!this.isAlive) current.noteCrash();
+    return current.outcome;
   }
 }
 
@@ -364,21 +364,24 @@ class ScenarioRun {
   /**
    * A value as it would be in JSON. Sets become sorted lists, Maps become objects, given objects become their names,
    * and functions are left out.
+   * @param around the objects that contain this value
    */
-  #plain(value: unknown): unknown {
+  #plain(value: unknown, around: readonly object[] = []): unknown {
     if (typeof value === 'function') return undefined;
     if (typeof value !== 'object' || value === null) return value;
     const name = this.#names.get(value);
     if (name !== undefined) return name;
-    if (Array.isArray(value)) return value.map((item) => this.#plain(item));
+    if (around.includes(value)) return 'a circular reference';
+    const path = [...around, value];
+    if (Array.isArray(value)) return value.map((item) => this.#plain(item, path));
     if (value instanceof Promise) return 'a promise that was never awaited';
-    if (value instanceof Set) return [...value].map((item) => this.#plain(item)).sort();
+    if (value instanceof Set) return [...value].map((item) => this.#plain(item, path)).sort();
     const fields: Record<string, unknown> = {};
     const readByCode = this.outcome.read.length;
     const entries = value instanceof Map ? value : Object.entries(value);
     this.outcome.read.length = readByCode;
     for (const [key, item] of entries) {
-      const shown = this.#plain(item);
+      const shown = this.#plain(item, path);
       if (shown !== undefined) fields[key] = shown;
     }
     return fields;

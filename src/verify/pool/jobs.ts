@@ -52,6 +52,9 @@ export interface Endless {
   place?: Place;
 }
 
+/** How many inputs a function is tried with in one run. */
+export const INPUTS = 200;
+
 export type Half = 'first' | 'second';
 
 /** A check or a function to judge once, in a world that depends only on the seed. */

@@ -1,30 +1,42 @@
-/** Finds the lines that cause a failure, by putting ours in their place. */
+/** Finds the statements that cause a failure, by putting ours in their place. Formatting, comments, and prints don't count. */
 import { join } from 'node:path';
-import type { StructuredPatchHunk as Hunk } from 'diff';
+import { diffArrays } from 'diff';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
-import { findFunction, type Named } from '../../course/derive/our-versions.ts';
+import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Blame } from '../outcome.ts';
 import type { Setup } from '../pool/jobs.ts';
 import type { Swap } from '../pool/platform.ts';
+import type { Statement } from '../source/statement.ts';
+import { readStatements, writeStatements } from '../source/statements.ts';
+import { isPartOf } from '../source/versions.ts';
 
 /** How many versions of the code are tried. Each can take as long as the failed run did. */
-const MAX_TRIES = 10;
+const MAX_TRIES = 14;
 
-/** Changes with at most twice this many lines between them count as one. */
-const CONTEXT = 2;
-
-/** A changed line that's neither empty nor a comment. */
-const CODE = /^[-+]\s*(?!\/[/*]|\*|#(?!\w))\S/;
+/** Changes with at most this many statements between them are first tried together, because a statement might have moved. */
+const NEARBY = 4;
 
 type Judged = Pick<Setup, 'lesson' | 'languages' | 'code' | 'texts'>;
+
 /** Repeats the failed run. */
 type PassesWith = (swap: Swap) => Promise<boolean>;
 
-/** Our version of a file, and the learner's. */
+/** Our version of a file, and how the learner's differs from it. */
 interface Differing extends Swap {
-  yours: string;
   path: string;
+  /** The learner's statements, without the prints that they added. */
+  yours: Statement[];
+  changes: Change[];
+  hasOwnPrints: boolean;
+}
+
+/** Some of the learner's statements in a row, and what we have there. Either can be empty. */
+interface Change {
+  /** Where it begins in `Differing.yours`. */
+  index: number;
+  yours: Statement[];
+  ours: Statement[];
 }
 
 /**
@@ -35,11 +47,7 @@ export async function blameFile(code: Judged, passesWith: PassesWith): Promise<B
   const helps = limited(passesWith);
   for (const file of await differingFiles(code)) {
     if (!(await helps(file))) continue;
-    const blame = await blameHunk(
-      file,
-      () => true,
-      async (swap) => swap.text === file.text || helps(swap),
-    );
+    const blame = await blameChange(file, file.changes, helps);
     return blame ?? { place: file.path, proof: 'With our version of that file, the same run passes.' };
   }
   return undefined;
@@ -56,49 +64,104 @@ export async function blameProvidedCode(
 ): Promise<Blame | undefined> {
   const helps = limited(passesWith);
   for (const file of await differingFiles(code)) {
-    const judged = functions.flatMap(
-      (each) => findFunction(new Map([[file.file, file.yours]]), each, file.language) ?? [],
-    );
-    const isProvided = (hunk: Hunk) => {
-      const at = firstChange(hunk);
-      const changed = hunk.lines.filter((line) => CODE.test(line) && !/^.(import|from) /.test(line));
+    const judged = functions.filter((each) => exerciseFile(each.file, file.language) === file.file);
+    const isJudged = (statement: Statement) =>
+      judged.some((each) => isPartOf(statement, each, file.language));
+    const isProvided = ({ yours, ours }: Change) => {
+      const both = [...yours, ...ours];
       // Imports and new helpers belong to the function that uses them.
-      const isNew =
-        changed.length === 0 || (/^-\S/.test(changed[0]!) && changed.every((line) => line[0] === '-'));
-      return !isNew && !judged.some(({ line, lastLine }) => at >= line && at <= lastLine + 1);
+      const isNewHelper = ours.length === 0 && yours[0]?.depth === 0;
+      return !isNewHelper && !both.every(({ kind }) => kind === 'import') && !both.some(isJudged);
     };
-    const blame = await blameHunk(file, isProvided, helps);
+    const blame = await blameChange(file, file.changes.filter(isProvided), helps);
     if (blame) return blame;
   }
   return undefined;
 }
 
-async function blameHunk(
+/** Finds neighboring changes that fix the run together, and then the smallest part of them that's enough. */
+async function blameChange(
   file: Differing,
-  isSuspect: (hunk: Hunk) => boolean,
+  suspects: readonly Change[],
   helps: PassesWith,
 ): Promise<Blame | undefined> {
-  const { applyPatch, structuredPatch } = await import('diff');
-  const patch = structuredPatch('', '', file.yours, file.text, '', '', { context: CONTEXT });
+  const fixes = (changes: readonly Change[]) => helps({ ...file, text: withChanges(file, changes) });
+  // Every try leaves out the learner's prints, and one of those might be what crashes.
+  if (suspects.length === 0 || (file.hasOwnPrints && (await fixes([])))) return undefined;
   // Imports come first, and are rarely the mistake.
-  for (const hunk of patch.hunks.filter(isSuspect).toReversed()) {
-    if (!(await helps({ ...file, text: applyPatch(file.yours, { ...patch, hunks: [hunk] }) || file.yours })))
-      continue;
-    const yours = hunk.lines.filter((line) => line[0] !== '+');
-    const first = yours.findIndex((line) => CODE.test(line));
-    if (first < 0) {
-      const proof = 'Something is missing there. With our lines added, the same run passes.';
-      return { place: `${file.path}:${firstChange(hunk)}`, proof };
+  for (const group of groupNearby(suspects).toReversed()) {
+    if (!(await fixes(group))) continue;
+    const parts = group.flatMap(splitChange);
+    for (const part of parts.length > 1 ? parts : []) {
+      if (await fixes([part])) return describe(file, [part]);
     }
-    const proof = `Yours has \`${yours[first]!.slice(1).trim()}\`. With our code there instead, the same run passes.`;
-    return { place: `${file.path}:${hunk.oldStart + first}`, proof };
+    return describe(file, group);
   }
   return undefined;
 }
 
-/** The line of the learner's file at which a change begins. */
-function firstChange({ oldStart, lines }: Hunk): number {
-  return oldStart + lines.findIndex((line) => line[0] !== ' ');
+/** Quotes a statement only if replacing that one was enough. */
+function describe({ path, yours }: Differing, changes: readonly Change[]): Blame {
+  const [first, ...others] = changes.flatMap((change) => change.yours);
+  if (!first) {
+    const next = yours[changes[0]?.index ?? 0] ?? yours.at(-1);
+    return {
+      place: `${path}:${next?.line ?? 1}`,
+      proof: 'Something is missing before that line. With our lines added, the same run passes.',
+    };
+  }
+  const place = `${path}:${first.line}`;
+  if (changes.length > 1 || others.length > 0) {
+    return { place, proof: 'Several lines there differ from ours. With ours instead, the same run passes.' };
+  }
+  return {
+    place,
+    proof: `Yours has \`${first.text.replace(/\s+/g, ' ')}\`. With our code there instead, the same run passes.`,
+  };
+}
+
+function withChanges({ yours, language }: Differing, changes: readonly Change[]): string {
+  const statements = [...yours];
+  for (const change of changes.toReversed())
+    statements.splice(change.index, change.yours.length, ...change.ours);
+  return writeStatements(statements, language);
+}
+
+function groupNearby(changes: readonly Change[]): Change[][] {
+  const groups: Change[][] = [];
+  let end = -Infinity;
+  for (const change of changes) {
+    if (change.index - end > NEARBY) groups.push([]);
+    groups.at(-1)?.push(change);
+    end = change.index + change.yours.length;
+  }
+  return groups;
+}
+
+/** A change for each statement, if both sides have the same number of them. */
+function splitChange(change: Change): Change[] {
+  const { index, yours, ours } = change;
+  if (yours.length !== ours.length) return [change];
+  return yours.map((statement, n) => ({ index: index + n, yours: [statement], ours: ours.slice(n, n + 1) }));
+}
+
+function changesBetween(yours: Statement[], ours: Statement[]): Change[] {
+  const comparator = (one: Statement, other: Statement) =>
+    one.key === other.key && one.depth === other.depth && one.within[0] === other.within[0];
+  const changes: Change[] = [];
+  let index = 0;
+  let open: Change | undefined;
+  for (const { added, removed, value } of diffArrays(yours, ours, { comparator })) {
+    if (added || removed) {
+      open ??= { index, yours: [], ours: [] };
+      open[added ? 'ours' : 'yours'] = value;
+      if (!changes.includes(open)) changes.push(open);
+    } else {
+      open = undefined;
+    }
+    if (!added) index += value.length;
+  }
+  return changes;
 }
 
 function limited(passesWith: PassesWith): PassesWith {
@@ -106,7 +169,20 @@ function limited(passesWith: PassesWith): PassesWith {
   return async (swap) => ++tries <= MAX_TRIES && passesWith(swap);
 }
 
-/** Files that are provided come first. The others have functions that have their own checks. */
+/** @returns undefined if the two differ only in formatting and comments */
+function compareFile(ourFile: Swap, path: string, yourText: string): Differing | undefined {
+  const { file, text, language } = ourFile;
+  if (!/\.(ts|py)$/.test(file)) return { ...ourFile, path, yours: [], changes: [], hasOwnPrints: false };
+  const ours = readStatements(text, language);
+  const all = readStatements(yourText, language);
+  const isOwnPrint = ({ kind, key }: Statement) => kind === 'print' && !ours.some((each) => each.key === key);
+  const yours = all.filter((statement) => !isOwnPrint(statement));
+  const changes = changesBetween(yours, ours);
+  const hasOwnPrints = yours.length < all.length;
+  return changes.length > 0 || hasOwnPrints ? { ...ourFile, path, yours, changes, hasOwnPrints } : undefined;
+}
+
+/** Provided files come first, because the functions in the others have their own checks. Files with only new prints come last. */
 async function differingFiles({ lesson, languages, code, texts }: Judged): Promise<Differing[]> {
   const found: Differing[] = [];
   for (const language of new Set(languages)) {
@@ -116,10 +192,13 @@ async function differingFiles({ lesson, languages, code, texts }: Judged): Promi
       const path = join(code[language], file);
       // On Windows, editors and Git can change the line endings.
       const yours = (texts[language].get(file) ?? text).replaceAll('\r\n', '\n');
-      if (yours !== text) found.push({ language, file, text, yours, path });
+      const differing = yours !== text && compareFile({ language, file, text }, path, yours);
+      if (differing) found.push(differing);
     }
   }
-  const hasExercise = ({ file, language }: Swap) =>
-    Number(lesson.exercises.some((each) => exerciseFile(each.file, language) === file));
-  return found.sort((one, other) => hasExercise(one) - hasExercise(other));
+  const rank = ({ file, language, changes }: Differing) => {
+    if (changes.length === 0) return 2;
+    return lesson.exercises.some((each) => exerciseFile(each.file, language) === file) ? 1 : 0;
+  };
+  return found.sort((one, other) => rank(one) - rank(other));
 }

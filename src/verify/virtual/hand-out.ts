@@ -7,14 +7,12 @@ import type { FunctionCheck } from '../functions/function-check.ts';
 import { prepareFunctions } from '../functions/prepare-functions.ts';
 import { verdictOf } from '../outcome.ts';
 import type { FinishedJob, JobResult } from '../pool/jobs.ts';
+import { INPUTS } from '../pool/jobs.ts';
 import { prepareCluster, prepareCode } from '../pool/prepare.ts';
 import type { Workers } from '../pool/workers.ts';
 import { explainStart } from '../report/explain.ts';
 import type { RunOptions } from '../run.ts';
 import { deepSeed, trySeeds } from '../seeds.ts';
-
-/** How many inputs a function is tried with in one run. */
-const INPUTS = 200;
 
 /** How many inputs a function from an earlier session gets. It was judged back then, and each run brings new ones. */
 const REVIEW_INPUTS = 100;

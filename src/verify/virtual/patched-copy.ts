@@ -2,11 +2,13 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
-import { findFunction, type Named, withOurVersions } from '../../course/derive/our-versions.ts';
+import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Setup } from '../pool/jobs.ts';
 import type { Copies } from '../pool/platform.ts';
 import type { Code } from '../pool/prepare.ts';
+import { withoutComments } from '../source/statements.ts';
+import { TwoVersions } from '../source/versions.ts';
 
 /** A file and a line, as Node and Python print them: `ring.ts:12`, `ring.py", line 12`. */
 const PLACE = /(\w+[\\/][\w-]+\.(?:ts|py))(:|", line )(\d+)/g;
@@ -30,7 +32,8 @@ export async function copyWithOurVersions(
   const language = theirs.languages[0]!;
   const sources = theirs.texts[language];
   const ours = await solutionOf(language, theirs.lesson.number);
-  const changed = withOurVersions(sources, ours, functions, language);
+  const versions = new TwoVersions(sources, ours, functions, language);
+  const changed = versions.withOurs(functions);
   if (!changed) return undefined;
   const swaps = [...changed].map(([file, text]) => ({ language, file, text }));
   const [home, copy] = [theirs.code[language], (await copies.of(theirs, swaps)).code[language]];
@@ -39,7 +42,9 @@ export async function copyWithOurVersions(
   const lines = new Map<string, number[]>();
   for (const [file, text] of changed) {
     let line = 0;
-    const parts = diffLines(sources.get(file)!, text, { stripTrailingCr: true });
+    const parts = diffLines(withoutComments(sources.get(file) ?? '', language), text, {
+      stripTrailingCr: true,
+    });
     const numbers = parts.flatMap(({ added, removed, count }) => {
       const each = Array.from({ length: count }, () => (added ? Math.max(1, line) : ++line));
       return removed ? [] : each;
@@ -58,7 +63,7 @@ export async function copyWithOurVersions(
     ...theirs,
     code: { ...theirs.code, [language]: copy },
     placeOf: (named) =>
-      `${join(home, exerciseFile(named.file, language))}:${findFunction(sources, named, language)!.line}`,
+      `${join(home, exerciseFile(named.file, language))}:${versions.statementsOf(named, 'theirs')[0]?.line ?? 1}`,
     asLearners: (data) =>
       JSON.parse(JSON.stringify(data), (_, value) => (typeof value === 'string' ? translate(value) : value)),
   };

@@ -6,7 +6,6 @@ import { causeOf, isFailure, NOT_REACHED } from '../outcome.ts';
 import { type FinishedJob, type JobResult, LIVE_ONLY } from '../pool/jobs.ts';
 import type { Platform } from '../pool/platform.ts';
 import { prepareCode } from '../pool/prepare.ts';
-import { blameFile } from '../report/blame.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import type { RunOptions } from '../run.ts';
 import { type Judge, judgeInOrder } from '../run.ts';
@@ -137,6 +136,7 @@ async function confirmed(
   for (const { job, result } of new Set([shortest, failed])) {
     if (!(await reference.passes(job, options))) continue;
     if (!isFirst || track.work === 'program' || result.outcome.kind !== 'broken') return result;
+    const { blameFile } = await import('../report/blame.ts');
     const code = await prepareCode(options, workers.platform);
     const blame = await blameFile(code, (swap) => reference.passesWith(swap, job, options));
     // A check's hints guess at the mistake, so they can only lead away from its place.

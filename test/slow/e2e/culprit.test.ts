@@ -72,7 +72,8 @@ test.each(['typescript', 'python'] as const)(
     const failure = await failureOf(2, 'fail', language, KEEPS_LEASE[language]);
     expect(failure).toMatchObject({ culprit: 'complete', line: expect.stringContaining(' complete(') });
     expect(failure.proof).toContain('`complete`');
-    expect(failure.hints).toBeUndefined();
+    const own = await failureOf(2, 'complete', language, KEEPS_LEASE[language]);
+    expect([failure.seen, failure.hints]).toEqual([own.seen, own.hints]);
   },
 );
 
@@ -110,17 +111,14 @@ test('dsc hint is about the culprit, and shows our version of it only on request
   await writeSolution(workspace, 2);
   await edit(join(workspace, 'python'), 'python', KEEPS_LEASE.python);
   const run = async (...args: string[]) => (await dsc(args, workspace)).stdout;
-  const { hints, chapter } = (await loadFunctions(2, 'python')).find(({ id }) => id === 'complete')!;
-  const [nudge, place] = hints.map((text) => text.slice(0, 20));
+  const { chapter } = (await loadFunctions(2, 'python')).find(({ id }) => id === 'complete')!;
   const report = await run('verify', '2', 'fail', '--seed', '1');
   expect(report).toContain('dsc hint complete');
   expect(report).toContain('The mistake is in `complete`');
   expect(report).toContain(chapter.split('#')[1]);
-  expect(report).not.toContain(nudge);
-  const first = await run('hint');
-  expect(first).toContain(nudge);
-  expect(first).not.toContain(place);
+  expect(report).toContain('its entry still has a lease');
   const second = await run('hint');
+  expect(second).toContain('Remove entry.lease');
   expect(second).toContain('dsc hint complete --solution');
   expect(second).not.toContain('async def');
   const path = join(workspace, 'python/workqueue/broker.py');

@@ -1,0 +1,42 @@
+import { join } from 'node:path';
+import type { Language } from '../../course/lessons/languages.ts';
+import { exerciseFile } from '../../course/lessons/languages.ts';
+import type { Hints } from '../check.ts';
+import type { WrongFunction } from '../outcome.ts';
+import type { JobResult, Setup } from '../pool/jobs.ts';
+import { helpWith } from '../report/help.ts';
+import type { FunctionCheck } from './function-check.ts';
+import { lookUpHint } from './hints.ts';
+import type { Counterexample } from './judge-function.ts';
+
+const LEFTOVER: Hints = [
+  'Remove it. To stop there, run dsc verify --debug.',
+  'Without --debug, dsc calls your function hundreds of times, and no one is there to type.',
+];
+
+/** A function's failure, and the call that shows it. */
+export interface Explained extends Required<Pick<JobResult, 'call'>> {
+  outcome: WrongFunction;
+}
+
+/** Says what a counterexample shows by itself. Its place is the line that crashed, or else the function's file. */
+export function explainCounterexample(
+  { id, file, hintTexts }: FunctionCheck,
+  found: Counterexample,
+  language: Language,
+  { code }: Setup,
+): Explained {
+  const { expected, seen, hint, scenario, account, place, unwritten } = found;
+  const where = place ? `${place.file}:${place.line}` : exerciseFile(file, language);
+  const outcome: WrongFunction = {
+    kind: 'wrong-function',
+    expected: unwritten ? `${id} is written` : expected,
+    seen: unwritten ? `it throws "not implemented: ${unwritten}"` : seen,
+    account,
+    blame: { place: join(code[language], where) },
+  };
+  // In a mixed cluster, only the function's own language counts.
+  if (hint) outcome.hints = helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]);
+  if (found.outcome.leftover) outcome.hints = LEFTOVER;
+  return { outcome, call: { scenario, language } };
+}
