@@ -21,7 +21,7 @@ import type { Engine } from '../../verify/engine.ts';
 import { takeHint } from '../commands/hint.ts';
 import type { Context } from '../context.ts';
 import { changed } from '../context.ts';
-import { showError } from '../output/error.ts';
+import { renderError, showError } from '../output/error.ts';
 import { runInForeground } from '../program/interruption.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { commandWords } from '../program/program.ts';
@@ -155,7 +155,10 @@ class Loop {
         return this.#send({ type: 'hint-taken', hint });
       }
       case 'load-page': {
-        const lines = await pageLines(effect.content, this.#state, this.#context);
+        const lines = await pageLines(effect.content, this.#state, this.#context).catch((error) => {
+          if (!asUserError(error)) throw error;
+          return [renderError(error, { ...this.#context, json: false })];
+        });
         return this.#send({ type: 'page-loaded', content: effect.content, lines });
       }
       case 'open-browser':
