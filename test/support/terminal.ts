@@ -41,7 +41,9 @@ export function dscInTerminal(
     /** Waits until a text appears in new output. @returns the output up to and including it */
     async shown(text: string): Promise<string> {
       const found = () => stripVTControlCharacters(output).indexOf(text, seen);
-      await until(() => found() >= 0, { withinMs: WITHIN_MS, what: `"${text}" in: ${output}` });
+      await until(() => found() >= 0, { withinMs: WITHIN_MS, what: text }).catch(() => {
+        throw new Error(`"${text}" never appeared in: ${stripVTControlCharacters(output).slice(seen)}`);
+      });
       const end = found() + text.length;
       const printed = stripVTControlCharacters(output).slice(seen, end);
       seen = end;

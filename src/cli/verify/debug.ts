@@ -169,9 +169,11 @@ async function runCall(
         }
       : { program: process.execPath, args: [fileURLToPath(entry)], cwd: call.folder };
   const file = join(createTemporaryFolder('debug'), 'call');
-  await runInForeground(async () => {
+  await runInForeground(async (interrupted) => {
+    // A Ctrl-C that comes before the process exists has to end it, too. In pdb, Ctrl-C only leads to the prompt.
+    const onCtrlC = language === 'typescript' && { cancelSignal: interrupted };
     await writeFile(file, language === 'python' ? JSON.stringify(forPython) : serialize(call));
-    await execa(program, [...args, file], { ...settings, stdio: 'inherit', reject: false });
+    await execa(program, [...args, file], { ...settings, ...onCtrlC, stdio: 'inherit', reject: false });
     await removeFolder(join(file, '..'));
   });
   context.print(...ending);
