@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CallOptions, NodeResponse } from '../../src/verify/authoring.ts';
 import { decided } from '../shared/repeat-until.ts';
 import { StoreClient } from '../shared/store-client.ts';
+import { RaftCluster } from './cluster.ts';
 
 /** A client that numbers its requests, so that each takes effect once, however many times it's sent. */
 export interface Numbered {
@@ -67,8 +68,16 @@ export class KeyValues extends StoreClient<RequestOptions> {
       {
         seen: () => nodes.map((node, n) => `${node}: ${JSON.stringify(seen[n]) ?? 404}`).join(', '),
         about: { nodes, values: [key] },
+        isSettled: () => this.#haveAppliedEverything(nodes),
       },
     );
+  }
+
+  async #haveAppliedEverything(nodes: readonly string[]): Promise<boolean> {
+    const cluster = new RaftCluster(this.trial);
+    const statuses = await Promise.all(nodes.map((node) => cluster.status(node)));
+    const end = Math.max(...statuses.map(({ lastLogIndex }) => lastLogIndex));
+    return statuses.every(({ lastApplied }) => lastApplied === end);
   }
 }
 

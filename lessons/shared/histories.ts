@@ -6,6 +6,7 @@ import {
   type KeyValueOutput,
   type NodeClient,
   type NodeResponse,
+  type SentRequest,
   type Trial,
 } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
@@ -20,6 +21,8 @@ const BUDGET_MS = 5_000;
 const PAUSE_MS = 5;
 /** After this long without a response, a client tries another node, ms. Its request may still take effect. */
 const IMPATIENCE_MS = 300;
+
+const CLIENT_NAMES = ['Ann', 'Ben', 'Cho', 'Dev', 'Eva'];
 
 /** What a store's clients request, and how to read its responses. */
 export interface Workload {
@@ -51,14 +54,18 @@ export function startRecordedClients(
 ): RecordedClients {
   const history = new KeyValueHistory();
   const names = Array.from({ length: keys }, () => trial.unique('x'));
+  let writes = 0;
 
-  async function operation(client: number, n: number): Promise<boolean> {
+  async function operation(client: number): Promise<boolean> {
     const key = names[Math.floor(trial.random() * keys)]!;
     const node = nodes[Math.floor(trial.random() * nodes.length)]!;
-    const input = workload.choose(() => trial.random(), key, `${client}.${n}`);
+    const input = workload.choose(() => trial.random(), key, nthValue(writes));
+    if (input.kind !== 'get') writes++;
     const options = { timeoutMs: trial.patience(IMPATIENCE_MS) };
-    const open = history.begin(String(client), input);
+    const request: SentRequest = { node };
+    const open = history.begin(CLIENT_NAMES[client - 1] ?? String(client), input, request);
     const { response, silence } = await workload.send(trial.node(node), input, options);
+    request.seq = (response ?? silence).seq;
     if (silence?.kind === 'refused' || response?.status === 503) open.refused();
     else if (!response || response.status === 504) open.unknown();
     else {
@@ -74,6 +81,12 @@ export function startRecordedClients(
     ...startClients(trial, clients, what, operation, pauseMs),
     expectLinearizable: () => expectLinearizable(trial, workload, history),
   };
+}
+
+/** A to Z, then 2A to 2Z, and so on. None is the beginning of another, so appended values can be told apart. */
+function nthValue(n: number): string {
+  const round = Math.floor(n / 26) + 1;
+  return `${round > 1 ? round : ''}${String.fromCharCode(65 + (n % 26))}`;
 }
 
 function unheardOf(node: string, { kind, key }: KeyValueInput, response: NodeResponse): Broken {
@@ -103,7 +116,7 @@ async function expectLinearizable(
         : `clients get responses about ${judgment.key} that can't all be true`,
       about: { values: [judgment.key] },
       conclusive: true,
-      evidence: judgment.drawing,
+      history: judgment.bars,
     });
   }
   return history.size;

@@ -149,7 +149,8 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
 
   /** Since it first met this peer, node1 must have added exactly these entries. `when` is for the explanation: "after a gap". */
   async expectLog(entries: readonly Entry[], when: string): Promise<void> {
-    const what = `the log of ${SUBJECT} after entry ${this.end.index}, ${when},`;
+    const part = this.end.index > 0 ? ` from entry ${this.end.index + 1} on` : '';
+    const what = `${when}, the log of ${SUBJECT}${part}`;
     this.trial.expectEqual(await this.logAfter(this.end.index), entries, what);
   }
 }

@@ -86,8 +86,10 @@ export async function recordVirtual(
   { result, failed }: Verified,
   target: SessionTarget,
 ): Promise<string | undefined> {
-  const services = await serviceNames(composeFile(packagePath(), target.lesson));
+  const usual = await serviceNames(composeFile(packagePath(), target.lesson));
   const recording = failed?.recording ?? { messages: [], output: {}, states: [] };
+  // A bad day can have more nodes than the Compose file.
+  const services = [...new Set([...usual, ...recording.states.map(({ node }) => node)])];
   const happened = eventsOf({ ...target, services, events: failed?.events ?? [], recording });
   return keepRun(target.workspace, happened, result).catch(() => undefined);
 }

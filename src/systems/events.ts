@@ -85,6 +85,11 @@ export function messageEvent(message: WireMessage, protocol: Protocol): MessageE
   };
 }
 
+/** The label that a request would have if a node had sent it. */
+export function peerLabel({ method, path, body }: WireMessage): string {
+  return labelOf(`${method} ${path}`, readBody(body), true);
+}
+
 /** The response on one line, or what happened to it: `409 error=lease_lost`, `response 200 lost`. */
 export function responseWords(message: WireMessage): string {
   const { outcome, status, sentAt, returnedAt, response } = message;

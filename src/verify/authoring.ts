@@ -48,6 +48,7 @@ export {
   type Special,
   systemError,
 } from './functions/scenario.ts';
+export type { SentRequest } from './linearizability/history.ts';
 export {
   DONE,
   found,

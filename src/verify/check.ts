@@ -1,5 +1,6 @@
 import type { FaultFunctions } from '../stack/faults/fault.ts';
 import type { Trap, WireMessage } from '../stack/wire/protocol.ts';
+import type { Bar } from './linearizability/explain.ts';
 
 /** A node's response. */
 export interface NodeResponse {
@@ -18,6 +19,8 @@ export interface NodeResponse {
  * been carried out.
  */
 export interface Silence {
+  /** Which of the check's requests it belongs to. */
+  seq: number;
   kind: 'refused' | 'timeout' | 'broken';
   ms: number;
 }
@@ -170,6 +173,8 @@ export interface Broken {
   about?: Subject | undefined;
   /** Rows that prove it: requests, responses, states. At most twelve are shown. */
   evidence?: string[];
+  /** Operations that contradict each other. They're drawn as bars, and the timeline shows only them and the faults. */
+  history?: readonly Bar[];
   /** When it happened, in epoch ms, if that was some time ago. The timeline ends there. */
   at?: number | undefined;
   /**
@@ -196,6 +201,8 @@ export interface Waiting {
   about?: Subject | (() => Subject);
   /** Whether the nodes might only have had bad luck so far. If so, the time limit starts over, a few times. */
   isTrying?: () => boolean;
+  /** Asked when the time is up: whether the nodes have done all their work. If so, the result is wrong rather than late. */
+  isSettled?: () => Promise<boolean>;
 }
 
 /**

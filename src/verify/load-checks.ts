@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { importLessonModule, loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
@@ -76,6 +77,16 @@ export async function loadPredictions(session: number, lessons = lessonsPath()):
 export async function loadBenchmark(session: number): Promise<Benchmark> {
   const folder = join(lessonsPath(), sessionFolder(session));
   return (await importFrom<{ benchmark: Benchmark }>(folder, 'benchmark')).benchmark;
+}
+
+/** For each function's name in TypeScript, the runs in which its listed mutants did harm, most useful first. */
+export type HarmfulRuns = Record<string, { id: string; seed: number }[]>;
+
+/** Reads `harmful-runs.ts` in the session's folder. Without one, the search for damage is only slower. */
+export async function loadHarmfulRuns(session: number): Promise<HarmfulRuns> {
+  const folder = join(lessonsPath(), sessionFolder(session));
+  if (!existsSync(join(folder, `harmful-runs${moduleExtension}`))) return {};
+  return (await importFrom<{ harmfulRuns: HarmfulRuns }>(folder, 'harmful-runs')).harmfulRuns;
 }
 
 async function loadCheck(folder: string, id: string): Promise<Check> {

@@ -2,6 +2,7 @@
 
 import type { StartFailure } from '../stack/startup/start-failure.ts';
 import type { Hints } from './check.ts';
+import type { Bar } from './linearizability/explain.ts';
 import type { Timeline } from './report/timeline.ts';
 
 export type Outcome =
@@ -65,6 +66,8 @@ export interface WrongFunction extends Mismatch {
 export interface BrokenPromise extends Mismatch {
   kind: 'broken';
   evidence: string[];
+  /** Operations that contradict each other, for `drawHistory`. Empty unless the promise is about linearizability. */
+  history: readonly Bar[];
   /** The check's settings, which can differ from the Compose file's: `LEASE_MS=300 MAX_RETRIES=3`. */
   settings: string;
   timeline: Timeline;

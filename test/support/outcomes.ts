@@ -29,6 +29,7 @@ export const BROKEN: BrokenPromise = {
   kind: 'broken',
   ...MISMATCH,
   evidence: [],
+  history: [],
   settings: '',
   output: [],
   timeline: { began: 0, participants: [], rows: [], earlier: 0 },

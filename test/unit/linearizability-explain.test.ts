@@ -41,23 +41,23 @@ const cas = (client: number, expected: unknown, value: unknown, called: number, 
 
 const CASES: [string, KeyValueOperation[]][] = [
   [
-    "client 2 read 1 from x after client 1's write of 2 had been acknowledged, and no client wrote 1 again.",
+    'client 1 wrote 2 to x, and then client 2 read the older 1.',
     [put(1, 1, 0, 10), put(1, 2, 20, 30), get(2, found(1), 40, 50)],
   ],
   [
-    'client 1 read 1 from x after its own write of 2 had been acknowledged, and no client wrote 1 again.',
+    'client 1 wrote 2 to x, and then read the older 1.',
     [put(1, 1, 0, 10), put(1, 2, 20, 30), get(1, found(1), 40, 50)],
   ],
   [
-    "client 2 found no x after client 1's write of 1 had been acknowledged, and no client deleted it.",
+    'client 1 wrote 1 to x, and then client 2 found no x, although no client deleted it.',
     [put(1, 1, 0, 10), get(2, MISSING, 20, 30)],
   ],
   [
-    "client 2 read 1 from x after client 3's delete had been acknowledged, and no client wrote 1 again.",
+    'client 3 deleted x, and then client 2 read the older 1.',
     [put(1, 1, 0, 10), del(3, 20, 30), get(2, found(1), 40, 50)],
   ],
   [
-    'client 3 read 1 from x after client 2 had already read 2 from x, and no client wrote 1 again.',
+    'client 2 read 2 from x, and then client 3 read the older 1.',
     [put(1, 1, 0, 10), put(1, 2, 20, 90), get(2, found(2), 30, 40), get(3, found(1), 50, 60)],
   ],
   ['client 2 read 7 from x, but no client ever wrote 7.', [put(1, 1, 0, 10), get(2, found(7), 20, 30)]],
@@ -135,8 +135,7 @@ describe('an explanation', () => {
   test('has the operations that contradict each other, as plain data', async () => {
     expect(await explain(model, stale)).toEqual({
       isSpecific: true,
-      sentence:
-        'client 2 read 1 from x after its own write of 2 had been acknowledged, and no client wrote 1 again.',
+      sentence: 'client 2 wrote 2 to x, and then read the older 1.',
       bars: [
         { client: '1', words: 'put x=1', called: 10, returned: 20, role: 'contradiction' },
         { client: '2', words: 'put x=2', called: 30, returned: 42.5, role: 'contradiction' },

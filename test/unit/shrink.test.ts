@@ -40,3 +40,15 @@ test('it gives up after a while, and keeps what it has found', async () => {
   expect(shortest.result.outcome).toBe(BROKEN);
   expect(shortest.job).not.toEqual(failed.job);
 });
+
+test('a failure moves to the smallest cluster that shows it', async () => {
+  const judge = async ({ size = 7 }: Job): Promise<JobResult> => ({
+    outcome: size >= 4 ? BROKEN : KEPT,
+    smallerSizes: [3, 4, 5].filter((each) => each < size),
+    ms: 1,
+    virtualMs: 1,
+    events: [],
+  });
+  const job = { id: 'bad-day', seed: 3 };
+  expect((await shrink({ job, result: await judge(job) }, judge)).job.size).toBe(4);
+});

@@ -31,8 +31,8 @@ export const check: Check = {
       await peer.expectLog(entries, `after it got ${what}`);
     };
     await expectTaken(end, ENTRIES, `${ENTRIES} entries`);
-    await expectTaken(end, 2, 'the first two of them again, late');
-    await expectTaken(end, 0, 'a heartbeat from before them, late');
+    await expectTaken(end, 2, 'a late copy of the first two entries');
+    await expectTaken(end, 0, 'a late heartbeat from before those entries');
     await expectTaken(position(entries[1]!), 1, 'the third of them again');
     await expectTaken(position(entries[ENTRIES - 1]!), 0, 'a heartbeat that follows all of them');
     trial.fact(`${ENTRIES} entries stayed when four older messages arrived`);

@@ -61,7 +61,6 @@ export const check: Check = {
     trial.expect(response?.status !== 200, {
       expected: `${SUBJECT}, which leads in term ${currentTerm} as far as it knows, returns no value for a read, because it has heard nothing since the read arrived, and another node may have been elected`,
       seen: `200 ${JSON.stringify(response?.body)}`,
-      damage: `${SUBJECT} serves a read without knowing that it still leads, so the value could be stale`,
       about: { message: response },
     });
     trial.expect(silence === undefined, {

@@ -27,7 +27,14 @@ export const check: Check = {
     const entries = steps.map(([command], n) => ({ index: n + 1, term, command }));
     const last = entries.at(-1)!;
     const expectCopy = (applied: number, when: string) =>
-      expectHeld(trial, store, keys, steps.slice(0, applied), `when ${applied} of ${last.index} ${when}`);
+      expectHeld(
+        trial,
+        peer,
+        store,
+        keys,
+        steps.slice(0, applied),
+        `when ${applied} of ${last.index} ${when}`,
+      );
 
     // This entry is never committed.
     const command = { op: 'put', key: keys[0], value: 'never committed' };
@@ -71,6 +78,7 @@ function commandsAndCopies(key: string, gone: string): Steps {
 /** Waits until node1's copy has the values that it should have after the applied steps. */
 async function expectHeld(
   trial: Trial,
+  peer: RaftPeer,
   store: KeyValues,
   keys: readonly [string, string],
   applied: Steps,
@@ -91,6 +99,7 @@ async function expectHeld(
       seen: () =>
         `${seen}${command === undefined ? '' : `; the last command was ${JSON.stringify(command)}`}`,
       about: { values: keys },
+      isSettled: async () => (await peer.status()).lastApplied >= applied.length,
     },
   );
 }

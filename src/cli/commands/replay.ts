@@ -12,10 +12,10 @@ import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { block, row, section } from '../output/rows.ts';
 import { renderTable } from '../output/table.ts';
-import { renderTimeline } from '../output/timeline.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { startFailures } from '../session/start-failures.ts';
 import { ReplayScreen } from '../top/replay-screen.ts';
+import { fittedTimeline, historyBlock } from '../verify/broken-promise.ts';
 import { plainPage } from '../verify/verdict-text.ts';
 
 /** `dsc replay`: shows a check from a recorded run, step by step in a terminal and all at once elsewhere. */
@@ -109,7 +109,7 @@ function replayLines(run: string, check: CheckResult, context: Context): string[
 }
 
 function outcomeLines(outcome: Outcome, context: Context): string[] {
-  const { paint, width } = context;
+  const { width } = context;
   const inWords = outcomeWords(outcome).map((text) => paragraph('  ', text, width));
   const evidence = section('Evidence', evidenceOf(outcome), context);
   switch (outcome.kind) {
@@ -131,8 +131,9 @@ function outcomeLines(outcome: Outcome, context: Context): string[] {
       return [
         row('Expected', outcome.expected, context),
         row('Seen', outcome.seen, context),
+        ...historyBlock(outcome, context),
         ...evidence,
-        ...block('Timeline', renderTimeline(outcome.timeline, paint, width - 4), context),
+        ...block('Timeline', fittedTimeline(outcome.timeline, Infinity, context), context),
         ...block('The nodes printed', outcome.output, context),
       ];
     case 'undecided':

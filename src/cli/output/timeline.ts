@@ -1,6 +1,7 @@
 import type { ChalkInstance } from 'chalk';
 import { CLIENT } from '../../systems/events.ts';
 import { isWrite, type Timeline, type TimelineRow } from '../../verify/report/timeline.ts';
+import { timelineNote } from '../../verify/report/wording.ts';
 import { cut } from './cut.ts';
 import { wrap } from './paragraph.ts';
 
@@ -24,8 +25,8 @@ const KEPT_FAULTS = 3;
  * Draws a space-time diagram as text: a column for each participant, time running down, and an arrow for each
  * message.
  * @param columns the terminal's width; labels are cut to fit
- * @param most the maximum number of events; the least important ones are left out, prints stay whole, and the
- * decisive label can have two lines. By default, each row is exactly one line.
+ * @param most the maximum number of events; the least important ones are left out, and prints and the rows
+ * that prove the failure stay whole. By default, each row is exactly one line.
  */
 export function renderTimeline(
   timeline: Timeline,
@@ -40,8 +41,8 @@ export function renderTimeline(
   if (rows.length === 0) return [];
   const lane = laneWidth(timeline, columns);
   const lines = laneNames(timeline, paint, columns);
-  if (earlier > 0)
-    lines.push(paint.dim(`${''.padStart(6)}  ... ${earlier} earlier ${earlier === 1 ? 'event' : 'events'}`));
+  const note = timelineNote({ ...timeline, earlier });
+  if (note) lines.push(paint.dim(cut(`${''.padStart(6)}  ${note}`, width)));
   const room = Math.max(0, width - BESIDE - participants.length * lane);
   const isExact = most === Infinity;
   for (const row of rows) {
@@ -50,13 +51,13 @@ export function renderTimeline(
       lines.push(`${time}  ${cut(`${row.from} | ${row.label}`, isExact ? width - BESIDE : Infinity)}`);
       continue;
     }
-    const [label, ...rest] =
-      row.decisive && !isExact && room > 0 ? wrap(row.label, room, { hard: true }).split('\n') : [row.label];
+    const isWhole = (row.decisive || row.isProof) && !isExact && room > 0;
+    const fitting = row.label.length > room ? (row.shortLabel ?? row.label) : row.label;
+    const [first = '', ...rest] = isWhole ? wrap(row.label, room, { hard: true }).split('\n') : [fitting];
     const draw = (start: string, lanes: string, text: string) =>
       lines.push(color(row, paint)(`${start}  ${lanes} ${cut(text, room)}`.trimEnd()));
-    draw(time, drawLanes(row, participants, lane), label!);
-    if (rest.length > 0)
-      draw(''.padStart(6), drawLanes({ kind: 'note' }, participants, lane), rest.join(' '));
+    draw(time, drawLanes(row, participants, lane), first);
+    for (const text of rest) draw(''.padStart(6), drawLanes({ kind: 'note' }, participants, lane), text);
   }
   return lines;
 }
@@ -75,18 +76,18 @@ function laneWidth({ participants }: Timeline, columns: number): number {
 
 /**
  * Leaves out fillers first, then other rows, and then the client's writes, oldest first in each group. The
- * decisive row, the last faults, and what the nodes printed stay.
+ * proof, the last faults, and what the nodes printed stay.
  */
 function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[] {
   const faults = rows.filter(({ kind }) => kind === 'fault').slice(-KEPT_FAULTS);
   const rank = (row: TimelineRow) => {
-    if (row.decisive || faults.includes(row)) return 3;
+    if (row.decisive || row.isProof || faults.includes(row)) return 3;
     if (row.isFiller) return 0;
     return isWrite(row.event) ? 2 : 1;
   };
   const events = rows.filter(({ kind }) => kind !== 'print');
   const kept = new Set(events.sort((one, other) => rank(one) - rank(other)).slice(-most));
-  return rows.filter((row) => kept.has(row) || row.kind === 'print');
+  return rows.filter((row) => kept.has(row) || rank(row) === 3 || row.kind === 'print');
 }
 
 /** The names above their lanes. If one is too long for its lane, every other name goes on a second line. */

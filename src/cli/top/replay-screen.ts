@@ -82,18 +82,35 @@ export class ReplayScreen {
   /** The nodes and the timeline at the current step. */
   #situation({ width, height }: Size): string[] {
     const { paint } = this.#context;
-    const { model, tableAge = '' } = clusterAtStep(this.#events, this.#steps, this.#step);
+    const { model, tableAge = '' } = clusterAtStep(
+      this.#events,
+      this.#steps,
+      this.#step,
+      this.#check.outcome.timeline.played,
+    );
     const head = [
       ...nodeLines(model, { width, paint }),
       ...(model.view ? systemLines(model.view, width) : []).slice(0, Math.floor(height / 4)),
       paint.dim(cut(tableAge, width)),
     ];
     const foot = [
-      cut(this.#step >= this.#decisive ? `Seen: ${this.#check.outcome.seen}` : '', width),
+      ...this.#caption(width),
       paint.dim(cut('→ next  ← back  q quit  enter whole message  w where it broke  g first', width)),
     ];
     const room = Math.max(3, height - head.length - foot.length);
     return [...head, ...this.#timeline(width, room), ...foot];
+  }
+
+  /** The current step's whole label, and once the promise has broken, what was expected and seen. */
+  #caption(width: number): string[] {
+    const { expected, seen } = this.#check.outcome;
+    const twoLines = (text: string) => {
+      const [first = '', ...rest] = wrapped(text, width);
+      return [first, cut(rest.join(' '), width)];
+    };
+    const isBroken = this.#step >= this.#decisive;
+    const texts = isBroken ? [`Expected: ${expected}`, `Seen: ${seen}`] : ['', ''];
+    return [this.#steps[this.#step]?.label ?? '', ...texts].flatMap(twoLines);
   }
 
   /** Everything in the current step's message. */

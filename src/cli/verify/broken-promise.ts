@@ -1,6 +1,8 @@
 /** Lays out a check's failure. The story comes first, so that the verdict is on the screen when the report ends. */
 
+import { drawHistory } from '../../verify/linearizability/draw.ts';
 import type { BrokenPromise, Mismatch } from '../../verify/outcome.ts';
+import type { Timeline } from '../../verify/report/timeline.ts';
 import { TITLES } from '../../verify/report/wording.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
@@ -9,9 +11,6 @@ import { laneNames, renderTimeline } from '../output/timeline.ts';
 
 /** How many events are shown, whatever the terminal's size. Fewer don't tell a story. */
 const EVENTS = { least: 6, most: 40 };
-
-/** The timeline's title, its head, its count of earlier events, and the second line of its decisive label. */
-const TIMELINE_LINES = 4;
 
 interface ReportPage extends Page {
   shownPath(path: string): string;
@@ -40,15 +39,11 @@ export function expectedAndSeen({ expected, seen }: Mismatch, page: Page): strin
 export function withStory(last: string[], failure: BrokenPromise, room: number, page: ReportPage): string[] {
   const { paint, width } = page;
   const { settings, timeline, output, evidence } = failure;
-  const proof = section('Evidence', evidence.map(spaced), page);
+  const proof = [...historyBlock(failure, page), ...section('Evidence', evidence.map(spaced), page)];
   const verdict = [...proof, '', ...last];
-  const events = Math.min(
-    EVENTS.most,
-    Math.max(EVENTS.least, room - TIMELINE_LINES - heightOf(verdict, width)),
-  );
   const shown = (lines: string[]) => lines.map((line) => withShownPaths(line, page));
   const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
-  const drawing = renderTimeline(timeline, paint, width - 4, events);
+  const drawing = fittedTimeline(timeline, room - 1 - heightOf(verdict, width), page);
   // If the top is off the screen, the lanes need their names again.
   const isTooLong = heightOf([...drawing, ...verdict], width) > room;
   if (isTooLong) drawing.push(...laneNames(timeline, paint, width - 4));
@@ -59,6 +54,19 @@ export function withStory(last: string[], failure: BrokenPromise, room: number, 
     proof,
     last,
   );
+}
+
+/** The operations that contradict each other, as bars that fit the page. Empty if there are none. */
+export function historyBlock({ history }: BrokenPromise, page: Page): string[] {
+  return block(TITLES.history, drawHistory(history, page.width - 4), page);
+}
+
+/** The timeline with as many events as fit in this many lines. */
+export function fittedTimeline(timeline: Timeline, lines: number, { paint, width }: Page): string[] {
+  for (let events = EVENTS.most; ; events--) {
+    const drawing = renderTimeline(timeline, paint, width - 4, events);
+    if (events === EVENTS.least || heightOf(drawing, width) <= lines) return drawing;
+  }
 }
 
 /** Puts spaces between the fields of JSON, so that it can wrap. */

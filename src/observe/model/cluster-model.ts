@@ -254,7 +254,8 @@ export function showsInState({ kind }: FaultView): boolean {
 }
 
 /** A node's condition, in a word or two. */
-export function stateWords({ status, responds, exitCode }: NodeView): string {
+export function stateWords({ status, responds, exitCode, isPlayed }: NodeView): string {
+  if (isPlayed) return 'played by dsc';
   if (status === 'running') return responds ? 'running' : 'silent';
   if (status === 'exited') return exitCode ? `dead (exit ${exitCode})` : 'dead';
   return status === 'absent' ? 'stopped' : status;

@@ -4,6 +4,8 @@ import type { NodeState } from '../../systems/probe.ts';
 export interface NodeView extends NodeState {
   url: string;
   language: string;
+  /** Set if it's not the learner's node, but a check that responds in its place. */
+  isPlayed?: true;
   /** For `exited`; null if it was killed by a signal. */
   exitCode?: number | null;
   /** From /health; absent if it doesn't say. */

@@ -1,8 +1,10 @@
+import type { FaultKind } from '../../stack/faults/fault.ts';
 import type { NoteEvent } from '../../systems/events.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import { type ClusterModel, modelAt, showsInState } from './cluster-model.ts';
 import type { ClusterEvent, FaultView } from './events.ts';
 import { KnownNodes, type NodeChange, roleIn, statusChange } from './known-nodes.ts';
+import type { NodeView } from './node-view.ts';
 
 /** The cluster at a step of a replay. */
 export interface Replayed {
@@ -11,11 +13,35 @@ export interface Replayed {
   tableAge?: string;
 }
 
+/** The cluster as it was at a step. @param played the nodes that dsc played */
+export function clusterAtStep(
+  events: readonly ClusterEvent[],
+  steps: readonly TimelineRow[],
+  index: number,
+  played: readonly string[] = [],
+): Replayed {
+  const replayed = learnersNodesAt(events, steps, index);
+  const { model } = replayed;
+  const standIns = played.map(
+    (name): NodeView => ({
+      name,
+      url: '',
+      language: '',
+      status: 'running',
+      responds: true,
+      isPlayed: true,
+      more: [],
+    }),
+  );
+  model.nodes = [...model.nodes.filter(({ name }) => !played.includes(name)), ...standIns];
+  return replayed;
+}
+
 /**
- * The cluster as it was at a step. Live nodes are polled only a few times a second, and a whole check can fit
+ * Live nodes are polled only a few times a second, and a whole check can fit
  * between two polls, so what the check did and what the nodes said correct the polls.
  */
-export function clusterAtStep(
+function learnersNodesAt(
   events: readonly ClusterEvent[],
   steps: readonly TimelineRow[],
   index: number,
@@ -71,11 +97,8 @@ function changesIn(event: ClusterEvent, services: readonly string[]): Change[] {
   const { node, fault, isRestart } = event;
   if (!fault && !isRestart)
     return (node ? [node] : services).map((each) => ({ ...running(each), by: 'heal' }));
-  const status = isRestart
-    ? 'running'
-    : fault!.kind === 'kill'
-      ? 'exited'
-      : fault!.kind === 'pause' && 'paused';
+  const statuses: Partial<Record<FaultKind, 'exited' | 'paused'>> = { kill: 'exited', pause: 'paused' };
+  const status = isRestart ? 'running' : fault && statuses[fault.kind];
   return node && status ? [{ ...statusChange({ at, node, status }), by: 'check' }] : [];
 }
 

@@ -12,22 +12,31 @@ const SMALLEST_PLOT = 12;
  * @param width columns; longer lines are cut off
  */
 export function drawExplanation({ bars }: Pick<Explanation, 'bars'>, width: number): string {
-  const { spans: times, places } = layOut(bars);
+  return drawBars(bars, layOut(bars).spans, width).join('\n');
+}
+
+/** The same for a failure's report. Its timeline has the times, so each line ends with the node instead. */
+export function drawHistory(bars: readonly Bar[], width: number): string[] {
+  const nodes = bars.map(({ request }) => request?.node ?? '');
+  return drawBars(bars, nodes, width);
+}
+
+/** @param notes what each line ends with */
+function drawBars(bars: readonly Bar[], notes: readonly string[], width: number): string[] {
+  const { places } = layOut(bars);
   const labels = columns(bars.map(({ client, words }) => [clientName(client), words]));
-  const timeWidth = Math.max(...times.map((time) => time.length));
+  const noteWidth = Math.max(...notes.map((note) => note.length));
   const labelWidth = Math.min(
     Math.max(...labels.map((label) => label.length)),
-    Math.max(SMALLEST_PLOT, width - timeWidth - SMALLEST_PLOT - 4),
+    Math.max(SMALLEST_PLOT, width - noteWidth - SMALLEST_PLOT - 4),
   );
-  const plotWidth = Math.max(SMALLEST_PLOT, Math.min(6 * places.size, width - labelWidth - timeWidth - 4));
+  const plotWidth = Math.max(SMALLEST_PLOT, Math.min(6 * places.size, width - labelWidth - noteWidth - 4));
   const column = (moment: number) => Math.round(places.get(moment)! * (plotWidth - 1));
-  return bars
-    .map((bar, index) => {
-      const label = labels[index]!.slice(0, labelWidth).padEnd(labelWidth);
-      const plot = drawBar(bar, column, plotWidth).padEnd(plotWidth);
-      return `${label}  ${plot}  ${times[index]!.padStart(timeWidth)}`.slice(0, width).trimEnd();
-    })
-    .join('\n');
+  return bars.map((bar, index) => {
+    const label = labels[index]!.slice(0, labelWidth).padEnd(labelWidth);
+    const plot = drawBar(bar, column, plotWidth).padEnd(plotWidth);
+    return `${label}  ${plot}  ${notes[index]!.padStart(noteWidth)}`.slice(0, width).trimEnd();
+  });
 }
 
 /**

@@ -1,4 +1,5 @@
 import { type CheckHistoryOptions, checkHistory } from './check.ts';
+import type { SentRequest } from './history.ts';
 import { clientName, historyUntil, type Operation, withoutResponse } from './history.ts';
 import type { Contradiction, Model } from './model.ts';
 
@@ -6,7 +7,7 @@ import type { Contradiction, Model } from './model.ts';
 export interface Explanation {
   /** A single sentence, for someone who has never seen such a contradiction. */
   sentence: string;
-  /** Whether the sentence says what went wrong, rather than only how many responses are involved. */
+  /** Whether the sentence says what went wrong, rather than only which responses are involved. */
   isSpecific: boolean;
   /** What to draw, in the order of the calls. */
   bars: Bar[];
@@ -17,6 +18,7 @@ export interface Bar {
   client: string;
   /** In the model's words, with the response if it matters: `put x=3`, `get x -> 1`. */
   words: string;
+  request?: SentRequest;
   /** ms, by the history's clock. */
   called: number;
   /** ms; absent if the outcome is unknown. */
@@ -68,7 +70,7 @@ export async function explain<State, Input, Output>(
   const contradiction = { operations: needed, last, all: operations };
   const told = model.tell?.(contradiction);
   return {
-    sentence: told ?? countResponses(model, contradiction),
+    sentence: told ?? listResponses(model, contradiction),
     isSpecific: told !== undefined,
     bars: barsOf(model, contradiction),
   };
@@ -126,17 +128,22 @@ function barsOf<State, Input, Output>(
     .map((operation) => ({
       client: operation.client,
       words: model.describe(operation.input, operation.response?.output),
+      ...(operation.request && { request: operation.request }),
       called: operation.called,
       ...(operation.response && { returned: operation.response.at }),
       role: roleOf(operation),
     }));
 }
 
-function countResponses<State, Input, Output>(
+/** For a contradiction that the model has no words for: the responses, in the order of their calls. */
+function listResponses<State, Input, Output>(
   model: Model<State, Input, Output>,
-  { operations, last: { client, input, response } }: Contradiction<Input, Output>,
+  { operations, last }: Contradiction<Input, Output>,
 ): string {
-  const words = `${clientName(client)}'s ${model.describe(input, response?.output)}`;
-  if (operations.length === 1) return `No order of the operations explains ${words}.`;
-  return `No order of these ${operations.length} operations explains all their responses; the last one was ${words}.`;
+  const inWords = ({ client, input, response }: Operation<Input, Output>) =>
+    `${clientName(client)}'s "${model.describe(input, response?.output)}"`;
+  const earlier = operations.filter((operation) => operation !== last).sort((a, b) => a.called - b.called);
+  const where = last.request ? ` at ${last.request.node}` : '';
+  const given = earlier.length > 0 ? `, given ${new Intl.ListFormat('en').format(earlier.map(inWords))}` : '';
+  return `${inWords(last)}${where} is impossible with one copy${given}.`;
 }

@@ -9,10 +9,18 @@ export interface Operation<Input, Output> {
    */
   readonly client: string;
   readonly input: Input;
+  readonly request?: SentRequest | undefined;
   /** When the request was about to be sent, in ms of a monotonic clock. */
   readonly called: number;
   /** Absent if the outcome is unknown: the operation can take effect at any time after its call, or never. */
   readonly response?: Response<Output>;
+}
+
+/** Where a request went, and which of the check's requests it was. Only explanations use it. */
+export interface SentRequest {
+  node: string;
+  /** Set once it's known. */
+  seq?: number;
 }
 
 export interface Response<Output> {
@@ -59,8 +67,11 @@ export class HistoryRecorder<Input, Output> {
    * @param client the client that makes the call
    * @throws Error from the returned functions if the operation has already ended
    */
-  begin(client: string, input: Input): OpenOperation<Output> {
-    const slot: Slot<Input, Output> = { operation: { client, input, called: this.#now() }, state: 'open' };
+  begin(client: string, input: Input, request?: SentRequest): OpenOperation<Output> {
+    const slot: Slot<Input, Output> = {
+      operation: { client, input, ...(request && { request }), called: this.#now() },
+      state: 'open',
+    };
     this.#slots.push(slot);
     const end = (state: 'ended' | 'refused') => {
       if (slot.state !== 'open') throw new Error(`an operation of ${client} was ended twice`);

@@ -115,11 +115,11 @@ function mayArise(text: string, written: ReadonlySet<string>): boolean {
 /** An acknowledged append that's missing from a later read. */
 function tellLostAppend(end: Fact, others: Fact[]): string | undefined {
   const seen = textOf(end.saw ?? ABSENT) ?? (end.saw === ABSENT ? '' : undefined);
-  if (seen === undefined || end.saw === undefined || others.length !== 1) return undefined;
-  const { input } = others[0]!.operation;
-  if (input.kind !== 'append' || others[0]!.returned >= end.called || seen.includes(input.text))
-    return undefined;
-  return `${end.who} ${found(end)} after ${whose(others[0]!, end)} append of ${words(input.text)} had been acknowledged, so it was lost.`;
+  const [append, ...more] = others;
+  if (seen === undefined || end.saw === undefined || !append || more.length > 0) return undefined;
+  const { input } = append.operation;
+  if (input.kind !== 'append' || append.returned >= end.called || seen.includes(input.text)) return undefined;
+  return `${end.who} ${found(end)} after ${append.who}'s append of ${words(input.text)} had been acknowledged, so it was lost.`;
 }
 
 /** Two appends in the wrong order: the first one had been acknowledged before the second began. */
@@ -136,7 +136,7 @@ function tellMisplacedAppend(
   for (const { client, input, called } of all) {
     if (input.kind !== 'append' || called <= first.returned || !seen.slice(0, place).includes(input.text))
       continue;
-    return `${end.who} ${found(end)}, where ${words(input.text)} comes before ${words(text)}; but ${whose(first, end)} append of ${words(text)} had been acknowledged before ${clientName(client)} began to append ${words(input.text)}.`;
+    return `${end.who} ${found(end)}, where ${words(input.text)} comes before ${words(text)}; but ${first.who}'s append of ${words(text)} had been acknowledged before ${clientName(client)} began to append ${words(input.text)}.`;
   }
   return undefined;
 }
@@ -150,8 +150,8 @@ function tellTwoWinners(end: Fact, others: Fact[]): string | undefined {
   if (!rival || !rest.every(({ wrote }) => wrote && same(wrote, saw))) return undefined;
   const both = rival.who === end.who ? `${end.who} twice` : `${rival.who} and ${end.who} both`;
   const key = end.operation.input.key;
-  const [was, came] =
-    saw === ABSENT ? ['did not exist', 'deleted it'] : [`was ${state(saw)}`, `wrote ${state(saw)} again`];
+  const was = saw === ABSENT ? 'did not exist' : `was ${state(saw)}`;
+  const came = saw === ABSENT ? 'deleted it' : `wrote ${state(saw)} again`;
   return `${both} changed ${key} on the condition that it ${was}; after the first change, that was no longer true, and no client ${came}.`;
 }
 
@@ -159,29 +159,35 @@ function tellTwoWinners(end: Fact, others: Fact[]): string | undefined {
 function tellStale(end: Fact, others: Fact[]): string | undefined {
   const { saw } = end;
   if (saw === undefined) return undefined;
-  const writers = others.filter(({ wrote }) => wrote && same(wrote, saw));
-  const [newer, ...more] = others.filter((other) => !writers.includes(other));
-  const left = newer?.wrote ?? newer?.saw;
-  if (!newer || more.length > 0 || left === undefined || same(left, saw)) return undefined;
-  if (newer.returned >= end.called || writers.some(({ returned }) => returned >= newer.called))
+  const stateAfter = (fact: Fact) => fact.wrote ?? fact.saw;
+  /** The operations that show that the old value was there before the newer one. */
+  const earlier = others.filter((other) => {
+    const after = stateAfter(other);
+    return after !== undefined && same(after, saw);
+  });
+  const [newer, ...more] = others.filter((other) => !earlier.includes(other));
+  if (!newer || more.length > 0 || stateAfter(newer) === undefined) return undefined;
+  if (newer.returned >= end.called || earlier.some(({ returned }) => returned >= newer.called))
     return undefined;
-  const event = newer.wrote
-    ? `after ${whose(newer, end)} ${newer.wrote === ABSENT ? 'delete' : `write of ${state(newer.wrote)}`} had been acknowledged`
-    : `after ${newer.who === end.who ? 'it' : newer.who} had already ${found(newer)}`;
-  const back =
-    saw === ABSENT
-      ? 'no client deleted it'
-      : `no client wrote ${state(saw)} ${writers.length > 0 ? 'again' : 'after that'}`;
-  return `${end.who} ${found(end)} ${event}, and ${back}.`;
+
+  const first = `${newer.who} ${did(newer)}, and then${end.who === newer.who ? '' : ` ${end.who}`}`;
+  if (saw === ABSENT) return `${first} ${found(end)}, although no client deleted it.`;
+  if (earlier.length === 0)
+    return `${first} ${found(end)}, although no client wrote ${state(saw)} after that.`;
+  const node = end.operation.request?.node;
+  return `${first} read the older ${state(saw)}${node ? ` from ${node}` : ''}.`;
 }
 
-function found({ saw, operation: { input } }: Fact): string {
-  if (saw === ABSENT) return `found no ${input.key}`;
-  return `read ${state(saw!)} from ${input.key}`;
+function did(fact: Fact): string {
+  const { key } = fact.operation.input;
+  if (fact.wrote === undefined) return found(fact);
+  return fact.wrote === ABSENT ? `deleted ${key}` : `wrote ${state(fact.wrote)} to ${key}`;
 }
 
-function whose(fact: Fact, end: Fact): string {
-  return fact.who === end.who ? 'its own' : `${fact.who}'s`;
+function found({ saw = ABSENT, operation: { input, request } }: Fact): string {
+  const where = request ? ` at ${request.node}` : '';
+  if (saw === ABSENT) return `found no ${input.key}${where}`;
+  return `read ${state(saw)} from ${input.key}${where}`;
 }
 
 function state(of: KeyState): string {

@@ -72,6 +72,8 @@ export interface Job {
   record?: boolean;
   /** The steps to keep in a random run. Default: all. */
   only?: readonly string[];
+  /** How many nodes run, for a check with several sizes. By default, the seed decides. */
+  size?: number;
   /** Events during which a node hangs, according to an earlier run with this seed. */
   endless?: readonly Endless[];
 }
@@ -107,6 +109,8 @@ export interface JobResult extends Attempt {
   events: VerifyEvent[];
   /** The steps of a random run, including those that were left out. */
   steps?: string[];
+  /** The check's sizes that are smaller than this run's cluster, smallest first. */
+  smallerSizes?: number[];
   recording?: Recording;
   /** The requests and frames of the check's own clients, if the job asked for a recording. */
   requests?: Recording['messages'];

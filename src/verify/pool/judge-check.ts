@@ -26,12 +26,12 @@ import {
 /** Runs a check once, in a world of its own. The same seed gives the same run, down to the last byte. */
 export async function judgeCheck(
   given: Check,
-  { seed, record, endless = [], only }: Job,
+  { seed, record, endless = [], only, size }: Job,
   setup: Setup & NodeProgram,
   makeNode: MakeNode,
   counter: Int32Array<ArrayBuffer>,
 ): Promise<JobResult> {
-  const { check, model } = sized(given, seed, setup.model);
+  const { check, model, smallerSizes } = sized(given, seed, size, setup.model);
   const began = realNow();
   const world = new World(seed, counter, check.world === 'rough');
   for (const { event } of endless) world.endless.set(event, undefined);
@@ -82,17 +82,20 @@ export async function judgeCheck(
     virtualMs: world.scheduler.now - skippedMs,
     events,
     steps,
+    smallerSizes,
     ...recording,
     ...clients,
   };
 }
 
-/** The check and its cluster, with as many nodes as this seed chooses. */
-function sized(check: Check, seed: number, model: ComposeModel): { check: Check; model: ComposeModel } {
-  const sizes = (seed >= DEEP && check.deepSizes) || check.sizes;
-  if (!sizes) return { check, model };
-  const cluster = withNodes(model, sizes[seed % sizes.length]!);
-  return { check: { ...check, services: cluster.services.map(({ name }) => name) }, model: cluster };
+/** The check and its cluster. @param wanted how many nodes; by default, the seed chooses */
+function sized(check: Check, seed: number, wanted: number | undefined, usual: ComposeModel) {
+  const sizes = (seed >= DEEP && check.deepSizes) || check.sizes || [];
+  const size = wanted ?? sizes[seed % sizes.length];
+  if (size === undefined) return { check, model: usual, smallerSizes: [] };
+  const model = withNodes(usual, size);
+  const smallerSizes = [...new Set(sizes)].filter((each) => each < size).sort((a, b) => a - b);
+  return { check: { ...check, services: model.services.map(({ name }) => name) }, model, smallerSizes };
 }
 
 /** @param known events that an earlier run has traced to a place in the code */

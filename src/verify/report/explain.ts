@@ -59,6 +59,7 @@ export async function explain(
     ...(damage && { damage }),
     ...(how.hints && { hints: how.hints }),
     evidence: [...trouble, ...(how.evidence ?? [])],
+    history: how.history ?? [],
     settings: formatSettings(trial.settings),
     timeline: buildTimeline({
       began: record.began,
@@ -67,6 +68,8 @@ export async function explain(
         ...(await eventsOf(trial, lines, new Protocol(lesson.system, lesson.number))),
         ...(simulation ? await printsOf(trial) : []),
       ],
+      stopped: stack.services.filter((node) => !trial.services.includes(node)),
+      history: how.history,
       about: how.about,
       until: how.at,
       isRandom: record.isRandom,

@@ -1,11 +1,16 @@
+import { briefFields, readBody } from '../../systems/bodies.ts';
 import {
   CLIENT,
+  FRAME,
   type LogEvent,
   type MessageEvent,
   type NodeEvent,
+  peerLabel,
   responseWords,
 } from '../../systems/events.ts';
 import type { Subject } from '../check.ts';
+import type { Bar } from '../linearizability/explain.ts';
+import { clientName } from '../linearizability/history.ts';
 import { completeSubject, isSameMessage, relevanceTo } from './subject.ts';
 
 /** A point or an arrow on the space-time diagram of a check. A message with a response has two rows. */
@@ -17,9 +22,13 @@ export interface TimelineRow {
   from?: string;
   to?: string;
   label: string;
+  /** For a narrow screen: the label without the fields that are the same in all such rows. */
+  shortLabel?: string;
   event: NodeEvent;
   /** Set on the row at which the promise broke, as far as dsc can tell. */
   decisive?: true;
+  /** Set on rows that prove the failure. They're never left out or cut off. */
+  isProof?: true;
   /** Set on rows that are there only because there was room. They're the first to go on a small screen. */
   isFiller?: true;
 }
@@ -29,6 +38,8 @@ export interface Timeline {
   /** When the check began, epoch ms. */
   began: number;
   participants: string[];
+  /** The participants that dsc played, in place of the learner's nodes. */
+  played?: string[];
   rows: TimelineRow[];
   /** The number of earlier rows that were left out. */
   earlier: number;
@@ -41,7 +52,11 @@ export interface TimelineSources {
   nodes: readonly string[];
   /** Everything that happened. Events of the same moment stay in this order. */
   events: readonly NodeEvent[];
+  /** The nodes that the check didn't start. If one of them sends or responds, dsc played it. */
+  stopped?: readonly string[];
   about?: Subject | undefined;
+  /** Operations that contradict each other. If there are any, they take the place of `about`. */
+  history?: readonly Bar[] | undefined;
   /** Epoch ms at which the timeline ends. Default: now. */
   until?: number | undefined;
   /** Whether it's a run with random faults. Such a run goes on for a while after the damage is done. */
@@ -51,6 +66,8 @@ export interface TimelineSources {
 const MAX_ROWS = 24;
 const MAX_FAULTS = 4;
 const MAX_RANDOM_FAULTS = 8;
+/** How many of the last requests that dsc sent as a peer count as proof. */
+const MAX_PEER_REQUESTS = 2;
 const MAX_WRITE_ROWS = 4;
 const MAX_RELEVANT_ROWS = 12;
 
@@ -62,31 +79,104 @@ const MAX_OTHER_PRINTS = 3;
  * How many of the check's latest GET requests are shown. Earlier ones only repeat that all was well, unless
  * they asked for something that the failure is about.
  */
-const MAX_LOOKS = 2;
+const MAX_POLLS = 2;
 
 /** Builds the timeline that led to a failure: the last events, and earlier ones about its subject. */
 export function buildTimeline(sources: TimelineSources): Timeline {
-  const { began, nodes, until = Infinity, isRandom = false } = sources;
+  const { began, nodes, until = Infinity, history = [], stopped = [] } = sources;
   const all = sources.events.filter(({ at }) => at <= until).sort((one, other) => one.at - other.at);
   const happened = all.filter((event) => !isPrint(event));
   const subject = completeSubject(sources.about, happened, nodes);
-  const events = withoutOldLooks(happened, subject);
-  const { essential, fillers } = chooseEvents(events, subject, isRandom);
-  const rows = events
-    .filter((event) => essential.has(event) || fillers.has(event))
-    .flatMap(rowsOf)
-    .map((row): TimelineRow => (fillers.has(row.event) ? { ...row, isFiller: true } : row))
-    .sort(inOrder);
-  const decisive = findDecisive(rows, subject);
-  if (decisive) decisive.decisive = true;
-  const earlier = countRows(events) - rows.length;
-  rows.push(...choosePrints(all, subject).flatMap(rowsOf));
+  const chosen =
+    history.length > 0 ? rowsOfHistory(happened, history) : rowsAbout(happened, subject, sources);
+  const rows = [
+    ...chosen.rows.map((row) => asPlayed(row, stopped)),
+    ...choosePrints(all, subject).flatMap(rowsOf),
+  ];
   rows.sort(inOrder);
+  addShortLabels(rows);
   const seen = new Set(rows.flatMap((row) => [row.from ?? [], row.to ?? []].flat()));
   // Named clients, as in a chat, go side by side before the nodes.
   const named = [...seen].filter((name) => name !== CLIENT && !nodes.includes(name)).sort();
   const participants = [CLIENT, ...named, ...nodes].filter((name) => seen.has(name));
-  return { began, participants, rows, earlier };
+  const played = stopped.filter((node) =>
+    rows.some(({ from, kind }) => from === node && (kind === 'message' || kind === 'response')),
+  );
+  return { began, participants, ...(played.length > 0 && { played }), rows, earlier: chosen.earlier };
+}
+
+function rowsAbout(
+  happened: readonly NodeEvent[],
+  subject: Subject,
+  { isRandom = false, stopped = [] }: TimelineSources,
+) {
+  const events = withoutOldPolls(happened, subject);
+  const { essential, fillers } = chooseEvents(events, subject, isRandom);
+  const rows = events
+    .filter((event) => essential.has(event) || fillers.has(event))
+    .flatMap(rowsOf)
+    .sort(inOrder);
+  const decisive = findDecisive(rows, subject);
+  if (decisive) decisive.decisive = true;
+  const fromPeers = events.filter((event) => peerBehind(event, stopped)).slice(-MAX_PEER_REQUESTS);
+  for (const row of rows) {
+    if (row.event === decisive?.event || fromPeers.includes(row.event)) row.isProof = true;
+    else if (fillers.has(row.event)) row.isFiller = true;
+  }
+  return { rows, earlier: countRows(events) - rows.length };
+}
+
+/** The operations that contradict each other, each under its client's name, and the last faults before the contradiction. */
+function rowsOfHistory(happened: readonly NodeEvent[], history: readonly Bar[]) {
+  const rows: TimelineRow[] = [];
+  for (const { client, request, role } of history) {
+    const sent = happened.filter((event) => isSameMessage(event, { seq: request?.seq ?? -1 }));
+    for (const row of sent.flatMap(rowsOf)) {
+      if (row.from === CLIENT) row.label = `${clientName(client)}: ${row.label}`;
+      else if (role === 'last') row.decisive = true;
+      rows.push(role === 'context' ? row : { ...row, isProof: true });
+    }
+  }
+  const endsAt = Math.max(...rows.map(({ at }) => at));
+  const before = happened.filter(({ at }) => at <= endsAt);
+  rows.push(...chooseFaults(before, {}, true).flatMap(rowsOf));
+  return { rows, earlier: countRows(before) - rows.length };
+}
+
+/** @returns the stopped node in whose name the check sent this request, if it did */
+function peerBehind(event: NodeEvent, stopped: readonly string[]): string | undefined {
+  if (event.type !== 'message' || !isCall(event)) return undefined;
+  const { from } = Object(readBody(event.body));
+  return stopped.find((node) => node === from);
+}
+
+/** Moves a request that the check sent in a peer's name, and its response, from the client's lane to that peer's. */
+function asPlayed(row: TimelineRow, stopped: readonly string[]): TimelineRow {
+  const { event } = row;
+  const peer = peerBehind(event, stopped);
+  if (!peer || event.type !== 'message') return row;
+  return row.from === CLIENT ? { ...row, from: peer, label: peerLabel(event) } : { ...row, to: peer };
+}
+
+/** What tells two requests of the same type apart is more useful than their first fields. */
+function addShortLabels(rows: readonly TimelineRow[]): void {
+  const requests = rows.flatMap((row) => {
+    const { event, kind } = row;
+    if (kind !== 'message' || event.type !== 'message' || event.method === FRAME || event.faults.length > 0)
+      return [];
+    const body = Object(readBody(event.body));
+    return typeof body.type === 'string' && row.from !== CLIENT
+      ? { row, body, fields: { ...body, ...body.data } }
+      : [];
+  });
+  for (const [type, alike] of Map.groupBy(requests, ({ body }) => body.type)) {
+    const isConstant = (name: string) =>
+      new Set(alike.map(({ fields }) => briefFields({ value: fields[name] }))).size === 1;
+    for (const { row, body, fields } of alike) {
+      const differing = briefFields(body, ...Object.keys(fields).filter(isConstant));
+      if (differing && differing !== briefFields(body, 'type')) row.shortLabel = `${type} ... ${differing}`;
+    }
+  }
 }
 
 function choosePrints(events: readonly NodeEvent[], { nodes = [] }: Subject): NodeEvent[] {
@@ -100,16 +190,16 @@ function choosePrints(events: readonly NodeEvent[], { nodes = [] }: Subject): No
 }
 
 /** Leaves out the check's own GET requests, except for the latest ones, and the last of each that's relevant. */
-function withoutOldLooks(events: readonly NodeEvent[], subject: Subject): NodeEvent[] {
+function withoutOldPolls(events: readonly NodeEvent[], subject: Subject): NodeEvent[] {
   const relevance = relevanceTo(subject);
-  const looks = events.filter(isLook).filter(isCall);
-  const lastOfEach = new Map(looks.map((look) => [`${look.to} ${look.path}`, look]));
+  const polls = events.filter(isGet).filter(isCall);
+  const lastOfEach = new Map(polls.map((poll) => [`${poll.to} ${poll.path}`, poll]));
   const shown = new Set([
-    ...looks.slice(-MAX_LOOKS),
-    ...[...lastOfEach.values()].filter((look) => relevance(look) > 0),
-    ...looks.filter((look) => isSameMessage(look, subject.message)),
+    ...polls.slice(-MAX_POLLS),
+    ...[...lastOfEach.values()].filter((poll) => relevance(poll) > 0),
+    ...polls.filter((poll) => isSameMessage(poll, subject.message)),
   ]);
-  return events.filter((event) => !isLook(event) || !isCall(event) || shown.has(event));
+  return events.filter((event) => !isGet(event) || !isCall(event) || shown.has(event));
 }
 
 /**
@@ -118,10 +208,10 @@ function withoutOldLooks(events: readonly NodeEvent[], subject: Subject): NodeEv
  * messages last.
  */
 function chooseEvents(events: readonly NodeEvent[], subject: Subject, isRandom: boolean) {
-  const lastLooks = new Map(events.filter(isLook).map((look) => [look.path, look]));
+  const lastGets = new Map(events.filter(isGet).map((poll) => [poll.path, poll]));
   const eventful = events.filter(
     (event) =>
-      event.type !== 'message' || (!event.routine && (!isLook(event) || lastLooks.get(event.path) === event)),
+      event.type !== 'message' || (!event.routine && (!isGet(event) || lastGets.get(event.path) === event)),
   );
   const relevant = [
     ...chooseRelevant(eventful, subject),
@@ -204,7 +294,8 @@ function endOf({ outcome, sentAt, deliveredAt, respondedAt, returnedAt }: Messag
 function rowsOf(event: NodeEvent): TimelineRow[] {
   const { at } = event;
   if (event.type !== 'message') {
-    const kind = event.type === 'note' ? event.kind : isPrint(event) ? 'print' : 'note';
+    const kindOfLog = isPrint(event) ? 'print' : 'note';
+    const kind = event.type === 'note' ? event.kind : kindOfLog;
     return [{ at, kind, ...(event.node && { from: event.node }), label: event.text, event }];
   }
   const { from, to, faults } = event;
@@ -235,11 +326,11 @@ function isCall(event: NodeEvent): boolean {
 }
 
 /** Whether it's a request that only reads something. */
-function isLook(event: NodeEvent): event is MessageEvent & { method: 'GET' } {
+function isGet(event: NodeEvent): event is MessageEvent & { method: 'GET' } {
   return event.type === 'message' && event.method === 'GET';
 }
 
 /** Whether it's a write by the check. */
 export function isWrite(event: NodeEvent): boolean {
-  return isCall(event) && !isLook(event);
+  return isCall(event) && !isGet(event);
 }

@@ -3,8 +3,10 @@
 import type { Mismatch, Outcome, Standing, StoryEvent, Undecided } from '../outcome.ts';
 import { causeOf, standingOf } from '../outcome.ts';
 import { type CheckResult, factsOf, notJudgedIn, type VerifyResult } from '../result.ts';
+import type { Timeline } from './timeline.ts';
 
 export const TITLES = {
+  history: 'These operations contradict each other',
   story: 'What happened',
   settings: 'The check started the nodes with',
   output: 'The nodes printed',
@@ -157,4 +159,12 @@ export function evidenceOf(outcome: Outcome): string[] {
     return when + text + result;
   });
   return [...facts, ...story];
+}
+
+/** What to know before reading a timeline: `... 12 earlier events · dsc plays node2 and node3`. It can be empty. */
+export function timelineNote({ earlier, played }: Pick<Timeline, 'earlier' | 'played'>): string {
+  const notes: string[] = [];
+  if (earlier > 0) notes.push(`... ${earlier} earlier ${earlier === 1 ? 'event' : 'events'}`);
+  if (played) notes.push(`dsc plays ${listed(played)}`);
+  return notes.join(' · ');
 }

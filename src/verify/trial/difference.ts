@@ -6,9 +6,11 @@ const SHORT = 120;
 
 /**
  * Says how two JSON values differ. Of long lists and objects, it shows only what differs.
- * @param what names the value
+ * @param name what the value is
  */
-export function describeDifference(actual: any, expected: any, what: string): Broken {
+export function describeDifference(actual: any, expected: any, name: string): Broken {
+  // A name can end with a clause between commas.
+  const what = name.replace(/,$/, '');
   const [wanted, seen] = [JSON.stringify(expected), JSON.stringify(actual) ?? 'nothing'];
   const areAlike =
     [actual, expected].every((value) => typeof value === 'object' && value !== null) &&

@@ -1,5 +1,4 @@
 import { checkHistory } from '../linearizability/check.ts';
-import { drawExplanation } from '../linearizability/draw.ts';
 import { explain } from '../linearizability/explain.ts';
 import { HistoryRecorder, type OpenOperation } from '../linearizability/history.ts';
 import type { KeyValueInput, KeyValueOutput } from '../linearizability/key-value.ts';
@@ -14,13 +13,14 @@ export {
   MISSING,
 } from '../linearizability/key-value.ts';
 
-const WIDTH = 96;
+import type { Bar } from '../linearizability/explain.ts';
+import type { SentRequest } from '../linearizability/history.ts';
 
 /** Whether a store with a single copy of the data could have given these responses. */
 export type Judgment =
   | { verdict: 'linearizable' }
-  /** `drawing` has the lines that show why, or is empty if there was no time to find out. */
-  | { verdict: 'not-linearizable'; key: string; sentence: string; isSpecific: boolean; drawing: string[] }
+  /** `bars` has the operations that show why, or is empty if there was no time to find out. */
+  | { verdict: 'not-linearizable'; key: string; sentence: string; isSpecific: boolean; bars: Bar[] }
   | { verdict: 'unknown' };
 
 /** What the clients of a key-value store did, and the responses they got. */
@@ -31,8 +31,8 @@ export class KeyValueHistory {
    * Call this right before sending a request, and one of the returned functions as soon as its outcome is
    * known.
    */
-  begin(client: string, input: KeyValueInput): OpenOperation<KeyValueOutput> {
-    return this.#recorder.begin(client, input);
+  begin(client: string, input: KeyValueInput, request: SentRequest): OpenOperation<KeyValueOutput> {
+    return this.#recorder.begin(client, input, request);
   }
 
   /** The number of operations that might have happened. */
@@ -50,7 +50,7 @@ export class KeyValueHistory {
       key: judged.part,
       sentence: why?.sentence ?? 'no order of the operations explains all responses',
       isSpecific: why?.isSpecific ?? false,
-      drawing: why ? drawExplanation(why, WIDTH).split('\n') : [],
+      bars: why?.bars ?? [],
     };
   }
 }

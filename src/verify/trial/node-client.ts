@@ -106,7 +106,7 @@ export class RecordingClient implements NodeClient {
       if (!(error instanceof NoResponse)) throw error;
       if (error.kind === 'aborted') throw this.#signal.reason;
       Object.assign(message, { returnedAt: now(), outcome: OUTCOMES[error.kind] });
-      return { silence: { kind: error.kind, ms: performance.now() - began } };
+      return { silence: { seq: message.seq, kind: error.kind, ms: performance.now() - began } };
     }
   }
 }

@@ -78,7 +78,7 @@ export async function expectTimeEnough(
   const awaited =
     error instanceof NodeDidNotStart
       ? `${error.failures[0]!.node} responds to GET /health`
-      : error.how.expected;
+      : `${error.how.expected} (seen: ${error.how.seen})`;
   throw new UserError('This machine is too busy for a verdict.', {
     code: 'machine-too-busy',
     why: `The check was waiting for this: ${awaited}. It didn't happen in time, but right now, anything would be late.`,

@@ -189,9 +189,14 @@ export class StackTrial implements Trial {
       if (isSoon && this.#awakeMs() > began + withinMs / 4) {
         isSoon = false;
         // Don't keep waiting for code that isn't written yet.
-        if (await this.#meetsStub()) deadline = extensions = 0;
+        if (await this.#meetsStub()) {
+          deadline = 0;
+          extensions = 0;
+        }
       }
       const late = this.#awakeMs() > deadline;
+      // Asked before the last probe, or the nodes could catch up in between.
+      const isSettled = late && (await options.isSettled?.());
       const value = await probe();
       if (value !== undefined && value !== null && value !== false) return value;
       if (late && extensions > 0 && options.isTrying?.()) {
@@ -202,7 +207,8 @@ export class StackTrial implements Trial {
           options.seen?.() ??
           `it still hadn't happened after ${((this.#awakeMs() - began) / 1000).toFixed(1)} s`;
         const about = typeof options.about === 'function' ? options.about() : options.about;
-        throw new TooLate(this.#withEvidence({ expected: what, seen, about, damage: options.damage }));
+        const how = this.#withEvidence({ expected: what, seen, about, damage: options.damage });
+        throw isSettled ? new PromiseBroken({ ...how, conclusive: true }) : new TooLate(how);
       }
       await this.#wait(pauseMs);
       pauseMs = Math.min(100, pauseMs * 1.5);

@@ -1,11 +1,12 @@
 /** Shows what the bug in one function does to a cluster. */
 
+import { nameIn } from '../../course/derive/our-versions.ts';
 import { GUIDED } from '../../course/workspace/track.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
-import { loadChecks } from '../load-checks.ts';
+import { loadChecks, loadHarmfulRuns } from '../load-checks.ts';
 import { blameOf, NOT_REACHED, verdictOf } from '../outcome.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 import type { Copies, Platform } from '../pool/platform.ts';
@@ -23,6 +24,12 @@ import { unlessAborted, verifySimulated } from './virtual-act.ts';
 const BAD_DAYS = 12;
 /** How many more are tried after those, with deep seeds. Their stories are longer, so they come last. */
 const DEEP_DAYS = 24;
+
+/** How much virtual time may go into shortening the story, ms. A learner who has to wait fixes the bug without it. */
+const SHRINK_MS = 40_000;
+
+/** How many inputs the other functions get. If a rare bug in one of them breaks a run, the control run shows that. */
+const OTHERS_INPUTS = 25;
 
 /** The search runs while the learner works, so it leaves most of a large machine alone. */
 const THREADS = 2;
@@ -76,7 +83,12 @@ export async function findDamage(options: DamageOptions, platform: Platform): Pr
       const functions = await loadFunctions(lesson.number, language);
       const named = functions.find(({ id }) => sameName(id, name))!;
       // The first function gets all of its inputs, even if it's from an earlier session.
-      const calls = { functions: [...new Set([named, ...functions])], checks: [], all: true };
+      const calls = {
+        functions: [...new Set([named, ...functions])],
+        checks: [],
+        all: true,
+        othersInputs: OTHERS_INPUTS,
+      };
       const { results } = await verifySimulated({ ...search, ...calls, track: GUIDED, onEvent() {} });
       const outcomeOf = ({ id }: FunctionCheck) =>
         results.find((result) => result.id === id)?.outcome ?? NOT_REACHED;
@@ -120,7 +132,12 @@ async function damageOf(
   workers.setUp(withBug);
   control.setUp(without);
   const checks = await loadChecks(lesson.number);
-  const found = await unlessAborted(bestRun(jobsFor(own, checks, seed), search), signal);
+  const known = (await loadHarmfulRuns(lesson.number))[nameIn(own.id, 'typescript')] ?? [];
+  const jobs = [
+    ...known.filter((job) => checks.some(({ id }) => id === job.id)),
+    ...jobsFor(own, checks, seed),
+  ];
+  const found = await unlessAborted(bestRun(jobs, search), signal);
   if (typeof found === 'string') return found;
   const check = checks.find(({ id }) => id === found.job.id)!;
   const failed = buggy.asLearners(found.result);
@@ -144,8 +161,8 @@ async function damageOf(
   return { sentence, culprit: own.id, check: result.results[0]!, result, failed };
 }
 
-/** The runs to try, in order. Checks from the function's own section of the book are the most likely to break. */
-function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], seed: number): Job[] {
+/** The runs to try after those that are known to do harm, in order. Checks from the function's own section of the book are the most likely to break. */
+export function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], seed: number): Job[] {
   const others = checks.slice(0, -1);
   const once = (isNear: boolean) =>
     others.flatMap((each) => ((each.chapter === chapter) === isNear ? { id: each.id, seed } : []));
@@ -181,6 +198,7 @@ async function bestRun(
     best,
     (job) => workers.judge(job),
     showsHarm(best.result) ? showsHarm : isBroken,
+    SHRINK_MS,
   );
   return shorter !== best && (await isOwn(shorter)) ? shorter : best;
 }
@@ -189,6 +207,7 @@ function isBroken({ outcome }: JobResult): boolean {
   return outcome.kind === 'broken';
 }
 
-function showsHarm({ outcome }: JobResult): boolean {
+/** Whether the run broke a promise in a way that a client would notice. */
+export function showsHarm({ outcome }: JobResult): boolean {
   return outcome.kind === 'broken' && outcome.damage !== undefined;
 }

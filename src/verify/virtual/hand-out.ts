@@ -27,6 +27,8 @@ export interface Batch extends RunOptions {
   functions?: readonly FunctionCheck[];
   /** How many inputs each function gets. By default, that depends on the function. */
   inputs?: number | undefined;
+  /** The same for all functions but the first. */
+  othersInputs?: number;
   /** See `Judging`. */
   allowsBreakpoints?: boolean | undefined;
   workers: Workers;
@@ -157,7 +159,8 @@ async function judgeInputs(check: FunctionCheck, options: Batch, signal: AbortSi
   const { seed, workers, functions, allowsBreakpoints } = options;
   // In the loop, the first function is the one that was just edited.
   const isFirst = check === functions?.[0];
-  const { inputs = isReview(check, options) && !isFirst ? REVIEW_INPUTS : INPUTS } = options;
+  const { othersInputs = isReview(check, options) ? REVIEW_INPUTS : INPUTS } = options;
+  const { inputs = isFirst ? INPUTS : othersInputs } = options;
   const job = { id: check.id, isFunction: true, seed, inputs, allowsBreakpoints };
   const isShared = isFirst || check === functions?.at(-1);
   if (!isShared) return { result: await workers.judge(job, signal), job };

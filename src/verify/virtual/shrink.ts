@@ -8,7 +8,7 @@ import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 const BUDGET_MS = 150_000;
 
 /**
- * Looks for a shorter version of a random run that broke its promise. It leaves out faults, clients, and
+ * Looks for a shorter version of a random run that broke its promise. It tries fewer nodes first. Then it leaves out faults, clients, and
  * requests, as long as the promise still breaks: half of them at first, and one at a time in the end. The
  * idea is from Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002).
  */
@@ -16,25 +16,43 @@ export async function shrink(
   failed: FinishedJob,
   judge: (job: Job) => Promise<JobResult>,
   showsBug = ({ outcome }: JobResult) => isFailure(outcome),
+  budgetMs = BUDGET_MS,
 ): Promise<FinishedJob> {
-  let shortest = failed;
-  let steps = failed.result.steps ?? [];
   let spentMs = 0;
-  const tryOnly = async (only: readonly string[]): Promise<FinishedJob> => {
-    const job = { ...failed.job, only };
+  const run = async (job: Job): Promise<FinishedJob> => {
     const result = await judge(job);
     spentMs += result.virtualMs;
     return { job, result };
   };
-  for (let size = Math.ceil(steps.length / 2); size >= 1; size = Math.floor(size / 2)) {
-    for (let at = 0; at < steps.length && spentMs < BUDGET_MS; ) {
-      // Two attempts at once, because there's more than one processor.
-      const attempts = [2 * size, size].map((count) => tryOnly(steps.toSpliced(at, count)));
-      const shorter = (await Promise.all(attempts)).find(({ result }) => showsBug(result));
-      if (shorter) {
+  /** Runs them at the same time, because there's more than one processor. */
+  const firstWithBug = async (jobs: Job[]) =>
+    (await Promise.all(jobs.map(run))).find(({ result }) => showsBug(result));
+
+  let shortest = failed;
+  for (const size of failed.result.smallerSizes ?? []) {
+    // Another size changes every random choice, so the bug gets more than one chance to show.
+    const smaller = await firstWithBug(
+      [0, 1].map((offset) => ({ ...failed.job, size, seed: failed.job.seed + offset })),
+    );
+    if (smaller) shortest = smaller;
+    if (smaller || spentMs > budgetMs / 2) break;
+  }
+
+  let steps: readonly string[] = shortest.result.steps ?? [];
+  for (let count = Math.ceil(steps.length / 2); count >= 1; count = Math.floor(count / 2)) {
+    let at = 0;
+    while (at < steps.length && spentMs < budgetMs) {
+      const jobs = [2 * count, count].map((leftOut) => ({
+        ...shortest.job,
+        only: steps.toSpliced(at, leftOut),
+      }));
+      const shorter = await firstWithBug(jobs);
+      if (shorter?.job.only) {
         shortest = shorter;
-        steps = [...shorter.job.only!];
-      } else at += size;
+        steps = shorter.job.only;
+      } else {
+        at += count;
+      }
     }
   }
   return shortest;

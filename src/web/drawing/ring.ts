@@ -64,6 +64,7 @@ export function describe(model: ClusterModel): string {
 
 /** What matters about a node, in a few short lines that fit its circle. */
 export function nodeWords({ view, messages, marks }: ClusterModel, node: NodeView): string[] {
+  if (node.isPlayed) return ['played', 'by dsc'];
   const state = node.status === 'running' ? [] : [stateWords(node)];
   // A recording has no view, but its nodes might have roles.
   if (!view) return state.length > 0 || node.role === undefined ? state : roleWords(node);

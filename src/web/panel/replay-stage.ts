@@ -54,7 +54,7 @@ export class ReplayStage {
 /** @param passed how much of the message's travel time has passed, 0..1 */
 function legsOf({ kind, from, to, event }: TimelineRow, passed: number): Leg[] {
   if (from === undefined || to === undefined || event.type !== 'message') return [];
-  const summary = event.summary[from === event.from ? 'request' : 'response'];
+  const summary = event.summary[to === event.to ? 'request' : 'response'];
   const isLost = kind === 'lost';
   const progress = passed * (isLost ? FARTHEST_IF_LOST : FARTHEST);
   const onItsWay = kind === 'response' ? 'response' : 'request';

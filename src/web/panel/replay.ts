@@ -16,6 +16,7 @@ export class Replay {
   readonly body: HTMLElement;
   readonly #recorded: RecordedCheck;
   readonly #steps: TimelineRow[];
+  readonly #played: string[] | undefined;
   readonly #show: (model: ClusterModel, moment: number) => void;
   readonly #mark: (index: number) => void;
   readonly #words = element('p', { role: 'status' });
@@ -38,7 +39,8 @@ export class Replay {
     if (failure.kind !== 'broken')
       throw new Error(`${promise}: ${standingOf(outcome)}. dsc records the nodes only for checks that fail.`);
     const { cluster } = recorded.events.find((event) => event.type === 'cluster')!;
-    this.#stage = new ReplayStage(this.#steps, cluster?.services ?? []);
+    this.#played = failure.timeline.played;
+    this.#stage = new ReplayStage(this.#steps, [...(cluster?.services ?? []), ...(this.#played ?? [])]);
     const { list, mark } = timelineView(failure.timeline, (index) => this.#go(index));
     this.#mark = mark;
     const steps = element(
@@ -80,7 +82,7 @@ export class Replay {
     if (!step) return;
     this.#mark(this.#step);
     write(this.#words, `Step ${this.#step + 1} of ${steps.length}: ${step.label}`);
-    const { model, tableAge = '' } = clusterAtStep(this.#recorded.events, steps, this.#step);
+    const { model, tableAge = '' } = clusterAtStep(this.#recorded.events, steps, this.#step, this.#played);
     write(this.#tableAge, tableAge);
     this.#stage.show(model, step);
     this.#show(model, step.at);

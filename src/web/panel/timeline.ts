@@ -1,6 +1,7 @@
 import { messageParts } from '../../observe/model/replay.ts';
 import type { MessageEvent } from '../../systems/events.ts';
 import type { Timeline, TimelineRow } from '../../verify/report/timeline.ts';
+import { timelineNote } from '../../verify/report/wording.ts';
 import { element, shape } from '../widgets/dom.ts';
 
 /** The maximum width of all lanes together, which leaves room for the text. */
@@ -15,9 +16,11 @@ const ROW_PX = 20;
  * @returns the element, and `mark(index)`, which highlights the current row of a replay
  */
 export function timelineView(
-  { began, participants, rows, earlier }: Timeline,
+  timeline: Timeline,
   choose?: (index: number) => void,
 ): { list: HTMLElement; mark: (index: number) => void } {
+  const { began, participants, rows } = timeline;
+  const note = timelineNote(timeline);
   const list = element('ol', { class: 'ui-timeline', 'aria-label': 'Timeline of the check' });
   list.append(
     element(
@@ -28,8 +31,7 @@ export function timelineView(
       '',
     ),
   );
-  if (earlier > 0)
-    list.append(element('li', {}, '', element('span', { class: 'ui-faint' }, `... ${earlier} earlier`)));
+  if (note) list.append(element('li', {}, element('span', { class: 'ui-faint ui-timeline-note' }, note)));
   const items = rows.map((row, index) => {
     const time = String(Math.round(row.at - began));
     const item = element(

@@ -3,6 +3,7 @@
 import type { CodePlace } from '../../stack/startup/own-code.ts';
 import type { FoldedFailure } from '../../stack/startup/start-failure.ts';
 import { foldFailures } from '../../stack/startup/start-failure.ts';
+import { drawHistory } from '../../verify/linearizability/draw.ts';
 import type {
   Blame,
   BrokenPromise,
@@ -25,6 +26,8 @@ import { nudgeOf } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
 import type { Part, Row } from './parts.ts';
 import { headline, pageOf, rows } from './parts.ts';
+
+const HISTORY_COLUMNS = 64;
 
 /** What differs between the editor and the panel. */
 export interface OutcomeHost {
@@ -114,10 +117,19 @@ function wrongFunction(failure: WrongFunction, host: OutcomeHost): Part[] {
 }
 
 function brokenPromise(check: CheckResult, failure: BrokenPromise, host: OutcomeHost): Part[] {
-  const { evidence, settings, output, timeline } = failure;
+  const { evidence, history, settings, output, timeline } = failure;
   const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
   const facts = rows([
     ...mismatch(failure),
+    [
+      TITLES.history,
+      history.length > 0 &&
+        element(
+          'samp',
+          { class: 'work-history', tabindex: 0 },
+          drawHistory(history, HISTORY_COLUMNS).join('\n'),
+        ),
+    ],
     ['Evidence', printed(evidence, host)],
     [TITLES.settings, settings && printed([settings], host)],
     [TITLES.output, !hasPrints && printed(output, host)],

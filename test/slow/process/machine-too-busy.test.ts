@@ -104,3 +104,12 @@ test("a failure because of a full disk is the machine's fault", async () => {
     expect.stringContaining('disk is full'),
   ]);
 });
+
+test('a wrong value is a failure on a busy machine, too, once the nodes have done all their work', async () => {
+  flood();
+  const waiting = { withinMs: 10, seen: () => 'abb', isSettled: async () => true };
+  const { outcome } = await verdictOf(
+    async (trial) => void (await trial.eventually('ab', () => false, waiting)),
+  );
+  expect(outcome).toMatchObject({ kind: 'broken', seen: 'abb' });
+});

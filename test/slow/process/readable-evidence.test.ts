@@ -1,0 +1,55 @@
+/** What decides a failure can be read in a terminal with 80 columns. */
+
+import { afterAll, expect, test } from 'vitest';
+import { mutantsOf } from '../../../accuracy/alteration.ts';
+import { reportOf, SCREEN } from '../../../accuracy/screen.ts';
+import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
+
+afterAll(endSimulations);
+
+async function report(session: number, mutant: string, only: string, seed = 1): Promise<string> {
+  const alteration = (await mutantsOf(session)).find(({ id }) => id === mutant)!;
+  const result = await verifySolution({
+    session,
+    languages: ['typescript'],
+    alteration,
+    only,
+    runtime: 'simulated',
+    explains: true,
+    seed,
+  });
+  expect(result.verdict).toBe('fail');
+  const lines = await reportOf(result);
+  expect(lines.filter((line) => line.length > SCREEN.width)).toEqual([]);
+  return lines.join('\n');
+}
+
+test('a stale read is told in a sentence, with a bar and a row in the timeline for each operation', async () => {
+  const text = await report(5, 'strong-believes-in-itself', 'one-copy', 2);
+  const sentence = /wrote ([A-Z]\d*) to (\S+), and then .*read the older ([A-Z]\d*) from node\d/;
+  expect(text).toMatch(sentence);
+  const [, newer, key, older] = sentence.exec(text)!;
+  for (const value of [older, newer]) {
+    expect(text).toMatch(new RegExp(`put ${key}=${value} +\\|-+\\|`));
+    expect(text).toContain(`PUT /${key} value=${value}`);
+  }
+  expect(text).toMatch(new RegExp(`get ${key} -> ${older} +\\|=+\\|`));
+});
+
+test('peers that dsc plays are labeled, and not shown as stopped', async () => {
+  const text = await report(8, 'responds-before-disk', 'one-vote-a-term');
+  expect(text).toContain('dsc plays node2 and node3');
+  expect(text).toContain('node1 killed');
+  expect(text).not.toMatch(/node[23] (killed|stopped)/);
+});
+
+test.for([
+  [
+    'cuts-behind-the-message',
+    'old-messages-cut-nothing',
+    /entries=\[5 items\].*entries=\[2 items\].*item 3 is missing/s,
+  ],
+  ['tells-all-is-committed', 'entries-of-earlier-terms', /leaderCommit=2/],
+] as const)("the deciding field isn't cut off: %s", async ([mutant, check, field]) => {
+  expect(await report(9, mutant, check)).toMatch(field);
+});
