@@ -1,0 +1,19 @@
+/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+export const harmfulRuns = {
+  backoffMs: [{ id: 'growing-pauses', seed: 1 }],
+  sendWithRetry: [
+    { id: 'growing-pauses', seed: 1 },
+    { id: 'one-id', seed: 1 },
+    { id: 'deadline', seed: 1 },
+    { id: 'paused-peer', seed: 1 },
+    { id: 'echo-comes-back', seed: 1 },
+    { id: 'keeps-serving', seed: 1 },
+  ],
+  receive: [
+    { id: 'paused-peer', seed: 1 },
+    { id: 'handled-once', seed: 1 },
+    { id: 'keeps-serving', seed: 1 },
+    { id: 'bad-day', seed: 1 },
+    { id: 'many-losses', seed: 1 },
+  ],
+};

@@ -1,0 +1,26 @@
+/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+export const harmfulRuns = {
+  buildRing: [
+    { id: 'bad-day', seed: 1 },
+    { id: 'bad-day', seed: 2 },
+    { id: 'join-and-leave', seed: 1 },
+  ],
+  ownersOf: [{ id: 'bad-day', seed: 1 }],
+  canServe: [
+    { id: 'minority-refuses', seed: 1 },
+    { id: 'both-sides-respond', seed: 1 },
+  ],
+  merge: [
+    { id: 'both-sides-respond', seed: 1 },
+    { id: 'ties', seed: 1 },
+  ],
+  read: [
+    { id: 'minority-refuses', seed: 1 },
+    { id: 'join-and-leave', seed: 1 },
+  ],
+  write: [
+    { id: 'unconfirmed-is-maybe', seed: 1 },
+    { id: 'bad-day', seed: 6 },
+    { id: 'bad-day', seed: 10 },
+  ],
+};

@@ -1,0 +1,23 @@
+/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+export const harmfulRuns = {
+  majorityIndex: [
+    { id: 'written-anywhere', seed: 1 },
+    { id: 'promised-is-on-disk', seed: 1 },
+    { id: 'bad-day', seed: 1 },
+  ],
+  write: [
+    { id: 'bad-day', seed: 1 },
+    { id: 'bad-input', seed: 1 },
+    { id: 'majority-has-it', seed: 1 },
+  ],
+  takeOver: [
+    { id: 'minority-refuses', seed: 1 },
+    { id: 'bad-day', seed: 11 },
+    { id: 'bad-day', seed: 1 },
+  ],
+  shouldGrantVote: [
+    { id: 'promised-is-on-disk', seed: 1 },
+    { id: 'long-wrong-log', seed: 1 },
+  ],
+  observeTerm: [{ id: 'written-anywhere', seed: 1 }],
+};

@@ -1,0 +1,17 @@
+/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+export const harmfulRuns = {
+  isAcknowledged: [
+    { id: 'acknowledged-as-asked', seed: 1 },
+    { id: 'bad-day', seed: 1 },
+  ],
+  eventual: [{ id: 'eventual-reads-alone', seed: 1 }],
+  session: [
+    { id: 'levels-agree', seed: 1 },
+    { id: 'session-rather-waits', seed: 1 },
+    { id: 'session-follows-its-client', seed: 1 },
+  ],
+  strong: [
+    { id: 'one-copy', seed: 1 },
+    { id: 'new-leader-looks-first', seed: 1 },
+  ],
+};

@@ -1,0 +1,21 @@
+/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+export const harmfulRuns = {
+  join: [
+    { id: 'bad-day', seed: 1 },
+    { id: 'everyone-in-the-room', seed: 1 },
+    { id: 'silent-client', seed: 1 },
+  ],
+  leave: [{ id: 'left-is-left', seed: 1 }],
+  publish: [
+    { id: 'slow-reader', seed: 1 },
+    { id: 'many-come-and-go', seed: 1 },
+    { id: 'presence-on-and-off', seed: 1 },
+  ],
+  onPing: [{ id: 'silent-client', seed: 1 }],
+  sweep: [{ id: 'silent-client', seed: 1 }],
+  onClose: [
+    { id: 'presence-on-and-off', seed: 1 },
+    { id: 'many-come-and-go', seed: 1 },
+    { id: 'bad-day', seed: 2 },
+  ],
+};

@@ -1,0 +1,16 @@
+/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+export const harmfulRuns = {
+  sequence: [
+    { id: 'server-dies', seed: 1 },
+    { id: 'bad-day', seed: 1 },
+    { id: 'one-message-for-one-id', seed: 1 },
+  ],
+  catchUp: [
+    { id: 'joins-in-the-middle', seed: 1 },
+    { id: 'cut-apart', seed: 1 },
+  ],
+  accept: [
+    { id: 'bad-day', seed: 1 },
+    { id: 'overtaken-deliveries', seed: 1 },
+  ],
+};

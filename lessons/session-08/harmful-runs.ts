@@ -1,0 +1,17 @@
+/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+export const harmfulRuns = {
+  becomeFollower: [
+    { id: 'cut-off-and-back', seed: 1 },
+    { id: 'bad-day', seed: 12 },
+    { id: 'bad-day', seed: 2 },
+  ],
+  onElectionTimeout: [{ id: 'bad-day', seed: 5 }],
+  onRequestVote: [
+    { id: 'bad-day', seed: 2 },
+    { id: 'bad-day', seed: 1 },
+  ],
+  onRequestVoteResponse: [
+    { id: 'bad-day', seed: 11 },
+    { id: 'leader-dies', seed: 1 },
+  ],
+};

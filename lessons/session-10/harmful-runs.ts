@@ -1,0 +1,14 @@
+/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+export const harmfulRuns = {
+  execute: [
+    { id: 'compare-and-set', seed: 1 },
+    { id: 'bad-day', seed: 1 },
+  ],
+  apply: [
+    { id: 'bad-day', seed: 1 },
+    { id: 'bad-day', seed: 9 },
+    { id: 'nothing-twice', seed: 1 },
+  ],
+  linearizableRead: [{ id: 'new-leader-looks-first', seed: 1 }],
+  confirmReads: [{ id: 'bad-day', seed: 7 }],
+};
