@@ -49,7 +49,8 @@ export async function runAct(
   signal.throwIfAborted();
   const limit = new AbortController();
   const timer = setTimeout(() => limit.abort(`It was stopped after ${seconds} s.`), seconds * 1000);
-  const [printed, errors]: [Buffer[], Buffer[]] = [[], []];
+  const printed: Buffer[] = [];
+  const errors: Buffer[] = [];
   let bytes = 0;
   const into = (chunks: Buffer[]) =>
     new Writable({

@@ -13,7 +13,7 @@ import type { World } from './world/world.ts';
 const START_MS = [100, 400] as const;
 
 /** How often to check whether a node has ended, ms. */
-const LOOK_EVERY_MS = 5;
+const POLL_EVERY_MS = 5;
 
 /** How much CPU time an event takes, ms. It only counts for a node that's been slowed down. */
 const EVENT_MS = 0.1;
@@ -166,7 +166,7 @@ export class SimulatedRuntime implements Runtime {
     node.resume();
     node.terminate();
     while (node.isAlive && performance.now() - began < graceMs) {
-      await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+      await new Promise((resolve) => setTimeout(resolve, POLL_EVERY_MS));
     }
     await this.kill(service);
     return { exitCode: node.exit!.exitCode, ms: performance.now() - began };

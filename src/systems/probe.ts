@@ -20,7 +20,7 @@ export interface Asker {
 }
 
 /** What a probe starts from: the current state of the nodes. */
-export interface Look {
+export interface PolledCluster {
   nodes: readonly NodeState[];
   /** What /health said, by node. */
   health: ReadonlyMap<string, Record<string, unknown>>;
@@ -34,11 +34,11 @@ export interface Probe<View> {
    * exercise, so they wait while `dsc verify` is running. Otherwise, it would take the error for its own.
    */
   readonly askGivenCodeOnly: boolean;
-  look(look: Look): Promise<View>;
+  poll(cluster: PolledCluster): Promise<View>;
 }
 
 /** The nodes that respond, in order. */
-export function responding({ nodes }: Look): string[] {
+export function responding({ nodes }: PolledCluster): string[] {
   return nodes.filter(({ responds }) => responds).map(({ name }) => name);
 }
 

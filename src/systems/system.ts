@@ -3,7 +3,7 @@ import type { SimulatedService } from '../simulator/runtime.ts';
 import type { WireMessage } from '../stack/wire/protocol.ts';
 import type { KeyRing, Logs, Note, Person, SystemTable, TimerView } from './display.ts';
 import type { Fields, ParsedMessage, Summary } from './message.ts';
-import type { Look, NodeState, Probe } from './probe.ts';
+import type { NodeState, PolledCluster, Probe } from './probe.ts';
 
 /**
  * Everything that dsc knows about one of the course's systems. docs/ARCHITECTURE.md says how to add one.
@@ -80,8 +80,8 @@ export interface Inside {
 
 /** Follows one run of a page's cluster. */
 export interface Inspector<View> {
-  /** Like `Probe.look`. */
-  look(look: Look): Promise<View>;
+  /** Like `Probe.poll`. */
+  poll(cluster: PolledCluster): Promise<View>;
   /** The timers that a figure draws around its nodes. */
   timers?(nodes: readonly NodeState[]): TimerView[];
   /** Called with each message, and again once it has a response. */

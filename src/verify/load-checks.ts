@@ -49,7 +49,8 @@ async function loadListed(session: number, lessons: string): Promise<Listed[]> {
   const folder = join(lessons, sessionFolder(session), 'checks');
   const { order } = await importFrom<{ order?: Record<string, string> }>(folder, ORDER);
   if (!order) throw new Error(`${join(folder, ORDER)}${moduleExtension} doesn't export "order"`);
-  const [ids, present] = [Object.keys(order), await checkFiles(folder)];
+  const ids = Object.keys(order);
+  const present = await checkFiles(folder);
   const unlisted = present.filter((id) => !ids.includes(id));
   const missing = ids.filter((id) => !present.includes(id));
   if (unlisted.length > 0) throw new Error(`missing from the order in ${folder}: ${unlisted.join(', ')}`);

@@ -54,7 +54,7 @@ async function play(run: ClusterRun, { plan, requests, server }: Story, random: 
         isBusy: random() < 0.5,
         stopAfter: run.now + random() * 100,
       });
-      if (random() < 0.5) await run.look();
+      if (random() < 0.5) await run.poll();
     }
   }
 }

@@ -7,7 +7,7 @@ import { EPOCH } from '../../src/simulator/world/clock.ts';
 import type { RaftView } from '../../src/systems/consensus/status.ts';
 import type { RingView } from '../../src/systems/store/ring.ts';
 import { nodeWords } from '../../src/web/drawing/ring.ts';
-import { stageSvg } from '../../src/web/drawing/stage.ts';
+import { sceneSvg } from '../../src/web/drawing/scene.ts';
 import { readStory, runTo } from '../support/page-cluster.ts';
 
 /** Each story shows what its question, its caption, and the text around it say. */
@@ -262,7 +262,7 @@ test('no two messages of a still picture overlap', async () => {
     const name = basename(file, '.yaml');
     const story = await readStory(name);
     const { model, now } = await runTo(story, story.picture);
-    const picture = stageSvg(model, { now: EPOCH + now, client: 'client', people: story.people });
+    const picture = sceneSvg(model, { now: EPOCH + now, client: 'client', people: story.people });
     const shapes = picture.matchAll(
       /translate\(([\d.]+) ([\d.]+)\)"><rect x="[-\d.]+" y="-10" width="([\d.]+)"/g,
     );

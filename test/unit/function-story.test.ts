@@ -13,7 +13,7 @@ import {
   type Step,
   systemError,
 } from '../../src/verify/functions/scenario.ts';
-import { accountOf, type Telling, titleOf } from '../../src/verify/functions/story.ts';
+import { accountOf, type CallContext, titleOf } from '../../src/verify/functions/story.ts';
 
 const send = (...args: unknown[]) => ({ of: 'messaging/retry', name: 'sendIt', args });
 
@@ -22,7 +22,7 @@ function callOf(made: Special, at = 0): FakeCall {
   return { name, serial, args: [], at, begun: 1, answer: 0 };
 }
 
-function telling(scenario: Scenario, seen: Partial<CallResults>): Telling {
+function context(scenario: Scenario, seen: Partial<CallResults>): CallContext {
   const calls = scenario.calls.map(() => ({ args: [], at: 0, returned: 1 }));
   return {
     check: { id: 'sendIt' },
@@ -37,7 +37,7 @@ function calling(scenario: Scenario, fakes: FakeCall[], about?: Violation['about
   const steps: Step[] = [['begin', 0, 0], ...fakes.map(({ at }, n): Step => ['fake', n, at])];
   return accountOf(
     { expected: 'it should work', seen: "yours doesn't", about },
-    telling(scenario, { fakes, steps }),
+    context(scenario, { fakes, steps }),
   );
 }
 
@@ -61,7 +61,7 @@ test('a story leaves out probes, except for the one that shows the violation', (
     ['begin', n, 0],
     ['end', n, 0],
   ]);
-  const told = telling({ calls }, { steps });
+  const told = context({ calls }, { steps });
   expect(linesOf(accountOf({ expected: '', seen: '', about: 3 }, told))).toEqual([
     'send_it("a") returns 1',
     'send_it("a") returns 1',
@@ -73,7 +73,7 @@ test('a story leaves out probes, except for the one that shows the violation', (
 test('among many calls, those about the same key are told', () => {
   const calls = [send('x'), ...Array.from({ length: 500 }, (_, n) => send(`k${n}`)), send('x')];
   const steps = calls.map((_, n): Step => ['begin', n, 0]);
-  const lines = linesOf(accountOf({ expected: '', seen: '' }, telling({ calls }, { steps })));
+  const lines = linesOf(accountOf({ expected: '', seen: '' }, context({ calls }, { steps })));
   expect(lines.slice(0, 2)).toEqual(['send_it("x")', expect.stringMatching(/k4\d\d/)]);
 });
 

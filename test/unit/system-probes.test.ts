@@ -68,7 +68,7 @@ test('a trace line is described in words, and other lines are ignored', () => {
 });
 
 /** Nodes that respond to these requests and no others. */
-function look(responses: Record<string, unknown>, names = ['node1', 'node2']) {
+function clusterWith(responses: Record<string, unknown>, names = ['node1', 'node2']) {
   const asked: string[] = [];
   const asker = {
     ask: async (node: string, path: string) => {
@@ -84,20 +84,20 @@ test("the queue: a task that was shown is followed until it's done", async () =>
   const probe = new QueueProbe();
   const stats = { pending: 0, processing: 1, completed: 1_000, failed: 0 };
   const task = { id: 't', status: 'processing', retries: 1, worker: 'w', payload: 'long' };
-  const first = await probe.look(
-    look({ 'broker /stats': stats, 'broker /tasks?status=processing&limit=8': [task] }, ['broker']),
+  const first = await probe.poll(
+    clusterWith({ 'broker /stats': stats, 'broker /tasks?status=processing&limit=8': [task] }, ['broker']),
   );
   expect(first.tasks).toEqual([{ id: 't', status: 'processing', retries: 1, worker: 'w' }]);
-  const second = await probe.look(
-    look({ 'broker /stats': stats, 'broker /task/t': { ...task, status: 'completed' } }, ['broker']),
+  const second = await probe.poll(
+    clusterWith({ 'broker /stats': stats, 'broker /task/t': { ...task, status: 'completed' } }, ['broker']),
   );
   expect(second.tasks).toMatchObject([{ id: 't', status: 'completed' }]);
-  expect(await probe.look(look({}, ['broker']))).toMatchObject({ responds: false });
+  expect(await probe.poll(clusterWith({}, ['broker']))).toMatchObject({ responds: false });
   const few = {
     'broker /stats': { ...stats, completed: 1 },
     'broker /tasks?status=completed&limit=200': [{ ...task, id: 'few' }],
   };
-  expect((await probe.look(look(few, ['broker']))).tasks).toMatchObject([{ id: 'few' }]);
+  expect((await probe.poll(clusterWith(few, ['broker']))).tasks).toMatchObject([{ id: 'few' }]);
 });
 
 test('Raft: the end of a log is requested only after a change, and a silent node has only its name', async () => {
@@ -114,8 +114,8 @@ test('Raft: the end of a log is requested only after a change, and a silent node
     'node1 /status': status,
     'node1 /log?from=11&limit=20': [{ index: 11, term: 2, command: null }],
   };
-  const first = look(told);
-  expect((await probe.look(first)).nodes).toEqual([
+  const first = clusterWith(told);
+  expect((await probe.poll(first)).nodes).toEqual([
     {
       name: 'node1',
       state: 'leader',
@@ -127,8 +127,8 @@ test('Raft: the end of a log is requested only after a change, and a silent node
     },
     { name: 'node2' },
   ]);
-  const again = look(told);
-  await probe.look(again);
+  const again = clusterWith(told);
+  await probe.poll(again);
   expect(again.asked).toEqual(['node1 /status', 'node2 /status']);
 });
 
@@ -138,7 +138,7 @@ test('the views of messages, ring, replicas, and chat come from what nodes say, 
     { type: 'add', from: 'node2', data: { n: 3 } },
   ];
   expect(
-    (await new MessagesProbe().look(look({ 'node1 /inbox': inbox, 'node2 /inbox': 'what?' }))).nodes,
+    (await new MessagesProbe().poll(clusterWith({ 'node1 /inbox': inbox, 'node2 /inbox': 'what?' }))).nodes,
   ).toEqual([{ name: 'node1', handled: 2, counter: 5, last: 'add from node2' }, { name: 'node2' }]);
   const quarter = 2 ** 30;
   const ring = {
@@ -148,7 +148,7 @@ test('the views of messages, ring, replicas, and chat come from what nodes say, 
       { hash: 2 * quarter, node: 'node2' },
     ],
   };
-  expect(await new RingProbe().look(look({ 'node1 /_ring': ring, 'node1 /_local': [1, 2] }))).toEqual({
+  expect(await new RingProbe().poll(clusterWith({ 'node1 /_ring': ring, 'node1 /_local': [1, 2] }))).toEqual({
     kind: 'ring',
     replicas: 3,
     points: ring.points,
@@ -158,23 +158,23 @@ test('the views of messages, ring, replicas, and chat come from what nodes say, 
     ],
   });
   const alone = { points: [{ hash: 7, node: 'node1' }] };
-  expect((await new RingProbe().look(look({ 'node1 /_ring': alone }))).nodes).toEqual([
+  expect((await new RingProbe().poll(clusterWith({ 'node1 /_ring': alone }))).nodes).toEqual([
     { name: 'node1', share: 1 },
     { name: 'node2', share: 0 },
   ]);
-  const replicas = look({ 'node1 /_lag': { silentMs: null } });
+  const replicas = clusterWith({ 'node1 /_lag': { silentMs: null } });
   replicas.health.set('node1', { lastLogIndex: 4, commitIndex: 3 });
   replicas.health.set('node2', { lastLogIndex: 9, commitIndex: 8 });
-  expect((await new ReplicasProbe(true).look(replicas)).nodes).toEqual([
+  expect((await new ReplicasProbe(true).poll(replicas)).nodes).toEqual([
     { name: 'node1', lastLogIndex: 4, commitIndex: 3, behind: 5, silentMs: null },
     { name: 'node2', lastLogIndex: 9, commitIndex: 8, behind: 0 },
   ]);
-  const chat = look({
+  const chat = clusterWith({
     'node1 /rooms': [{ roomId: 'r', sequenceNumber: 3, sequencer: 'node2' }],
     'node2 /rooms': [{ roomId: 'r', sequenceNumber: 5, sequencer: 'node2' }],
     'node2 /rooms/r/presence': [{ userId: 'a', status: 'online', lastSeen: 1 }],
   });
-  expect((await new ChatProbe().look(chat)).rooms).toEqual([
+  expect((await new ChatProbe().poll(chat)).rooms).toEqual([
     { roomId: 'r', sequencer: 'node2', sequenceNumber: 5, present: [{ userId: 'a', status: 'online' }] },
   ]);
 });

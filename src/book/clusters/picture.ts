@@ -9,7 +9,7 @@ import { keyRingHtml } from '../../web/drawing/hash-ring.ts';
 import { logHtml, logLegendHtml, logsIn } from '../../web/drawing/logs.ts';
 import { peopleIn, personSign } from '../../web/drawing/people.ts';
 import { nodeWords } from '../../web/drawing/ring.ts';
-import { stageSvg } from '../../web/drawing/stage.ts';
+import { sceneSvg } from '../../web/drawing/scene.ts';
 import type { FigureScript } from '../../web/player/figure-script.ts';
 import type { Story } from '../../web/player/story.ts';
 import { fence } from '../directives/code.ts';
@@ -24,8 +24,8 @@ export async function pictureOf(
   await playback.goTo(picture);
   const { model, now } = playback;
   const client = Object.keys(story.requests).length > 0 ? CLIENT : undefined;
-  const stage = stageSvg(model, { now: EPOCH + now, client, people: story.people });
-  const html = [stage, ...details(model)].join('\n');
+  const scene = sceneSvg(model, { now: EPOCH + now, client, people: story.people });
+  const html = [scene, ...details(model)].join('\n');
   return { html, text: fence('text', rows(model).join('\n')) };
 }
 

@@ -55,7 +55,8 @@ function partsOf({ argument, sources, report }: Use): Part[] {
 /** `Sessions 3 to 5` */
 function sessionsOf(chapters: readonly Chapter[]): string {
   const numbers = chapters.map(({ session }) => session);
-  const [first, last] = [Math.min(...numbers), Math.max(...numbers)];
+  const first = Math.min(...numbers);
+  const last = Math.max(...numbers);
   if (first === last) return `Session ${first}`;
   return `Sessions ${first} ${last - first === 1 ? 'and' : 'to'} ${last}`;
 }

@@ -57,7 +57,8 @@ function phasesOf({ argument, report }: Use) {
       const words = cell.split(' ').slice(1);
       const signs = words.filter((word): word is Sign => word in SIGNS);
       const term = words.find((word) => /^\d+$/.test(word)) ?? '';
-      const [from, to] = [starts[at]!, starts[at + 1]!];
+      const from = starts[at]!;
+      const to = starts[at + 1]!;
       if (signs.length === 0 || !(from < to))
         report(`"${cell}" should look like "2.5 leader 1", and each time must be later than the one before`);
       return { from, to, signs, term };

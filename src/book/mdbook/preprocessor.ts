@@ -3,7 +3,9 @@ import { describeProblem, type Problem, problemIn } from '../../course/lessons/p
 import { prepareBook } from './prepare-book.ts';
 import type { Book, PreprocessorContext } from './protocol.ts';
 
-const [STDIN, STDOUT, STDERR] = [0, 1, 2];
+const STDIN = 0;
+const STDOUT = 1;
+const STDERR = 2;
 
 /**
  * `dsc preprocess`, which mdBook calls (see `book/book.toml`). It isn't a command of the CLI, because loading

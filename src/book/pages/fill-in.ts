@@ -1,6 +1,6 @@
 import type { Problem } from '../../course/lessons/problem.ts';
 import { DIRECTIVES } from '../directives/directives.ts';
-import { type Frame, frameOf } from './opening.ts';
+import { frameOf, type PageFrame } from './opening.ts';
 import type { DirectivePiece } from './page.ts';
 import type { Sources } from './sources.ts';
 
@@ -9,7 +9,7 @@ export interface Replacements {
   /** Markdown for each directive, which can contain HTML. */
   directives: string[];
   /** What surrounds the page's text. */
-  frame: Frame | undefined;
+  frame: PageFrame | undefined;
 }
 
 /**

@@ -59,9 +59,10 @@ export function anchorsOf(markdown: string): Set<string> {
 
 /** The anchor that mdBook gives a heading or a defined term. */
 export function anchorOf(title: string): string {
-  return [...title.replace(/[`*]/g, '').toLowerCase()]
-    .map((sign) => (/[\p{L}\p{N}_-]/u.test(sign) ? sign : /\s/.test(sign) ? '-' : ''))
-    .join('');
+  return title
+    .toLowerCase()
+    .replace(/\s/g, '-')
+    .replace(/[^\p{L}\p{N}_-]/gu, '');
 }
 
 function unique(anchor: string, taken: ReadonlySet<string>): string {

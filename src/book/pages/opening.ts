@@ -6,7 +6,7 @@ import type { PageEntry } from './list-pages.ts';
 import type { Sources } from './sources.ts';
 
 /** What surrounds the text of a page, as HTML. */
-export interface Frame {
+export interface PageFrame {
   aboveTitle: string;
   belowTitle: string;
   end: string;
@@ -31,7 +31,7 @@ const COVER = [
  * @param path the page's path below `src/`
  * @returns undefined for a page that isn't in the table of contents
  */
-export function frameOf(path: string, { pages, chapters, lessons }: Sources): Frame | undefined {
+export function frameOf(path: string, { pages, chapters, lessons }: Sources): PageFrame | undefined {
   const index = pages.findIndex((page) => page.path === path);
   const page = pages[index];
   const chapter = chapters.find((each) => each.page === path);

@@ -56,7 +56,8 @@ async function atAddress(home: string, wanted: number | undefined, serve: Serve)
     if (server) return server;
     isInUse = await isServed(bookUrl(last.port, last.secret));
   }
-  const [port, secret] = [wanted || (await freePorts(1))[0]!, newSecret()];
+  const port = wanted || (await freePorts(1))[0]!;
+  const secret = newSecret();
   const server = await serve(port, secret);
   const keep = async () => {
     await mkdir(home, { recursive: true });

@@ -26,7 +26,7 @@ import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
 
 /** How often the server checks for a `dsc stop`, ms. */
-const LOOK_EVERY_MS = 1_000;
+const POLL_EVERY_MS = 1_000;
 
 /** Longer lines are hard to read, however wide the terminal is. */
 const WIDEST_TEXT = 100;
@@ -95,7 +95,7 @@ async function placeToRead(workspace: string, lesson: Lesson, progress: Progress
     const found = await findCheck(results.latest, lesson.number).catch(() => undefined);
     if (found) return found.check.chapter;
   }
-  return lesson.chapters.find((page) => !quizzes[basename(page, '.md')]) ?? lesson.chapters[0]!;
+  return lesson.chapters.find((page) => !quizzes[basename(page, '.md')]) ?? lesson.chapters[0];
 }
 
 async function build(context: Context): Promise<void> {
@@ -191,7 +191,7 @@ async function serveWorkspace(
   try {
     if (!options.untilStop) return await interrupted(context.signal);
     while (!context.signal.aborted && (await isRecorded())) {
-      await sleep(LOOK_EVERY_MS, context.signal);
+      await sleep(POLL_EVERY_MS, context.signal);
     }
   } finally {
     if (await isRecorded()) await forgetServer(workspace);

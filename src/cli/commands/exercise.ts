@@ -13,8 +13,8 @@ import { asTyped } from '../output/as-typed.ts';
 import { paragraph } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
 
-/** With --watch, how often to look, ms. */
-const LOOK_AGAIN_MS = 1_000;
+/** With --watch, how often to poll the nodes, ms. */
+const POLL_EVERY_MS = 1_000;
 
 /**
  * `dsc exercise 6.6`: looks for the exercise's outcome in the cluster. Without a number, lists the exercises.
@@ -120,7 +120,7 @@ async function observe(
     const text = describe(experiment, finding, context).join('\n');
     if (!json && text !== shown) context.print(text, '');
     shown = text;
-    await sleep(LOOK_AGAIN_MS, signal);
+    await sleep(POLL_EVERY_MS, signal);
     signal.throwIfAborted();
   }
 }

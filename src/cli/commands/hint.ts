@@ -1,6 +1,6 @@
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { dedent, findFunction } from '../../course/derive/our-versions.ts';
-import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
+import { exerciseFile, type Language, languageOf } from '../../course/lessons/languages.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
@@ -119,7 +119,7 @@ export async function hintLines(hint: Hint, isSolution: boolean, context: Contex
   if (!check.stage) return lines;
   const { placeAsText } = await import('./book.ts');
   const [path = '', anchor] = check.chapter.split('#');
-  const reader = { language: hint.languages[0]!, withSolution: false };
+  const reader = { language: languageOf(hint.languages, 0), withSolution: false };
   return [...lines, ...(hints.length > 0 ? [''] : []), await placeAsText({ path, anchor }, reader, context)];
 }
 

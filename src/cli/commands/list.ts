@@ -34,7 +34,8 @@ export async function run(options: OptionsOf<'list'>, context: Context): Promise
 
 /** If there's a from-scratch folder, says which of the two the list is about. */
 async function trackLines({ cwd, paint }: Context): Promise<string[]> {
-  const [here, own] = [await findWorkspace(cwd), await findFromScratch(cwd)];
+  const here = await findWorkspace(cwd);
+  const own = await findFromScratch(cwd);
   if (!own) return [];
   const where = `(${here === own ? own : `from scratch: cd ${shellWord(shownPath(cwd, own))}`})`;
   return [`${paint.bold(here === own ? 'From scratch' : 'Guided')} ${paint.dim(where)}`];
@@ -58,7 +59,8 @@ export function renderEntries(entries: readonly CourseEntry[], { paint, width }:
 
 /** `ch. 11-13` */
 function chaptersOf({ chapters }: CourseEntry): string {
-  const [first, last] = [chapters[0], chapters.at(-1)];
+  const first = chapters[0];
+  const last = chapters.at(-1);
   if (first === undefined) return '';
   return first === last ? `ch. ${first}` : `ch. ${first}-${last}`;
 }
@@ -126,7 +128,8 @@ async function checksOf(
   const progress = workspace ? await readProgress(workspace) : undefined;
   const all = promisesOf(await loadSuite(trackOf(progress), session, progress?.languages[0]));
   return all.map(({ id, promise, stage }) => {
-    const [saved, check] = [verdicts[id], { id, promise, ...(stage && { stage: stage.number }) }];
+    const saved = verdicts[id];
+    const check = { id, promise, ...(stage && { stage: stage.number }) };
     if (typeof saved !== 'object') return { ...check, verdict: saved ?? null };
     // It goes without saying that stages wait for their turn.
     return { ...check, verdict: null, ...(!(stage && saved.reason === 'not-reached') && { why: saved.why }) };

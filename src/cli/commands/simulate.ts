@@ -87,7 +87,8 @@ async function watched(
   const seeds = Math.max(1, options.seeds ?? (options.seed === undefined ? SEEDS : 1));
   const progress = await ProgressLine.create(context, options.json);
   progress.step(seeds === 1 ? `simulating seed ${options.seed ?? DEEP}` : `simulating ${seeds} bad days`);
-  const [workers, reference] = [new Workers(LOCAL), new Reference(LOCAL)];
+  const workers = new Workers(LOCAL);
+  const reference = new Reference(LOCAL);
   try {
     return await simulate({
       lesson,

@@ -57,7 +57,8 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
 
 function nodeLine({ name, url, state, health }: NodeStatus, { paint, width }: Context): string {
   const word = stateWord(state);
-  const color = state.status === 'running' ? (health ? paint.green : paint.yellow) : paint.red;
+  const ifRunning = health ? paint.green : paint.yellow;
+  const color = state.status === 'running' ? ifRunning : paint.red;
   const { id: _id, status: _status, uptimeMs: _uptimeMs, ...more } = health ?? {};
   const details = Object.entries(more)
     .map(([key, value]) => `${key} ${typeof value === 'object' ? JSON.stringify(value) : value}`)

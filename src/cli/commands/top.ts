@@ -56,7 +56,8 @@ class TopScreen {
     this.#context = context;
     const { paint } = context;
     this.#screen = new Screen(context, (size) => {
-      const [selected, notice] = [this.#name, this.#notice];
+      const selected = this.#name;
+      const notice = this.#notice;
       const keys = validKeys(this.#model, selected);
       return renderFrame(this.#model, { ...size, paint, selected, keys, notice });
     });

@@ -49,7 +49,8 @@ function compare(
   const lines = questions.flatMap(({ ask, options }, index) => {
     const { option, measured } = answers[index]!;
     const guess = guesses[index];
-    const mark = guess === undefined ? '·' : guess === option ? paint.green('✔') : paint.red('✖');
+    const rightOrWrong = guess === option ? paint.green('✔') : paint.red('✖');
+    const mark = guess === undefined ? '·' : rightOrWrong;
     const guessLines = guess === undefined || guess === option ? [] : [`You said: ${options[guess]}`];
     return [
       paragraph(`${mark} `, ask, width),

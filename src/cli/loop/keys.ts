@@ -90,7 +90,7 @@ function hintKeys(state: LoopState, { snapshot }: Judged, check: CheckResult): K
 
 /** Opens the book in the browser, and the second time, in the terminal. */
 function readKey(state: LoopState, check: CheckResult | undefined): Key {
-  const place = check?.chapter ?? state.target.lesson.chapters[0]!;
+  const place = check?.chapter ?? state.target.lesson.chapters[0];
   if (state.view.hasOpenedBrowser) {
     return { name: 'r', does: 'read here', press: () => openPage(state, { name: 'read', place }) };
   }

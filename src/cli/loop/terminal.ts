@@ -39,7 +39,9 @@ function keysLine({ keys }: Frame, { paint, width }: Context): string {
 /** Keeps the title at the top and the keys at the bottom. What's between them scrolls if it doesn't fit. */
 export function wholeScreen(context: Context, current: () => Frame): Terminal {
   const { paint } = context;
-  let [top, room, firstLines] = [0, 1, ''];
+  let top = 0;
+  let room = 1;
+  let firstLines = '';
   const draw = ({ width, height }: Size) => {
     const frame = current();
     const keys = keysLine(frame, context).split('\n');
@@ -75,7 +77,9 @@ export function wholeScreen(context: Context, current: () => Frame): Terminal {
 export function appendedLines(context: Context, current: () => Frame): Terminal {
   const { stdin, signal, print } = context;
   let printed: string[] = [];
-  let [isOpen, lastTitle, lastKeys] = [false, '', ''];
+  let isOpen = false;
+  let lastTitle = '';
+  let lastKeys = '';
   const refresh = () => {
     if (!isOpen) return;
     const frame = current();
@@ -83,9 +87,12 @@ export function appendedLines(context: Context, current: () => Frame): Terminal 
     const firstNew = lines.findIndex((line, index) => line !== printed[index]);
     const title = frame.title === lastTitle ? [] : ['', frame.title];
     const added = [...title, ...(firstNew < 0 ? [] : lines.slice(firstNew))];
-    const keys = frame.busy ? '' : stdin.isTTY ? `Keys: ${keysLine(frame, context)}` : 'Ctrl-C quits.';
+    const help = stdin.isTTY ? `Keys: ${keysLine(frame, context)}` : 'Ctrl-C quits.';
+    const keys = frame.busy ? '' : help;
     print(...added, ...(keys && (added.length > 0 || keys !== lastKeys) ? ['', WAITING, keys] : []));
-    [printed, lastTitle, lastKeys] = [lines, frame.title, keys];
+    printed = lines;
+    lastTitle = frame.title;
+    lastKeys = keys;
   };
   return {
     refresh,

@@ -90,7 +90,8 @@ export class Screen {
       heightOf([line], size.width) > 1 ? `\x1b[J\x1b[?7h${line}\x1b[?7l` : `\x1b[K${line}`;
     const frame = `\x1b[H${lines.map(cleared).join('\r\n')}${below}`;
     if (frame !== this.#shown) this.#output.write(frame);
-    [this.#shown, this.#shownAt] = [frame, performance.now()];
+    this.#shown = frame;
+    this.#shownAt = performance.now();
   }
 
   #close(): void {

@@ -83,7 +83,8 @@ function storyLines(
   const times = storyTimes(story).map((time) => time && `${time}  `);
   const column = Math.max(...times.map((time) => time.length));
   const lines: string[] = [];
-  let [skipped, lastTime] = [0, ''];
+  let skipped = 0;
+  let lastTime = '';
   for (const [n, event] of story.entries()) {
     skipped += (event.skipped ?? 0) + (shown.has(event) ? 0 : 1);
     if (!shown.has(event)) continue;
@@ -96,7 +97,8 @@ function storyLines(
     const [first, ...rest] = wrap(text, Math.max(20, width - widthOf(lead) - 2), { hard: true }).split('\n');
     if (!whole.has(event) && rest.length > 0) lines.push(lead + onOneLine(event, width - widthOf(lead)));
     else lines.push(lead + first, ...rest.map((line) => ' '.repeat(widthOf(lead) + 2) + line));
-    [skipped, lastTime] = [0, times[n]!];
+    skipped = 0;
+    lastTime = times[n]!;
   }
   return lines;
 }

@@ -46,7 +46,8 @@ export function derive(source: string, view: View, file: string, texts: Exercise
   const language = languageOf(file);
   const parts = parse(source, file, texts);
   const text = (kind: View['kind']) => select(parts, { ...view, kind }, file).join('\n');
-  const [derived, solved] = [text(view.kind), text('snapshot')];
+  const derived = text(view.kind);
+  const solved = text('snapshot');
   // If a marker wasn't recognized, the starter would contain the solution, and pass.
   if (view.kind === 'starter' && source.includes(`@exercise ${view.session} `) && derived === solved) {
     throw new Error(`${file}: the starter has no stub. Do the solution's lines end in CRLF?`);
@@ -91,7 +92,8 @@ function markedLines(source: string, anchor: string, file: string): string {
     const marker = new RegExp(`^\\s*(?://|#) ${word}: ${anchor}$`);
     return lines.findIndex((text) => marker.test(text));
   };
-  const [start, end] = [border('ANCHOR'), border('ANCHOR_END')];
+  const start = border('ANCHOR');
+  const end = border('ANCHOR_END');
   if (start === -1) throw new Error(`${file}: there is no ANCHOR: ${anchor}`);
   if (end === -1) throw new Error(`${file}:${start + 1}: ANCHOR: ${anchor} is never closed`);
   return lines.slice(start + 1, end).join('\n');

@@ -9,7 +9,7 @@ export interface Lesson {
   /** The folder under `compose/`. */
   stack: string;
   /** Pages of the book, in reading order, without the leading `book/src/`. */
-  chapters: string[];
+  chapters: [string, ...string[]];
   /** What each part of the session is about. The chapters say how long it takes. */
   steps: Record<Exclude<Activity, 'quiz'>, string>;
   /** In the order in which the chapters and dsc ask for them. */

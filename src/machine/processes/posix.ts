@@ -41,7 +41,9 @@ function inspectProc(pid: number): ReturnType<ProcessControl['inspect']> {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
     // Starts at field 3. Field 2 is the name, which is in parentheses and can contain spaces.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    const [letter = '', threads, startedAt = ''] = [fields[0], Number(fields[17]), fields[19]];
+    const letter = fields[0] ?? '';
+    const threads = Number(fields[17]);
+    const startedAt = fields[19] ?? '';
     // If only the main thread is a zombie, the others are still dying, and the process still holds its ports.
     return { state: letter === 'Z' && threads > 1 ? 'running' : stateOf(letter), startedAt };
   } catch {

@@ -4,7 +4,7 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 
-const LOOK_EVERY_MS = 25;
+const POLL_EVERY_MS = 25;
 
 if (isMainThread) {
   const file = join(process.env.DSC_SIGTERM_FOLDER!, String(process.pid));
@@ -14,5 +14,5 @@ if (isMainThread) {
     if (existsSync(file)) return;
     clearInterval(looking);
     if (!process.emit('SIGTERM', 'SIGTERM')) process.exit(128 + constants.signals.SIGTERM);
-  }, LOOK_EVERY_MS).unref();
+  }, POLL_EVERY_MS).unref();
 }

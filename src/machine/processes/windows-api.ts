@@ -46,13 +46,15 @@ export function withProcess<T>(
   try {
     return use({
       createdAt() {
-        const [created, other] = [new BigUint64Array(1), new BigUint64Array(1)];
+        const created = new BigUint64Array(1);
+        const other = new BigUint64Array(1);
         call.GetProcessTimes(handle, created, other, other, other);
         return created[0]!;
       },
       hasEnded: (withinMs) => call.WaitForSingleObject(handle, withinMs) === WAIT_OBJECT_0,
       isSuspended() {
-        const [thread, count] = [[null], new Uint32Array(1)];
+        const thread = [null];
+        const count = new Uint32Array(1);
         if (call.NtGetNextThread(handle, null, THREAD_QUERY_LIMITED_INFORMATION, 0, 0, thread) !== 0)
           return false;
         call.NtQueryInformationThread(thread[0], THREAD_SUSPEND_COUNT, count, count.byteLength, null);
@@ -85,7 +87,8 @@ let api: ReturnType<typeof load> | undefined;
 
 function load() {
   const koffi = loadKoffi();
-  const [kernel, native] = [koffi.load('kernel32.dll'), koffi.load('ntdll.dll')];
+  const kernel = koffi.load('kernel32.dll');
+  const native = koffi.load('ntdll.dll');
   // PROCESSENTRY32W, from tlhelp32.h.
   const entry = koffi.struct({
     size: 'uint32',

@@ -23,10 +23,11 @@ const TO_INSPECT = Access.query | Access.queryLimited | Access.wait;
  */
 export const windows: ProcessControl = {
   inspect: (pid) =>
-    withProcess(pid, TO_INSPECT, (found) => ({
-      startedAt: String(found.createdAt()),
-      state: found.hasEnded(0) ? 'gone' : found.isSuspended() ? 'paused' : 'running',
-    })),
+    withProcess(pid, TO_INSPECT, (found) => {
+      const startedAt = String(found.createdAt());
+      if (found.hasEnded(0)) return { startedAt, state: 'gone' };
+      return { startedAt, state: found.isSuspended() ? 'paused' : 'running' };
+    }),
   stoppable({ NODE_OPTIONS = '', PYTHONPATH, ...others }) {
     mkdirSync(sigtermFolder(), { recursive: true });
     const preload = new URL(`./sigterm-preload${moduleExtension}`, import.meta.url);

@@ -5,7 +5,7 @@ import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { ClusterEvent } from '../model/events.ts';
 import { GrowingRun, readRunFile, runFile, runIds } from '../recording/run-file.ts';
-import { LOOK_EVERY_MS, type Observed, StackObserver } from './stack-observer.ts';
+import { type Observed, POLL_EVERY_MS, StackObserver } from './stack-observer.ts';
 
 /**
  * How often to ask the engine for nodes that were started by hand, in ms. They leave no record, and asking is
@@ -39,8 +39,8 @@ export async function observe(
   const stacks = new StackWatch(options, () => runs.goesOn(), tell, signal);
   while (!signal.aborted) {
     // If a file is being written, or the engine is busy, the next poll will succeed.
-    await Promise.all([stacks.look().catch(() => {}), runs.look().catch(() => {})]);
-    await sleep(LOOK_EVERY_MS, signal);
+    await Promise.all([stacks.poll().catch(() => {}), runs.poll().catch(() => {})]);
+    await sleep(POLL_EVERY_MS, signal);
   }
   await stacks.end();
 }
@@ -69,7 +69,7 @@ class StackWatch {
     this.#signal = signal;
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     if (!(await this.#mayHaveChanged())) return;
     const found = await this.#options.find();
     const identity = found ? identityOf(found) : 'nothing';
@@ -128,7 +128,7 @@ class RunWatch {
    */
   #isLive = false;
   #heardAt = 0;
-  readonly #looks = new Queue();
+  readonly #polls = new Queue();
 
   constructor({ workspace, lastRun = false }: ObserveWorkspaceOptions, tell: (event: ClusterEvent) => void) {
     this.#workspace = workspace;
@@ -138,16 +138,16 @@ class RunWatch {
 
   /** Whether `dsc verify` is running right now. */
   async goesOn(): Promise<boolean> {
-    await this.look().catch(() => {});
+    await this.poll().catch(() => {});
     return this.#run !== undefined;
   }
 
   /** Runs one poll at a time, so that nothing is reported twice. */
-  look(): Promise<void> {
-    return this.#looks.run(() => this.#look());
+  poll(): Promise<void> {
+    return this.#polls.run(() => this.#poll());
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     await this.#tellNext();
     const newest = (await runIds(this.#workspace))[0] ?? null;
     if (newest === this.#newest) return;

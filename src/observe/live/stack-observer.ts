@@ -34,7 +34,7 @@ export interface ObserveOptions {
   verifying?: () => Promise<boolean>;
 }
 
-export const LOOK_EVERY_MS = 400;
+export const POLL_EVERY_MS = 400;
 
 /** Nodes spend at most 1/25 of their time on our requests. */
 const GENTLE = 25;
@@ -95,7 +95,7 @@ export class StackObserver {
   /** Numbers of messages that are still waiting for a response. */
   #waiting: number[] = [];
   /** Makes sure that only one poll for messages runs at a time. */
-  readonly #looks = new Queue();
+  readonly #polls = new Queue();
 
   /** @param signal stops it */
   constructor(
@@ -120,31 +120,31 @@ export class StackObserver {
   async run(): Promise<void> {
     this.#tell({ type: 'cluster', at: Date.now(), cluster: clusterOf(this.#observed) });
     await Promise.all([
-      this.#repeat(() => this.#lookAtNodes()),
-      this.#repeat(() => this.#lookAtFaults()),
-      this.#repeat(() => this.lookAtMessages()),
-      this.#repeat(() => this.#lookAtSystem()),
+      this.#repeat(() => this.#pollNodes()),
+      this.#repeat(() => this.#pollFaults()),
+      this.#repeat(() => this.pollMessages()),
+      this.#repeat(() => this.#pollSystem()),
       ...this.#observed.stack.services.map((node) => this.#repeat(() => this.#followLog(node))),
     ]);
   }
 
   /** Reports the messages that the nodes have sent so far. */
-  lookAtMessages(): Promise<void> {
-    return this.#looks.run(() => this.#tellMessages());
+  pollMessages(): Promise<void> {
+    return this.#polls.run(() => this.#tellMessages());
   }
 
   /**
-   * Keeps looking until the signal aborts, even if a look fails.
-   * @param look returns how long to leave the nodes alone, ms, or nothing
+   * Keeps polling until the signal aborts, even if a poll fails.
+   * @param poll returns how long to leave the nodes alone, ms, or nothing
    */
-  async #repeat(look: () => Promise<unknown>): Promise<void> {
+  async #repeat(poll: () => Promise<unknown>): Promise<void> {
     while (!this.#signal.aborted) {
-      const pauseMs = await look().catch(() => undefined);
-      await sleep(Math.max(LOOK_EVERY_MS, Number(pauseMs ?? 0)), this.#signal);
+      const pauseMs = await poll().catch(() => undefined);
+      await sleep(Math.max(POLL_EVERY_MS, Number(pauseMs ?? 0)), this.#signal);
     }
   }
 
-  async #lookAtNodes(): Promise<void> {
+  async #pollNodes(): Promise<void> {
     const { stack, languages } = this.#observed;
     // The states are read first. Waiting for a silent node's /health takes a while.
     const at = Date.now();
@@ -157,18 +157,18 @@ export class StackObserver {
     this.#tellState('nodes', { nodes: this.#nodes }, at);
   }
 
-  async #lookAtFaults(): Promise<void> {
+  async #pollFaults(): Promise<void> {
     const { stack } = this.#observed;
     const ledger = await stack.faults.ledger();
     this.#tellState('faults', { faults: ledger.map((fault) => faultView(fault, stack.services)) });
   }
 
   /** @returns how long to leave the nodes alone, ms */
-  async #lookAtSystem(): Promise<number> {
+  async #pollSystem(): Promise<number> {
     const nodes = this.#nodes;
     if (!nodes) return 0;
     if (!this.#probe.askGivenCodeOnly && (await this.#options.verifying?.())) return 0;
-    const view = await this.#probe.look({ nodes, health: this.#health, asker: this.#asker });
+    const view = await this.#probe.poll({ nodes, health: this.#health, asker: this.#asker });
     this.#tellState('system', { view });
     return Math.min(LONGEST_PAUSE_MS, GENTLE * this.#asker.takeSpentMs());
   }
@@ -207,7 +207,11 @@ export class StackObserver {
       const event = logEvent(line, stack.placement.control !== undefined);
       if (!event) continue;
       const now = Math.floor(Date.now() / 1000);
-      if (now !== second) [second, often, lines] = [now, 0, 0];
+      if (now !== second) {
+        second = now;
+        often = 0;
+        lines = 0;
+      }
       if (OFTEN.has(event.trace ?? '') && ++often > MAX_FREQUENT_LINES) continue;
       if (++lines <= MAX_LINES) this.#tell(event);
       if (lines === MAX_LINES + 1) this.#tell({ ...event, text: '... some output was left out ...' });

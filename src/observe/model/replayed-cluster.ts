@@ -65,11 +65,11 @@ function learnersNodesAt(
   }
   model.nodes = [...nodes.all];
   model.faults = faultsInForce(events, began, moment);
-  const lookedAt = past.findLast(({ type }) => type === 'system')?.at ?? 0;
+  const polledAt = past.findLast(({ type }) => type === 'system')?.at ?? 0;
   // An earlier table is about the nodes of another check.
-  if (lookedAt < began) model.view = undefined;
+  if (polledAt < began) model.view = undefined;
   if (!model.view) return { model };
-  return { model, tableAge: `The table is from ${Math.round(moment - lookedAt)} ms before this step.` };
+  return { model, tableAge: `The table is from ${Math.round(moment - polledAt)} ms before this step.` };
 }
 
 /** `by` is set if the check caused the change. Otherwise, it was only observed. */

@@ -51,7 +51,7 @@ export class ClusterRun implements Playback {
   async goTo(moment: number): Promise<void> {
     const pass = this.#pass?.now <= moment ? this.#pass : await this.#begin();
     await pass.advance(moment, this.actions);
-    await pass.look();
+    await pass.poll();
     this.#pass = pass;
     this.furthest = Math.max(this.furthest, moment);
   }
@@ -66,8 +66,8 @@ export class ClusterRun implements Playback {
     this.furthest = Math.max(this.furthest, this.now);
   }
 
-  look(): Promise<void> {
-    return this.#pass.look();
+  poll(): Promise<void> {
+    return this.#pass.poll();
   }
 
   async stepBack(): Promise<void> {
@@ -82,6 +82,6 @@ export class ClusterRun implements Playback {
     this.actions.splice(this.#pass.done, Number.POSITIVE_INFINITY, { ...command, at });
     this.furthest = at;
     await this.#pass.advance(at, this.actions);
-    await this.look();
+    await this.poll();
   }
 }

@@ -78,7 +78,7 @@ export class PageObserver {
    * Asks the nodes what they know.
    * @param nodes as they're known so far
    */
-  async look(nodes: readonly NodeView[]): Promise<ClusterEvent[]> {
+  async poll(nodes: readonly NodeView[]): Promise<ClusterEvent[]> {
     const at = EPOCH + this.#cluster.now;
     const asker = { ask: <T>(node: string, path: string) => this.#cluster.ask(node, path) as Promise<T> };
     const health = new Map<string, Record<string, unknown>>();
@@ -92,7 +92,7 @@ export class PageObserver {
       ...node,
       responds: node.status === 'running' || node.status === 'paused',
     }));
-    const view = await this.#inspector.look({ nodes: reachable, health, asker });
+    const view = await this.#inspector.poll({ nodes: reachable, health, asker });
     return [
       { type: 'nodes', at, nodes: current },
       { type: 'system', at, view },

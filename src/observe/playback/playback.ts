@@ -33,10 +33,10 @@ export interface PlaybackState {
 export interface Playback extends PlaybackState {
   /** Goes to any moment, virtual ms. */
   goTo(moment: number): Promise<void>;
-  /** Lets time pass until a moment, virtual ms. Doesn't ask the nodes what they know: see `look`. */
+  /** Lets time pass until a moment, virtual ms. Doesn't ask the nodes what they know: see `poll`. */
   advance(to: number, until?: Until): Promise<void>;
   /** Asks the nodes what they know. */
-  look(): Promise<void>;
+  poll(): Promise<void>;
   /** Goes back to the last moment that was worth a stop. */
   stepBack(): Promise<void>;
   /**

@@ -77,8 +77,8 @@ export class Playthrough {
   }
 
   /** Asks the nodes what they know, which takes a moment, but no virtual time. */
-  async look(): Promise<void> {
-    for (const event of await this.#observer.look(this.model.nodes)) this.model.take(event);
+  async poll(): Promise<void> {
+    for (const event of await this.#observer.poll(this.model.nodes)) this.model.take(event);
   }
 
   async #run(to: number, actions: readonly Action[], isEnough: () => boolean): Promise<void> {

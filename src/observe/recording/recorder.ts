@@ -99,7 +99,7 @@ export class RunRecorder {
   /** Writes what the nodes did, and then the verdict. */
   #writeRecent(verdict: RunEvent): void {
     this.#writing = this.#writing.then(async () => {
-      await this.#observer.lookAtMessages().catch(() => {});
+      await this.#observer.pollMessages().catch(() => {});
       const seen = [...this.#before.values(), ...lastWords(this.#recent).slice(-MAX_EVENTS)];
       seen.sort((a, b) => a.at - b.at);
       await this.#append(this.#bytes > MAX_BYTES ? [verdict] : [...seen, verdict]);

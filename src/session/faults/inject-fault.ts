@@ -27,9 +27,9 @@ interface RestartOptions {
   set?: string[] | undefined;
 }
 
-type Act = (stack: Stack, args: string[], options: RestartOptions) => Promise<Injected>;
+type Inject = (stack: Stack, args: string[], options: RestartOptions) => Promise<Injected>;
 
-const ACTIONS: Record<Exclude<ChaosAction, 'random' | 'kill-leader'>, Act> = {
+const ACTIONS: Record<Exclude<ChaosAction, 'random' | 'kill-leader'>, Inject> = {
   restart: async (stack, args, { wipe, set = [] }) => {
     const typed = argumentsOf(stack, 'restart', args);
     const nodes = [typed.node(), ...args.slice(1).map(() => typed.node())];

@@ -78,11 +78,13 @@ export class PythonInterpreter implements PythonHost {
 
   /** @param python path of an interpreter that has the course's packages */
   constructor(python: string) {
-    const [inbox, outbox] = [join(this.folder, 'in'), join(this.folder, 'out')];
+    const inbox = join(this.folder, 'in');
+    const outbox = join(this.folder, 'out');
     execFileSync('mkfifo', [inbox, outbox]);
     // Opening a pipe waits until its other end is open, too, unless it's opened for both directions.
     const both = [openSync(inbox, 'r+'), openSync(outbox, 'r+')];
-    const [stdin, stdout] = [openSync(inbox, 'r'), openSync(outbox, 'w')];
+    const stdin = openSync(inbox, 'r');
+    const stdout = openSync(outbox, 'w');
     const child = spawn(python, ['-m', 'simulation', this.folder], {
       cwd: packagePath('python'),
       env: ENVIRONMENT,
@@ -116,7 +118,8 @@ export class PythonInterpreter implements PythonHost {
   /** Starts a copy of a process. */
   fork(parent: PythonChild, request: object): PythonChild {
     const path = join(this.folder, String(++this.#started));
-    const [inbox, outbox] = [`${path}.in`, `${path}.out`];
+    const inbox = `${path}.in`;
+    const outbox = `${path}.out`;
     const pid = parent.exchange({ ...request, inbox, outbox });
     if (typeof pid !== 'number') throw new Error('Python exited unexpectedly.');
     const child = new PythonChild(pid, openSync(inbox, 'w'), openSync(outbox, 'r'));

@@ -10,7 +10,7 @@ import type { PythonFiles, PythonHost, PythonProgram } from './program.ts';
 import { type Driver, TogetherProgram } from './together.ts';
 
 /** How often to look for the pipe of a Python that's starting, ms. */
-const LOOK_EVERY_MS = 20;
+const POLL_EVERY_MS = 20;
 
 /** Windows can't fork, and starting Python takes about a second. So one process runs all of a thread's nodes. */
 export class WindowsPython implements PythonHost, Driver {
@@ -65,7 +65,7 @@ export class WindowsPython implements PythonHost, Driver {
         return { child: new PythonChild(python.pid!, pipe, pipe), pipe };
       } catch (cause) {
         if (!python.pid || !python.kill(0)) throw new Error('Python exited unexpectedly.', { cause });
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOOK_EVERY_MS);
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_EVERY_MS);
       }
     }
   }

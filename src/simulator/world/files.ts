@@ -198,7 +198,8 @@ export function housekeepingOf({
 }: Tree): Record<string, Operation> {
   return {
     rename: (from: unknown, to: unknown) => {
-      const [old, path] = [pathOf(from), pathOf(to)];
+      const old = pathOf(from);
+      const path = pathOf(to);
       const moved = [...files].filter(([other]) => `${other}/`.startsWith(`${old}/`));
       if (folders.delete(old)) folders.add(path);
       else if (moved.length === 0) throw missing('rename', old);

@@ -93,7 +93,8 @@ function parseStages(lines: string): BuildStage[] {
     const [image = '', , name] = (all('FROM')[0] ?? '').replace(/^--\S+\s+/, '').split(/\s+/);
     const copy = COPIES_ALL.test(part) ? COPIES_ALL : /^\s*(?:COPY|ADD)\s/im;
     const [, ...afterCopy] = part.split(copy);
-    const [workdir, entrypoint] = [all('WORKDIR').at(-1), all('ENTRYPOINT').at(-1)];
+    const workdir = all('WORKDIR').at(-1);
+    const entrypoint = all('ENTRYPOINT').at(-1);
     const steps = all('RUN', afterCopy.at(-1) ?? '').map((step) => step.replace(/^(--\S+\s+)+/, ''));
     return { image, name, workdir, entrypoint, env: all('ENV'), steps, copies: all('COPY') };
   });
@@ -129,7 +130,8 @@ export function buildStageOf(stages: readonly BuildStage[]): BuildStage | undefi
  */
 export async function readBuildSteps(build: Build) {
   const stages = await readBuildStages(build);
-  const [stage, last] = [buildStageOf(stages), stages.at(-1)!];
+  const stage = buildStageOf(stages);
+  const last = stages.at(-1)!;
   if (!stage && last.steps.length > 0 && !/^\W*(node|python)/.test(last.entrypoint ?? '')) {
     throw new UserError(`dsc can't tell whether this line builds your program: RUN ${last.steps[0]}`, {
       code: 'dockerfile-stage',

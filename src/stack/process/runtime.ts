@@ -198,7 +198,8 @@ export class ProcessRuntime implements Runtime {
   }
 
   async slow(service: string, share: number): Promise<void> {
-    const [record, { status }] = [await this.#record(service), await this.state(service)];
+    const record = await this.#record(service);
+    const { status } = await this.state(service);
     if (!record || (status !== 'running' && status !== 'paused')) return;
     const isThrottled = async () => (await readThrottle(this.#home, record)) !== undefined;
     if (share === 1 && !(await isThrottled())) return;
@@ -216,7 +217,8 @@ export class ProcessRuntime implements Runtime {
     if (state === 'gone') return { status: 'exited', ...(await this.#end(record)) };
     // A node that's slowed down is paused most of the time, but it counts as running.
     const throttle = await readThrottle(this.#home, record);
-    return { status: throttle ? (throttle.isPaused ? 'paused' : 'running') : state };
+    if (!throttle) return { status: state };
+    return { status: throttle.isPaused ? 'paused' : 'running' };
   }
 
   async states(): Promise<Record<string, NodeState>> {

@@ -15,16 +15,13 @@ const NO_NETWORK =
 export class NodeDidNotStart extends UserError {
   /** At least one, in node order. */
   readonly failures: readonly StartFailure[];
+  /** The name of the first node that failed. */
+  readonly node: string;
 
   constructor(failures: readonly StartFailure[]) {
-    const { node, what, error, healthCheck, printed = [], isBuild, fix = error?.fix } = failures[0]!;
-    const why = error
-      ? describeCodeError(error)
-      : healthCheck
-        ? `${healthCheck.request}: ${healthCheck.came}`
-        : isBuild
-          ? printed.join('\n')
-          : printed.at(-1);
+    const first = failures[0]!;
+    const { node, what, error, fix = error?.fix } = first;
+    const why = whyOf(first);
     super(`${node} ${what}.`, {
       code: 'node-did-not-start',
       ...(why && { why }),
@@ -33,6 +30,7 @@ export class NodeDidNotStart extends UserError {
     });
     this.name = 'NodeDidNotStart';
     this.failures = failures;
+    this.node = node;
   }
 
   /** The evidence, as lines: the source with carets below the error, or what the nodes printed. */
@@ -46,6 +44,12 @@ export class NodeDidNotStart extends UserError {
   get isLate(): boolean {
     return this.failures.some(({ late }) => late);
   }
+}
+
+function whyOf({ error, healthCheck, isBuild, printed = [] }: StartFailure): string | undefined {
+  if (error) return describeCodeError(error);
+  if (healthCheck) return `${healthCheck.request}: ${healthCheck.came}`;
+  return isBuild ? printed.join('\n') : printed.at(-1);
 }
 
 /** The error for a build step that failed: the learner's, with the output as it is, unless it points to the machine. */

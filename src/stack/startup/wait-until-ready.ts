@@ -12,7 +12,7 @@ export const READY_WITHIN_MS = 20_000;
 const TROUBLE_FOR_MS = 2_000;
 
 /** How often to inspect a node that isn't responding, ms. */
-const CLOSE_LOOK_EVERY_MS = 1_000;
+const INSPECT_EVERY_MS = 1_000;
 
 /** When to start measuring how much a node prints, ms. Healthy nodes are ready by then. */
 const FLOOD_AFTER_MS = 2_000;
@@ -23,7 +23,7 @@ const WRONG_RESPONSE = 'is running, but its response to GET /health is wrong';
  * How many health requests to send for each check of the process. Asking the engine is slower than asking the
  * node.
  */
-const REQUESTS_PER_LOOK = 5;
+const REQUESTS_PER_POLL = 5;
 
 /**
  * Waits until a started node responds correctly to GET /health.
@@ -38,7 +38,7 @@ export async function waitUntilReady(
 ): Promise<StartFailure | undefined> {
   const { runtime, service } = node;
   const began = performance.now();
-  let closeLookAt = began + CLOSE_LOOK_EVERY_MS;
+  let inspectAt = began + INSPECT_EVERY_MS;
   let trouble: Trouble | undefined;
   /** When the trouble started. */
   let since = 0;
@@ -46,14 +46,14 @@ export async function waitUntilReady(
     const health = await ask(node);
     if (health.ok) return undefined;
     signal?.throwIfAborted();
-    const state = requests % REQUESTS_PER_LOOK === 0 && (await runtime.state(service.name));
+    const state = requests % REQUESTS_PER_POLL === 0 && (await runtime.state(service.name));
     if (state && (state.status === 'exited' || state.status === 'absent')) return explainExit(node, state);
     const now = performance.now();
     const before = trouble;
     if (health.responded) trouble ??= { what: WRONG_RESPONSE };
-    if (now > closeLookAt) {
-      trouble = await lookClosely(node, health.responded, now - began);
-      closeLookAt = performance.now() + CLOSE_LOOK_EVERY_MS;
+    if (now > inspectAt) {
+      trouble = await inspect(node, health.responded, now - began);
+      inspectAt = performance.now() + INSPECT_EVERY_MS;
     }
     if (!before) since = now;
     const isHopeless = trouble && now - since > TROUBLE_FOR_MS;
@@ -80,7 +80,7 @@ async function ask({ runtime, service, url }: StartingNode): Promise<Health> {
 }
 
 /** Finds out what's wrong with a running node. Undefined if it might only need more time. */
-async function lookClosely(
+async function inspect(
   { runtime, service, configured }: StartingNode,
   responded: boolean,
   ms: number,

@@ -25,9 +25,9 @@ export const chat = {
   views: ['chat'],
   probe: () => new ChatProbe(),
   inspector: (inside) => ({
-    async look(look) {
-      const view = await new ChatProbe().look(look);
-      return { ...view, details: await findDetails(view, look.asker, inside) };
+    async poll(cluster) {
+      const view = await new ChatProbe().poll(cluster);
+      return { ...view, details: await findDetails(view, cluster.asker, inside) };
     },
     isNews: isCatchUp,
     messageNotes,

@@ -1,6 +1,6 @@
 import type { ChatMessage, Screen } from '../../simulator/browser/person.ts';
 import type { SystemTable } from '../display.ts';
-import { type Look, type Probe, responding } from '../probe.ts';
+import { type PolledCluster, type Probe, responding } from '../probe.ts';
 
 /** Sessions 6 and 7. */
 export interface ChatView {
@@ -43,9 +43,9 @@ const MAX_ROOMS = 12;
 export class ChatProbe implements Probe<ChatView> {
   readonly askGivenCodeOnly = true;
 
-  async look(look: Look): Promise<ChatView> {
-    const { asker } = look;
-    const servers = responding(look);
+  async poll(cluster: PolledCluster): Promise<ChatView> {
+    const { asker } = cluster;
+    const servers = responding(cluster);
     const lists = await Promise.all(
       servers.map(async (server) => ({ server, rooms: await asker.ask<Room[]>(server, '/rooms') })),
     );

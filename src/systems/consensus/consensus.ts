@@ -23,7 +23,7 @@ export const consensus = {
   probe: () => new RaftProbe(),
   inspector(inside) {
     const probe = new RaftProbe();
-    return { ...electionsIn(inside), look: (look) => probe.look(withDisks(look, inside)) };
+    return { ...electionsIn(inside), poll: (cluster) => probe.poll(withDisks(cluster, inside)) };
   },
   table: raftTable,
   nodeWords: (_, node, { state }) => (state.length > 0 ? state : roleWords(node)),

@@ -1,6 +1,6 @@
 import type { EntryMark, Log, LogEntry, Logs } from '../display.ts';
 import type { Fields } from '../message.ts';
-import { type Look, latestLeader, type NodeState } from '../probe.ts';
+import { latestLeader, type NodeState, type PolledCluster } from '../probe.ts';
 import { logIn } from '../replicated-log.ts';
 import type { Inside } from '../system.ts';
 import type { RaftNode, RaftView } from './status.ts';
@@ -12,7 +12,7 @@ const LEGEND = {
 };
 
 /** Lets a dead node's disk answer in its place. */
-export function withDisks({ nodes, health, asker }: Look, inside: Inside): Look {
+export function withDisks({ nodes, health, asker }: PolledCluster, inside: Inside): PolledCluster {
   const dead = nodes.filter(({ status }) => status === 'exited').map(({ name }) => name);
   const ask = async <T>(node: string, path: string) =>
     dead.includes(node) ? (responseTo(path, await inside.journal(node)) as T) : asker.ask<T>(node, path);

@@ -1,6 +1,6 @@
 import type { SystemTable } from '../display.ts';
 import { changeWords } from '../key-value.ts';
-import { type Asker, type Look, number, type Probe } from '../probe.ts';
+import { type Asker, number, type PolledCluster, type Probe } from '../probe.ts';
 
 /** Sessions 8 to 10. A node that doesn't respond has only its name. */
 export interface RaftView {
@@ -30,7 +30,7 @@ export class RaftProbe implements Probe<RaftView> {
   readonly askGivenCodeOnly = true;
   readonly #logs = new Map<string, { state: string; entries: Entries }>();
 
-  async look({ nodes, asker }: Look): Promise<RaftView> {
+  async poll({ nodes, asker }: PolledCluster): Promise<RaftView> {
     const rows = nodes.map(({ name, responds }) => (responds ? this.#node(name, asker) : { name }));
     return { kind: 'raft', nodes: await Promise.all(rows) };
   }

@@ -7,7 +7,7 @@ import {
   type Summary,
   words,
 } from '../message.ts';
-import type { Look, Probe } from '../probe.ts';
+import type { PolledCluster, Probe } from '../probe.ts';
 import type { System } from '../system.ts';
 
 /** Session 1: nodes that send each other messages until they're acknowledged. */
@@ -63,7 +63,7 @@ const INBOX_SIZE = 10_000;
 export class MessagesProbe implements Probe<MessagesView> {
   readonly askGivenCodeOnly = true;
 
-  async look({ nodes, asker }: Look): Promise<MessagesView> {
+  async poll({ nodes, asker }: PolledCluster): Promise<MessagesView> {
     const rows = nodes.map(async ({ name, responds }) => {
       const inbox = responds ? await asker.ask<Handled[]>(name, '/inbox') : undefined;
       if (!Array.isArray(inbox)) return { name };

@@ -9,10 +9,10 @@ import { RingProbe, type RingView } from './ring.ts';
 export function ringInspector(inside: Inside): Inspector<RingView> {
   const heldBy = async (node: string) => entriesIn(await inside.journal(node));
   return {
-    async look(look) {
+    async poll(cluster) {
       const ask = <T>(node: string, path: string) =>
-        path === '/_local' ? (heldBy(node) as Promise<T>) : look.asker.ask<T>(node, path);
-      const view = await new RingProbe().look({ ...look, asker: { ask } });
+        path === '/_local' ? (heldBy(node) as Promise<T>) : cluster.asker.ask<T>(node, path);
+      const view = await new RingProbe().poll({ ...cluster, asker: { ask } });
       for (const node of view.nodes) node.held = await heldBy(node.name);
       return view;
     },
@@ -23,8 +23,8 @@ export function ringInspector(inside: Inside): Inspector<RingView> {
 export function replicasInspector(inside: Inside, probe: ReplicasProbe): Inspector<ReplicasView> {
   return {
     ...electionsIn(inside),
-    async look(look) {
-      const view = await probe.look(look);
+    async poll(cluster) {
+      const view = await probe.poll(cluster);
       for (const node of view.nodes) node.held = appliedIn(await inside.journal(node.name), node.commitIndex);
       return view;
     },

@@ -1,6 +1,6 @@
 import type { SystemTable } from '../display.ts';
 import type { Held } from '../key-value.ts';
-import { type Look, number, type Probe } from '../probe.ts';
+import { number, type PolledCluster, type Probe } from '../probe.ts';
 
 /** Sessions 4 and 5: the leader, and how far behind each copy is. */
 export interface ReplicasView {
@@ -33,7 +33,7 @@ export class ReplicasProbe implements Probe<ReplicasView> {
     this.#tellLag = tellLag;
   }
 
-  async look({ nodes, health, asker }: Look): Promise<ReplicasView> {
+  async poll({ nodes, health, asker }: PolledCluster): Promise<ReplicasView> {
     const committed = nodes.map(({ name }) => health.get(name)?.commitIndex);
     const most = Math.max(0, ...committed.filter((index) => typeof index === 'number'));
     const rows = nodes.map(async ({ name, role, term, responds }) => {

@@ -1,6 +1,6 @@
 import type { KeyRing, RingPoint, SystemTable } from '../display.ts';
 import type { Held } from '../key-value.ts';
-import { type Look, number, type Probe, responding } from '../probe.ts';
+import { number, type PolledCluster, type Probe, responding } from '../probe.ts';
 
 /** Session 3: the ring, and what each node stores. */
 export interface RingView {
@@ -33,9 +33,9 @@ interface Ring {
 export class RingProbe implements Probe<RingView> {
   readonly askGivenCodeOnly = false;
 
-  async look(look: Look): Promise<RingView> {
-    const { nodes, health, asker } = look;
-    const [first] = responding(look);
+  async poll(cluster: PolledCluster): Promise<RingView> {
+    const { nodes, health, asker } = cluster;
+    const [first] = responding(cluster);
     const ring = first === undefined ? undefined : await asker.ask<Ring>(first, '/_ring');
     const points = pointsOf(ring);
     const kept = nodes.map(async ({ name, responds }) => {

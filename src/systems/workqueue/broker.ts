@@ -1,7 +1,7 @@
 import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { TimerView } from '../display.ts';
 import { parseMessage } from '../message.ts';
-import type { Look } from '../probe.ts';
+import type { PolledCluster } from '../probe.ts';
 import type { Inside, Inspector } from '../system.ts';
 import { ALL_STATUSES, BROKER, QueueProbe, type QueueView, type Task } from './tasks.ts';
 
@@ -48,12 +48,12 @@ export class BrokerInspector implements Inspector<QueueView> {
   }
 
   /** The probe's requests are answered from `broker.log`, which `solutions/workqueue/journal.ts` writes. */
-  async look(look: Look): Promise<QueueView> {
+  async poll(cluster: PolledCluster): Promise<QueueView> {
     const records = await this.#inside.journal(BROKER);
     const latest = new Map(records.map(({ task }): [string, Task] => [task.id, task]));
     const tasks = [...latest.values()].map((task) => this.#asOfNow(task));
-    return this.#probe.look({
-      ...look,
+    return this.#probe.poll({
+      ...cluster,
       asker: { ask: async <T>(_: string, path: string) => responseTo(path, tasks) as T },
     });
   }

@@ -1,5 +1,5 @@
 import type { SystemTable } from '../display.ts';
-import type { Asker, Look, Probe } from '../probe.ts';
+import type { Asker, PolledCluster, Probe } from '../probe.ts';
 
 /** The broker's name, and its role. */
 export const BROKER = 'broker';
@@ -45,10 +45,10 @@ export class QueueProbe implements Probe<QueueView> {
   #before: Task[] = [];
   /** The tasks that were completed last. */
   #completed: Task[] = [];
-  /** How many tasks were completed when it last looked. */
+  /** How many tasks were completed when it last polled. */
   #count = 0;
 
-  async look({ nodes, asker }: Look): Promise<QueueView> {
+  async poll({ nodes, asker }: PolledCluster): Promise<QueueView> {
     const broker = nodes.find(({ role, name, responds }) => responds && (role ?? name) === BROKER)?.name;
     const stats = broker && (await asker.ask<QueueView['stats']>(broker, '/stats'));
     if (!broker || !stats) return { kind: 'queue', responds: false, stats: NONE, tasks: [] };

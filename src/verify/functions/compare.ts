@@ -4,7 +4,7 @@ import { type FormatOptions, formatError, formatValue, throwVerb } from './forma
 import { type FunctionDescription, firstViolation, type Hint, type Violation } from './function-check.ts';
 import { formatName } from './names.ts';
 import { type CallResults, type Ended, mapFields, resultsOf } from './scenario.ts';
-import { lastCallOf, type Telling, titleOf } from './story.ts';
+import { type CallContext, lastCallOf, titleOf } from './story.ts';
 
 /** How much two results of a calculation can differ. */
 const GRAIN = 0.01;
@@ -29,14 +29,14 @@ interface Difference {
 }
 
 /** What a function did, and what our solution does in the same scenario. */
-export interface Pair extends Telling {
+export interface Pair extends CallContext {
   check: FunctionDescription;
   expected: CallResults;
 }
 
 /** A violation in the learner's language. */
 export interface Finding extends Violation {
-  /** The expected value and the learner's, already spelled, if they're too long for the sentence. */
+  /** The expected value and the learner's, already formatted, if they're too long for the sentence. */
   rows?: Fact[];
   /** Where the compared values differ. */
   path?: readonly string[];
@@ -46,9 +46,10 @@ export interface Finding extends Violation {
 export function findViolation(pair: Pair): Finding | undefined {
   const { check, scenario, expected, seen, language } = pair;
   const crash = seen.calls.findIndex(({ crashed }) => crashed);
+  const threw = seen.calls[crash]?.threw;
   // If our solution passes on an error of the operating system, others can throw one of their own.
   const ours = expected.calls[crash]?.threw;
-  if (crash >= 0 && !(ours && ours.error in globalThis)) return describeCrash(crash, pair);
+  if (threw && !(ours && ours.error in globalThis)) return describeCrash(crash, threw, pair);
   const view = check.view ?? (check.rules ? () => undefined : (outcome) => ({ calls: resultsOf(outcome) }));
   let views = [view(expected, scenario)];
   let difference: Difference | undefined;
@@ -67,10 +68,12 @@ export function findViolation(pair: Pair): Finding | undefined {
   } catch (error) {
     // Something that every solution has is missing, such as a field of a message, so the check can't go on.
     // Fields that the view leaves out come last, because they might exist in only one language.
-    const [all, compared] = [[expected, seen].map(everythingIn), fieldsIn(views[0])];
+    const all = [expected, seen].map(everythingIn);
+    const compared = fieldsIn(views[0]);
     views = all.map((each) => mapFields(each, (part) => only(compared, part)));
     difference = findDifference(views[0], views[1]);
-    if (!difference) [views, difference] = [all, findDifference(all[0], all[1])];
+    if (!difference) views = all;
+    difference ??= findDifference(all[0], all[1]);
     if (!difference) throw error;
   }
   return difference && { ...describe(difference, views, pair), path: difference.path, hint };
@@ -83,7 +86,8 @@ function formatSentence(words: string, language: FormatOptions['language']): str
 
 /** What the calls returned, the fields of the last one's arguments, which it may have changed, and what it called. */
 function everythingIn(outcome: CallResults): object {
-  const fields = Object.assign({}, ...outcome.calls.at(-1)!.args.filter((each) => typeof each === 'object'));
+  const lastArgs = outcome.calls.at(-1)?.args ?? [];
+  const fields = Object.assign({}, ...lastArgs.filter((each) => typeof each === 'object'));
   const called = outcome.fakes.map(({ name, args }) => ({ name, args }));
   return { ...fields, calls: resultsOf(outcome), 'what it called': called };
 }
@@ -123,17 +127,19 @@ function findDifference(expected: any, seen: any): Difference | undefined {
   return undefined;
 }
 
-/** @param views the two values that were compared */
+/**
+ * Puts a difference into words, with as much around it as the learner needs to find it.
+ * @param views the two values that were compared
+ */
 function describe({ path }: Difference, views: readonly unknown[], pair: Pair): Finding {
   const { scenario, language } = pair;
   const isOfCall = path[0] === 'calls' && path.length > 1;
   const about = isOfCall ? Number(path[1]) : lastCallOf(pair);
-  // How many parts of the path lead to a call's result.
-  const start = isOfCall ? 3 : path[0] === 'returned' ? 1 : 0;
+  const start = partsBeforeResult(path);
   const valuesAt = (end: number) =>
     views.map((view) => path.slice(0, end).reduce((value: any, key) => value?.[key], view));
   if (isOfCall) {
-    const results = [pair.expected, pair.seen].map(({ calls }) => calls[about]!.returned);
+    const results = [pair.expected, pair.seen].map(({ calls }) => calls[about]?.returned);
     const areShort = formatBoth(results, pair).every((text) => text.length <= WHOLE);
     if (path[2] !== 'returned' || path.length === start || areShort) return describeCall(about, pair);
   }
@@ -147,7 +153,8 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
   const whole = start === 0 ? outer : `${outer && `the field ${outer} in `}the result of ${call}`;
   const place = isInItem ? `${formatPlace(path.slice(list + 1), language)} in an item of ${whole}` : whole;
   const isOnly = scenario.calls.filter(({ probe }) => !probe).length === 1;
-  const when = start > 0 ? '' : isOnly ? `after ${call}, ` : 'in the end, ';
+  const moment = isOnly ? `after ${call}, ` : 'in the end, ';
+  const when = start > 0 ? '' : moment;
   const values = valuesAt(end);
   const [right, wrong] = formatBoth(values, pair);
   const found = { about: start > 0 ? about : undefined };
@@ -168,6 +175,12 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
   return { ...found, expected: `${when}${place} should have ${items}`, seen: `yours has ${yours}`, rows };
 }
 
+/** How many parts of a path lead to a call's result, as in `calls.0.returned`. It's 0 if the path leads elsewhere. */
+function partsBeforeResult(path: readonly string[]): number {
+  if (path[0] === 'calls' && path.length > 1) return 3;
+  return path[0] === 'returned' ? 1 : 0;
+}
+
 /** Fields are joined by dots. Some views name a place in words: `votedFor in what it wrote to disk`. */
 function formatPlace(path: readonly string[], language: FormatOptions['language']): string {
   const words = path.findLastIndex((part) => part.includes(' '));
@@ -175,8 +188,9 @@ function formatPlace(path: readonly string[], language: FormatOptions['language'
     .slice(words + 1)
     .map((part) => formatName(part, language))
     .join('.');
-  if (words < 0) return fields;
-  const places = [fields, inLanguage(path[words]!, language), formatPlace(path.slice(0, words), language)];
+  const phrase = path[words];
+  if (phrase === undefined) return fields;
+  const places = [fields, inLanguage(phrase, language), formatPlace(path.slice(0, words), language)];
   return places.filter(Boolean).join(' in ');
 }
 
@@ -191,34 +205,36 @@ function rowsOf([right, wrong]: readonly [string, string]): Fact[] {
   ];
 }
 
-function describeCrash(about: number, pair: Pair): Finding {
-  const [verb, threw] = [throwVerb(pair), pair.seen.calls[about]!.threw!];
+function describeCrash(about: number, threw: NonNullable<Ended['threw']>, pair: Pair): Finding {
   const error = formatError(threw, pair);
   const isShort = error.length <= IN_SENTENCE;
   return {
     about,
     expected: `${titleOf(about, pair)} shouldn't crash`,
-    seen: `yours ${verb}s ${isShort ? error : threw.error}`,
+    seen: `yours ${throwVerb(pair)}s ${isShort ? error : threw.error}`,
     rows: isShort ? [] : [{ label: 'Error', text: error }],
   };
 }
 
 function describeCall(about: number, pair: Pair): Finding {
   const { scenario, expected, seen } = pair;
-  const [right, wrong] = [expected.calls[about]!, seen.calls[about]!];
+  const right = expected.calls[about]!;
+  const wrong = seen.calls[about]!;
   const { at, probe } = scenario.calls[about]!;
   const began = at ?? expected.calls[about - 1]?.at ?? 0;
   // Code that gives up too early looks right if you don't know how long it waited.
-  const isEarly = wrong.at! < right.at! - NOTICEABLE_MS;
-  const when = ({ at }: Ended) => (isEarly ? ` after ${Math.round(at! - began)} ms` : '');
-  const [one, other] = [formatEnd(right, wrong, pair), formatEnd(wrong, right, pair)];
+  const isEarly = wrong.at !== undefined && right.at !== undefined && wrong.at < right.at - NOTICEABLE_MS;
+  const when = ({ at = began }: Ended) => (isEarly ? ` after ${Math.round(at - began)} ms` : '');
+  const one = formatEnd(right, wrong, pair);
+  const other = formatEnd(wrong, right, pair);
   const fits = one.text.length + other.text.length <= IN_SENTENCE;
   const isAlike = one.verb === other.verb && one.inShort === other.inShort;
-  const [what, yours] = fits
-    ? [one.text, other.text]
-    : isAlike
-      ? ['what is shown below', 'something else']
-      : [one.inShort, other.inShort];
+  const shorten = ({ text, inShort }: typeof one, ifAlike: string) => {
+    if (fits) return text;
+    return isAlike ? ifAlike : inShort;
+  };
+  const what = shorten(one, 'what is shown below');
+  const yours = shorten(other, 'something else');
   return {
     about,
     expected: `${probe ? 'afterward, ' : ''}${titleOf(about, pair)} should ${one.verb} ${what}${when(right)}`,

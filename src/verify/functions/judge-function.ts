@@ -22,7 +22,7 @@ const AT_ONCE = 25;
  */
 const SHRINK_STEPS = 40_000;
 
-/** What else costs about as much as this many steps. */
+/** Setting up a scenario and starting a process also count toward that limit, as this many steps each. */
 const STEPS_PER_SCENARIO = 8;
 const STEPS_PER_PROCESS = 300;
 
@@ -137,11 +137,12 @@ function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly Ca
     const again = watched[0]?.calls[n];
     if (again?.thrownAt && again.threw?.error === ended.threw?.error) ended.thrownAt ??= again.thrownAt;
   }
-  const telling = { ...pair, fields, parameters, path: finding.path };
-  const { rows = [], path: _, ...violation } = isFinal ? finding : findViolation(telling)!;
-  const { facts, story } = accountOf(violation, telling);
+  const context = { ...pair, fields, parameters, path: finding.path };
+  const { rows = [], path: _, ...violation } = isFinal ? finding : findViolation(context)!;
+  const { facts, story } = accountOf(violation, context);
   const endless = seen.calls.find((call) => call.endless)?.endless;
-  const [ended, ours] = [seen, pair.expected].map(({ calls }) => calls[Number(violation.about)]);
+  const ended = seen.calls[Number(violation.about)];
+  const ours = pair.expected.calls[Number(violation.about)];
   const place = seen.leftover?.place || (endless !== true && endless) || (ended?.crashed && ended.thrownAt);
   if (ended?.thrownAt && !place && !ours?.threw) {
     const label = pair.language === 'python' ? 'Raised at' : 'Thrown at';
@@ -230,7 +231,11 @@ function unwrittenIn({ calls }: CallResults): string | undefined {
 
 function take<T>(count: number, items: Iterator<T>): T[] {
   const taken: T[] = [];
-  for (let next = items.next(); !next.done && taken.push(next.value) < count; ) next = items.next();
+  while (taken.length < count) {
+    const next = items.next();
+    if (next.done) break;
+    taken.push(next.value);
+  }
   return taken;
 }
 

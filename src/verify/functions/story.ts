@@ -37,8 +37,8 @@ const MAX_PRINTED = 200;
 /** A line of a printed stack trace, in either language. They would push out the rest of a story. */
 const STACK_FRAME = /^ +(at .*(:\d+:\d+|<anonymous>)\)?|File ".*", line \d+.*|[~^]+)$/;
 
-/** A scenario, what the learner's code did in it, and how to spell that. */
-export interface Telling extends FormatOptions {
+/** A scenario, what the learner's code did in it, and how to format that. */
+export interface CallContext extends FormatOptions {
   check: Pick<FunctionDescription, 'id' | 'facts' | 'untold' | 'parameters'>;
   scenario: Scenario;
   seen: CallResults;
@@ -54,52 +54,61 @@ interface Moved extends Fact {
 }
 
 /** The index of the last call of the function that's judged. */
-export function lastCallOf({ check, scenario }: Telling): number {
+export function lastCallOf({ check, scenario }: CallContext): number {
   const index = scenario.calls.findLastIndex(({ name }) => sameName(name, check.id));
-  return index < 0 ? scenario.calls.indexOf(ownCalls(scenario).at(-1)!) : index;
+  if (index >= 0) return index;
+  const own = ownCalls(scenario);
+  return scenario.calls.findLastIndex((call) => own.includes(call));
 }
 
 /** How a sentence refers to a call: `onVote(node, 3)`, or if others look the same, `the 2nd call of lease`. */
-export function titleOf(index: number, telling: Telling): string {
-  const { text } = callOf(index, telling);
-  const isAlike = (other: number) => other !== index && callOf(other, telling).text === text;
-  const isAmbiguous = !telling.scenario.calls[index]!.probe && namesakesOf(index, telling).some(isAlike);
-  return isAmbiguous ? countedCall(index, telling) : text;
+export function titleOf(index: number, context: CallContext): string {
+  const { text } = callOf(index, context);
+  const isAlike = (other: number) => other !== index && callOf(other, context).text === text;
+  const isAmbiguous = !context.scenario.calls[index]?.probe && namesakesOf(index, context).some(isAlike);
+  return isAmbiguous ? countedCall(index, context) : text;
 }
 
 /** The indexes of all calls of the same function. */
-function namesakesOf(index: number, { scenario: { calls } }: Telling): number[] {
-  return [...calls.keys()].filter((n) => calls[n]!.name === calls[index]!.name && !calls[n]!.probe);
+function namesakesOf(index: number, { scenario: { calls } }: CallContext): number[] {
+  return calls.flatMap(({ name, probe }, n) => (name === calls[index]?.name && !probe ? n : []));
 }
 
-function countedCall(index: number, telling: Telling): string {
-  const all = namesakesOf(index, telling);
-  const name = formatName(telling.scenario.calls[index]!.name, telling.language);
+function countedCall(index: number, context: CallContext): string {
+  const all = namesakesOf(index, context);
+  const name = formatName(context.scenario.calls[index]!.name, context.language);
   return all.length > 1 && all.includes(index)
     ? `the ${ordinal(all.indexOf(index) + 1)} call of ${name}`
     : name;
 }
 
 function ordinal(n: number): string {
-  return n + ((Math.floor(n / 10) % 10 !== 1 && ['th', 'st', 'nd', 'rd'][n % 10]) || 'th');
+  const isTeen = Math.floor(n / 10) % 10 === 1;
+  const suffix = ['th', 'st', 'nd', 'rd'][n % 10] ?? 'th';
+  return n + (isTeen ? 'th' : suffix);
 }
 
 /**
  * A call with the names of its parameters in place of long arguments, and those arguments.
  * @param named by default, any argument can be replaced by a name; otherwise, only these
  */
-function callOf(index: number, telling: Telling, named?: readonly Fact[]): { text: string; moved: Moved[] } {
-  const { scenario, language, parameters } = telling;
+function callOf(
+  index: number,
+  context: CallContext,
+  named?: readonly Fact[],
+): { text: string; moved: Moved[] } {
+  const { scenario, language, parameters } = context;
   const { of, name, args } = scenario.calls[index]!;
-  const texts = args.map((arg) => formatBriefly(arg, telling));
+  const texts = args.map((arg) => formatBriefly(arg, context));
   const moved: Moved[] = [];
-  for (const n of [...args.keys()].sort((a, b) => texts[b]!.length - texts[a]!.length)) {
-    const [arg, text] = [args[n], texts[n]!];
-    const object = isSpecial(arg) && arg.$ === 'given' ? scenario.given![arg.name] : undefined;
+  const longestFirst = [...texts.entries()].sort(([, a], [, b]) => b.length - a.length);
+  for (const [n, text] of longestFirst) {
+    const arg = args[n];
+    const object = isSpecial(arg) && arg.$ === 'given' ? scenario.given?.[arg.name] : undefined;
     if (isSpecial(object) && object.$ === 'data')
-      moved[n] = { label: text, text: formatBriefly(object, telling), value: object };
+      moved[n] = { label: text, text: formatBriefly(object, context), value: object };
     const label = formatName(
-      parameters?.[index]?.[n] || telling.check.parameters?.[n] || `arg${n + 1}`,
+      parameters?.[index]?.[n] || context.check.parameters?.[n] || `arg${n + 1}`,
       language,
     );
     const isLong = texts.join(', ').length > ARGUMENTS_ROOM && text.length > label.length + LEAST_SAVING;
@@ -122,25 +131,26 @@ function holdsData(value: unknown): boolean {
 }
 
 /** Everything that's shown below the sentence that says what's wrong. */
-export function accountOf({ expected, about, facts = {} }: Violation, telling: Telling): Account {
-  const { check, scenario } = telling;
-  const shownBy = typeof about === 'object' ? about.begun - 1 : (about ?? lastCallOf(telling));
+export function accountOf({ expected, about, facts = {} }: Violation, context: CallContext): Account {
+  const { check, scenario } = context;
+  const shownBy = typeof about === 'object' ? about.begun - 1 : (about ?? lastCallOf(context));
   const own = new Set(ownCalls(scenario));
   const call = scenario.calls.findLastIndex((each, n) => n <= shownBy && own.has(each) && !each.probe);
-  const before = factsOf(check.facts?.(scenario) ?? {}, telling);
+  const before = factsOf(check.facts?.(scenario) ?? {}, context);
   const short = before.filter(({ label, text }) => label.length + text.length <= SHORT_FACT);
   const given = short.length > 1 ? short.map(({ label, text }) => `${label}: ${text}`).join(', ') : '';
-  const moved = call < 0 ? [] : callOf(call, telling).moved;
-  const story = storyOf({ about, shownBy, call }, { ...telling, moved, answers: answersIn(scenario) });
-  const isInSentence = story.length === 1 && story[0]!.at < 1 && expected.includes(titleOf(shownBy, telling));
+  const moved = call < 0 ? [] : callOf(call, context).moved;
+  const story = storyOf({ about, shownBy, call }, { ...context, moved, answers: answersIn(scenario) });
+  const isInSentence =
+    story.length === 1 && story.every(({ at }) => at < 1) && expected.includes(titleOf(shownBy, context));
   return {
     facts: [
-      ...factsOf(facts, telling),
+      ...factsOf(facts, context),
       ...moved.map(({ label, text }) => ({ label, text })),
       ...(given
         ? [{ label: 'Given', text: given }, ...before.filter((fact) => !short.includes(fact))]
         : before),
-      ...(check.facts ? [] : createdFrom(telling)),
+      ...(check.facts ? [] : createdFrom(context)),
     ],
     story: isInSentence ? [] : story,
   };
@@ -156,15 +166,15 @@ function factsOf(facts: Facts, options: FormatOptions): Fact[] {
 }
 
 /** The records and lists that the given objects were created from. */
-function createdFrom(telling: Telling): Fact[] {
-  return Object.entries(telling.scenario.given ?? {}).flatMap(([name, object]) => {
+function createdFrom(context: CallContext): Fact[] {
+  return Object.entries(context.scenario.given ?? {}).flatMap(([name, object]) => {
     const all = isSpecial(object) && object.$ === 'new' ? [...object.args, object.set] : [];
-    const isRead = (arg: object) => Object.keys(arg).some((key) => telling.fields?.has(key));
+    const isRead = (arg: object) => Object.keys(arg).some((key) => context.fields?.has(key));
     const data = all.filter(
       (arg) => arg instanceof Object && holdsData(arg) && (Symbol.iterator in arg || isRead(arg)),
     );
-    const text = data.map((arg) => formatBriefly(arg, telling)).join(', ');
-    return text ? { label: formatName(name, telling.language), text: `created with ${text}` } : [];
+    const text = data.map((arg) => formatBriefly(arg, context)).join(', ');
+    return text ? { label: formatName(name, context.language), text: `created with ${text}` } : [];
   });
 }
 
@@ -177,13 +187,13 @@ interface Focus {
   call: number;
 }
 
-interface Storytelling extends Telling {
+interface StoryContext extends CallContext {
   moved: readonly Moved[];
   answers: ReadonlyMap<number, Answer[]>;
 }
 
 /** The steps that belong in a story: not the check's own calls, and no ends that say nothing. */
-function toldSteps({ shownBy, about }: Focus, { check, scenario, seen }: Telling): Step[] {
+function toldSteps({ shownBy, about }: Focus, { check, scenario, seen }: CallContext): Step[] {
   const own = new Set(ownCalls(scenario));
   const untold = new Set(check.untold);
   for (const call of scenario.calls) if (!own.has(call)) untold.add(call.name);
@@ -206,14 +216,14 @@ function toldSteps({ shownBy, about }: Focus, { check, scenario, seen }: Telling
 function relatedCalls(index: number, { calls }: Scenario): Set<number> {
   const texts = calls.map(({ args }) => JSON.stringify(args));
   const strings = new Set(texts[index]?.match(/(?<=[[:,])"[\w -]{1,40}"(?!:)/g));
-  const sharing = [...strings].map((each) => [...calls.keys()].filter((n) => texts[n]!.includes(each)));
+  const sharing = [...strings].map((each) => texts.flatMap((text, n) => (text.includes(each) ? n : [])));
   return new Set(sharing.filter((some) => some.length <= MAX_RELATED).flat());
 }
 
-function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
+function storyOf(where: Focus, context: StoryContext): StoryEvent[] {
   const { about, call } = where;
-  const { scenario, seen } = telling;
-  const steps = toldSteps(where, telling);
+  const { scenario, seen } = context;
+  const steps = toldSteps(where, context);
   const find = (kind: Step[0], index: number) =>
     steps.findIndex(([is, what]) => is === kind && what === index);
   const began = find('begin', call);
@@ -223,7 +233,8 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
   // What a call has returned can't depend on what comes later.
   steps.splice(focus + 1 + (typeof about === 'object' ? AFTER_A_FAKE : 0));
   const related = relatedCalls(where.shownBy, scenario);
-  const ranks = steps.map(([kind, what], position) => {
+  // Events with a low rank are the last to be left out.
+  const rankOf = ([kind, what]: Step, position: number) => {
     const distance = Math.abs(position - focus);
     if (position === began) return 0;
     if (kind === 'begin' && related.has(what)) return 1;
@@ -232,40 +243,31 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
     // What earlier calls did matters much less than that they were made.
     if (position < began) return 8 * distance;
     // What the code was told explains more than what it did next.
-    const { returns, throws } = kind === 'fake' ? answerTo(seen.fakes[what]!, telling) : {};
+    const { returns, throws } = kind === 'fake' ? answerTo(seen.fakes[what]!, context) : {};
     return throws || holdsData(returns) || returns === false ? distance / 2 : 3 * distance;
-  });
-  // There can be many thousands, so only those that are shown are spelled.
-  const limit = ranks.toSorted((a, b) => a - b)[MAX_EVENTS] ?? Number.POSITIVE_INFINITY;
+  };
+  const ranked = steps.map((step, position) => ({
+    step,
+    rank: rankOf(step, position),
+    isMarked: position === marked,
+  }));
+  // There can be many thousands, so only those that are shown are formatted.
+  const limit = ranked.toSorted((a, b) => a.rank - b.rank)[MAX_EVENTS]?.rank ?? Number.POSITIVE_INFINITY;
   const events: StoryEvent[] = [];
   let skipped = 0;
-  for (let position = 0; position < steps.length; position++) {
-    const [kind, what, at] = steps[position]!;
-    const [nextKind, nextWhat, nextAt = 0] = steps[position + 1] ?? [];
-    // A call and its end share a line if nothing happens in between.
-    const isWhole = kind === 'begin' && nextKind === 'end' && nextWhat === what;
-    const rank = Math.min(ranks[position]!, isWhole ? ranks[++position]! : limit);
-    if (rank >= limit) {
+  for (const line of joinCallsWithEnds(ranked)) {
+    if (line.rank >= limit) {
       skipped += 1;
       continue;
     }
-    let [text, result] = ['', ''];
-    if (kind === 'print') text = `it prints: ${what.slice(0, MAX_PRINTED)}`;
-    else if (kind === 'fake') [text, result] = formatFake(seen.fakes[what]!, telling);
-    else {
-      const { says } = scenario.calls[what]!;
-      if (says) text = inLanguage(says, telling.language);
-      else text = kind === 'end' ? countedCall(what, telling) : callOf(what, telling, telling.moved).text;
-      const end =
-        (kind === 'end' || isWhole) && formatEnd(what, isWhole ? nextAt - at : 0, what === about, telling);
-      if (end) result = `${says ? ', which' : ''} ${end}`;
-    }
+    const [, , at] = line.step;
+    const [text, result] = formatLine(line, about, context);
     events.push({
       at,
       text,
       result,
-      rank,
-      ...(position === marked && { isMarked: true }),
+      rank: line.rank,
+      ...(line.isMarked && { isMarked: true }),
       ...(skipped > 0 && { skipped }),
     });
     skipped = 0;
@@ -277,45 +279,86 @@ function storyOf(where: Focus, telling: Storytelling): StoryEvent[] {
   return events;
 }
 
-/** @param isWrong whether the violation is about this call */
-function formatEnd(index: number, tookMs: number, isWrong: boolean, telling: Storytelling): string {
-  const { returned, threw } = telling.seen.calls[index]!;
-  const later = tookMs < 1 ? '' : ` after ${Math.round(tookMs)} ms`;
-  if (threw) return `${throwVerb(telling)}s ${formatError(threw, telling)}${later}`;
-  // Python can't tell a function that returns None from one that returns nothing.
-  if ((returned ?? null) === null) return `returns nothing${later}`;
-  const fields = new Set(telling.path);
-  return `returns ${isWrong ? formatBriefly(returned, { ...telling, fields }) : formatOutput(returned, telling)}${later}`;
+/** A line of a story, before it's put into words. */
+interface Line {
+  step: Step;
+  rank: number;
+  /** Whether it shows the violation. */
+  isMarked: boolean;
+  /** Set if it has both the beginning and the end of a call. */
+  tookMs?: number;
 }
 
-function formatFake(call: FakeCall, telling: Storytelling): [text: string, result: string] {
-  const args = call.args.map((arg) => formatOutput(arg, telling));
-  const text = `it calls ${formatName(call.name, telling.language)}(${args.join(', ')})`;
+/** A call and its end share a line if nothing happens in between. */
+function joinCallsWithEnds(lines: readonly Line[]): Line[] {
+  const joined: Line[] = [];
+  for (const line of lines) {
+    const [kind, what, at] = line.step;
+    const last = joined.at(-1);
+    if (kind === 'end' && last?.step[0] === 'begin' && last.step[1] === what) {
+      last.tookMs = at - last.step[2];
+      last.rank = Math.min(last.rank, line.rank);
+      last.isMarked = line.isMarked;
+    } else joined.push({ ...line });
+  }
+  return joined;
+}
+
+function formatLine(
+  { step, tookMs }: Line,
+  about: Violation['about'],
+  context: StoryContext,
+): [text: string, result: string] {
+  const [kind, what] = step;
+  if (kind === 'print') return [`it prints: ${what.slice(0, MAX_PRINTED)}`, ''];
+  if (kind === 'fake') return formatFake(context.seen.fakes[what]!, context);
+  const hasEnded = kind === 'end' || tookMs !== undefined;
+  const end = hasEnded ? ` ${formatEnd(what, tookMs ?? 0, what === about, context)}` : '';
+  const says = context.scenario.calls[what]?.says;
+  if (says) return [inLanguage(says, context.language), end && `, which${end}`];
+  if (kind === 'end') return [countedCall(what, context), end];
+  return [callOf(what, context, context.moved).text, end];
+}
+
+/** @param isWrong whether the violation is about this call */
+function formatEnd(index: number, tookMs: number, isWrong: boolean, context: StoryContext): string {
+  const { returned, threw } = context.seen.calls[index]!;
+  const later = tookMs < 1 ? '' : ` after ${Math.round(tookMs)} ms`;
+  if (threw) return `${throwVerb(context)}s ${formatError(threw, context)}${later}`;
+  // Python can't tell a function that returns None from one that returns nothing.
+  if ((returned ?? null) === null) return `returns nothing${later}`;
+  const fields = new Set(context.path);
+  return `returns ${isWrong ? formatBriefly(returned, { ...context, fields }) : formatOutput(returned, context)}${later}`;
+}
+
+function formatFake(call: FakeCall, context: StoryContext): [text: string, result: string] {
+  const args = call.args.map((arg) => formatOutput(arg, context));
+  const text = `it calls ${formatName(call.name, context.language)}(${args.join(', ')})`;
   if (call.isNeverAwaited) return [text, ', but never awaits it'];
-  const { throws, returns, after, does } = answerTo(call, telling);
+  const { throws, returns, after, does } = answerTo(call, context);
   const ms = after === 'timeout' ? Math.max(0, call.args.at(-1)) : after;
   const later = (word: string) => (ms === undefined ? '' : `${word} ${Math.round(ms)} ms`);
   // The learner's code can be done, or have canceled the call, before its answer is due.
-  const isDue = call.at + (ms ?? 0) <= (telling.seen.steps?.at(-1)?.[2] ?? 0) + 1;
+  const isDue = call.at + (ms ?? 0) <= (context.seen.steps?.at(-1)?.[2] ?? 0) + 1;
   const which = (verb: string) => (isDue ? `, which ${verb}s` : `, which would ${verb}`);
   let result = later(which('take'));
-  if (throws) result = `${which(throwVerb(telling))} ${formatValue(throws, telling)}${later(' after')}`;
+  if (throws) result = `${which(throwVerb(context))} ${formatValue(throws, context)}${later(' after')}`;
   else if (returns !== undefined)
-    result = `${which('return')} ${formatBriefly(returns, telling)}${later(' after')}`;
+    result = `${which('return')} ${formatBriefly(returns, context)}${later(' after')}`;
   if (!does) return [text, result];
-  const other = does.args.map((arg) => formatBriefly(arg, telling)).join(', ');
+  const other = does.args.map((arg) => formatBriefly(arg, context)).join(', ');
   return [
     text,
-    `${result ? `${result}, and` : ', which'} calls ${formatName(does.name, telling.language)}(${other})`,
+    `${result ? `${result}, and` : ', which'} calls ${formatName(does.name, context.language)}(${other})`,
   ];
 }
 
-function answerTo({ serial, answer = -1 }: FakeCall, { answers }: Storytelling): Answer {
+function answerTo({ serial, answer = -1 }: FakeCall, { answers }: StoryContext): Answer {
   return answers.get(serial)?.[answer] ?? {};
 }
 
 /** Formats what the learner's code has produced, with all its fields. An argument that it passes on has its name. */
-function formatOutput(value: unknown, { language, moved }: Storytelling): string {
+function formatOutput(value: unknown, { language, moved }: StoryContext): string {
   const argument = moved.find((each) => JSON.stringify(each.value) === JSON.stringify(value));
   return argument?.label ?? formatValue(value, { language });
 }

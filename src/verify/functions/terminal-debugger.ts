@@ -28,12 +28,13 @@ export function debugInTerminal(folder: string, stop: Stop | undefined): void {
     const { location, callFrameId } = params.callFrames[0] as Debugger.CallFrame;
     const url = urls.get(location.scriptId) ?? '';
     if (!url.startsWith(`${pathToFileURL(folder).href}/`)) return session.post('Debugger.stepOut');
-    const [path, at] = [fileURLToPath(url), location.lineNumber];
+    const path = fileURLToPath(url);
+    const at = location.lineNumber;
     const lines = readFileSync(path, 'utf8').split(/\r?\n/);
     say(`> ${relative(folder, path)}:${at + 1}\n-> ${lines[at]?.trim()}`);
     for (;;) {
       const typed = ask() || last;
-      const short = /^(next|step|return|continue|list|quit)$/.test(typed) ? typed[0]! : typed;
+      const short = /^(next|step|return|continue|list|quit)$/.test(typed) ? typed.charAt(0) : typed;
       if (short === 'q') process.exit();
       last = typed;
       if (Object.hasOwn(STEPS, short)) return session.post(`Debugger.${STEPS[short]}`);
@@ -67,7 +68,8 @@ function ask(): string {
   writeSync(1, '(debug) ');
   const bytes: number[] = [];
   try {
-    for (const byte = Buffer.alloc(1); bytes.at(-1) !== 10 && readSync(0, byte) > 0; ) bytes.push(byte[0]!);
+    const byte = Buffer.alloc(1);
+    while (byte.toString() !== '\n' && readSync(0, byte) > 0) bytes.push(...byte);
   } catch {
     // On Windows, the end of a pipe is an error.
   }

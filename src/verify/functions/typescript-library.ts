@@ -62,14 +62,14 @@ export class TypeScriptLibrary implements Library {
   }
 
   async perform(scenarios: readonly Scenario[]): Promise<CallResults[]> {
-    const first = this.#counter[0]! + 1;
+    const first = Atomics.load(this.#counter, 0) + 1;
     const hangs = scenarios.findIndex((_, index) => this.#hanging.has(first + index));
-    const calm = hangs < 0 ? scenarios : scenarios.slice(0, hangs);
+    const ending = hangs < 0 ? scenarios : scenarios.slice(0, hangs);
     const outcomes: CallResults[] = [];
-    while (outcomes.length < calm.length) {
+    while (outcomes.length < ending.length) {
       // An uncaught error ends the process, so the next scenario needs a new one.
       if (!this.#sandbox?.isAlive) this.#sandbox = await Sandbox.open(this.#program);
-      outcomes.push(...(await this.#sandbox.perform(calm.slice(outcomes.length), this.#counter)));
+      outcomes.push(...(await this.#sandbox.perform(ending.slice(outcomes.length), this.#counter)));
     }
     if (hangs >= 0) {
       const endless = this.#hanging.get(first + hangs) ?? true;
@@ -126,7 +126,7 @@ class Sandbox {
     const outcomes: CallResults[] = [];
     const all = async () => {
       for (const scenario of scenarios) {
-        counter[0]!++;
+        Atomics.add(counter, 0, 1);
         outcomes.push(await this.#performNext(scenario));
         if (!this.isAlive) return;
       }
@@ -141,13 +141,15 @@ class Sandbox {
     // Drop the events that earlier scenarios left behind.
     while (scheduler.next());
     scheduler.running = undefined;
-    this.#process.busyUntil = scheduler.now = 0;
+    scheduler.now = 0;
+    this.#process.busyUntil = 0;
     const seeded = seededRandom(SEED);
     this.#random = () => scenario.chance ?? seeded();
     const current = new ScenarioRun(scenario, (file) => this.#load(file), this.#process);
     const last = scenario.calls.findLast(({ at }) => at !== undefined)?.at ?? 0;
     const { output, printedAt } = this.#process;
-    output.length = printedAt.length = 0;
+    output.length = 0;
+    printedAt.length = 0;
     await new Promise<void>((resolve, reject) => {
       this.#process.after(0, () => current.run().then(resolve, reject));
       scheduler.after(last + FOREVER_MS, undefined, resolve);
@@ -210,8 +212,10 @@ class ScenarioRun {
   notePrints(): void {
     const { steps } = this.outcome;
     const { output, printedAt } = this.#process;
-    while (this.#linesNoted < output.length)
-      steps.push(['print', output[this.#linesNoted]!, printedAt[this.#linesNoted++]!]);
+    for (const line of output.slice(this.#linesNoted)) {
+      steps.push(['print', line, printedAt[this.#linesNoted]!]);
+      this.#linesNoted += 1;
+    }
   }
 
   /** An error that nobody caught has ended the process, and with it, the first call that was still running. */
@@ -395,7 +399,7 @@ function parametersOf(callable: unknown): string[] {
   return list
     .replace(/\{[^}]*\}|\[[^\]]*\]/g, '')
     .split(',')
-    .map((each) => /^\s*([a-z_]*)/i.exec(each)![1]!);
+    .map((each) => /^[a-z_]+/i.exec(each.trim())?.[0] ?? '');
 }
 
 /** Whether a value contains everything in `wanted`. */

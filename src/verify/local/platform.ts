@@ -62,6 +62,6 @@ class LocalThread extends Worker implements Thread {
 
   async findEndless(program: Program | undefined): Promise<Endless> {
     const place = program && (await inspector!.findPlace(this, program));
-    return { event: this.#counter[0]!, ...(place && { place }) };
+    return { event: Atomics.load(this.#counter, 0), ...(place && { place }) };
   }
 }

@@ -68,8 +68,10 @@ export function serveJobs(given: ThreadPlatform): (message: ToWorker) => void {
 
 function take(message: ToWorker): void {
   const { send } = platform;
-  if (message.type === 'setup') [next, cluster] = [message.setup, message.setup.cluster];
-  else if (message.type === 'cluster') cluster = message.cluster;
+  if (message.type === 'setup') {
+    next = message.setup;
+    cluster = message.setup.cluster;
+  } else if (message.type === 'cluster') cluster = message.cluster;
   else if (message.type === 'ping') send({ type: 'pong' });
   else {
     if (next) ready = prepare(next, lastJob, ready);
@@ -101,7 +103,7 @@ async function prepare(
   // Python loads its packages while this thread loads the checks.
   if (setup.python) interpreter ??= await platform.startPython(setup.python);
   const checks = await platform.loadChecks(number);
-  const functions = setup.functions ? await loadFunctions(number, setup.languages[0]!) : [];
+  const functions = setup.functions ? await loadFunctions(number, languageOf(setup.languages, 0)) : [];
   // Node would do this when the thread ends, but not if it's terminated.
   flushCompileCache();
   const python = setup.python

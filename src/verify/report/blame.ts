@@ -11,6 +11,9 @@ import type { Statement } from '../source/statement.ts';
 import { readStatements, writeStatements } from '../source/statements.ts';
 import { isPartOf } from '../source/versions.ts';
 
+/** A statement with more characters than this is easier to read in the editor than in a report. */
+const LONGEST_QUOTE = 140;
+
 /** How many versions of the code are tried. Each can take as long as the failed run did. */
 const MAX_TRIES = 14;
 
@@ -114,9 +117,12 @@ function describe({ path, yours }: Differing, changes: readonly Change[]): Blame
   if (changes.length > 1 || others.length > 0) {
     return { place, proof: 'Several lines there differ from ours. With ours instead, the same run passes.' };
   }
+  const quote = first.text.replace(/\s+/g, ' ');
+  if (quote.length > LONGEST_QUOTE)
+    return { place, proof: 'With our version of the statement that begins there, the same run passes.' };
   return {
     place,
-    proof: `Yours has \`${first.text.replace(/\s+/g, ' ')}\`. With our code there instead, the same run passes.`,
+    proof: `Yours has \`${quote}\`. With our code there instead, the same run passes.`,
   };
 }
 

@@ -39,9 +39,7 @@ export async function explain(
   const { record, stack } = trial;
   if (error instanceof NodeDidNotStart && trial.begunAt === undefined) return explainStart(error);
   const how: Broken =
-    error instanceof NodeDidNotStart
-      ? { ...startAgain(error), about: { nodes: [error.failures[0]!.node] } }
-      : error.how;
+    error instanceof NodeDidNotStart ? { ...startAgain(error), about: { nodes: [error.node] } } : error.how;
   const outputs = await outputsOf(trial);
   const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
   const printed = lines.map(({ text }) => text);

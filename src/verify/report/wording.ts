@@ -1,9 +1,13 @@
 /** The sentences of a verdict, which the terminal and the page each lay out in their own way. */
 
+import { drawHistory } from '../linearizability/draw.ts';
 import type { Mismatch, Outcome, Standing, StoryEvent, Undecided } from '../outcome.ts';
 import { causeOf, standingOf } from '../outcome.ts';
 import { type CheckResult, factsOf, notJudgedIn, type VerifyResult } from '../result.ts';
 import type { Timeline } from './timeline.ts';
+
+/** How wide a history is drawn in plain text. It fits 80 columns, even if it's indented. */
+const HISTORY_COLUMNS = 72;
 
 export const TITLES = {
   history: 'These operations contradict each other',
@@ -151,6 +155,8 @@ export function outcomeWords(outcome: Outcome): string[] {
 /** An outcome's evidence as plain lines, without a timeline. */
 export function evidenceOf(outcome: Outcome): string[] {
   const cause = causeOf(outcome);
+  if (cause.kind === 'broken' && cause.history.length > 0)
+    return [...drawHistory(cause.history, HISTORY_COLUMNS), ...cause.evidence];
   if ('evidence' in cause) return cause.evidence;
   if (cause.kind !== 'wrong-function') return [];
   const facts = cause.account.facts.map(({ label, text }) => `${label}: ${text}`);

@@ -3,7 +3,7 @@ import type { Trap, WireMessage } from '../../stack/wire/protocol.ts';
 import type { PuppetHandler, PuppetResponse, WireView } from '../check.ts';
 
 /** How long to wait for a puppet's next call before asking again, in ms. */
-const LOOK_MS = 200;
+const POLL_MS = 200;
 
 /**
  * The wire for one run of a check: without earlier messages, and with puppets that stop when the check does.
@@ -64,7 +64,7 @@ export class CheckWire implements WireView {
 
   async #playPuppet(to: string, handler: PuppetHandler): Promise<void> {
     while (!this.#isOver) {
-      const message = await this.#stack.wire.nextPuppetCall(to, LOOK_MS);
+      const message = await this.#stack.wire.nextPuppetCall(to, POLL_MS);
       if (!message) continue;
       const response = handler(message);
       // The caller might be gone by the time a late response is ready.

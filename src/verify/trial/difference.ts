@@ -11,7 +11,8 @@ const SHORT = 120;
 export function describeDifference(actual: any, expected: any, name: string): Broken {
   // A name can end with a clause between commas.
   const what = name.replace(/,$/, '');
-  const [wanted, seen] = [JSON.stringify(expected), JSON.stringify(actual) ?? 'nothing'];
+  const wanted = JSON.stringify(expected);
+  const seen = JSON.stringify(actual) ?? 'nothing';
   const areAlike =
     [actual, expected].every((value) => typeof value === 'object' && value !== null) &&
     Array.isArray(actual) === Array.isArray(expected);

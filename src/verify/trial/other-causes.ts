@@ -77,7 +77,7 @@ export async function expectTimeEnough(
     if (!trial.record.stopped.has(node) && (await trial.stack.state(node)).status === 'exited') return;
   const awaited =
     error instanceof NodeDidNotStart
-      ? `${error.failures[0]!.node} responds to GET /health`
+      ? `${error.node} responds to GET /health`
       : `${error.how.expected} (seen: ${error.how.seen})`;
   throw new UserError('This machine is too busy for a verdict.', {
     code: 'machine-too-busy',

@@ -24,12 +24,12 @@ export class PauseMonitor {
   readonly #lateness = createHistogram();
   #steady = performance.now();
   #wall = Date.now();
-  readonly #timer = setInterval(() => this.#look(), TICK_MS).unref();
+  readonly #timer = setInterval(() => this.#poll(), TICK_MS).unref();
 
   /** The longest pause since the monitor was created. */
   get longest(): Pause | undefined {
     // After a pause, the caller's own timer might have fired before the monitor's.
-    this.#look();
+    this.#poll();
     return this.#longest;
   }
 
@@ -37,7 +37,7 @@ export class PauseMonitor {
     clearInterval(this.#timer);
   }
 
-  #look(): void {
+  #poll(): void {
     const steady = performance.now() - this.#steady;
     const wall = Date.now() - this.#wall;
     this.#steady += steady;

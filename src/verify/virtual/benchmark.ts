@@ -20,7 +20,8 @@ export function measuring({ per, clients, ...nodes }: Benchmark, take: (figures:
     const sent = async () => ((await trial.wire.messages()).at(-1)?.seq ?? 0) + pushed();
     let number = 0;
     while (!(await request(number++))) await trial.elapse(PAUSE_MS);
-    const [before, began] = [await sent(), performance.now()];
+    const before = await sent();
+    const began = performance.now();
     for (let n = 0; n < REQUESTS; n++) await Promise.all([request(number++), trial.elapse(PAUSE_MS)]);
     const messages = ((await sent()) - before) / (per ? REQUESTS : (performance.now() - began) / 1000);
 

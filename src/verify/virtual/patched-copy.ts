@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
 import type { Named } from '../../course/derive/our-versions.ts';
-import { exerciseFile } from '../../course/lessons/languages.ts';
+import { exerciseFile, languageOf } from '../../course/lessons/languages.ts';
 import type { Setup } from '../pool/jobs.ts';
 import type { Copies } from '../pool/platform.ts';
 import type { Code } from '../pool/prepare.ts';
@@ -29,14 +29,15 @@ export async function copyWithOurVersions(
   functions: readonly Named[],
   copies: Copies,
 ): Promise<PatchedCopy | undefined> {
-  const language = theirs.languages[0]!;
+  const language = languageOf(theirs.languages, 0);
   const sources = theirs.texts[language];
   const ours = await solutionOf(language, theirs.lesson.number);
   const versions = new TwoVersions(sources, ours, functions, language);
   const changed = versions.withOurs(functions);
   if (!changed) return undefined;
   const swaps = [...changed].map(([file, text]) => ({ language, file, text }));
-  const [home, copy] = [theirs.code[language], (await copies.of(theirs, swaps)).code[language]];
+  const home = theirs.code[language];
+  const copy = (await copies.of(theirs, swaps)).code[language];
   const { diffLines } = await import('diff');
   /** For each line of a changed file, the learner's line. Our lines count as the place where they were put in. */
   const lines = new Map<string, number[]>();

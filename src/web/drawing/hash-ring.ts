@@ -108,7 +108,8 @@ function arc(from: number, to: number, radius: number): string {
 function label(at: number, radius: number, lines: readonly string[], kind: string): string {
   const [x, y] = point(at, radius);
   const outward = radius > RING ? x : -x;
-  const anchor = outward > 25 ? 'start' : outward < -25 ? 'end' : 'middle';
+  const side = outward > 0 ? 'start' : 'end';
+  const anchor = Math.abs(outward) > 25 ? side : 'middle';
   const spans = lines.map(
     (line, index) => `<tspan x="${x}" dy="${index === 0 ? 0 : 14}">${escapeHtml(line)}</tspan>`,
   );

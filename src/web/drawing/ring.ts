@@ -77,7 +77,8 @@ function placesOf(
   client: string | undefined,
   radius: number,
 ): Map<string, Point> {
-  const [x, y] = [radius + MARGIN, radius + MARGIN];
+  const x = radius + MARGIN;
+  const y = radius + MARGIN;
   const places = new Map<string, Point>(client ? [[client, [x, y]]] : []);
   for (const [at, { name }] of nodes.entries()) {
     const angle = (2 * Math.PI * at) / nodes.length - Math.PI / 2;
@@ -96,7 +97,8 @@ export function wires(
   return nodes.flatMap((one, at) =>
     nodes.slice(at + 1).flatMap((other) => {
       if (!isLinked(one, other)) return [];
-      const [[x1, y1], [x2, y2]] = [places.get(one.name)!, places.get(other.name)!];
+      const [x1, y1] = places.get(one.name)!;
+      const [x2, y2] = places.get(other.name)!;
       return `<path class="wire${isBroken(one, other, faults) ? ' broken' : ''}" d="M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}"/>`;
     }),
   );
@@ -128,7 +130,8 @@ export function nodeSvg(
 /** An arc that gets shorter until the timer fires. @param left 0..1 */
 function timerSvg(left: number): string {
   const angle = 2 * Math.PI * Math.min(0.9999, Math.max(0, left));
-  const [x, y] = [TIMER_RADIUS * Math.sin(angle), -TIMER_RADIUS * Math.cos(angle)];
+  const x = TIMER_RADIUS * Math.sin(angle);
+  const y = -TIMER_RADIUS * Math.cos(angle);
   const arc = `M0-${TIMER_RADIUS}A${TIMER_RADIUS} ${TIMER_RADIUS} 0 ${angle > Math.PI ? 1 : 0} 1 ${round(x)} ${round(y)}`;
   return `${CIRCLE(TIMER_RADIUS, 'track')}<path class="timer" d="${arc}"/>`;
 }
@@ -138,11 +141,14 @@ export function legSvg(
   places: ReadonlyMap<string, Point>,
   clients: readonly (string | undefined)[],
 ): string {
-  const [start, end] = [places.get(from), places.get(to)];
+  const start = places.get(from);
+  const end = places.get(to);
   if (!start || !end) return '';
-  const [dx, dy] = [end[0] - start[0], end[1] - start[1]];
+  const dx = end[0] - start[0];
+  const dy = end[1] - start[1];
   const length = Math.hypot(dx, dy);
-  const [ux, uy] = [dx / length, dy / length];
+  const ux = dx / length;
+  const uy = dy / length;
   const edge = (name: string) => (clients.includes(name) ? CLIENT_RADIUS : NODE_RADIUS);
   const room = length - edge(from) - edge(to);
   const width = words.length * LETTER + 14;

@@ -149,7 +149,8 @@ export class CodeView {
   show(text: string, range?: Range): void {
     const old = this.text;
     const most = Math.min(old.length, text.length);
-    let [from, end] = [0, 0];
+    let from = 0;
+    let end = 0;
     while (from < most && old[from] === text[from]) from++;
     while (from + end < most && old.at(-1 - end) === text.at(-1 - end)) end++;
     this.#view.dispatch({
@@ -175,7 +176,8 @@ export class CodeView {
 
   /** Whether this line is in the part that's shown. */
   has(line: number): boolean {
-    const [{ from }, { range }] = [this.#codeOn(line), this];
+    const { from } = this.#codeOn(line);
+    const { range } = this;
     return !range || (from >= range.from && from <= range.to);
   }
 

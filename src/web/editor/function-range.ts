@@ -14,7 +14,8 @@ const COMMENT_OR_EMPTY = /^\s*(\/[/*]|\*|# |$)/;
  * @returns undefined if the reader has renamed or deleted the function
  */
 export function functionRange(text: string, starter: string, name: string): Range | undefined {
-  const [lines, given] = [text.split('\n'), starter.split('\n')];
+  const lines = text.split('\n');
+  const given = starter.split('\n');
   const at = definitionLine(lines, name) - 1;
   if (at < 0) return undefined;
   const depth = given[definitionLine(given, name) - 1]!.search(/\S/);

@@ -1,7 +1,7 @@
 /** The editors of a page. `page.ts` loads this on first use. */
 
 import { CodeSwitch, clustersInPage } from '../own-code/code-switch.ts';
-import { element } from '../widgets/dom.ts';
+import { element, partOf } from '../widgets/dom.ts';
 import { codeOf, loadStarter } from './readers-code.ts';
 import { chosenLanguage, hasUnsaved, keysOf, load, onChange } from './storage.ts';
 import { TaskEditor } from './task-editor.ts';
@@ -48,7 +48,7 @@ export async function open(clicked?: Element | null): Promise<void> {
     if (editors.has(`${box.id} ${language}`)) continue;
     const editor = new TaskEditor(task, language, starter);
     editors.set(`${box.id} ${language}`, editor);
-    box.querySelector(`.task-preview[data-language=${language}]`)!.replaceWith(editor.body);
+    partOf(box, `.task-preview[data-language=${language}]`).replaceWith(editor.body);
   }
   editors.get(`${clicked?.id} ${language}`)?.focus();
 }

@@ -1,6 +1,6 @@
 import { upToDate } from '../../course/derive/edited-file.ts';
 import type { Language } from '../../course/lessons/languages.ts';
-import { button, element } from '../widgets/dom.ts';
+import { button, element, partOf } from '../widgets/dom.ts';
 import { CodeView } from './code-view.ts';
 import type { ReadersFile } from './readers-code.ts';
 import { keysOf, load } from './storage.ts';
@@ -73,6 +73,6 @@ export class OtherFiles {
     const copy = load('copy', this.#choice.value);
     this.#restore.hidden = !copy;
     this.#view.show(copy?.text ?? this.#files[this.#choice.value] ?? '');
-    this.body.querySelector('.cm-scroller')!.scrollTo(0, 0);
+    partOf(this.body, '.cm-scroller').scrollTo(0, 0);
   }
 }

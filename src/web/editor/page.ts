@@ -1,6 +1,6 @@
 /** The only script that the published site adds to every page. It shows progress, and loads the editor on first use. */
 import { exerciseFile } from '../../course/lessons/languages.ts';
-import { element } from '../widgets/dom.ts';
+import { element, partOf } from '../widgets/dom.ts';
 import { chosenLanguage, keysOf, load, onChange } from './storage.ts';
 
 const NOT_LOADED =
@@ -17,8 +17,7 @@ onChange(showProgress);
 /** @param clicked the one that gets the focus */
 async function openEditors(clicked?: HTMLElement): Promise<void> {
   const say = (text: string) => {
-    for (const each of clicked ? [clicked] : previews)
-      each.querySelector('[role=status]')!.textContent = text;
+    for (const each of clicked ? [clicked] : previews) partOf(each, '[role=status]').textContent = text;
   };
   say('Loading the editor…');
   try {

@@ -78,7 +78,9 @@ export class Verifier {
     void this.warmUp();
     running?.abort();
     const run = new AbortController();
-    [running, this.#run, this.#isOutdated] = [run, run, false];
+    running = run;
+    this.#run = run;
+    this.#isOutdated = false;
     this.#button.textContent = 'Stop';
     this.#editors.mark(undefined);
     this.#verdict.replaceChildren();

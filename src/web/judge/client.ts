@@ -28,7 +28,8 @@ export class JudgeClient {
     const unsupported = whyUnsupported(request.language);
     if (unsupported) throw new Error(unsupported);
     this.#worker ??= this.#start();
-    const [worker, id] = [this.#worker, ++this.#last];
+    const worker = this.#worker;
+    const id = ++this.#last;
     const { promise, resolve, reject } = Promise.withResolvers<any>();
     this.#waiting.set(id, (message) => {
       if ('progress' in message) onProgress?.(message.progress);

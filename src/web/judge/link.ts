@@ -78,7 +78,8 @@ function collect(folder: string, entries: readonly string[], texts: Sources): Ma
   const exportsOf = (name: string, importer: string): string[] | undefined => {
     const builtIn = NODE_EXPORTS[name.replace(/^node:/, '')];
     if (builtIn) return [...builtIn, 'default'];
-    const [target, from] = [targetOf(importer, name), `imported from ${join(folder, importer)}`];
+    const target = targetOf(importer, name);
+    const from = `imported from ${join(folder, importer)}`;
     if (name.startsWith('.')) {
       if (!texts.has(target))
         throw new Refusal(`Error: Cannot find module '${join(folder, target)}' ${from}`);
@@ -90,8 +91,11 @@ function collect(folder: string, entries: readonly string[], texts: Sources): Ma
     return undefined;
   };
   const add = (file: string): Translated => {
-    if (modules.has(file)) return modules.get(file)!;
-    const [path, text, known] = [join(folder, file), texts.get(file)!, translations.get(file)];
+    const linked = modules.get(file);
+    if (linked) return linked;
+    const path = join(folder, file);
+    const text = texts.get(file)!;
+    const known = translations.get(file);
     const source = file.endsWith('.json') ? `export default ${text}` : text.replace(/^#!/, '//');
     const module = known?.text === text ? known.module : translate(source, path);
     translations.set(file, { text, module });

@@ -8,24 +8,32 @@ const MAX_ROUNDS = 5_000_000;
 /** How long a loop with slow rounds can run without waiting, ms. */
 const MAX_BUSY_MS = 5_000;
 
-/** A longer gap between two looks at the clock might be a tab that was asleep, ms. */
+/** A longer gap between two readings of the clock might be a tab that was asleep, ms. */
 const LONGEST_GAP_MS = 250;
 
-/** Looking at the clock takes longer than most rounds, so only one in this many does. */
-const ROUNDS_PER_LOOK = 16;
+/** Reading the clock takes longer than most rounds of a loop, so it's read only once in this many. */
+const ROUNDS_PER_POLL = 16;
 
 const realNow = performance.now.bind(performance);
 
 /** @param onEndless called once. After that, the thread does nothing until it's terminated. */
 export function watchLoops(onEndless: (place: Place) => void): void {
   const dscWatchLoop = (file: string, line: number) => {
-    let [immediate, rounds, busyMs, lookedAt] = [immediateCount, 0, 0, 0];
+    let immediate = immediateCount;
+    let rounds = 0;
+    let busyMs = 0;
+    let polledAt = 0;
     return () => {
-      if (immediate !== immediateCount) [immediate, rounds, busyMs] = [immediateCount, 0, 0];
-      if (++rounds % ROUNDS_PER_LOOK !== 0) return;
+      if (immediate !== immediateCount) {
+        immediate = immediateCount;
+        rounds = 0;
+        busyMs = 0;
+      }
+      rounds += 1;
+      if (rounds % ROUNDS_PER_POLL !== 0) return;
       const now = realNow();
-      busyMs += Math.min(now - lookedAt, LONGEST_GAP_MS);
-      lookedAt = now;
+      busyMs += Math.min(now - polledAt, LONGEST_GAP_MS);
+      polledAt = now;
       if (rounds < MAX_ROUNDS && busyMs < MAX_BUSY_MS) return;
       onEndless({ file, line });
       // The reader's code could catch an error.

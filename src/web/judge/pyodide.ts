@@ -7,7 +7,7 @@ import { type Driver, TogetherProgram } from '../../simulator/python/together.ts
 const MAX_BYTES = 768 * 2 ** 20;
 
 /** How often Python's supervisor looks at the running code, ms. */
-const LOOK_EVERY_MS = 100;
+const POLL_EVERY_MS = 100;
 
 /** Python asks for a signal every few µs, and reading the clock each time would slow it down. */
 const ASKS_PER_READING = 8;
@@ -134,10 +134,11 @@ function memoryGauge(allocator: Allocator): () => number {
  * is meant to write to. Sharing memory takes headers that a static server doesn't send, so this one has a getter.
  */
 function ticker(): Int32Array {
-  let [asks, due] = [0, 0];
+  let asks = 0;
+  let due = 0;
   const get = () => {
     if (++asks % ASKS_PER_READING !== 0 || realNow() < due) return 0;
-    due = realNow() + LOOK_EVERY_MS;
+    due = realNow() + POLL_EVERY_MS;
     return SIGINT;
   };
   return Object.defineProperty({}, 0, { get, set() {} }) as Int32Array;

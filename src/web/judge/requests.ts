@@ -80,7 +80,9 @@ export function take(message: ToJudge): void {
   const { id } = message;
   if (message.name === 'cancel') return void running.get(id)?.abort();
   const { session, language, files } = message.request as ReadersCode;
-  const { signal } = running.set(id, new AbortController()).get(id)!;
+  const cancel = new AbortController();
+  running.set(id, cancel);
+  const { signal } = cancel;
   const onEvent = (progress: Progress) => send({ id, progress });
   const onLoading = (share: number) => onEvent({ type: 'loading', share });
   downloads.on('loading', onLoading);

@@ -1,4 +1,6 @@
 /** A worker that runs the reader's code. It's the page's counterpart of `verify/local/worker-entry.ts`. */
+
+import { languageOf } from '../../course/lessons/languages.ts';
 import { NodeProcess, type PythonHost, runningNode } from '../../simulator/index.ts';
 import { loadChecks } from '../../verify/load-checks.ts';
 import { serveJobs } from '../../verify/pool/serve-jobs.ts';
@@ -18,7 +20,7 @@ let folder: string | undefined;
 
 const judge = serveJobs({ send, counter, loadChecks, buildLibrary: linkLibrary, startPython: () => python! });
 
-watchLoops((place) => send({ type: 'stuck', in: { event: counter[0]!, place } }));
+watchLoops((place) => send({ type: 'stuck', in: { event: Atomics.load(counter, 0), place } }));
 
 onLack((what) => {
   const node = runningNode();
@@ -36,8 +38,8 @@ export function take(message: ToThread): void {
   if (message.type === 'setup') {
     const { code, texts, languages } = message.setup;
     if (folder) unmount(folder);
-    folder = code[languages[0]!];
-    mount(folder, texts[languages[0]!]);
+    folder = code[languageOf(languages, 0)];
+    mount(folder, texts[languageOf(languages, 0)]);
   }
   judge(message);
 }

@@ -101,7 +101,8 @@ export class PageThread extends EventEmitter implements Thread {
     const slot = slots.find((each) => !each.isTaken && each.hasPython === hasPython) ?? new Slot(hasPython);
     if (!slots.includes(slot)) slots.push(slot);
     this.#slot = slot;
-    this.#isLoading = slot.isTaken = true;
+    this.#isLoading = true;
+    slot.isTaken = true;
     await slot.idle();
     if (this.#isTerminated) return;
     let failure: unknown;

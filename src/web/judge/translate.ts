@@ -48,7 +48,8 @@ export function translate(text: string, path: string): Translated {
     if (LOOP.test(node.type)) {
       const { body } = node as { body: AnyNode };
       // A label has to stay in front of its loop.
-      const { start, end } = ancestors.at(-2)!.type === 'LabeledStatement' ? ancestors.at(-2)! : node;
+      const parent = ancestors.at(-2);
+      const { start, end } = parent?.type === 'LabeledStatement' ? parent : node;
       edits.unshift([start, `{const __round=__watch(${lineOf(node)});`], [body.start, '{__round();']);
       edits.unshift([body.end, '}'], [end, '}']);
     }
@@ -120,7 +121,7 @@ function noteLinks(node: AnyNode, module: Translated): void {
   if (node.type !== 'ExportNamedDeclaration' && node.type !== 'ExportAllDeclaration') return;
   if (node.source) module.imports.push({ from: String(node.source.value), names: [] });
   const { declaration, specifiers = [] } = node.type === 'ExportNamedDeclaration' ? node : {};
-  const declared = !declaration ? [] : 'id' in declaration ? [declaration] : declaration.declarations;
+  const declared = declaration && 'id' in declaration ? [declaration] : (declaration?.declarations ?? []);
   const names = [...declared.map(({ id }) => id), ...specifiers.map(({ exported }) => exported)].map(nameOf);
   if (node.type === 'ExportAllDeclaration' || names.includes('')) module.exports = undefined;
   module.exports?.push(...names);

@@ -5,7 +5,8 @@ import { process, setImmediate } from './process.ts';
 Object.assign(globalThis, { Buffer, global: globalThis, process, setImmediate });
 
 // The package doesn't know base64url, and the browser's own UTF-8 is many times faster.
-const [encoder, decoder] = [new TextEncoder(), new TextDecoder('utf-8', { ignoreBOM: true })];
+const encoder = new TextEncoder();
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 const from = Buffer.from as (...args: unknown[]) => Buffer;
 const { toString: decode } = Buffer.prototype;
 

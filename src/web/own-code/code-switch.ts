@@ -1,6 +1,6 @@
 import type { Cluster } from '../../observe/model/events.ts';
 import type { ReadersCode } from '../judge/protocol.ts';
-import { button, element, write } from '../widgets/dom.ts';
+import { button, element, partOf, write } from '../widgets/dom.ts';
 import { WorkerPlayback } from './worker-playback.ts';
 
 const IN_PYTHON =
@@ -23,7 +23,7 @@ export function clustersInPage(): Figure[] {
   const figures = [...document.querySelectorAll<HTMLElement>('figure.cluster')];
   return figures.map((figure) => ({
     figure,
-    ...JSON.parse(figure.querySelector('script')!.textContent).plan.about,
+    ...JSON.parse(partOf(figure, 'script').textContent).plan.about,
   }));
 }
 

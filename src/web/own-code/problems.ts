@@ -20,7 +20,7 @@ const MAX_EVENTS = 30_000;
 
 const MAX_MESSAGE_CHARS = 400;
 
-/** What nodes have printed since the last look. */
+/** What nodes have printed since the last poll. */
 const printed = new Map<SimulatedProcess, string[]>();
 
 /** Later errors are usually the result of the first. */
@@ -41,11 +41,19 @@ export function stopLoop(place: Place | undefined): never {
 /** Keeps a node's output for `reportProblems`, and stops a flood. */
 export function watchOutput(node: SimulatedProcess): void {
   const print = node.print.bind(node);
-  const lines = () => printed.get(node) ?? printed.set(node, []).get(node)!;
-  let [since, size] = [0, 0];
+  const lines = () => {
+    const known = printed.get(node) ?? [];
+    printed.set(node, known);
+    return known;
+  };
+  let since = 0;
+  let size = 0;
   node.onEnd(lines);
   node.print = (text) => {
-    if (node.scheduler.now > since + 1_000) [since, size] = [node.scheduler.now, 0];
+    if (node.scheduler.now > since + 1_000) {
+      since = node.scheduler.now;
+      size = 0;
+    }
     size += text.length + 1;
     if (size > MAX_OUTPUT)
       stop(

@@ -69,8 +69,8 @@ export class WorkerPlayback implements Playback {
     return this.#call('advance', to, until);
   }
 
-  look(): Promise<void> {
-    return this.#call('look');
+  poll(): Promise<void> {
+    return this.#call('poll');
   }
 
   stepBack(): Promise<void> {

@@ -6,7 +6,7 @@ import { type CheckResult, nudgeOf, subjectOf } from '../../verify/result.ts';
 import type { OutcomeHost } from '../verdict/outcome-view.ts';
 import { outcomeView } from '../verdict/outcome-view.ts';
 import { folded, withCode } from '../verdict/parts.ts';
-import { element, keyed, write } from '../widgets/dom.ts';
+import { element, keyed, partOf, write } from '../widgets/dom.ts';
 import { timelineView } from './timeline.ts';
 
 const STATES = {
@@ -60,8 +60,8 @@ function update(item: HTMLElement, { verdict, result }: CheckState, run: string)
   if (item.dataset.verdict === verdict) return;
   item.dataset.verdict = verdict;
   const { mark, words } = STATES[verdict];
-  write(item.querySelector('.ui-mark')!, mark);
-  write(item.querySelector('.ui-faint')!, words + detailOf(result));
+  write(partOf(item, '.ui-mark'), mark);
+  write(partOf(item, '.ui-faint'), words + detailOf(result));
   item.querySelector('.ui-why')?.remove();
   if (result && isProblem(result.outcome)) {
     item.append(element('div', { class: 'ui-why' }, ...outcomeView(result, panelHost(run))));

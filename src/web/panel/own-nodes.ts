@@ -2,8 +2,8 @@ import { CodeSwitch, clustersInPage, type Figure } from '../own-code/code-switch
 import { element } from '../widgets/dom.ts';
 import type { Connection } from './connection.ts';
 
-/** How often to look whether the learner has saved a file, ms. */
-const LOOK_EVERY_MS = 1_000;
+/** How often to ask whether the learner has saved a file, ms. */
+const POLL_EVERY_MS = 1_000;
 
 const NO_PYTHON =
   "These nodes run our solution, because this copy of the book can't run Python; the live panel shows your own nodes.";
@@ -35,5 +35,5 @@ function followSaves(figure: Figure, connection: Connection): void {
     if (!choice.isOn || document.hidden) return;
     const code = await connection.code().catch(() => undefined);
     if (choice.isOn && code && version && code.version !== version) await choice.run();
-  }, LOOK_EVERY_MS);
+  }, POLL_EVERY_MS);
 }

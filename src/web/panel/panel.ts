@@ -3,7 +3,7 @@ import { placeOfRun } from '../../observe/model/replay.ts';
 import { slowLegsAt } from '../drawing/legs.ts';
 import { ringSvg } from '../drawing/ring.ts';
 import { Announcer } from '../widgets/announcer.ts';
-import { type Act, ClusterFaults } from '../widgets/cluster-faults.ts';
+import { ClusterFaults, type OnFault } from '../widgets/cluster-faults.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import { MessageList } from '../widgets/message-list.ts';
 import { NodeCards } from '../widgets/node-cards.ts';
@@ -51,10 +51,10 @@ class Panel {
   /** The lines of code that keep a node from starting. */
   readonly #code = element('pre', { class: 'ui-problem ui-scroll', tabindex: 0 });
   readonly #announcer = new Announcer(this.#news);
-  readonly #act: Act = (what, args = []) => void this.#send(what, args);
+  readonly #act: OnFault = (what, args = []) => void this.#send(what, args);
   readonly #faults = new ClusterFaults(this.#act);
   readonly #cards = new NodeCards(this.#act);
-  readonly #ring = element('div', { class: 'cluster-stage' });
+  readonly #ring = element('div', { class: 'cluster-scene' });
   readonly #canvas = element('canvas', {
     role: 'img',
     'aria-label': 'Messages between the nodes, as an animated diagram',
@@ -132,7 +132,8 @@ class Panel {
     this.#live = true;
     document.addEventListener('visibilitychange', () => this.#connect());
     this.#connect();
-    let [drawn, written] = [0, 0];
+    let drawn = 0;
+    let written = 0;
     setInterval(() => {
       const now = Date.now();
       if (this.#root.hidden || document.hidden) return;
@@ -179,11 +180,11 @@ class Panel {
   /** Connects only while the panel is visible, so that it doesn't slow down the cluster for nothing. */
   #connect(): void {
     const open = this.#decided ? !this.#root.hidden : wide.matches && remembered() !== false;
-    const looking = !document.hidden && open;
-    if (!this.#live || looking === Boolean(this.#disconnect)) return;
+    const isVisible = !document.hidden && open;
+    if (!this.#live || isVisible === Boolean(this.#disconnect)) return;
     this.#disconnect?.();
     this.#disconnect = undefined;
-    if (!looking) return;
+    if (!isVisible) return;
     this.#newsSince = Number.POSITIVE_INFINITY;
     this.#disconnect = this.#connection.watch(
       (batch) => this.#take(batch),
@@ -264,11 +265,13 @@ class Panel {
     const run = cluster && this.#model.run?.session !== cluster.session ? undefined : this.#model.run;
     this.#parts.hidden = !cluster;
     const running = nodes.filter(({ status }) => status === 'running').length;
-    const about = cluster
-      ? `Session ${cluster.session}: ${cluster.title} · ${running} of ${nodes.length} nodes running · ${cluster.runtime}`
-      : cluster === null
+    const withoutCluster =
+      cluster === null
         ? 'No nodes are running. In a terminal: npx dsc start session-1'
         : 'Looking for your nodes ...';
+    const about = cluster
+      ? `Session ${cluster.session}: ${cluster.title} · ${running} of ${nodes.length} nodes running · ${cluster.runtime}`
+      : withoutCluster;
     write(
       this.#about,
       this.#lagMs > 1_000 ? `${about} · ${(this.#lagMs / 1_000).toFixed(1)} s behind` : about,

@@ -1,5 +1,5 @@
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
-import { button, element, write } from '../widgets/dom.ts';
+import { button, element, partOf, write } from '../widgets/dom.ts';
 import type { PredictedAction } from './backend.ts';
 import type { Connection } from './connection.ts';
 
@@ -69,7 +69,7 @@ class PredictionForm {
       const questions = this.#form.querySelectorAll('fieldset');
       const right = [...questions].filter((question, index) => mark(question, answers[index]!)).length;
       write(this.#begin, 'Again');
-      this.#form.querySelector('button')!.replaceWith(this.#begin);
+      partOf(this.#form, 'button').replaceWith(this.#begin);
       return `You were right about ${right} of ${questions.length}. The fault has been undone.`;
     });
   }
@@ -101,7 +101,7 @@ function fieldset({ ask, options }: PredictionQuestion, question: number): HTMLE
 /** @returns whether the reader was right */
 function mark(question: HTMLFieldSetElement, { option, measured }: MeasuredAnswer): boolean {
   const labels = [...question.querySelectorAll('label')];
-  const chosen = labels.findIndex((label) => label.querySelector('input')!.checked);
+  const chosen = labels.findIndex((label) => partOf<HTMLInputElement>(label, 'input').checked);
   for (const [index, label] of labels.entries()) {
     if (index === option) label.dataset.mark = 'right';
     else if (index === chosen) label.dataset.mark = 'wrong';

@@ -5,7 +5,7 @@ import { causeOf, standingOf } from '../../verify/outcome.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { RecordedCheck } from './backend.ts';
-import { ReplayStage } from './replay-stage.ts';
+import { ReplayScene } from './replay-scene.ts';
 import { timelineView } from './timeline.ts';
 
 /** How long each step is shown when the replay runs by itself, ms. */
@@ -22,7 +22,7 @@ export class Replay {
   readonly #words = element('p', { role: 'status' });
   readonly #tableAge = element('p', { class: 'ui-faint' });
   readonly #play = button('Play', () => this.#togglePlay());
-  readonly #stage: ReplayStage;
+  readonly #scene: ReplayScene;
   #step = 0;
   #timer: ReturnType<typeof setInterval> | undefined;
 
@@ -40,7 +40,7 @@ export class Replay {
       throw new Error(`${promise}: ${standingOf(outcome)}. dsc records the nodes only for checks that fail.`);
     const { cluster } = recorded.events.find((event) => event.type === 'cluster')!;
     this.#played = failure.timeline.played;
-    this.#stage = new ReplayStage(this.#steps, [...(cluster?.services ?? []), ...(this.#played ?? [])]);
+    this.#scene = new ReplayScene(this.#steps, [...(cluster?.services ?? []), ...(this.#played ?? [])]);
     const { list, mark } = timelineView(failure.timeline, (index) => this.#go(index));
     this.#mark = mark;
     const steps = element(
@@ -62,7 +62,7 @@ export class Replay {
         element('p', {}, `Expected: ${failure.expected}`),
         element('p', {}, `Seen: ${failure.seen}`),
       ),
-      this.#stage.body,
+      this.#scene.body,
       steps,
       this.#words,
       element('div', { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' }, list),
@@ -84,7 +84,7 @@ export class Replay {
     write(this.#words, `Step ${this.#step + 1} of ${steps.length}: ${step.label}`);
     const { model, tableAge = '' } = clusterAtStep(this.#recorded.events, steps, this.#step, this.#played);
     write(this.#tableAge, tableAge);
-    this.#stage.show(model, step);
+    this.#scene.show(model, step);
     this.#show(model, step.at);
   }
 

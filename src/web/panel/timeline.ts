@@ -61,7 +61,8 @@ export function timelineView(
       else item.removeAttribute('aria-current');
     }
     // `scrollIntoView` would move the page, too, and take the nodes out of sight.
-    const [row, box] = [items[index]!.getBoundingClientRect(), list.parentElement!.getBoundingClientRect()];
+    const row = items[index]!.getBoundingClientRect();
+    const box = list.parentElement!.getBoundingClientRect();
     list.parentElement!.scrollTop += (row.top + row.bottom - box.top - box.bottom) / 2;
   };
   return { list, mark };
@@ -84,7 +85,8 @@ function opener(label: string, event: MessageEvent): HTMLElement {
 /** Describes the drawing for screen readers. */
 function between({ kind, from, to }: TimelineRow): string {
   const what = kind === 'message' || kind === 'note' ? '' : `${kind}, `;
-  return `${what}${from && to ? `${from} to ${to}: ` : from ? `${from}: ` : ''}`;
+  if (!from) return what;
+  return to ? `${what}${from} to ${to}: ` : `${what}${from}: `;
 }
 
 function names(participants: readonly string[]): SVGElement {
@@ -107,7 +109,8 @@ function lanes(row: TimelineRow, participants: readonly string[]): SVGElement {
     const x = middle(index);
     svg.append(shape('line', { class: 'ui-lane', x1: x, x2: x, y1: 0, y2: '100%' }));
   }
-  const [from, to] = [participants.indexOf(row.from ?? ''), participants.indexOf(row.to ?? '')];
+  const from = participants.indexOf(row.from ?? '');
+  const to = participants.indexOf(row.to ?? '');
   // Centers the arrow vertically, however tall the row is.
   const half = shape('svg', { y: '50%', overflow: 'visible' });
   svg.append(half);

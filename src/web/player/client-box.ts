@@ -2,7 +2,7 @@ import { type ClusterModel, fateWords } from '../../observe/model/cluster-model.
 import type { PlaybackState } from '../../observe/playback/playback.ts';
 import { CLIENT } from '../../simulator/browser/cluster.ts';
 import type { MessageEvent } from '../../systems/events.ts';
-import { button, element, keyed, write } from '../widgets/dom.ts';
+import { button, element, keyed, partOf, write } from '../widgets/dom.ts';
 import type { Player } from './player.ts';
 import type { Story } from './story.ts';
 
@@ -39,8 +39,8 @@ export class ClientBox {
       ({ seq }) => seq,
       make,
       (item, message) => {
-        write(item.querySelector('code')!, message.summary.request);
-        write(item.querySelector('span')!, `at ${message.to}: ${fateOf(message)}`);
+        write(partOf(item, 'code'), message.summary.request);
+        write(partOf(item, 'span'), `at ${message.to}: ${fateOf(message)}`);
       },
     );
   }

@@ -5,7 +5,7 @@ import { EPOCH } from '../../simulator/world/clock.ts';
 import { latestLeader } from '../../systems/probe.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import { systemNamed } from '../../systems/systems.ts';
-import { stageSvg } from '../drawing/stage.ts';
+import { sceneSvg } from '../drawing/scene.ts';
 import { ClusterFaults } from '../widgets/cluster-faults.ts';
 import { element } from '../widgets/dom.ts';
 import { SpaceTime } from '../widgets/space-time.ts';
@@ -25,7 +25,7 @@ export class ClusterFigure {
   readonly #client: string | undefined;
   readonly #windowMs: number;
   readonly #people: Story['people'];
-  readonly #ring = element('div', { class: 'cluster-stage' });
+  readonly #ring = element('div', { class: 'cluster-scene' });
   readonly #canvas = element('canvas', {
     role: 'img',
     'aria-label': 'The latest messages between the nodes, as a diagram',
@@ -42,7 +42,7 @@ export class ClusterFigure {
     this.#playback = makePlayback(plan, actions, (text) => news.tell(text));
     this.player = new Player(this.#playback, {
       moved: () => this.#draw(),
-      looked: () => this.#showWords(),
+      polled: () => this.#showWords(),
       jumped: () => news.tellState(this.#playback.model, this.#playback.now),
       refused: (why) => news.refuse(why),
     });
@@ -117,7 +117,7 @@ export class ClusterFigure {
   #draw(): void {
     const { model, now } = this.#playback;
     const width = this.#ring.clientWidth;
-    this.#ring.innerHTML = stageSvg(model, {
+    this.#ring.innerHTML = sceneSvg(model, {
       now: EPOCH + now,
       client: this.#client,
       people: this.#people,

@@ -1,7 +1,7 @@
 import { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { MakePlayback, PlaybackState } from '../../observe/playback/playback.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
-import { element } from '../widgets/dom.ts';
+import { element, partOf } from '../widgets/dom.ts';
 import { ClusterFigure } from './cluster-figure.ts';
 import { fragmentOf, lastMessage, parseFragment, retold } from './shared-moment.ts';
 import type { Story } from './story.ts';
@@ -23,7 +23,7 @@ export async function bringToLife(
 ): Promise<boolean> {
   const story = storyIn(figure);
   const show = (retelling: Story) => showSolution(figure, program, story, retelling);
-  fold(figure.querySelector('figcaption')!);
+  fold(partOf(figure, 'figcaption'));
   const moment = shared === undefined ? undefined : parseFragment(shared);
   // The moment can name nodes that the cluster doesn't have anymore.
   const found = moment && (await show(retold(story, moment)).catch(() => undefined));
@@ -71,7 +71,7 @@ export async function showIn(
   freeze(figure);
   shown.get(figure)?.body.remove();
   shown.set(figure, cluster);
-  figure.querySelector('script')!.before(cluster.body);
+  partOf(figure, 'script').before(cluster.body);
   figure.classList.add('alive');
   await cluster.begin(story.begin);
   return cluster;
@@ -86,7 +86,7 @@ export function freeze(figure: HTMLElement): void {
 }
 
 function storyIn(figure: HTMLElement): Story {
-  return JSON.parse(figure.querySelector('script')!.textContent);
+  return JSON.parse(partOf(figure, 'script').textContent);
 }
 
 /** Hides the story in words until the reader wants to know. */

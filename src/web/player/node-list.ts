@@ -3,7 +3,7 @@ import { systemOf } from '../../systems/systems.ts';
 import { keyRingHtml } from '../drawing/hash-ring.ts';
 import { logHtml, logLegendHtml, logsIn } from '../drawing/logs.ts';
 import { peopleIn } from '../drawing/people.ts';
-import type { Act } from '../widgets/cluster-faults.ts';
+import type { OnFault } from '../widgets/cluster-faults.ts';
 import { element, write } from '../widgets/dom.ts';
 import { NodeCards } from '../widgets/node-cards.ts';
 import { SystemSection } from '../widgets/system-section.ts';
@@ -23,7 +23,7 @@ export class NodeList {
   /** What's shown of each log, by node. */
   readonly #logs = new Map<string, string>();
 
-  constructor(act: Act) {
+  constructor(act: OnFault) {
     this.#cards = new NodeCards(act);
     this.body = element(
       'div',

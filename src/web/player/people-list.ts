@@ -2,8 +2,8 @@ import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { Person } from '../../systems/display.ts';
 import { logHtml, logLegendHtml, logsIn } from '../drawing/logs.ts';
 import { type PersonSign, peopleIn, personSign } from '../drawing/people.ts';
-import type { Act } from '../widgets/cluster-faults.ts';
-import { button, element, keyed, showButtons, write } from '../widgets/dom.ts';
+import type { OnFault } from '../widgets/cluster-faults.ts';
+import { button, element, keyed, partOf, showButtons, write } from '../widgets/dom.ts';
 
 /** The room for a person's sign, left of what they see, px. */
 const SIGN_PX = 26;
@@ -14,12 +14,12 @@ const ACTS = { 'Say hello': 'say', Pause: 'pause', Resume: 'resume', Isolate: 'i
 /** The people in a figure, each with what they see, and what can be done as them or to their programs. */
 export class PeopleList {
   readonly body: HTMLElement;
-  readonly #act: Act;
+  readonly #act: OnFault;
   readonly #servers: Readonly<Record<string, string>>;
   readonly #list = element('ul', { class: 'cluster-people' });
 
   /** @param servers the node that each of them is connected to */
-  constructor(act: Act, servers: Readonly<Record<string, string>>) {
+  constructor(act: OnFault, servers: Readonly<Record<string, string>>) {
     this.#act = act;
     this.#servers = servers;
     this.body = element('div', {}, this.#list);
@@ -37,7 +37,7 @@ export class PeopleList {
       make,
       (card, person) => {
         this.#showState(card, person, personSign(person.name, model.faults));
-        const screen = card.querySelector('.cluster-screen')!;
+        const screen = partOf(card, '.cluster-screen');
         const html = logHtml(logs.byOwner.get(person.name));
         if (screen.innerHTML !== html) screen.innerHTML = html;
       },
@@ -45,8 +45,8 @@ export class PeopleList {
   }
 
   #showState(card: HTMLElement, person: Person, { isPaused, isCut }: PersonSign): void {
-    card.querySelector('strong')!.className = `role follower${isCut ? ' cut' : ''}`;
-    write(card.querySelector('.ui-state')!, isPaused ? 'paused' : this.#stateOf(person));
+    partOf(card, 'strong').className = `role follower${isCut ? ' cut' : ''}`;
+    write(partOf(card, '.ui-state'), isPaused ? 'paused' : this.#stateOf(person));
     const possible = { say: !isPaused, pause: !isPaused, resume: isPaused, isolate: !isCut };
     showButtons(card, ({ dataset }) => possible[dataset.do as keyof typeof possible]);
   }

@@ -18,7 +18,7 @@ const MAX_TIME_SHARE = 0.5;
 const LONGEST_FRAME_MS = 300;
 
 /** How often to ask the nodes what they know while the run plays, ms. */
-const LOOK_EVERY_MS = 120;
+const POLL_EVERY_MS = 120;
 
 /** A step ends after this much virtual time, even if nothing has happened, ms. */
 const LONGEST_STEP_MS = 2_000;
@@ -32,7 +32,7 @@ interface Listener {
   /** Called in each frame, and after everything that the reader does. */
   moved(): void;
   /** Called when the nodes have been asked what they know. */
-  looked(): void;
+  polled(): void;
   /** Called after the reader has gone to another moment. */
   jumped(): void;
   /** Called with the reason if something can't be done; empty if it was done. */
@@ -51,7 +51,7 @@ export class Player {
   /** Where the current step began, virtual ms. Undefined if the run is to go on. */
   #stepFrom: number | undefined;
   #lastFrame = 0;
-  #lookedAt = 0;
+  #polledAt = 0;
 
   constructor(playback: Playback, listener: Listener) {
     this.#playback = playback;
@@ -73,7 +73,7 @@ export class Player {
   async pause(): Promise<void> {
     if (!this.isPlaying) return;
     this.isPlaying = false;
-    await this.#do(() => this.#playback.look());
+    await this.#do(() => this.#playback.poll());
   }
 
   /** Plays until something happens. */
@@ -113,7 +113,7 @@ export class Player {
   async #do(task: () => Promise<void>): Promise<void> {
     await this.#tasks.run(task);
     this.#listener.moved();
-    this.#listener.looked();
+    this.#listener.polled();
   }
 
   #begin(): void {
@@ -143,9 +143,9 @@ export class Player {
     // The browser paints the frame first, which would look as if the simulation were slow.
     await new Promise<void>(afterThisTask);
     await this.#tasks.run(() => this.#advance());
-    if (this.isPlaying && performance.now() - this.#lookedAt < LOOK_EVERY_MS) return;
-    this.#lookedAt = performance.now();
-    await this.#do(() => this.#playback.look());
+    if (this.isPlaying && performance.now() - this.#polledAt < POLL_EVERY_MS) return;
+    this.#polledAt = performance.now();
+    await this.#do(() => this.#playback.poll());
   }
 
   async #advance(): Promise<void> {
@@ -156,7 +156,8 @@ export class Player {
     const passed = Math.min(LONGEST_FRAME_MS, began - this.#lastFrame);
     this.#lastFrame = began;
     const isQuick = this.speed === 'auto' && !playback.isBusy;
-    const rate = this.speed === 'auto' ? (isQuick ? QUICK : SLOW) : this.speed;
+    const automatic = isQuick ? QUICK : SLOW;
+    const rate = this.speed === 'auto' ? automatic : this.speed;
     const to = Math.min(this.#stepEnd, playback.now + passed * rate);
     await playback.advance(to, { isBusy: isQuick, withinMs: passed * MAX_TIME_SHARE });
     if (playback.now >= this.#stepEnd) this.isPlaying = false;
@@ -168,7 +169,7 @@ export class Player {
     const { now } = playback;
     await playback.advance(now + LONGEST_STEP_MS, { stopAfter: now });
     await playback.advance(playback.lastStop);
-    await playback.look();
+    await playback.poll();
     if (this.#stepFrom !== undefined) this.isPlaying = false;
   }
 

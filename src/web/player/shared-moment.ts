@@ -35,11 +35,12 @@ export function fragmentOf(figure: string, { seed, at, actions, after }: SharedM
 /** @param fragment what `fragmentOf` returns @returns undefined if a part is missing or damaged */
 export function parseFragment(fragment: string): SharedMoment | undefined {
   const fields = new URLSearchParams(fragment);
-  const [seed, at] = ['seed', 'at'].map((name) => Number(fields.get(name) || Number.NaN));
+  const seed = Number(fields.get('seed') || Number.NaN);
+  const at = Number(fields.get('at') || Number.NaN);
   const actions = fields.getAll('do').map(parseAction);
   const numbers = [seed, at, ...actions.map(({ at }) => at)];
   if (!numbers.every(Number.isInteger)) return undefined;
-  return { seed: seed!, at: at!, actions, after: fields.get('after') ?? '' };
+  return { seed, at, actions, after: fields.get('after') ?? '' };
 }
 
 /** The story as the reader changed it. Their first action replaced everything that was still ahead. */

@@ -155,7 +155,8 @@ function notStarted({ failure, others }: FoldedFailure, host: OutcomeHost): Part
 
 /** Carets below the line would be in the wrong place once it wraps. */
 function sourceLine({ source, column, width }: CodePlace): HTMLElement {
-  const [from, to] = [column - 1, column - 1 + Math.max(1, width)];
+  const from = column - 1;
+  const to = column - 1 + Math.max(1, width);
   const wrong = element('u', {}, source.slice(from, to) || ' ');
   return element('p', {}, element('samp', {}, source.slice(0, from).trimStart(), wrong, source.slice(to)));
 }

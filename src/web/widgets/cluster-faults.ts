@@ -3,7 +3,7 @@ import { latestLeader } from '../../systems/probe.ts';
 import { button, element, keyed } from './dom.ts';
 
 /** Runs `verify`, or injects a fault, with the same arguments as `dsc chaos`. */
-export type Act = (what: string, args?: string[]) => void;
+export type OnFault = (what: string, args?: string[]) => void;
 
 /**
  * Buttons for the whole cluster (verify, kill the leader, heal), and forms for partitions, loss, and delays.
@@ -15,7 +15,7 @@ export class ClusterFaults {
   readonly #sides = element('span', { class: 'ui-row' });
 
   /** @param options.verify whether there's a button for `dsc verify` */
-  constructor(act: Act, { verify: canVerify = true } = {}) {
+  constructor(act: OnFault, { verify: canVerify = true } = {}) {
     const verify = () => this.#verify.getAttribute('aria-disabled') !== 'true' && act('verify');
     this.#verify = button('Verify', verify, { class: 'ui-main' });
     this.#verify.hidden = !canVerify;

@@ -31,6 +31,16 @@ export function shape<Tag extends keyof SVGElementTagNameMap>(
   return made;
 }
 
+/**
+ * Finds an element that our own markup always has.
+ * @throws Error if it isn't there
+ */
+export function partOf<Part extends Element = HTMLElement>(parent: Element, selector: string): Part {
+  const found = parent.querySelector<Part>(selector);
+  if (!found) throw new Error(`There's no ${selector} in this ${parent.localName}.`);
+  return found;
+}
+
 export function button(label: string, onclick: () => void, attributes: Record<string, Attribute> = {}) {
   return element('button', { type: 'button', onclick, ...attributes }, label);
 }

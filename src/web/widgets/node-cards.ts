@@ -7,8 +7,8 @@ import {
 } from '../../observe/model/cluster-model.ts';
 import { isBroken, signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
-import type { Act } from './cluster-faults.ts';
-import { button, element, keyed, showButtons, write } from './dom.ts';
+import type { OnFault } from './cluster-faults.ts';
+import { button, element, keyed, partOf, showButtons, write } from './dom.ts';
 
 const FAULTS: Record<NodeFault, string> = {
   restart: 'Restart',
@@ -21,9 +21,9 @@ const FAULTS: Record<NodeFault, string> = {
 /** The nodes on a wire, each with its symbol, its state in words, and the buttons for its faults. */
 export class NodeCards {
   readonly list = element('ul', { class: 'ui-nodes' });
-  readonly #act: Act;
+  readonly #act: OnFault;
 
-  constructor(act: Act) {
+  constructor(act: OnFault) {
     this.#act = act;
   }
 
@@ -64,13 +64,13 @@ export class NodeCards {
 
 function update(card: HTMLElement, node: NodeView, model: ClusterModel): void {
   const { role, cut } = signOf(node, model.faults);
-  card.querySelector('strong')!.className = `role ${role}${cut ? ' cut' : ''}`;
+  partOf(card, 'strong').className = `role ${role}${cut ? ' cut' : ''}`;
   const next = model.nodes[model.nodes.indexOf(node) + 1];
   card.classList.toggle('broken', next !== undefined && isBroken(node, next, model.faults));
   const own = model.faults.filter((fault) => fault.nodes.includes(node.name) && !showsInState(fault));
   const texts = [stateWords(node), details(node), own.map(({ what }) => what).join('; ')];
   for (const [index, part] of ['.ui-state', '.ui-details', '.ui-fault'].entries()) {
-    write(card.querySelector(part)!, texts[index]!);
+    write(partOf(card, part), texts[index]!);
   }
   const possible: string[] = possibleFaults(model, node);
   showButtons(card, ({ dataset }) => possible.includes(dataset.fault!));

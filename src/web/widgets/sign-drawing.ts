@@ -30,7 +30,8 @@ export function drawSign(
     context.arc(x, y, SIGN_RADIUS, from * Math.PI, to * Math.PI);
     context.fill();
   }
-  context.strokeStyle = cut ? colors.cut : role === 'follower' ? colors.follower : colors.outline;
+  const outline = role === 'follower' ? colors.follower : colors.outline;
+  context.strokeStyle = cut ? colors.cut : outline;
   context.setLineDash(cut ? [3, 2] : []);
   context.beginPath();
   context.arc(x, y, SIGN_RADIUS, 0, 2 * Math.PI);

@@ -188,7 +188,7 @@ export class SpaceTime {
     context.fillText(name, left, y - 1, NAMES_PX - left - 4);
     context.font = this.#font.replace('12px', '10.5px');
     context.fillStyle = this.#colors.faint;
-    const words = node ? (runs ? (node.role ?? '') : stateWords(node)) : '';
+    const words = node && !runs ? stateWords(node) : (node?.role ?? '');
     context.fillText(words, left, y + 12, NAMES_PX - left - 4);
     context.font = this.#font;
     if (node) drawSign(context, signOf(node, model.faults), [SIGN_RADIUS + 1, y - 5], this.#colors);
@@ -240,7 +240,10 @@ export class SpaceTime {
     context.beginPath();
     for (const { from, to, sentAt, deliveredAt } of messages) {
       if (deliveredAt === null) continue;
-      const [x1, y1, x2, y2] = [x(sentAt), y(from), x(deliveredAt), y(to)] as const;
+      const x1 = x(sentAt);
+      const y1 = y(from);
+      const x2 = x(deliveredAt);
+      const y2 = y(to);
       const back = y2 > y1 ? -5 : 5;
       context.moveTo(x1, y1);
       context.lineTo(x2, y2);
@@ -302,7 +305,8 @@ export class SpaceTime {
     // Ends the arrow just before its destination. An arrow that ended halfway could seem to end at a node in
     // between.
     const way = 1 - (0.4 * LANE_PX) / Math.abs(y2 - y1);
-    const [x, y] = [x1 + (x2 - x1) * way, y1 + (y2 - y1) * way];
+    const x = x1 + (x2 - x1) * way;
+    const y = y1 + (y2 - y1) * way;
     stroke(context, [x1, y1], [x, y]);
     drawCross(context, [x, y], 3);
   }

@@ -1,6 +1,6 @@
 import type { Cell, Item } from '../../systems/display.ts';
 import { type SystemView, systemOf } from '../../systems/systems.ts';
-import { element, keyed, write } from './dom.ts';
+import { element, keyed, partOf, write } from './dom.ts';
 import type { ringDrawing } from './ring.ts';
 
 /** The part of the panel that's different for each system: a table, and perhaps a ring. */
@@ -63,7 +63,7 @@ function update(group: HTMLElement, row: readonly Cell[], columns: number): void
   const items = Array.isArray(cell) ? cell : [];
   second.hidden = items.length === 0;
   const make = () => element('li');
-  keyed(second.querySelector('ul')!, items, ({ title, text }) => title ?? text, make, updateItem);
+  keyed(partOf(second, 'ul'), items, ({ title, text }) => title ?? text, make, updateItem);
 }
 
 function updateItem(item: HTMLElement, { text, solid, title = '' }: Item): void {

@@ -51,13 +51,21 @@ function withBlock(state: readonly number[], message: DataView, at: number): num
     const majority = (a & b) ^ (a & c) ^ (b & c);
     const first = h + (turn(e, 6) ^ turn(e, 11) ^ turn(e, 25)) + choice + constant + words[round]!;
     const second = (turn(a, 2) ^ turn(a, 13) ^ turn(a, 22)) + majority;
-    [a, b, c, d, e, f, g, h] = [(first + second) | 0, a, b, c, (d + first) | 0, e, f, g];
+    h = g;
+    g = f;
+    f = e;
+    e = (d + first) | 0;
+    d = c;
+    c = b;
+    b = a;
+    a = (first + second) | 0;
   }
   return [a, b, c, d, e, f, g, h].map((word, index) => (word + state[index]!) | 0);
 }
 
 function nextWord(words: readonly number[]): number {
-  const [early, late] = [words.at(-15)!, words.at(-2)!];
+  const early = words.at(-15)!;
+  const late = words.at(-2)!;
   const one = turn(early, 7) ^ turn(early, 18) ^ (early >>> 3);
   const other = turn(late, 17) ^ turn(late, 19) ^ (late >>> 10);
   return (words.at(-16)! + one + words.at(-7)! + other) | 0;

@@ -3,7 +3,7 @@ import { peopleSvg } from './people.ts';
 import { type RingOptions, ringSvg } from './ring.ts';
 
 /** The nodes with their clients, and the messages between them, as an SVG. @param people see `FigureScript.people` */
-export function stageSvg(
+export function sceneSvg(
   model: ClusterModel,
   options: RingOptions & { people: Readonly<Record<string, string>> },
 ): string {

@@ -2,7 +2,7 @@ import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { CLIENT } from '../../systems/events.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { Leg } from '../drawing/legs.ts';
-import { stageSvg } from '../drawing/stage.ts';
+import { sceneSvg } from '../drawing/scene.ts';
 import { element } from '../widgets/dom.ts';
 
 /** How long a step's message travels, ms, and how far it gets, 0..1. After that, it stays where it can be read. */
@@ -13,8 +13,8 @@ const FARTHEST_IF_LOST = 0.5;
 const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
 
 /** The nodes as they were at a step of a recorded check, and the step's message between them. */
-export class ReplayStage {
-  readonly body = element('div', { class: 'cluster-stage' });
+export class ReplayScene {
+  readonly body = element('div', { class: 'cluster-scene' });
   readonly #hasClient: boolean;
   /** The node that each named client is connected to. */
   readonly #people: Readonly<Record<string, string>>;
@@ -38,7 +38,7 @@ export class ReplayStage {
     const began = performance.now();
     const draw = () => {
       const passed = calm.matches ? 1 : Math.min(1, (performance.now() - began) / TRAVEL_MS);
-      this.body.innerHTML = stageSvg(model, {
+      this.body.innerHTML = sceneSvg(model, {
         now: step.at,
         client: this.#hasClient ? CLIENT : undefined,
         people: this.#people,
