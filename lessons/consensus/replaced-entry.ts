@@ -1,7 +1,7 @@
 import type { NodeClient, Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { SUBJECT } from '../shared/peer.ts';
-import { position } from '../shared/position.ts';
+import { BEGINNING, position } from '../shared/position.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import { RaftPeer } from './peer.ts';
 import { electing } from './settings.ts';
@@ -28,7 +28,7 @@ export async function expectMaybeWhenReplaced(
   const voters = await Voters.play(trial);
   const peer = await RaftPeer.meet(trial);
   await voters.leadsAndCommits();
-  const base = (await voters.log()).at(-1)!;
+  const base = (await voters.log()).at(-1) ?? BEGINNING;
   const index = base.index + 1;
   voters.fallSilent();
   const key = trial.unique('waiting');

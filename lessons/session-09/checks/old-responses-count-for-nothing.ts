@@ -6,7 +6,7 @@ import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { SUBJECT } from '../../shared/peer.ts';
-import { position } from '../../shared/position.ts';
+import { BEGINNING, position } from '../../shared/position.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 
 const COMMANDS = 3;
@@ -26,7 +26,7 @@ export const check: Check = {
     const voters = await Voters.play(trial);
     const peer = await RaftPeer.meet(trial);
     const first = await voters.leadsAndCommits();
-    const base = (await voters.log()).at(-1)!;
+    const base = (await voters.log()).at(-1) ?? BEGINNING;
     // With these nodes, node1 would have a majority. The others are silent.
     const { needed } = divided(SUBJECT);
     const held = await holdResponses(trial, voters, needed, first);

@@ -53,3 +53,19 @@ test.for([
 ] as const)("the deciding field isn't cut off: %s", async ([mutant, check, field]) => {
   expect(await report(9, mutant, check)).toMatch(field);
 });
+
+test.for(['old-responses-count-for-nothing', 'deposed-leader-says-maybe'])(
+  "a leader with an empty log doesn't crash %s",
+  async (only) => {
+    const alteration = (await mutantsOf(9)).find(({ id }) => id === 'no-entry-of-its-own')!;
+    const { results } = await verifySolution({
+      session: 9,
+      languages: ['typescript'],
+      alteration,
+      only,
+      runtime: 'simulated',
+      seed: 1,
+    });
+    expect(results).toMatchObject([{ id: only }]);
+  },
+);

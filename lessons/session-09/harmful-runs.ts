@@ -1,0 +1,19 @@
+/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+export const harmfulRuns = {
+  onAppendEntries: [
+    { id: 'bad-day', seed: 1 },
+    { id: 'bad-day', seed: 2 },
+    { id: 'command-is-an-entry', seed: 1 },
+    { id: 'commits-what-it-has', seed: 1 },
+  ],
+  advanceCommitIndex: [
+    { id: 'majority-is-enough', seed: 1 },
+    { id: 'bad-day', seed: 2 },
+    { id: 'promised-is-on-disk', seed: 1 },
+  ],
+  onAppendEntriesResponse: [
+    { id: 'bad-day', seed: 1 },
+    { id: 'bad-day', seed: 2 },
+  ],
+  becomeLeader: [{ id: 'power-failure', seed: 1 }],
+};
