@@ -16,7 +16,7 @@ export const leaderStopsPolitely: Check = {
   services: NODES,
   settings: electing,
   live: 'a real process gets a real signal',
-  stands:
+  worthKeeping:
     'The code that stops a node is provided; the check shows learners whether their own code holds it up.',
   async run(trial) {
     const { node } = await new RaftCluster(trial).leader();

@@ -17,20 +17,20 @@ export async function checkChecks(session: number, catches: Catches): Promise<Pr
   const anchors = await anchorsOfBook();
   const caughtBy = new Set((await mutantsOf(session)).map((mutant) => catches.get(nameOf(mutant))?.check));
   const folder = sessionFolder(session);
-  return (await loadChecks(session)).flatMap(({ id, chapter, stands }) => {
+  return (await loadChecks(session)).flatMap(({ id, chapter, worthKeeping }) => {
     const file = `lessons/${folder}/checks/${id}.ts`;
     const broken = checkLink({ target: chapter, line: 0 }, '', anchors);
     const problems = broken
       ? [problemAt(file, chapter, `${broken}: correct "chapter" here, or the page in book/src`)]
       : [];
-    if (!caughtBy.has(id) && !stands) {
+    if (!caughtBy.has(id) && !worthKeeping) {
       const command = `npm run mutants -- --session ${session} --only <id> --write`;
       const add = `add one to accuracy/mutants/${folder}.ts, then ${command}`;
       problems.push(
         problemAt(
           file,
           `id: '`,
-          `no mutant is caught by this check: ${add}; or say in "stands" why it's there`,
+          `no mutant is caught by this check: ${add}; or say in "worthKeeping" why it's there`,
         ),
       );
     }

@@ -380,7 +380,7 @@ export interface Check extends Property {
    */
   liveCannotShow?: string;
   /** Why the check is worth keeping even though no mutant needs it. */
-  stands?: string;
+  worthKeeping?: string;
   /** Set if it's only a small step for those who build from scratch. Guided learners don't run it. */
   isStep?: boolean;
   run(trial: Trial): Promise<void>;

@@ -35,7 +35,7 @@ export const check: Check = {
   world: 'rough',
   seeds: 3,
   deepSeeds: 12,
-  stands: 'It finds bugs that no other check looks for.',
+  worthKeeping: 'It finds bugs that no other check looks for.',
   services: NODES,
   settings: brisk,
   async run(trial: Trial) {

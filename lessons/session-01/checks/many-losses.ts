@@ -15,7 +15,7 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   services: NODES,
   settings: brisk,
-  stands:
+  worthKeeping:
     'lost requests and lost responses have checks of their own. This one shows both halves working together.',
   async run(trial: Trial) {
     const messages = new Messages(trial);

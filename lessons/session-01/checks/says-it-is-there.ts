@@ -11,7 +11,7 @@ export const check: Check = {
   chapter: 'fundamentals/01-what-is-ds.md#partial-failure',
   services: NODES,
   settings: brisk,
-  stands:
+  worthKeeping:
     "/health is provided code; the check distinguishes a node that can't start from one that does something wrong.",
   async run(trial: Trial) {
     await trial.faults.isolate('node1');

@@ -17,7 +17,7 @@ export const check: Check = {
   live: 'a real process gets a real signal',
   services: NODES,
   settings: brisk,
-  stands: "the code that stops a node is given; the check finds learners' code that keeps it alive.",
+  worthKeeping: "the code that stops a node is given; the check finds learners' code that keeps it alive.",
   async run(trial: Trial) {
     const messages = new Messages(trial);
     const begun = { id: trial.unique('begun'), type: 'slow', data: { ms: WORK_MS } };

@@ -28,7 +28,7 @@ export const check: Check = {
   world: 'rough',
   seeds: 3,
   deepSeeds: 24,
-  stands: 'It finds bugs that no other check looks for.',
+  worthKeeping: 'It finds bugs that no other check looks for.',
   services: ['broker'],
   settings,
   timeLimits: ['LEASE_MS', 'BACKOFF_BASE_MS', 'BACKOFF_MAX_MS'],

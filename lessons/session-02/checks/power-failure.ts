@@ -13,7 +13,7 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#write-before-you-promise',
   canRun: 'virtual-only',
   world: 'rough',
-  stands: 'It tries every moment, and the other checks only one.',
+  worthKeeping: 'It tries every moment, and the other checks only one.',
   services: ['broker'],
   settings: calm,
   liveCannotShow: 'whether a node calls fsync',

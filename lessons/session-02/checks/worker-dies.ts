@@ -14,7 +14,7 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#when-the-timer-rings',
   live: 'a real worker dies in the middle of its work',
   services: everyone,
-  stands:
+  worthKeeping:
     'it shows with real processes that the system survives a dead worker. The broker bugs behind a failure are caught earlier, by silent-worker.',
   settings: working,
   timeLimits: ['LEASE_MS'],

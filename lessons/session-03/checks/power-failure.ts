@@ -15,7 +15,7 @@ export const check: Check = {
   chapter: 'data-store/05-cap-theorem.md#refuse',
   canRun: 'virtual-only',
   world: 'rough',
-  stands: 'It tries every moment, and the other checks only one.',
+  worthKeeping: 'It tries every moment, and the other checks only one.',
   services: NODES,
   settings: refusing,
   liveCannotShow: 'whether a node calls fsync',

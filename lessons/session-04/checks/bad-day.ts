@@ -14,7 +14,7 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-next',
   world: 'rough',
   deepSeeds: 12,
-  stands: 'It finds bugs that no other check looks for.',
+  worthKeeping: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
   deepSizes: [2, 3, 3, 4, 5, 6],

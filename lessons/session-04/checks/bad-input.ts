@@ -30,7 +30,7 @@ export const check: Check = {
   chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',
   services: NODES,
   settings: electing,
-  stands: 'The routes are given; the check shows learners who change them what broke.',
+  worthKeeping: 'The routes are given; the check shows learners who change them what broke.',
   async run(trial: Trial) {
     const cluster = new StoreCluster(trial);
     const store = new KeyValues(trial);

@@ -32,7 +32,7 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#catching-up',
   services: NODES,
   settings: electing,
-  stands: "It's how a follower falls behind in real life; what-fits-is-taken is narrower.",
+  worthKeeping: "It's how a follower falls behind in real life; what-fits-is-taken is narrower.",
   async run(trial: Trial) {
     const cluster = new StoreCluster(trial);
     const { node: leader } = await cluster.leader();

@@ -21,7 +21,7 @@ export const check: Check = {
   live: 'a real leader is killed, and the others go on',
   services: NODES,
   settings: electing,
-  stands:
+  worthKeeping:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(trial: Trial) {
     const cluster = new StoreCluster(trial);

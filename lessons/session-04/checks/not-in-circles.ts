@@ -15,7 +15,7 @@ export const check: Check = {
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,
   settings: electing,
-  stands: 'Forwarding is given; the check shows learners who change it what broke.',
+  worthKeeping: 'Forwarding is given; the check shows learners who change it what broke.',
   async run(trial: Trial) {
     const { node: leader } = await new StoreCluster(trial).leader();
     const [one, other] = without(leader) as [string, string];

@@ -16,7 +16,7 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   canRun: 'virtual-only',
   world: 'rough',
-  stands: 'It tries every moment, and the other checks only one.',
+  worthKeeping: 'It tries every moment, and the other checks only one.',
   services: NODES,
   settings: electing,
   liveCannotShow: 'whether a node calls fsync',

@@ -15,7 +15,8 @@ export const check: Check = {
   live: 'a real process gets a real signal',
   services: NODES,
   settings: electing,
-  stands: 'The code that stops a node is given; the check shows learners whether their own code holds it up.',
+  worthKeeping:
+    'The code that stops a node is given; the check shows learners whether their own code holds it up.',
   async run(trial: Trial) {
     const { node } = await new StoreCluster(trial).leader();
     const ms = await expectPoliteEnd(trial, node);

@@ -13,6 +13,6 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-may-not',
   services: [SUBJECT],
   settings: quiet,
-  stands: 'It names the cause of what long-wrong-log shows in a cluster.',
+  worthKeeping: 'It names the cause of what long-wrong-log shows in a cluster.',
   run: async (trial: Trial) => expectVotesForNewerLogs(trial, await StorePeer.meet(trial)),
 };

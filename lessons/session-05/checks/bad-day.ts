@@ -14,7 +14,7 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   world: 'rough',
   deepSeeds: 10,
-  stands: 'It finds bugs that no other check looks for.',
+  worthKeeping: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
   deepSizes: [2, 3, 3, 4, 5, 6],

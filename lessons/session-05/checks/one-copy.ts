@@ -19,7 +19,7 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   services: NODES,
   settings: electing,
-  stands:
+  worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(trial: Trial) {
     const cluster = new StoreCluster(trial);

@@ -21,7 +21,7 @@ export const check: Check = {
   chapter: 'promises/chat.md#names',
   services: ['chat1'],
   settings: calm,
-  stands: 'The rooms are kept in a given Map; the check shows learners who change it what broke.',
+  worthKeeping: 'The rooms are kept in a given Map; the check shows learners who change it what broke.',
   async run(trial: Trial) {
     const clients = [];
     for (const user of USERS) clients.push(await ChatClient.connect(trial, 'chat1', user));

@@ -18,7 +18,7 @@ export const check: Check = {
   world: 'rough',
   seeds: 3,
   deepSeeds: 20,
-  stands: 'It finds bugs that no other check looks for.',
+  worthKeeping: 'It finds bugs that no other check looks for.',
   services: ['chat1'],
   settings: watchful,
   async run(trial: Trial) {

@@ -44,7 +44,7 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#frames-and-close-codes',
   services: ['chat1'],
   settings: calm,
-  stands: 'Reading frames is given; the check shows learners who change it what broke.',
+  worthKeeping: 'Reading frames is given; the check shows learners who change it what broke.',
   async run(trial: Trial) {
     const room = trial.unique('den');
     const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);

@@ -16,7 +16,7 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#when-a-line-dies',
   services: ['chat1'],
   settings: attentive,
-  stands:
+  worthKeeping:
     "The given server doesn't wait for a client's close frame; the check shows learners who change that what broke.",
   async run(trial: Trial) {
     const room = trial.unique('den');

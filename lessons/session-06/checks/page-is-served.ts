@@ -13,7 +13,7 @@ export const check: Check = {
   live: 'a real browser can load the page',
   services: ['chat1'],
   settings: calm,
-  stands: 'The page is given; the check shows learners who change it what broke.',
+  worthKeeping: 'The page is given; the check shows learners who change it what broke.',
   async run(trial: Trial) {
     await expectPage(trial, 'chat1');
     trial.fact('the page and everything it loads arrived');

@@ -14,7 +14,8 @@ export const check: Check = {
   live: 'a real process gets a real signal',
   services: ['chat1'],
   settings: calm,
-  stands: 'The code that stops a node is given; the check shows learners whether their own code holds it up.',
+  worthKeeping:
+    'The code that stops a node is given; the check shows learners whether their own code holds it up.',
   async run(trial: Trial) {
     const room = trial.unique('den');
     const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);

@@ -14,7 +14,7 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#frames-and-close-codes',
   services: ['chat1'],
   settings: calm,
-  stands: 'The provided code sets the limit; the check shows learners who change it what broke.',
+  worthKeeping: 'The provided code sets the limit; the check shows learners who change it what broke.',
   async run(trial: Trial) {
     const room = trial.unique('den');
     const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);

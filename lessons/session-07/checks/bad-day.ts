@@ -19,7 +19,7 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#when-a-server-dies',
   world: 'rough',
   deepSeeds: 12,
-  stands: 'It finds bugs that no other check looks for.',
+  worthKeeping: 'It finds bugs that no other check looks for.',
   services: SERVERS,
   deepSizes: [2, 3, 2, 4, 1],
   settings: watchful,

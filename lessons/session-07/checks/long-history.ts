@@ -24,7 +24,7 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#what-did-i-miss',
   services: SERVERS,
   settings: calm,
-  stands: 'Counting bytes is given; the check shows learners who change it what broke.',
+  worthKeeping: 'Counting bytes is given; the check shows learners who change it what broke.',
   async run(trial: Trial) {
     // chat1 numbers this room, so chat2 has to get the history from it.
     const { room } = await roomOf(trial, 'chat1');

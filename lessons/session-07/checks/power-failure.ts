@@ -16,7 +16,7 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#on-disk',
   canRun: 'virtual-only',
   world: 'rough',
-  stands: 'It tries every moment, and the other checks only one.',
+  worthKeeping: 'It tries every moment, and the other checks only one.',
   services: SERVERS,
   settings: calm,
   liveCannotShow: 'whether a node calls fsync',

@@ -22,7 +22,8 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#two-servers-and-a-wire',
   services: SERVERS,
   settings: attentive,
-  stands: 'Exchanging presence between servers is given; the check shows learners who change it what broke.',
+  worthKeeping:
+    'Exchanging presence between servers is given; the check shows learners who change it what broke.',
   async run(trial: Trial) {
     const room = trial.unique('den');
     const alice = await ChatClient.enter(trial, 'chat1', 'alice', room, { mayBeMissed: true });

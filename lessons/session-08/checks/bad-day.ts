@@ -19,7 +19,7 @@ export const check: Check = {
   world: 'rough',
   seeds: 2,
   deepSeeds: 21,
-  stands: 'It finds bugs that no other check looks for.',
+  worthKeeping: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
   deepSizes: SIZES,

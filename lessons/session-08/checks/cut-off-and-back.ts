@@ -14,7 +14,7 @@ export const check: Check = {
   chapter: 'consensus/12-raft-algorithm.md#terms',
   services: NODES,
   settings: electing,
-  stands:
+  worthKeeping:
     'It shows terms that drift apart and meet again. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);

@@ -13,7 +13,7 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#when-a-leader-gives-way',
   services: NODES,
   settings: electing,
-  stands:
+  worthKeeping:
     'It shows two leaders in two terms side by side. What can go wrong is caught earlier, by a check of a single node.',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);

@@ -13,7 +13,7 @@ export const check: Check = {
   chapter: 'consensus/11-what-is-consensus.md#majorities',
   services: NODES,
   settings: electing,
-  stands:
+  worthKeeping:
     'It shows that without a majority there is no leader. A wrong count is caught earlier, by counts-the-votes or hears-no-majority.',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);

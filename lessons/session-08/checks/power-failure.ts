@@ -17,7 +17,7 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',
   canRun: 'virtual-only',
   world: 'rough',
-  stands: 'It tries every moment, and the other checks only one.',
+  worthKeeping: 'It tries every moment, and the other checks only one.',
   services: NODES,
   // Few heartbeats, because it's the messages before them that matter.
   settings: { ...electing, HEARTBEAT_MS: '200' },

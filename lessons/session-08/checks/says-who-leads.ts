@@ -14,7 +14,7 @@ export const check: Check = {
   live: 'real nodes elect a leader',
   services: NODES,
   settings: electing,
-  stands: 'It shows in a cluster what the checks before it try on a single node.',
+  worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const { node, term } = await cluster.leader({ withinMs: 6 * ELECTION_MAX_MS });

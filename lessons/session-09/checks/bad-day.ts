@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#what-may-go-wrong',
   world: 'rough',
   deepSeeds: 28,
-  stands: 'It finds bugs that no other check looks for.',
+  worthKeeping: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
   deepSizes: SIZES,

@@ -31,7 +31,7 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#bad-input',
   services: NODES,
   settings: electing,
-  stands: 'The routes are provided; the check shows learners who change them what broke.',
+  worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const { node: leader, term } = await cluster.leader();

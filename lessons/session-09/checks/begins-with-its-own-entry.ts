@@ -17,7 +17,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
   services: [SUBJECT],
   settings: campaigning,
-  stands: 'The entry is provided; if a learner changes what a leader sends, the check says what broke.',
+  worthKeeping: 'The entry is provided; if a learner changes what a leader sends, the check says what broke.',
   async run(trial: Trial) {
     const peer = await RaftPeer.meet(trial);
     const left = peer.entries(0, [1, 1, 2], trial.unique('left'));

@@ -16,7 +16,7 @@ export const check: Check = {
   live: 'a real majority has the entry',
   services: NODES,
   settings: electing,
-  stands: 'It shows in a cluster what the checks before it try on a single node.',
+  worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const { node: leader } = await cluster.leader({ withinMs: 8 * ELECTION_MAX_MS });

@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: NODES,
   settings: electing,
-  stands: "It's how a follower falls behind in real life; finds-where-logs-part is narrower.",
+  worthKeeping: "It's how a follower falls behind in real life; finds-where-logs-part is narrower.",
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const { node: leader } = await cluster.leader();

@@ -20,7 +20,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   services: NODES,
   settings: electing,
-  stands: 'It shows in a cluster what the checks before it try on a single node.',
+  worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);

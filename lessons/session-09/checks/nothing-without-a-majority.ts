@@ -17,7 +17,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   services: [SUBJECT],
   settings: { ...electing, ELECTION_MIN_MS: '900', ELECTION_MAX_MS: '1000', RPC_TIMEOUT_MS: '200' },
-  stands:
+  worthKeeping:
     'In half a second, it finds what majority-is-enough sees only with luck: an entry that is committed too early.',
   async run(trial: Trial) {
     const voters = await Voters.play(trial);

@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#one-log',
   services: NODES,
   settings: electing,
-  stands: 'It shows in a cluster what the checks before it try on a single node.',
+  worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const { node: leader } = await cluster.leader();

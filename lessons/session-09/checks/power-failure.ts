@@ -16,7 +16,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   canRun: 'virtual-only',
   world: 'rough',
-  stands: 'It tries every moment, and the other checks only one.',
+  worthKeeping: 'It tries every moment, and the other checks only one.',
   services: NODES,
   settings: electing,
   liveCannotShow: 'whether a node calls fsync',

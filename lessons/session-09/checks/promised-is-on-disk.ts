@@ -20,7 +20,8 @@ export const check: Check = {
   live: 'real processes are killed, and their disks are real',
   services: NODES,
   settings: electing,
-  stands: "It's the promise itself; taken-is-on-disk is narrower, and doesn't depend on which node leads.",
+  worthKeeping:
+    "It's the promise itself; taken-is-on-disk is narrower, and doesn't depend on which node leads.",
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const { node: leader, term } = await cluster.leader();

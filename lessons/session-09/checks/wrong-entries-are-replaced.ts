@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: NODES,
   settings: electing,
-  stands: 'It shows in a cluster what conflicts-are-cut checks on a single node.',
+  worthKeeping: 'It shows in a cluster what conflicts-are-cut checks on a single node.',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
     const old = await cluster.leader();

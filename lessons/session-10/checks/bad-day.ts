@@ -31,7 +31,7 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
   world: 'rough',
   deepSeeds: 24,
-  stands: 'It finds bugs that no other check looks for.',
+  worthKeeping: 'It finds bugs that no other check looks for.',
   services: NODES,
   sizes: [3, 4, 5, 7],
   deepSizes: SIZES,

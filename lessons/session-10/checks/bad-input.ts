@@ -35,7 +35,7 @@ export const check: Check = {
   chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',
   services: NODES,
   settings: electing,
-  stands: 'The routes are provided; the check shows learners who change them what broke.',
+  worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',
   async run(trial: Trial) {
     const store = new KeyValues(trial);
     await new Cluster(trial, NODES).leader();

@@ -17,7 +17,7 @@ export const check: Check = {
   live: 'the state machines are on real nodes, and some die',
   services: NODES,
   settings: electing,
-  stands: 'It shows on all nodes what state-follows-the-log checks on a single one.',
+  worthKeeping: 'It shows on all nodes what state-follows-the-log checks on a single one.',
   async run(trial: Trial) {
     const cluster = new Cluster(trial, NODES);
     const store = new KeyValues(trial);

@@ -17,7 +17,7 @@ export const check: Check = {
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,
   settings: electing,
-  stands: 'Forwarding is provided; the check shows learners who change it what broke.',
+  worthKeeping: 'Forwarding is provided; the check shows learners who change it what broke.',
   async run(trial: Trial) {
     const cluster = new Cluster(trial, NODES);
     const { node: leader, term } = await cluster.leader();

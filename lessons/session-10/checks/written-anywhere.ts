@@ -16,7 +16,7 @@ export const check: Check = {
   live: 'real nodes forward to each other',
   services: NODES,
   settings: electing,
-  stands: 'It shows in a cluster what the checks before it try on a single node.',
+  worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   run: (trial) =>
     expectWrittenAnywhere(trial, new Cluster(trial, NODES), new KeyValues(trial), (leader) =>
       trial.faults.kill(leader),

@@ -57,7 +57,10 @@ export async function run(options: OptionsOf<'call'>, context: Context): Promise
 
 type Request = ReturnType<typeof requestOf>;
 
-/** @param n the request's number, from 1, which replaces `{n}` with `--repeat` */
+/**
+ * Builds the request that the command line describes.
+ * @param n the request's number, from 1, which replaces `{n}` with `--repeat`
+ */
 function requestOf({ method, path, items, data, repeat }: OptionsOf<'call'>, n: number) {
   const numbered = (text: string) => (repeat === undefined ? text : text.replaceAll('{n}', String(n)));
   const { body: fields, headers, query } = parseItems(items.map(numbered));

@@ -75,7 +75,10 @@ async function list(
   );
 }
 
-/** @throws UserError if dsc can't check this exercise, or if it belongs to another session */
+/**
+ * Finds the experiment for an exercise's number, such as `6.6`.
+ * @throws UserError if dsc can't check this exercise, or if it belongs to another session
+ */
 async function findExperiment(typed: string, { lesson }: SessionTarget): Promise<Experiment> {
   const own = await loadExperiments(lesson.number);
   const found = own.find(({ exercise }) => exercise === typed);

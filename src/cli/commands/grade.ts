@@ -60,7 +60,11 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
   return submissions.every(({ status }) => status === 'graded') ? ExitCode.ok : ExitCode.inconclusive;
 }
 
-/** @throws UserError if there are none, or if the reports would be in one, where a link could send them anywhere */
+/**
+ * Finds the submissions that the command line names.
+ * @throws UserError if there are none, or if the output folder is inside one. A symbolic link in that submission could
+ * make dsc write anywhere.
+ */
 function findPlaces(typed: readonly string[], output: string, cwd: string): string[] {
   // Windows' shells leave the star to the program.
   const expand = (word: string) =>

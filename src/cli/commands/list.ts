@@ -131,7 +131,7 @@ async function checksOf(
     const saved = verdicts[id];
     const check = { id, promise, ...(stage && { stage: stage.number }) };
     if (typeof saved !== 'object') return { ...check, verdict: saved ?? null };
-    // It goes without saying that stages wait for their turn.
+    // A stage that wasn't reached needs no reason, because stages always run in order.
     return { ...check, verdict: null, ...(!(stage && saved.reason === 'not-reached') && { why: saved.why }) };
   });
 }

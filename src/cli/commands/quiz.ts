@@ -65,7 +65,10 @@ export async function run(options: OptionsOf<'quiz'>, context: Context): Promise
   return ExitCode.ok;
 }
 
-/** @param own the chapters of the current session */
+/**
+ * Finds the chapter that the learner has named.
+ * @param own the chapters of the current session
+ */
 function findChapter(text: string, all: readonly Chapter[], own: readonly Chapter[]): Chapter {
   const number = parseChapterNumber(text);
   const found = all.find((chapter) => chapter.name === text || chapterNumber(chapter) === number);

@@ -64,7 +64,10 @@ async function differences(
   return lines.length > 0 ? lines : [`${language}/${system}: your files are the same as the solution's.`];
 }
 
-/** @throws UserError if the folder isn't empty */
+/**
+ * Makes sure that writing to this folder overwrites nothing.
+ * @throws UserError if the folder isn't empty
+ */
 async function emptyFolder(folder: string): Promise<string> {
   const present = await readdir(folder).catch(() => []);
   if (present.length === 0) return folder;

@@ -136,7 +136,7 @@ async function startInWorkspace(
   const { workspace, lesson, languages, track, home } = target;
   if (!options.fresh && !options.solution) await requireNoConflicts(target);
   if (options.brought) {
-    // That's said right away, because this code might keep the nodes from starting.
+    // The notes about imported work are shown right away, because that code might keep the nodes from starting.
     const notes = await bringIn(options.brought, workspace, context);
     if (!options.json) context.print(...notes.map((note) => paragraph('', note, context.width)), '');
   }

@@ -38,7 +38,10 @@ export async function askAndMeasure(
   }
 }
 
-/** @param guesses empty if there was no one to ask */
+/**
+ * Lays out each question with the learner's guess and what was measured.
+ * @param guesses empty if there was no one to ask
+ */
 function compare(
   did: string,
   questions: readonly PredictionQuestion[],

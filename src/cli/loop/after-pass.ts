@@ -97,6 +97,7 @@ async function nextSession(target: SessionTarget, context: Context): Promise<Con
   };
 }
 
+/** Wraps prose to the screen's width, and leaves indented lines as they are. */
 function linesOf(text: string): Activity['lines'] {
   return ({ width }) =>
     text

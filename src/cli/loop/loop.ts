@@ -41,7 +41,7 @@ import { appendedLines, wholeScreen } from './terminal.ts';
 import type { FolderListener } from './watch-folders.ts';
 import { watchFolders } from './watch-folders.ts';
 
-/** How long to wait for another command, ms. The first files that `dsc next` writes already start a run. */
+/** How long to wait for the folder's lock, ms. `dsc next` still holds it when its first new file triggers a run. */
 const WAIT_FOR_OTHERS_MS = 120_000;
 
 const KEY_NAMES: Readonly<Record<string, string>> = { return: 'Enter', escape: 'b' };

@@ -24,7 +24,10 @@ export class Saves {
     return [...this.#data];
   }
 
-  /** @param changed absolute paths of files that have just changed */
+  /**
+   * Picks the files that the learner saved, rather than those that nodes wrote.
+   * @param changed absolute paths of files that have just changed
+   */
   among(changed: readonly string[]): string[] {
     for (const file of changed) {
       if (this.#isRunning && !CODE.test(file) && !isScript(file)) this.#data.add(file);

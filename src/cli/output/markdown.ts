@@ -13,7 +13,10 @@ export function renderMarkdown(markdown: string, page: Page): string {
   return blocks(marked.lexer(markdown), page).join('\n');
 }
 
-/** @param apart whether to put blank lines between blocks */
+/**
+ * Lays out paragraphs, lists, and other blocks as lines.
+ * @param apart whether to put blank lines between blocks
+ */
 function blocks(tokens: readonly Token[], page: Page, apart = true): string[] {
   const rendered = tokens.map((token) => block(token, page)).filter((lines) => lines.length > 0);
   return rendered.flatMap((lines, index) => (apart && index > 0 ? ['', ...lines] : lines));

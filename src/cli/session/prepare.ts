@@ -66,7 +66,10 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
   return [...findings, summary];
 }
 
-/** @throws UserError unless our nodes pass */
+/**
+ * Verifies our own solution, to show that this machine has all that it needs.
+ * @throws UserError unless our nodes pass
+ */
 async function prove(where: Partial<OptionsOf<'verify'>>, signal: AbortSignal): Promise<void> {
   const options = { ...PROOF, ...where };
   const words = [packagePath('bin', 'dsc.js'), ...commandWords('verify', options)];

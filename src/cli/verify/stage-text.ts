@@ -75,7 +75,10 @@ function titleOf({ stage, promise }: StageResult, mark: string, { paint, width }
   return paragraph(mark, `Stage ${stage.number} of ${stage.of}: ${inline(promise, paint)}`, width);
 }
 
-/** @param spare how many lines have to be left over before the card gets empty lines */
+/**
+ * Lays out a stage so that it fits the screen.
+ * @param spare how many lines have to be left over before the card gets empty lines
+ */
 function fittedCard(
   { stage, chapter }: StageResult,
   card: Card,

@@ -123,7 +123,7 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
     case 'to-write':
       return toWrite(outcome, options);
     case 'to-build':
-      // It might be a bug after all, so --verbose shows its timeline.
+      // What looks like missing code might be a bug, so --verbose shows its timeline.
       if (!stage || (options.verbose && outcome.cause.kind === 'broken')) {
         return explainOutcome({ ...check, outcome: outcome.cause }, result, options);
       }

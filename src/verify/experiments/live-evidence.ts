@@ -24,7 +24,10 @@ export class LiveEvidence implements Evidence {
     this.#signal = signal;
   }
 
-  /** @param since epoch ms; anything that happened earlier is left out */
+  /**
+   * Gives an experiment its view of the running nodes.
+   * @param since epoch ms; anything that happened earlier is left out
+   */
   static async of(stack: Stack, since: number, signal: AbortSignal): Promise<LiveEvidence> {
     return new LiveEvidence(stack, await stack.status(), since, signal);
   }

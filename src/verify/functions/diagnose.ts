@@ -100,7 +100,10 @@ async function explainThroughCaller(
   return { outcome: { ...outcome, blame: blameFunction(culprit, line, inquiry), hints }, call };
 }
 
-/** @param line by default, the function's first */
+/**
+ * Names a function, and a line in it, as the place of the mistake.
+ * @param line by default, the function's first
+ */
 function blameFunction(
   culprit: FunctionCheck,
   line: number | undefined,
@@ -112,7 +115,10 @@ function blameFunction(
   return { place: `${path}:${line ?? signature?.line ?? 1}`, culprit: { id, chapter } };
 }
 
-/** @param called the function that `found` is a counterexample for */
+/**
+ * Looks for a common slip, such as a missing `await`, that explains the failure.
+ * @param called the function that `found` is a counterexample for
+ */
 async function slipIn(
   culprit: FunctionCheck,
   called: FunctionCheck,

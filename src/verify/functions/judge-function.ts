@@ -126,7 +126,10 @@ async function firstSmaller(
   return undefined;
 }
 
-/** @param watched the same scenario again, in the learner's code and in ours, to see which fields matter */
+/**
+ * Turns a failing input into the example that the learner sees.
+ * @param watched the same scenario again, in the learner's code and in ours, to see which fields matter
+ */
 function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly CallResults[]): Counterexample {
   const { scenario, seen } = pair;
   const fields = new Set([...watched.flatMap(({ read }) => read ?? []), ...(finding.path ?? [])]);

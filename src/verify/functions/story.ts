@@ -19,7 +19,7 @@ const MAX_EVENTS = 40;
 
 /** Arguments move out of a call, longest first, until they take up no more characters than this. */
 const ARGUMENTS_ROOM = 44;
-/** That's only worth it if the name is shorter by more than this. */
+/** An argument is replaced by its name only if that saves more than this many characters. */
 const LEAST_SAVING = 8;
 
 /** A fact with up to this many characters shares a row with others. */
@@ -320,7 +320,10 @@ function formatLine(
   return [callOf(what, context, context.moved).text, end];
 }
 
-/** @param isWrong whether the violation is about this call */
+/**
+ * Says how a call ended: `returns 3 after 20 ms`.
+ * @param isWrong whether the violation is about this call
+ */
 function formatEnd(index: number, tookMs: number, isWrong: boolean, context: StoryContext): string {
   const { returned, threw } = context.seen.calls[index]!;
   const later = tookMs < 1 ? '' : ` after ${Math.round(tookMs)} ms`;

@@ -1,4 +1,4 @@
-/** Where a thread of this machine starts. */
+/** The entry point of the worker threads that judge code in virtual time. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { buildLibrary } from '../../simulator/node/program.ts';
 import { localPython } from '../../simulator/python/local.ts';

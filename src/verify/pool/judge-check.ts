@@ -98,7 +98,10 @@ function sized(check: Check, seed: number, wanted: number | undefined, usual: Co
   return { check: { ...check, services: model.services.map(({ name }) => name) }, model, smallerSizes };
 }
 
-/** @param known events that an earlier run has traced to a place in the code */
+/**
+ * Says where nodes were stuck in a loop.
+ * @param known events that an earlier run has traced to a place in the code
+ */
 function describeEndless({ endless }: World, known: readonly Endless[]): string[] {
   return [...endless].flatMap(([event, node]) => {
     const place = known.find((each) => each.event === event)?.place;

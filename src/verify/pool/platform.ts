@@ -31,7 +31,7 @@ export interface Platform {
   processors: number;
   /** Starts a thread that runs `serveJobs`. */
   startThread(): Thread;
-  /** They load on first use, so that threads can start in the meantime. */
+  /** The tools load on first use, so that threads can start in the meantime. */
   tools(): Promise<Tools>;
 }
 

@@ -61,7 +61,10 @@ export class Workers {
     for (const worker of this.#all) worker.postMessage({ type: 'cluster', cluster });
   }
 
-  /** @throws the signal's reason if it aborts before the job has begun */
+  /**
+   * Runs a job on the next free thread.
+   * @throws the signal's reason if it aborts before the job has begun
+   */
   async judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
     let worker = this.#idle.shift() ?? (await new Promise<Thread>((resolve) => this.#waiting.push(resolve)));
     if (signal?.aborted) {

@@ -112,7 +112,10 @@ export function keptTitle(result: VerifyResult): string {
   return keptWords(result).replace(/^./, (letter) => letter.toUpperCase());
 }
 
-/** @param survived see `Lesson` */
+/**
+ * The facts that a pass shows about what the nodes went through.
+ * @param survived the ids of the checks to take them from
+ */
 export function survivedFacts(results: readonly CheckResult[], survived: readonly string[]): string[] {
   return survived.flatMap((id) => results.filter((check) => check.id === id).flatMap(factsOf)[0] ?? []);
 }

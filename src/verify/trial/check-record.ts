@@ -62,7 +62,10 @@ export class CheckRecord {
     this.events.push({ type: 'note', at: now(), kind: 'note', node: client, text });
   }
 
-  /** @param fault undefined for a fault that isn't in the ledger */
+  /**
+   * Adds a fault to the timeline.
+   * @param fault undefined for a fault that isn't in the ledger
+   */
   fault(text: string, node?: string, fault?: FaultReference): void {
     this.#enter({ kind: 'fault', text, ...(node && { node }), ...(fault && { fault }) });
   }

@@ -40,7 +40,10 @@ export class KeyValueHistory {
     return this.#recorder.operations().length;
   }
 
-  /** @param budgetMs after this time, the verdict is `unknown` */
+  /**
+   * Decides whether the recorded operations are linearizable.
+   * @param budgetMs after this time, the verdict is `unknown`
+   */
   async judge(budgetMs: number): Promise<Judgment> {
     const judged = await checkHistory(keyValueModel, this.#recorder.operations(), { budgetMs });
     if (judged.verdict !== 'not-linearizable') return judged;

@@ -21,7 +21,7 @@ export interface Simulation {
   /** The result of the first seed that didn't pass, or of the very first one if they all passed. */
   result: VerifyResult;
   runs: number;
-  /** That seed's job, with its recording, if it failed. */
+  /** The job that failed, if any, with its recording. */
   failed: JobResult | undefined;
 }
 

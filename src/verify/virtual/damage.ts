@@ -108,9 +108,9 @@ export async function findDamage(options: DamageOptions, platform: Platform): Pr
 }
 
 interface Search extends DamageOptions {
-  /** They run the code with the bug. */
+  /** The threads that run the code with the bug. */
   workers: Workers;
-  /** They run the same code with our version of the function. */
+  /** The threads that run the same code with our version of the function. */
   control: Workers;
   copies: Copies;
 }

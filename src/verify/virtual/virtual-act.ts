@@ -145,7 +145,10 @@ async function confirmed(
   return { ...failed.result, outcome: FAILS_FOR_US_TOO };
 }
 
-/** @throws the signal's reason as soon as it aborts */
+/**
+ * Waits for a promise that can't be canceled itself.
+ * @throws the signal's reason as soon as it aborts
+ */
 export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const abort = () => reject(signal.reason);

@@ -46,7 +46,10 @@ export interface PersonSign {
   isCut: boolean;
 }
 
-/** @param faults the faults in force */
+/**
+ * The symbol for a person in the chat.
+ * @param faults the faults in force
+ */
 export function personSign(name: string, faults: readonly FaultView[]): PersonSign {
   const isPaused = faults.some(({ kind, nodes }) => kind === 'pause' && nodes[0] === name);
   return { isPaused, isCut: isPaused || isIsolated(name, faults) };

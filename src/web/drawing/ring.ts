@@ -152,7 +152,7 @@ export function legSvg(
   const edge = (name: string) => (clients.includes(name) ? CLIENT_RADIUS : NODE_RADIUS);
   const room = length - edge(from) - edge(to);
   const width = words.length * LETTER + 14;
-  // Words keep clear of the names at both ends, but not so much that they'd hardly move.
+  // A moving label keeps a margin, so that it doesn't cover a node's name. A third of the path is always left to move on.
   const clear = words ? Math.min((Math.abs(ux) * width + Math.abs(uy) * 20) / 2, room / 3) : 0;
   const way = edge(from) + clear + progress * (room - 2 * clear);
   const place: Point = [start[0] + ux * way - uy * ASIDE, start[1] + uy * way + ux * ASIDE];

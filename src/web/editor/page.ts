@@ -14,7 +14,10 @@ if (keysOf('file').length > 0 && document.querySelector('.task, .cluster')) void
 showProgress();
 onChange(showProgress);
 
-/** @param clicked the one that gets the focus */
+/**
+ * Turns the page's task boxes into editors.
+ * @param clicked the box that gets the focus
+ */
 async function openEditors(clicked?: HTMLElement): Promise<void> {
   const say = (text: string) => {
     for (const each of clicked ? [clicked] : previews) partOf(each, '[role=status]').textContent = text;

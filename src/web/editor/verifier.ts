@@ -180,7 +180,10 @@ export class Verifier {
     else this.#busy('Starting Python…');
   }
 
-  /** @param share from 0 to 1, if it's known */
+  /**
+   * Shows progress.
+   * @param share from 0 to 1, if it's known
+   */
   #busy(text: string, share?: number): void {
     this.#status.textContent = text;
     this.#progress.hidden = false;

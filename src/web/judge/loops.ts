@@ -16,7 +16,10 @@ const ROUNDS_PER_POLL = 16;
 
 const realNow = performance.now.bind(performance);
 
-/** @param onEndless called once. After that, the thread does nothing until it's terminated. */
+/**
+ * Provides the function with which translated loops count their rounds, so that endless ones are noticed.
+ * @param onEndless called once. After that, the thread does nothing until it's terminated.
+ */
 export function watchLoops(onEndless: (place: Place) => void): void {
   const dscWatchLoop = (file: string, line: number) => {
     let immediate = immediateCount;

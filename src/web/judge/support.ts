@@ -7,7 +7,7 @@ const INSTEAD = 'so use another browser, or continue on your computer.';
 
 /** @returns one sentence if this browser can't judge code in this language */
 export function whyUnsupported(language: Language): string | undefined {
-  // It's the newest feature that the judge uses.
+  // `JSON.rawJSON` is the newest feature that the judge uses.
   if (!('rawJSON' in JSON)) return `This browser is too old to run the checks, ${INSTEAD}`;
   if (throws(() => new Function('')))
     return `This browser doesn't let the page run your code (eval is blocked), ${INSTEAD}`;

@@ -38,7 +38,11 @@ const AS_WRITTEN = { disableESTransforms: true, keepUnusedImports: true };
 
 const withoutTypes = (text: string) => transform(text, { ...AS_WRITTEN, transforms: ['typescript'] }).code;
 
-/** @param path absolute, for errors @throws Refusal */
+/**
+ * Turns a reader's TypeScript module into JavaScript that a page can run.
+ * @param path absolute, for errors
+ * @throws Refusal
+ */
 export function translate(text: string, path: string): Translated {
   const { script, tree } = read(text, path);
   const module: Translated = { code: '', imports: [], exports: [], isAsync: false };

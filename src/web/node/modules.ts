@@ -147,7 +147,11 @@ for (const [name, members] of Object.entries(NODE_EXPORTS)) {
   }
 }
 
-/** @param name with or without `node:` @returns undefined if Node has no such module */
+/**
+ * The page's stand-in for one of Node's modules.
+ * @param name with or without `node:`
+ * @returns undefined if Node has no such module
+ */
 export function builtIn(name: string): any {
   return MODULES[name.replace(/^node:/, '')];
 }

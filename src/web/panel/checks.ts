@@ -76,7 +76,10 @@ function detailOf(result: CheckResult | undefined): string {
     : `, ${(result.ms / 1000).toFixed(1)} s`;
 }
 
-/** @param run the id of the recorded run */
+/**
+ * The panel's own links and hints for the shared view of an outcome.
+ * @param run the id of the recorded run
+ */
 function panelHost(run: string): OutcomeHost {
   const prose = (text: string) => withCode(withNpx(text));
   return {

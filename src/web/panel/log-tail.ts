@@ -21,7 +21,10 @@ export class LogTail {
     this.body = element('div', {}, element('p', { class: 'ui-row' }, this.#node), this.#scroll);
   }
 
-  /** @param names the nodes to choose from */
+  /**
+   * Updates the menu of nodes.
+   * @param names the nodes to choose from
+   */
   choices(names: readonly string[]): void {
     const present = [...this.#node.options].slice(1).map(({ value }) => value);
     if (present.join() === names.join()) return;

@@ -74,7 +74,10 @@ class PredictionForm {
     });
   }
 
-  /** @param request returns what to say when it's done */
+  /**
+   * Shows `meanwhile` until a request to dsc has ended.
+   * @param request returns what to say when it's done
+   */
   async #request(meanwhile: string, request: () => Promise<string>): Promise<void> {
     const controls = this.#form.querySelectorAll<HTMLButtonElement | HTMLFieldSetElement>('button, fieldset');
     for (const control of controls) control.disabled = true;

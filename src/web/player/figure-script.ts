@@ -46,7 +46,10 @@ const DEFAULTS = {
 const NUMBERS = ['session', 'seed', 'begin', 'picture'] as const;
 const TEXTS = ['question', 'caption'] as const;
 
-/** @param file its path in this package, for error messages */
+/**
+ * Reads a story from `book/clusters/`, and lists what's wrong with it.
+ * @param file its path in this package, for error messages
+ */
 export function parseFigureScript(file: string, text: string): { script: FigureScript; problems: Problem[] } {
   const yaml = readLocatedYaml(file, text);
   const given = { ...DEFAULTS, ...Object(yaml.value) } as Record<string, unknown>;

@@ -27,7 +27,10 @@ export class News {
     this.tell(`At ${(now / 1_000).toFixed(2)} seconds: ${describe(model)}`);
   }
 
-  /** @param why empty if there's nothing wrong anymore */
+  /**
+   * Shows why the reader's action can't be done.
+   * @param why empty if there's nothing wrong anymore
+   */
   refuse(why: string): void {
     write(this.#refusal, why);
   }

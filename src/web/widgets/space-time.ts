@@ -268,7 +268,7 @@ export class SpaceTime {
     if (lost) this.#lost([x(sentAt), y(from)], [x(sentAt + 60), y(to)]);
     else if (deliveredAt !== null) this.#arrow([x(sentAt), y(from)], [x(deliveredAt), y(to)], true);
     else {
-      // It's somewhere on its way. If nothing says when it arrives, it's drawn as if it arrived now.
+      // The message is still on its way. If nothing says when it arrives, it's drawn as if it arrived now.
       const way = dueAt === undefined ? 1 : Math.min(1, (now - sentAt) / (dueAt - sentAt));
       this.#arrow([x(sentAt), y(from)], [x(now), y(from) + way * (y(to) - y(from))], false);
     }

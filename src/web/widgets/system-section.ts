@@ -56,6 +56,7 @@ function groupOf(columns: number): HTMLElement {
   return element('tbody', {}, first, element('tr', { hidden: true }, items));
 }
 
+/** Fills a pair of table rows: the first has the plain cells, and the second has a list, if there is one. */
 function update(group: HTMLElement, row: readonly Cell[], columns: number): void {
   const [first, second] = group.children as unknown as [HTMLElement, HTMLElement];
   for (const [at, cell] of [...first.children].entries()) write(cell, String(row[at] ?? ''));

@@ -121,7 +121,7 @@ const BREAKS = [
   {
     what: 'a check without a mutant',
     file: 'lessons/session-01/checks/stops-politely.ts',
-    from: /^ +stands:\s+.*\n/m,
+    from: /^ +worthKeeping:\s+.*\n/m,
     to: '',
     problem:
       /^lessons\/session-01\/checks\/stops-politely.ts:\d+: no mutant .* npm run mutants -- --session 1 /,
