@@ -2,8 +2,8 @@
 import { Chalk } from 'chalk';
 import { JSDOM } from 'jsdom';
 import { expect, test, vi } from 'vitest';
-import { renderChecks } from '../../src/cli/commands/list.ts';
 import type { Context } from '../../src/cli/context.ts';
+import { renderChecks } from '../../src/cli/session/session-details.ts';
 import { plainPage, verifySummary } from '../../src/cli/verify/verdict-text.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { trackOf } from '../../src/course/workspace/track.ts';

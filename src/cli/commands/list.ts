@@ -1,18 +1,10 @@
 import widthOf from 'fast-string-width';
-import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
-import { readProgress } from '../../course/workspace/progress.ts';
-import { trackOf } from '../../course/workspace/track.ts';
 import { findFromScratch, findWorkspace } from '../../course/workspace/workspace.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import type { Standing } from '../../verify/outcome.ts';
 import type { Context } from '../context.ts';
-import { asTyped } from '../output/as-typed.ts';
-import { inline } from '../output/inline.ts';
-import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { shownPath } from '../output/shown-path.ts';
-import { markOf } from '../output/standing.ts';
 import { renderTable } from '../output/table.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { type CourseEntry, courseEntries, nextStep } from '../session/course-entries.ts';
@@ -20,7 +12,10 @@ import { type CourseEntry, courseEntries, nextStep } from '../session/course-ent
 /** `dsc list`: the sessions, and how far the learner has gotten; with a session, its chapters and checks. */
 export async function run(options: OptionsOf<'list'>, context: Context): Promise<ExitCode> {
   const entries = await courseEntries(context.cwd);
-  if (options.session !== undefined) return showSession(options, entries, context);
+  if (options.session !== undefined) {
+    const { showSession } = await import('../session/session-details.ts');
+    return showSession(options.session, options, entries, context);
+  }
   if (options.json) context.print(JSON.stringify({ sessions: entries }, null, 2));
   else
     context.print(
@@ -63,75 +58,4 @@ function chaptersOf({ chapters }: CourseEntry): string {
   const last = chapters.at(-1);
   if (first === undefined) return '';
   return first === last ? `ch. ${first}` : `ch. ${first}-${last}`;
-}
-
-async function showSession(
-  { session, json }: OptionsOf<'list'>,
-  entries: readonly CourseEntry[],
-  context: Context,
-): Promise<ExitCode> {
-  const lesson = await loadLesson(parseSession(session!));
-  const entry = entries.find(({ number }) => number === lesson.number)!;
-  const { chapterPages } = await import('../../book/pages/list-pages.ts');
-  const chapters = await chapterPages(entry.chapters);
-  if (json) {
-    const checks = await checksOf(lesson.number, context.cwd);
-    context.print(JSON.stringify({ ...entry, chapters, checks }, null, 2));
-    return ExitCode.ok;
-  }
-  const { paint } = context;
-  const { chapterLines } = await import('../output/chapter-lines.ts');
-  context.print(
-    paint.bold(`Session ${lesson.number}: ${lesson.title}`),
-    '',
-    paint.bold('Chapters'),
-    ...(await chapterLines('book', entry.chapters, context)),
-  );
-  context.print('', ...(await renderChecks(lesson.number, context)));
-  const next = entry.current
-    ? await nextStep(entries, context)
-    : [asTyped(`Next: dsc start session-${lesson.number}`)];
-  context.print('', ...next);
-  return ExitCode.ok;
-}
-
-/** A session's functions and checks, each with a mark for its last result. */
-export async function renderChecks(session: number, context: Context): Promise<string[]> {
-  const { paint, width } = context;
-  const checks = await checksOf(session, context.cwd);
-  const verified = checks.some(({ verdict, why }) => verdict !== null || why);
-  const column = Math.max(...checks.map(({ id }) => id.length));
-  const open = checks.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
-  return [
-    `${paint.bold(checks[0]?.stage ? 'Stages' : 'Checks')} ${paint.dim(`(${verified ? 'in your last run' : 'not verified yet'})`)}`,
-    ...checks.map(({ id, promise, verdict, stage }) => {
-      const name = `${stage ? `${stage} `.padStart(3) : ''}${id.padEnd(column)}`;
-      return paragraph(
-        `  ${markOf(verdict ?? 'not-judged', context)} ${name}  `,
-        inline(promise, paint),
-        width,
-      );
-    }),
-    ...notJudgedSection(open, context),
-  ];
-}
-
-/** The functions and checks of a session, in order, each with its last result; null if there's none, and perhaps why. */
-async function checksOf(
-  session: number,
-  cwd: string,
-): Promise<{ id: string; promise: string; stage?: number; verdict: Standing | null; why?: string }[]> {
-  const { loadSuite, promisesOf } = await import('../../verify/suite.ts');
-  const { readResults } = await import('../../session/saved-results.ts');
-  const workspace = await findWorkspace(cwd);
-  const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
-  const progress = workspace ? await readProgress(workspace) : undefined;
-  const all = promisesOf(await loadSuite(trackOf(progress), session, progress?.languages[0]));
-  return all.map(({ id, promise, stage }) => {
-    const saved = verdicts[id];
-    const check = { id, promise, ...(stage && { stage: stage.number }) };
-    if (typeof saved !== 'object') return { ...check, verdict: saved ?? null };
-    // A stage that wasn't reached needs no reason, because stages always run in order.
-    return { ...check, verdict: null, ...(!(stage && saved.reason === 'not-reached') && { why: saved.why }) };
-  });
 }

@@ -1,0 +1,87 @@
+import { chapterPages } from '../../book/pages/list-pages.ts';
+import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
+import { readProgress } from '../../course/workspace/progress.ts';
+import { trackOf } from '../../course/workspace/track.ts';
+import { findWorkspace } from '../../course/workspace/workspace.ts';
+import { ExitCode } from '../../machine/user-error.ts';
+import { readResults } from '../../session/saved-results.ts';
+import type { Standing } from '../../verify/outcome.ts';
+import { loadSuite, promisesOf } from '../../verify/suite.ts';
+import type { Context } from '../context.ts';
+import { asTyped } from '../output/as-typed.ts';
+import { chapterLines } from '../output/chapter-lines.ts';
+import { inline } from '../output/inline.ts';
+import { notJudgedSection } from '../output/not-judged.ts';
+import { paragraph } from '../output/paragraph.ts';
+import { markOf } from '../output/standing.ts';
+import type { OptionsOf } from '../program/program.ts';
+import { type CourseEntry, nextStep } from './course-entries.ts';
+
+/** Prints a session's chapters and checks. */
+export async function showSession(
+  session: string,
+  { json }: OptionsOf<'list'>,
+  entries: readonly CourseEntry[],
+  context: Context,
+): Promise<ExitCode> {
+  const lesson = await loadLesson(parseSession(session));
+  const entry = entries.find(({ number }) => number === lesson.number)!;
+  const chapters = await chapterPages(entry.chapters);
+  if (json) {
+    const checks = await checksOf(lesson.number, context.cwd);
+    context.print(JSON.stringify({ ...entry, chapters, checks }, null, 2));
+    return ExitCode.ok;
+  }
+  const { paint } = context;
+  context.print(
+    paint.bold(`Session ${lesson.number}: ${lesson.title}`),
+    '',
+    paint.bold('Chapters'),
+    ...(await chapterLines('book', entry.chapters, context)),
+  );
+  context.print('', ...(await renderChecks(lesson.number, context)));
+  const next = entry.current
+    ? await nextStep(entries, context)
+    : [asTyped(`Next: dsc start session-${lesson.number}`)];
+  context.print('', ...next);
+  return ExitCode.ok;
+}
+
+/** A session's functions and checks, each with a mark for its last result. */
+export async function renderChecks(session: number, context: Context): Promise<string[]> {
+  const { paint, width } = context;
+  const checks = await checksOf(session, context.cwd);
+  const verified = checks.some(({ verdict, why }) => verdict !== null || why);
+  const column = Math.max(...checks.map(({ id }) => id.length));
+  const open = checks.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
+  return [
+    `${paint.bold(checks[0]?.stage ? 'Stages' : 'Checks')} ${paint.dim(`(${verified ? 'in your last run' : 'not verified yet'})`)}`,
+    ...checks.map(({ id, promise, verdict, stage }) => {
+      const name = `${stage ? `${stage} `.padStart(3) : ''}${id.padEnd(column)}`;
+      return paragraph(
+        `  ${markOf(verdict ?? 'not-judged', context)} ${name}  `,
+        inline(promise, paint),
+        width,
+      );
+    }),
+    ...notJudgedSection(open, context),
+  ];
+}
+
+/** The functions and checks of a session, in order, each with its last result; null if there's none, and perhaps why. */
+async function checksOf(
+  session: number,
+  cwd: string,
+): Promise<{ id: string; promise: string; stage?: number; verdict: Standing | null; why?: string }[]> {
+  const workspace = await findWorkspace(cwd);
+  const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
+  const progress = workspace ? await readProgress(workspace) : undefined;
+  const all = promisesOf(await loadSuite(trackOf(progress), session, progress?.languages[0]));
+  return all.map(({ id, promise, stage }) => {
+    const saved = verdicts[id];
+    const check = { id, promise, ...(stage && { stage: stage.number }) };
+    if (typeof saved !== 'object') return { ...check, verdict: saved ?? null };
+    // A stage that wasn't reached needs no reason, because stages always run in order.
+    return { ...check, verdict: null, ...(!(stage && saved.reason === 'not-reached') && { why: saved.why }) };
+  });
+}
