@@ -154,7 +154,11 @@ export class ProcessRuntime implements Runtime {
     const record = await this.#record(service);
     if (!record || processState(record) === 'gone') return;
     kill(record);
-    await until(() => processState(record) === 'gone', { withinMs: 10_000, what: `${service} to die` });
+    await until(() => processState(record) === 'gone', {
+      withinMs: 10_000,
+      everyMs: 2,
+      what: `${service} to die`,
+    });
   }
 
   async terminate(service: string, graceMs: number): Promise<{ exitCode: number | null; ms: number }> {
@@ -170,7 +174,11 @@ export class ProcessRuntime implements Runtime {
       });
     }
     try {
-      await until(() => processState(record) === 'gone', { withinMs: graceMs, what: `${service} to exit` });
+      await until(() => processState(record) === 'gone', {
+        withinMs: graceMs,
+        everyMs: 2,
+        what: `${service} to exit`,
+      });
       killOrphans(record);
     } catch {
       await this.kill(service);
