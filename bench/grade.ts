@@ -1,4 +1,4 @@
-/** Grades a class of thirty twice, and compares that with a `dsc verify` of each submission. */
+/** Grades a small class twice, and compares that with a `dsc verify` of each submission. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -12,6 +12,8 @@ import { DSC } from './workspace.ts';
 
 /** The quickest one to verify. */
 const SESSION = 6;
+
+const CLASS_SIZE = 10;
 
 const KINDS = Object.entries({
   correct: { solved: Infinity },
@@ -46,8 +48,8 @@ export async function measureGrade(): Promise<string[]> {
     const withPoints = first.result.filter(({ points }) => points !== null).length;
     const ratio = (first.seconds + second.seconds) / 2 / verifies.seconds;
     return [
-      `| \`dsc grade ${SESSION}\` of 30 submissions (correct, partial, broken, untouched, and empty, in both languages, and one from scratch) / 30 times \`dsc verify --all\` on processes | ${ratio.toFixed(2)} (${first.seconds} s and ${second.seconds} s / ${verifies.seconds} s) | |`,
-      `| submissions with the same points in both runs | ${withPoints} | 30 |`,
+      `| \`dsc grade ${SESSION}\` of ${CLASS_SIZE} submissions (correct, partial, broken, untouched, and empty, in both languages, and one from scratch) / ${CLASS_SIZE} times \`dsc verify --all\` on processes | ${ratio.toFixed(2)} (${first.seconds} s and ${second.seconds} s / ${verifies.seconds} s) | |`,
+      `| submissions with the same points in both runs | ${withPoints} | ${CLASS_SIZE} |`,
     ];
   } finally {
     await removeFolder(root);
@@ -57,7 +59,7 @@ export async function measureGrade(): Promise<string[]> {
 /** @returns the names of the guided submissions */
 async function writeClass(root: string): Promise<string[]> {
   const names: string[] = [];
-  for (let number = 0; number < 29; number++) {
+  for (let number = 0; number < CLASS_SIZE - 1; number++) {
     const [kind, work] = KINDS[number % KINDS.length]!;
     const language = LANGUAGES[number % 3 === 2 ? 1 : 0]!;
     names.push(`${number}-${language}-${kind}`);

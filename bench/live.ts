@@ -25,9 +25,9 @@ const DSC = packagePath('bin/dsc.js');
 const NODES = ['node1', 'node2', 'node3', 'node4', 'node5'];
 const CHAPTER = 'consensus/15-consensus-system.html';
 /** How long to inject random faults, s. */
-const CHAOS_S = Number(process.env.DSC_BENCH_CHAOS_S ?? 600);
+const CHAOS_S = Number(process.env.DSC_BENCH_CHAOS_S ?? 30);
 /** How many times to compare a period with the panel to one without it, and the length of each period, s. */
-const PAIRS = Number(process.env.DSC_BENCH_PAIRS ?? 10);
+const PAIRS = Number(process.env.DSC_BENCH_PAIRS ?? 2);
 const STRETCH_S = 8;
 const CLIENTS = 4;
 /** The minimum time between a client's requests in a cluster under normal load, ms. */

@@ -1,9 +1,9 @@
 /**
  * Runs the benchmarks. Where possible, results are ratios to another program in the same run.
- *   node bench/run.ts [start-up] [stack] [watch] [verify] [simulation] [chat] [raft] [book] [clusters] [page] [live] [grade]
- * By default, it runs all parts. DSC_BENCH_SESSIONS=3,9 limits `watch`, `verify`, and `simulation` to these sessions.
- * For `live`, DSC_BENCH_CHAOS_S=60 shortens the ten minutes of random faults, and DSC_BENCH_PAIRS=3 reduces
- * the number of comparisons. Updates only the sections of bench/RESULTS.md that were measured.
+ *   node bench/run.ts [part...]
+ * By default, it runs all parts, in under 20 minutes, and writes bench/RESULTS.md. Single parts are only printed.
+ * For more: DSC_BENCH_SESSIONS=1,2,3 (`watch`, `verify`, `story`, and `simulation`), DSC_BENCH_PAIRS=10 (comparisons in
+ * `stack` and `live`), and DSC_BENCH_CHAOS_S=600 (seconds of random faults in `live`).
  */
 import { spawnSync } from 'node:child_process';
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -24,6 +24,7 @@ const parts: Record<string, () => Promise<void>> = {
   stack,
   watch,
   verify,
+  story,
   simulation,
   chat,
   raft,
@@ -35,37 +36,29 @@ const parts: Record<string, () => Promise<void>> = {
 };
 const unknown = wanted.find((name) => !Object.hasOwn(parts, name));
 if (unknown) throw new Error(`There's no part ${unknown}, only ${Object.keys(parts).join(', ')}.`);
+const sections: string[] = [];
 for (const [name, measure] of Object.entries(parts)) {
   if (wanted.length > 0 && !wanted.includes(name)) continue;
   rows = ['| what | measured | budget |', '| --- | --- | --- |'];
+  console.error(`Measuring ${name} (${Math.round(process.uptime())} s so far) ...`);
   await measure();
-  const section = describe(name);
-  console.log(section);
-  await renew(name, section);
+  sections.push([`## ${name}`, '', ...rows, ''].join('\n'));
+  console.log(sections.at(-1));
 }
+if (wanted.length === 0) await writeFile(RESULTS, [introduction(), ...sections].join('\n'));
 
-/** A section of the results: the machine, and the measurements. */
-function describe(part: string): string {
+function introduction(): string {
   const machine = `${cpus().length} cores (${cpus()[0]?.model.trim()}), ${Math.round(totalmem() / 2 ** 30)} GiB`;
   const docker = engine.found ? engine.description : 'no Docker';
   const python = spawnSync('python3', ['--version'], { encoding: 'utf8' }).stdout.trim();
   return [
-    `## ${part}`,
+    '# Benchmarks',
+    '',
+    `One run of \`npm run bench\` wrote this page, in ${Math.round(process.uptime() / 60)} minutes. \`run.ts\` says how to measure more.`,
     '',
     `${new Date().toISOString().slice(0, 10)}, ${machine}, Node ${process.version}, ${python}, ${docker}.`,
     '',
-    ...rows,
-    '',
   ].join('\n');
-}
-
-/** Replaces a section of the results. */
-async function renew(part: string, section: string): Promise<void> {
-  const [title = '', ...present] = (await readFile(RESULTS, 'utf8')).split(/^(?=## )/m);
-  const sections = new Map(present.map((text) => [text.slice(3, text.indexOf('\n')), text]));
-  sections.set(part, section);
-  const inOrder = Object.keys(parts).flatMap((name) => sections.get(name) ?? []);
-  await writeFile(RESULTS, `${[title, ...inOrder].map((text) => text.trimEnd()).join('\n\n')}\n`);
 }
 
 /** Start-up of the CLI, compared with Node alone. */
@@ -103,6 +96,12 @@ async function watch(): Promise<void> {
 async function verify(): Promise<void> {
   const { measureVerify } = await import('./verify.ts');
   rows = await measureVerify(engine.found);
+}
+
+/** How long learners wait to see what their bug breaks. */
+async function story(): Promise<void> {
+  const { measureStory } = await import('./story.ts');
+  rows = await measureStory();
 }
 
 /** Grading a class, compared with verifying each submission. */

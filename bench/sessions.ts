@@ -1,15 +1,15 @@
-import { availableSessions } from '../src/course/lessons/sessions.ts';
+/** By default, an early session and a late one. */
+const SESSIONS = (process.env.DSC_BENCH_SESSIONS ?? '2,9').split(',').map(Number);
 
 /**
- * Measures every session in both languages, or only the sessions in DSC_BENCH_SESSIONS.
+ * Measures the chosen sessions in both languages.
  * @returns the cells of a table, row by row
  */
 export async function eachSession(
   measure: (session: number, lang: 'ts' | 'py') => Promise<string[]>,
 ): Promise<string[][]> {
   const rows: string[][] = [];
-  for (const session of process.env.DSC_BENCH_SESSIONS?.split(',').map(Number) ??
-    (await availableSessions())) {
+  for (const session of SESSIONS) {
     for (const lang of ['ts', 'py'] as const) {
       rows.push([`${session}, ${lang}`, ...(await measure(session, lang))]);
       console.error(rows.at(-1)!.join(' | '));

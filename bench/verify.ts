@@ -16,20 +16,18 @@ export async function measureVerify(hasDocker: boolean): Promise<string[]> {
     const onProcesses = await inWorkspace({ session, lang, runtime: 'process' }, async (workspace) => {
       const starter = await quietMedian(RUNS, () => timeToVerdict(workspace, [], ExitCode.checksFailed));
       await writeSolution(workspace, session);
-      const live = await timeToVerdict(workspace, ['--live']);
       const first = await quietMedian(RUNS, () => timeToVerdict(workspace, ['--simulated']));
-      return { starter, live, first, both: await quietMedian(RUNS, () => timeToVerdict(workspace, [])) };
+      return { starter, first, both: await quietMedian(RUNS, () => timeToVerdict(workspace, [])) };
     });
-    const { starter, live, first, both } = onProcesses;
+    const { starter, first, both } = onProcesses;
     const show = ({ ms, isDisturbed }: Measured, budgetMs: number) =>
-      `${seconds(ms, budgetMs)}${isDisturbed ? '†' : ''} (${(ms / live).toFixed(2)})`;
+      `${seconds(ms, budgetMs)}${isDisturbed ? '†' : ''}`;
     const inDocker = () =>
       inWorkspace({ session, lang, runtime: 'docker' }, async (workspace) => {
         await writeSolution(workspace, session);
         return show(await quietMedian(1, () => timeToVerdict(workspace, [])), 18_000);
       });
     return [
-      seconds(live),
       show(starter, 2_000),
       show(first, lang === 'ts' ? 3_000 : 8_000),
       show(both, 10_000),
@@ -37,14 +35,13 @@ export async function measureVerify(hasDocker: boolean): Promise<string[]> {
     ];
   });
   const columns = [
-    'all checks live',
     'untouched starter, <= 2 s',
     'first act, <= 3 s (py: 8 s)',
     'both acts on processes, <= 10 s',
     'both acts in Docker, <= 18 s',
   ];
   return [
-    `The median of ${RUNS} runs; a single run in the first and last columns. In parentheses: the ratio to all checks on live nodes, which is how dsc used to verify. A † means that other machines kept taking CPU time from this one.`,
+    `The median of ${RUNS} runs; a single run in the last column. A † means that other machines kept taking CPU time from this one.`,
     '',
     ...table(columns, rows),
   ];
