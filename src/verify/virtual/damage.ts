@@ -187,7 +187,9 @@ async function bestRun(
     if (best && job.seed >= DEEP && best.job.seed < DEEP) break;
     onProgress?.(index + 1, jobs.length);
     const result = await running[index]!;
-    if (result.unsimulated) return best ?? 'unclear';
+    if (result.unsimulated && index === 0) return 'unclear';
+    // A bug can flood one run with messages, and still show in another. Those runs are slow, so any story will do.
+    if (result.unsimulated && best) break;
     const isBetter = best ? showsHarm(result) : isBroken(result);
     if (!isBetter || !(await isOwn({ job, result }))) continue;
     best = { job, result };
