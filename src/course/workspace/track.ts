@@ -34,7 +34,7 @@ export const GUIDED: Track = {
   suite: 'checks',
   search: 'ordinary',
   simulation: 'required',
-  firstPage: ({ chapters }) => chapters[0]!,
+  firstPage: ({ chapters }) => chapters[0],
   codeFolder: (_lesson, language) => language,
   workPaths: exercisePaths,
   languages: (_workspace, _lesson, chosen) => chosen,

@@ -49,7 +49,7 @@ type Definition<F> = Effect<F> & {
 
 const HEAL = () => 'Undo: dsc chaos heal';
 
-/** The kinds of faults. docs/ARCHITECTURE.md says how to add one. */
+/** The kinds of faults. docs/CONTRIBUTING.md says how to add one. */
 const KINDS = {
   /** The node dies at once (SIGKILL), and stays dead until it's restarted. */
   kill: {
