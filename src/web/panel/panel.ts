@@ -54,7 +54,7 @@ class Panel {
   readonly #act: OnFault = (what, args = []) => void this.#send(what, args);
   readonly #faults = new ClusterFaults(this.#act);
   readonly #cards = new NodeCards(this.#act);
-  readonly #ring = element('div', { class: 'cluster-scene' });
+  readonly #ring = element('div', { class: 'cluster-drawing' });
   readonly #canvas = element('canvas', {
     role: 'img',
     'aria-label': 'Messages between the nodes, as an animated diagram',

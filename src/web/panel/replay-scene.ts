@@ -14,7 +14,7 @@ const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
 
 /** The nodes as they were at a step of a recorded check, and the step's message between them. */
 export class ReplayScene {
-  readonly body = element('div', { class: 'cluster-scene' });
+  readonly body = element('div', { class: 'cluster-drawing' });
   readonly #hasClient: boolean;
   /** The node that each named client is connected to. */
   readonly #people: Readonly<Record<string, string>>;

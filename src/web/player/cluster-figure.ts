@@ -25,7 +25,7 @@ export class ClusterFigure {
   readonly #client: string | undefined;
   readonly #windowMs: number;
   readonly #people: Story['people'];
-  readonly #ring = element('div', { class: 'cluster-scene' });
+  readonly #ring = element('div', { class: 'cluster-drawing' });
   readonly #canvas = element('canvas', {
     role: 'img',
     'aria-label': 'The latest messages between the nodes, as a diagram',

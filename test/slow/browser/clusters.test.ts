@@ -140,7 +140,7 @@ describe('a link to a moment', () => {
     clock: await figure(page).locator('.cluster-clock').textContent(),
     states: await states(page),
     actions: await figure(page).locator('.cluster-time li').allTextContents(),
-    ring: await figure(page).locator('.cluster-scene').innerHTML(),
+    ring: await figure(page).locator('.cluster-drawing').innerHTML(),
   });
 
   test('shows the same run to someone else, and scrolls to it', async () => {
