@@ -14,7 +14,7 @@ import { seconds } from './sessions.ts';
 import { DSC, inWorkspace, timed } from './workspace.ts';
 
 const SESSION = 8;
-const ROUNDS = 3;
+const ROUNDS = 2;
 
 /** In ms. */
 type Times = Record<'the first function' | 'the whole session', number>;

@@ -7,7 +7,7 @@ import { until } from '../src/machine/wait.ts';
 import { median } from './median.ts';
 import { Cluster, type System, systemsToMeasure } from './raft-clusters.ts';
 
-const ROUNDS = 3;
+const ROUNDS = 2;
 const FAILOVERS = 3;
 const MANY_CLIENTS = 8;
 /** How long the warm-up and each load last, ms. */

@@ -1,5 +1,5 @@
-/** By default, an early session and a late one. */
-const SESSIONS = (process.env.DSC_BENCH_SESSIONS ?? '2,9').split(',').map(Number);
+/** By default, one of the slowest sessions. */
+const SESSIONS = (process.env.DSC_BENCH_SESSIONS ?? '9').split(',').map(Number);
 
 /**
  * Measures the chosen sessions in both languages.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { median } from './median.ts';
 import { DSC, inWorkspace, timed } from './workspace.ts';
 
-const ROUNDS = Number(process.env.DSC_BENCH_PAIRS ?? 2);
+const ROUNDS = Number(process.env.DSC_BENCH_PAIRS ?? 1);
 
 const LANGUAGES = [
   { lang: 'ts', folder: 'typescript', comment: '//' },
