@@ -77,7 +77,7 @@ test("with TMPDIR and the code behind links, a broken promise is the code's faul
   await rename(join(course, 'typescript'), elsewhere);
   await symlink(elsewhere, join(course, 'typescript'));
   const { results } = json(await dsc(['verify', 'one-id', '--json'], course, await linkedTmpdir()));
-  expect(results).toMatchObject([{ id: 'one-id', verdict: 'unwritten' }]);
+  expect(results).toMatchObject([{ id: 'one-id', verdict: 'fail' }]);
   expect(results[0].outcome.kind).not.toBe('not-started');
 });
 
