@@ -157,7 +157,8 @@ class Loop {
       case 'load-page': {
         const lines = await pageLines(effect.content, this.#state, this.#context).catch((error) => {
           if (!asUserError(error)) throw error;
-          return [renderError(error, { ...this.#context, json: false })];
+          const { paint, width, cwd, verbose } = this.#context;
+          return [renderError(error, { paint, width, cwd, verbose, json: false })];
         });
         return this.#send({ type: 'page-loaded', content: effect.content, lines });
       }
