@@ -1,7 +1,7 @@
 /**
  * Runs the benchmarks. Where possible, results are ratios to another program in the same run.
  *   node bench/run.ts [part...]
- * By default, it runs all parts, in under 20 minutes, and writes bench/RESULTS.md. Single parts are only printed.
+ * By default, it runs all parts, and writes bench/RESULTS.md. Single parts are only printed.
  * For more: DSC_BENCH_SESSIONS=1,2,3 (`watch`, `verify`, `story`, and `simulation`), DSC_BENCH_PAIRS=10 (comparisons in
  * `stack` and `live`), and DSC_BENCH_CHAOS_S=600 (seconds of random faults in `live`).
  */
