@@ -25,7 +25,7 @@ import type { ActReport, ActRequest, Credit } from './protocol.ts';
 import { creditFor, trackOfProgram } from './protocol.ts';
 
 export interface Box {
-  /** A folder for the submission that doesn't exist yet. */
+  /** Where to put the submission. This folder doesn't exist yet. */
   workspace: string;
   /** The id of the user that builds and runs live nodes, if that isn't this process's. */
   user: number | undefined;

@@ -4,7 +4,7 @@ import { trackOfProgram } from './protocol.ts';
 import { type Item, type Rubric, total } from './rubric.ts';
 import type { Submission } from './submission.ts';
 
-/** The second is for checks whose situation never arose with the first. */
+/** The second seed is for checks whose situation never arose with the first. */
 export const SEEDS = [1, 1001] as const;
 
 /** Runs an act. @returns its report, or why there's none */
@@ -17,7 +17,7 @@ export interface Grade {
   points: number | null;
   /** For each promise of the rubric, by id. */
   outcomes: Record<string, Credit>;
-  /** Sentences for that person. */
+  /** Notes for the instructor. */
   notes: string[];
   feedback: string;
 }

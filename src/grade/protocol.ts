@@ -7,7 +7,7 @@ import type { Outcome } from '../verify/outcome.ts';
 
 /** The code to judge. */
 export interface Program {
-  /** Undefined from scratch, where the Dockerfile says it. */
+  /** Undefined for a program built from scratch, whose Dockerfile determines its language. */
   language: Language | undefined;
   /** Each file's path, with `/`, and its content in base64. */
   files: [string, string][];

@@ -26,8 +26,8 @@ export async function showSession(
 ): Promise<ExitCode> {
   const lesson = await loadLesson(parseSession(session));
   const entry = entries.find(({ number }) => number === lesson.number)!;
-  const chapters = await chapterPages(entry.chapters);
   if (json) {
+    const chapters = await chapterPages(entry.chapters);
     const checks = await checksOf(lesson.number, context.cwd);
     context.print(JSON.stringify({ ...entry, chapters, checks }, null, 2));
     return ExitCode.ok;
@@ -54,18 +54,16 @@ export async function renderChecks(session: number, context: Context): Promise<s
   const verified = checks.some(({ verdict, why }) => verdict !== null || why);
   const column = Math.max(...checks.map(({ id }) => id.length));
   const open = checks.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
-  return [
-    `${paint.bold(checks[0]?.stage ? 'Stages' : 'Checks')} ${paint.dim(`(${verified ? 'in your last run' : 'not verified yet'})`)}`,
-    ...checks.map(({ id, promise, verdict, stage }) => {
-      const name = `${stage ? `${stage} `.padStart(3) : ''}${id.padEnd(column)}`;
-      return paragraph(
-        `  ${markOf(verdict ?? 'not-judged', context)} ${name}  `,
-        inline(promise, paint),
-        width,
-      );
-    }),
-    ...notJudgedSection(open, context),
-  ];
+  const title = checks[0]?.stage ? 'Stages' : 'Checks';
+  const status = verified ? '(in your last run)' : '(not verified yet)';
+  const heading = `${paint.bold(title)} ${paint.dim(status)}`;
+  const rows = checks.map(({ id, promise, verdict, stage }) => {
+    const mark = markOf(verdict ?? 'not-judged', context);
+    const number = stage ? `${stage} `.padStart(3) : '';
+    const label = `  ${mark} ${number}${id.padEnd(column)}  `;
+    return paragraph(label, inline(promise, paint), width);
+  });
+  return [heading, ...rows, ...notJudgedSection(open, context)];
 }
 
 /** The functions and checks of a session, in order, each with its last result; null if there's none, and perhaps why. */
@@ -82,6 +80,7 @@ async function checksOf(
     const check = { id, promise, ...(stage && { stage: stage.number }) };
     if (typeof saved !== 'object') return { ...check, verdict: saved ?? null };
     // A stage that wasn't reached needs no reason, because stages always run in order.
-    return { ...check, verdict: null, ...(!(stage && saved.reason === 'not-reached') && { why: saved.why }) };
+    if (stage && saved.reason === 'not-reached') return { ...check, verdict: null };
+    return { ...check, verdict: null, why: saved.why };
   });
 }

@@ -117,15 +117,13 @@ function nothingToDebug(
 }
 
 function notAFunction({ checks: [check] }: Plan, { command }: TypedCommand): UserError {
-  return new UserError(
-    `${check?.stage ? 'A stage' : check?.id} needs a whole cluster, and --debug runs a single call.`,
-    {
-      code: 'not-a-function',
-      why: 'For a check, add prints to your code. Its report shows them, and so does dsc replay.',
-      fix: check?.stage ? command : `${command} --debug finds a function that fails.`,
-      exitCode: ExitCode.usage,
-    },
-  );
+  const subject = check?.stage ? 'A stage' : check?.id;
+  return new UserError(`${subject} needs a whole cluster, and --debug runs a single call.`, {
+    code: 'not-a-function',
+    why: 'For a check, add prints to your code. Its report shows them, and so does dsc replay.',
+    fix: check?.stage ? command : `${command} --debug finds a function that fails.`,
+    exitCode: ExitCode.usage,
+  });
 }
 
 /** @returns where a function begins; undefined if the learner's code has breakpoints of its own */

@@ -68,7 +68,8 @@ export function formatBriefly(value: unknown, options: FormatOptions): string {
 export function formatError(threw: { error: string; message: string }, options: FormatOptions): string {
   const { error, message, details: _, ...fields } = threw as Record<string, unknown> & typeof threw;
   if (Object.keys(fields).length === 0) return message ? `${error}: ${message}` : error;
-  return `${error} ${formatValue(message ? fields : { ...fields, message }, { language: options.language })}`;
+  const shown = message ? fields : { ...fields, message };
+  return `${error} ${formatValue(shown, { language: options.language })}`;
 }
 
 export const throwVerb = ({ language }: FormatOptions): string => (language === 'python' ? 'raise' : 'throw');

@@ -331,7 +331,8 @@ function formatEnd(index: number, tookMs: number, isWrong: boolean, context: Sto
   // Python can't tell a function that returns None from one that returns nothing.
   if ((returned ?? null) === null) return `returns nothing${later}`;
   const fields = new Set(context.path);
-  return `returns ${isWrong ? formatBriefly(returned, { ...context, fields }) : formatOutput(returned, context)}${later}`;
+  const value = isWrong ? formatBriefly(returned, { ...context, fields }) : formatOutput(returned, context);
+  return `returns ${value}${later}`;
 }
 
 function formatFake(call: FakeCall, context: StoryContext): [text: string, result: string] {
@@ -350,10 +351,8 @@ function formatFake(call: FakeCall, context: StoryContext): [text: string, resul
     result = `${which('return')} ${formatBriefly(returns, context)}${later(' after')}`;
   if (!does) return [text, result];
   const other = does.args.map((arg) => formatBriefly(arg, context)).join(', ');
-  return [
-    text,
-    `${result ? `${result}, and` : ', which'} calls ${formatName(does.name, context.language)}(${other})`,
-  ];
+  const opening = result ? `${result}, and` : ', which';
+  return [text, `${opening} calls ${formatName(does.name, context.language)}(${other})`];
 }
 
 function answerTo({ serial, answer = -1 }: FakeCall, { answers }: StoryContext): Answer {
