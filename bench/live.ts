@@ -1,6 +1,6 @@
 /** Measures how much the panel slows down a five-node Raft cluster, and whether it keeps up during random faults. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtemp, readFile, realpath, rm } from 'node:fs/promises';
+import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { Agent, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,6 +14,7 @@ import { createWorkspace, stateFolder } from '../src/course/workspace/workspace.
 import { packagePath } from '../src/machine/package-root.ts';
 import { until } from '../src/machine/wait.ts';
 import { randomFaults } from '../src/session/faults/random-faults.ts';
+import { readProcessRecords } from '../src/stack/process/records.ts';
 import { ProcessRuntime } from '../src/stack/process/runtime.ts';
 import { Stack } from '../src/stack/stack.ts';
 import { seededRandom } from '../src/stack/wire/random.ts';
@@ -133,9 +134,9 @@ async function compare(
   await load(stack, 3_000, everyMs);
   const stretch = async (watched: boolean) => {
     const page = watched ? await open(browser, address) : undefined;
-    const cpuBefore = await clusterCpuMs(stack, workspace);
+    const cpuBefore = await clusterCpuMs(workspace);
     const writes = await load(stack, STRETCH_S * 1_000, everyMs);
-    const cpuOfAWrite = ((await clusterCpuMs(stack, workspace)) - cpuBefore) / writes;
+    const cpuOfAWrite = ((await clusterCpuMs(workspace)) - cpuBefore) / writes;
     await page?.context().close();
     // The server observes the nodes for another 10 s, in case the reader is only switching to another page.
     if (watched) await pause(11_000);
@@ -160,11 +161,8 @@ async function compare(
 }
 
 /** The CPU time of the nodes and the wire so far, ms. */
-async function clusterCpuMs(stack: Stack, workspace: string): Promise<number> {
-  const times = [...stack.services, 'wire'].map(async (name) => {
-    const { pid } = JSON.parse(await readFile(join(stateFolder(workspace), 'run', `${name}.json`), 'utf8'));
-    return cpuMs(pid);
-  });
+async function clusterCpuMs(workspace: string): Promise<number> {
+  const times = (await readProcessRecords(stateFolder(workspace))).map(({ pid }) => cpuMs(pid));
   return (await Promise.all(times)).reduce((sum, ms) => sum + ms, 0);
 }
 
