@@ -41,8 +41,7 @@ def _numbered(made: Any) -> Any:
         return made
     if made.__hash__ is _number:
         # A numbered mixin must not hide the hash of a later base class.
-        hashes = (vars(base).get("__hash__", _number) for base in made.__mro__[:-1])
-        if (inherited := next((each for each in hashes if each is not _number), _number)) is not _number:
+        if (inherited := _inherited_hash(made)) is not _number:
             made.__hash__ = inherited
     elif made.__hash__ is object.__hash__ and not issubclass(made, type):
         with contextlib.suppress(TypeError):  # Some classes refuse any change.
@@ -50,10 +49,18 @@ def _numbered(made: Any) -> Any:
     return made
 
 
+def _inherited_hash(kind: type) -> Any:
+    hashes = (vars(base).get("__hash__", _number) for base in kind.__mro__[:-1])
+    return next((each for each in hashes if each is not _number), _number)
+
+
 def _number(self: object) -> int:
     key = address_of(self)
     known = _known.get(key)
     if known is None:
+        # A decorator can copy this function into a class with other bases, as happens to `HTTPStatus`.
+        if (inherited := _inherited_hash(type(self))) is not _number:
+            return int(inherited(self))
         try:
             reference = weakref.ref(self, lambda _: _known.pop(key))
         except TypeError:  # Its class has slots.

@@ -43,6 +43,11 @@ test.each(['time.sleep(0.01)', 'await asyncio.to_thread(time.sleep, 0.01)'])(
   },
 );
 
+test('an enum that a decorator has made keeps its hash', async () => {
+  const code = 'import http.client; assert http.client.responses[404] and http.HTTPStatus.OK in {200}';
+  expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'kept' } });
+});
+
 test('aiohttp can serve a file', async () => {
   const code = [
     'from aiohttp import ClientSession, web',
