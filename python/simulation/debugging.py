@@ -67,6 +67,7 @@ def perform() -> None:
         functions,
         identity,
         unsimulated,
+        values,
     )
 
     now, chance, guard = clock.Clock(), entropy.Entropy(), unsimulated.Guard()
@@ -88,9 +89,10 @@ def perform() -> None:
     with contextlib.suppress(Exception):
         for module in call["modules"]:
             importlib.import_module(module)
+    scenario = json.loads(json.dumps(call["scenario"]), object_hook=values.read_floats)
     if "stop" in call:
         sys.setprofile(stop_at_beginning)
-    performer.perform([call["scenario"]])
+    performer.perform([scenario])
 
 
 pdb.Pdb = Debugger  # type: ignore[misc]

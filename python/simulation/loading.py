@@ -17,9 +17,22 @@ from typing import Any
 from simulation.clock import Clock
 from simulation.entropy import Entropy
 
+# Parts of popular packages that would add about a second to every start of a node.
+SLOW_TO_LOAD = (
+    "anyio._backends._asyncio",
+    "fastapi",
+    "httpcore",
+    "httpx",
+    "uvicorn.lifespan.on",
+    "uvicorn.protocols.http.auto",
+    "uvicorn.protocols.websockets.auto",
+)
+
 
 def load_packages() -> None:
     """Loads the course's packages, which takes up most of the startup time. If one is missing, the nodes say so."""
+    # Loading certificates would take a quarter of aiohttp's time, and TLS isn't simulated.
+    os.environ["SSL_CERT_FILE"] = os.devnull
     with contextlib.suppress(ImportError):
         importlib.import_module("aiohttp.web")
         # A live node loads this for its first thread.
@@ -33,6 +46,11 @@ def load_packages() -> None:
             if parent in in_every_node:
                 vars(sys.modules[parent]).pop(child, None)
                 del sys.modules[name]
+    del os.environ["SSL_CERT_FILE"]
+    for module in SLOW_TO_LOAD:
+        # Most learners haven't installed it. If it's broken, a node that imports it gets the same error.
+        with contextlib.suppress(Exception):
+            importlib.import_module(module)
 
 
 def find_shadowing(folder: str) -> str | None:

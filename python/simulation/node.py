@@ -9,6 +9,7 @@ import importlib
 import json
 import os
 import runpy
+import signal
 import sys
 import tempfile
 import traceback
@@ -27,13 +28,15 @@ from simulation.event_loop import VirtualEventLoop
 from simulation.functions import Functions
 from simulation.identity import number_objects
 from simulation.loading import find_shadowing, load_in_advance
+from simulation.other_loops import replace_other_loops
 from simulation.output import Output
 from simulation.sources import use_sources
 from simulation.unsimulated import Guard
-from simulation.values import NotCallable
+from simulation.values import NotCallable, read_floats
 from simulation.watchdog import MAX_CPU_S, Limits, OnStuck, Watchdog
 
 _end_process = os._exit
+_raise_real_signal = signal.raise_signal
 
 BLOCKS = "a call that blocks outside the simulation"
 SHADOWS = "a module with the same name as one that dsc needs"
@@ -73,6 +76,14 @@ class Node:
         with warnings.catch_warnings(action="ignore"):
             policy: Any = asyncio.get_event_loop_policy()
         policy._loop_factory = self._create_loop
+        replace_other_loops(self._create_loop, type(policy))
+        signal.raise_signal = self._raise_signal
+
+    def _raise_signal(self, number: int, /) -> None:
+        """After a graceful shutdown, uvicorn ends its process by sending itself the signal again."""
+        if signal.getsignal(number) is signal.SIG_DFL:
+            self._exit(-number)
+        _raise_real_signal(number)
 
     def _create_loop(self, kind: type[VirtualEventLoop] = VirtualEventLoop) -> VirtualEventLoop:
         if self._blocking.is_in_thread or self._is_loading:
@@ -178,7 +189,7 @@ class Node:
         """
         take = self._prepare_calls(outbox, epoch)
         for line in inbox:
-            take(json.loads(line))
+            take(json.loads(line, object_hook=read_floats))
             # The next scenarios reuse this memory, which is much cheaper than getting more from the system.
             gc.collect(0)
         self._stop()

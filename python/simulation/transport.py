@@ -197,6 +197,10 @@ class Socket:
     def getpeername(self) -> tuple[str, int]:
         return HOST, self._other
 
+    def fileno(self) -> int:
+        """There's no descriptor. httpx takes that for a closed connection, and opens a new one."""
+        return -1
+
     def setsockopt(self, *options: object) -> None:
         """Does nothing, because nothing here depends on a socket's options."""
 

@@ -199,6 +199,11 @@ class Values:
         return value
 
 
+def read_floats(fields: dict[str, Any]) -> Any:
+    """For `json.loads`. JavaScript would write 1.0 as 1, so a scenario has an object in its place."""
+    return float(fields["value"]) if fields.get("$") == "float" else fields
+
+
 def _watch(kind: Any, read: list[str]) -> None:
     """Makes a class note which fields are read outside of this file. That lasts until its module is loaded again."""
 

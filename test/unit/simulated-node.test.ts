@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { builtinModules, createRequire } from 'node:module';
 import { join } from 'node:path';
+import { Writable } from 'node:stream';
+import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { writeTree } from '../../src/machine/files/files.ts';
 import { buildProgram, compile, drive, NodeProcess, World } from '../../src/simulator/index.ts';
@@ -303,4 +305,38 @@ test.each([
   const folder = await folderWith(code, { 'main.ts': "require('reached');" });
   expect(await whyNodeCannotLoad(folder, 'app')).toBeUndefined();
   expect(existsSync(join(folder, 'debug.log'))).toBe(false);
+});
+
+test('simulated servers, sockets, and messages have no member that a library could take for its own', async () => {
+  const folder = await folderWith(`
+    import http from 'node:http';
+    import net from 'node:net';
+    const namesOf = (it) => (it ? [...Object.getOwnPropertyNames(it), ...namesOf(Object.getPrototypeOf(it))] : []);
+    const server = http.createServer((request, response) => {
+      response.end();
+      const objects = { server, request, response, connection: request.socket, outgoing, socket };
+      for (const [kind, it] of Object.entries(objects)) console.log(namesOf(it).map((name) => kind + '.' + name).join(' '));
+      process.exit();
+    });
+    await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
+    const socket = net.connect(server.address().port, '127.0.0.1');
+    const outgoing = http.get({ host: '127.0.0.1', port: server.address().port });`);
+  const real = (await execa(process.execPath, [join(folder, 'main.ts')])).stdout.split(/\s/);
+  const simulated = (await simulate(folder)).split(/\s/);
+  expect(simulated).toContain('response.end');
+  // Unlike Node's, our outgoing messages are real streams.
+  const ofStreams = new Writable({ final() {} });
+  expect(simulated.filter((name) => !real.includes(name) && !(name.split('.')[1]! in ofStreams))).toEqual([]);
+});
+
+test.for([
+  ['', 'a loop that repeats POST /again without a pause'],
+  ['await sleep(10);', undefined],
+] as const)('a storm is noticed long before its end: %s', async ([pause, what]) => {
+  const world = new World(1);
+  const code = `${SLEEP} import http from 'node:http';
+    http.createServer((request, response) => response.end()).listen(8000);
+    for (const _ of [1, 2, 3]) (async () => { for (;;) { await fetch('http://127.0.0.1:8000/again', { method: 'POST' }); ${pause} } })();`;
+  await simulate(await folderWith(code), world).catch(() => {});
+  expect(world.unsimulated?.what).toBe(what);
 });

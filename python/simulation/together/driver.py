@@ -51,7 +51,7 @@ MAX_NEW_OBJECTS = 500_000
 
 Respond = Callable[[Any], str]
 
-_decode = json.JSONDecoder().raw_decode
+_decode = json.JSONDecoder(object_hook=values.read_floats).raw_decode
 
 
 class Driver:

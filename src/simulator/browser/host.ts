@@ -65,12 +65,19 @@ export const afterThisTask: (run: () => void) => void =
   // Node has a quicker way, which doesn't keep the process from ending.
   globalThis.setImmediate ?? taskQueue();
 
-function taskQueue(): (run: () => void) => void {
+/** In WebKit, a message is slow. But a browser also finishes all promises between two listeners for the same message. */
+function taskQueue(stepsPerMessage = 64): (run: () => void) => void {
   const { port1, port2 } = new MessageChannel();
   const waiting: (() => void)[] = [];
-  port1.onmessage = () => waiting.shift()!();
+  let isScheduled = false;
+  const schedule = () => {
+    isScheduled = waiting.length > 0;
+    if (isScheduled) port2.postMessage(undefined);
+  };
+  for (let n = 0; n < stepsPerMessage; n++) port1.addEventListener('message', () => waiting.shift()?.());
+  port1.onmessage = schedule;
   return (run) => {
     waiting.push(run);
-    port2.postMessage(undefined);
+    if (!isScheduled) schedule();
   };
 }

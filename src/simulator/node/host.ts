@@ -9,6 +9,7 @@ import type { World } from '../world/world.ts';
 import { LeftSimulation } from '../world/world.ts';
 import { nodeBuiltInsOf } from './built-ins.ts';
 import { isWorking, standStill } from './real-work.ts';
+import { Storms } from './storms.ts';
 
 const require = createRequire(import.meta.url);
 
@@ -136,6 +137,14 @@ export function drive<T>(world: World, promise: Promise<T>): Promise<T> {
   const { scheduler } = world;
   const lastEvent = scheduler.count + MAX_EVENTS;
   driven = world;
+  const storms = new Storms();
+  world.network.onRequest = (from, port, request) => {
+    if (from === host || !storms.isStorm(port, request, scheduler.now)) return;
+    world.unsimulated ??= {
+      node: from.name,
+      what: `a loop that repeats ${request.method} ${request.url} without a pause`,
+    };
+  };
   return new Promise((resolve, reject) => {
     let isSettled = false;
     // Once a node has left the simulation, nothing else that comes of this run counts.

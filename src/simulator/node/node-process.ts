@@ -63,6 +63,12 @@ export function compile(program: Program): CompiledProgram {
   return start;
 }
 
+/** How often a node that's shutting down checks whether it's done, virtual ms. */
+const IDLE_POLL_MS = 5;
+
+/** The globals that are looked up in the running node first. Those in `PARAMETERS` are each node's own anyway. */
+const redirected = new Set<string | symbol>(PARAMETERS);
+
 const OBJECT_KEYS = new Set(Reflect.ownKeys(Object.prototype));
 
 /**
@@ -98,6 +104,16 @@ export class NodeProcess extends ProgramProcess {
 
   override after(ms: number, run: () => void): Scheduled {
     return super.after(ms, this.#seesContext ? AsyncResource.bind(run) : run);
+  }
+
+  /** A program doesn't have to call `process.exit`. It's enough to close its server. */
+  override terminate(): void {
+    super.terminate();
+    const exitIfIdle = () => {
+      if (this.isIdle) this.end(Number(Object(this.#globals.process).exitCode ?? 0));
+      else this.after(IDLE_POLL_MS, exitIfIdle);
+    };
+    this.after(IDLE_POLL_MS, exitIfIdle);
   }
 
   override leave(what: string, place: Place | undefined = currentPlace()): never {
@@ -137,20 +153,23 @@ export class NodeProcess extends ProgramProcess {
     return { globals, moduleOf };
   }
 
-  /** After `globalThis.verbose = true`, a program can also say `verbose`. */
+  /** After `globalThis.verbose = true`, a program can also say `verbose`. Hono replaces `Response` that way. */
   protected override globalOf(own: Record<string | symbol, unknown>): object {
     this.#globals = own;
     return super.globalOf(own, NodeProcess.#declare);
   }
 
   static #declare(key: string | symbol): void {
-    if (key in globalThis) return;
+    if (redirected.has(key) || typeof key === 'symbol') return;
+    redirected.add(key);
+    const original = Reflect.get(globalThis, key);
     const globals = () => {
       const node = runningNode();
       return node instanceof NodeProcess ? node.#globals : {};
     };
+    const get = () => (key in globals() ? globals()[key] : original);
     const set = (value: unknown) => Reflect.set(globals(), key, value);
-    Object.defineProperty(globalThis, key, { get: () => globals()[key], set, configurable: true });
+    Object.defineProperty(globalThis, key, { get, set, configurable: true });
   }
 }
 

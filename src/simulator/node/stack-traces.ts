@@ -28,6 +28,8 @@ export function currentPlace(): Place | undefined {
   Error.prepareStackTrace = (_error, calls) => calls;
   const calls = new Error().stack as unknown as NodeJS.CallSite[];
   Error.prepareStackTrace = prepareStackTrace;
+  // WebKit never calls that function.
+  if (!Array.isArray(calls)) return undefined;
   const places = calls.flatMap((call) => originOf(call) ?? []);
   const { file, line } = places.find((place) => !place.file.includes('node_modules/')) ?? places[0] ?? {};
   return file && line ? { file, line } : undefined;

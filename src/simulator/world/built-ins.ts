@@ -57,12 +57,14 @@ export function builtInsOf(
 }
 
 /** `AbortSignal` with a `timeout` in virtual time. */
-function abortSignalOf(setTimeout: (callback: () => void, ms: number) => unknown): typeof AbortSignal {
+function abortSignalOf(
+  setTimeout: (callback: () => void, ms: number) => { unref(): void },
+): typeof AbortSignal {
   const timeout = (ms: number) => {
     const controller = new AbortController();
     setTimeout(() => {
       controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
-    }, ms);
+    }, ms).unref();
     return controller.signal;
   };
   return new Proxy(real.AbortSignal, {

@@ -38,6 +38,7 @@ export class DirectRequest implements ArrivedRequest {
 
   /** Connects to the port, and sends the request. */
   send(port: number): void {
+    this.#network.onRequest?.(this.#from, port, this.request);
     this.#from.after(this.#network.latency(), () => {
       if (this.#isOver) return;
       const listener = this.#network.listenerOn(port);
@@ -49,8 +50,8 @@ export class DirectRequest implements ArrivedRequest {
       this.#client.connected();
       if (this.#isOver) return;
       this.#cleaners.push(
-        this.#from.onEnd(() => this.abandon()),
-        listener.process.onEnd(() => this.breakOff()),
+        this.#from.keepRunning(() => this.abandon()),
+        listener.process.keepRunning(() => this.breakOff()),
       );
       listener.process.after(this.#network.send(), () => listener.serve(this));
     });

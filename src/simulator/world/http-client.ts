@@ -1,5 +1,6 @@
 import { DirectRequest } from './exchange.ts';
-import { HttpConnection, IncomingMessage, OutgoingMessage } from './http-message.ts';
+import { addHeaders, HttpConnection, IncomingMessage, OutgoingMessage } from './http-message.ts';
+import { CLOSED, SEND } from './internal.ts';
 import type { Network, WholeResponse } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
 import { abortError } from './timers.ts';
@@ -49,7 +50,7 @@ export class ClientRequest extends OutgoingMessage {
       this.emit('timeout');
       this.#response?.emit('timeout');
     });
-    this.takeHeaders(options.headers);
+    addHeaders(this, options.headers);
     if (!this.hasHeader('host')) this.setHeader('Host', `${this.host}:${this.#port}`);
     if (onResponse) this.once('response', onResponse);
     this.setTimeout(options.timeout ?? Object(options.agent).options?.timeout ?? 0);
@@ -72,7 +73,7 @@ export class ClientRequest extends OutgoingMessage {
 
   override _destroy(error: Error | null, done: (error?: Error | null) => void): void {
     this.#exchange?.abandon();
-    this.socket.closed();
+    this.socket[CLOSED]();
     const response = this.#response;
     if (response && !response.complete) {
       response.emit('aborted');
@@ -85,8 +86,8 @@ export class ClientRequest extends OutgoingMessage {
     this.#process.after(0, () => this.emit('close'));
   }
 
-  protected override send(body: Buffer): void {
-    const request = { method: this.method, url: this.path, headers: this.rawHeaders(), body };
+  protected override [SEND](headers: string[], body: Buffer): void {
+    const request = { method: this.method, url: this.path, headers, body };
     this.#exchange = new DirectRequest(this.#network, this.#process, request, {
       connected: () => this.#connected(),
       responded: (response) => this.#responded(response),
@@ -108,7 +109,7 @@ export class ClientRequest extends OutgoingMessage {
     response.statusMessage = statusText;
     this.#response = response;
     response.once('end', () => {
-      this.socket.closed();
+      this.socket[CLOSED]();
       this.emit('close');
     });
     // If the program doesn't read the response, it's dropped, as in Node.

@@ -1,5 +1,6 @@
 import { EventEmitter } from 'events';
 import { Readable, Writable } from 'stream';
+import { CLOSED, SEND } from './internal.ts';
 import type { SimulatedProcess } from './process.ts';
 import type { Scheduled } from './scheduler.ts';
 
@@ -10,6 +11,8 @@ const PIECE_BYTES = 65_536;
 export class HttpConnection extends EventEmitter {
   readonly remoteAddress = '127.0.0.1';
   readonly localAddress = '127.0.0.1';
+  readonly remoteFamily = 'IPv4';
+  readonly connecting = false;
   destroyed = false;
   #idle: Scheduled | undefined;
   readonly #process: SimulatedProcess;
@@ -22,9 +25,17 @@ export class HttpConnection extends EventEmitter {
     this.#onDestroy = onDestroy;
   }
 
+  get readable(): boolean {
+    return !this.destroyed;
+  }
+
+  get writable(): boolean {
+    return !this.destroyed;
+  }
+
   destroy(error?: Error): this {
     if (!this.destroyed) this.#onDestroy(error);
-    this.closed();
+    this[CLOSED]();
     return this;
   }
 
@@ -37,7 +48,7 @@ export class HttpConnection extends EventEmitter {
   }
 
   /** Called when either side has closed the connection. */
-  closed(): void {
+  [CLOSED](): void {
     if (this.destroyed) return;
     this.destroyed = true;
     this.setTimeout(0);
@@ -51,6 +62,10 @@ export class HttpConnection extends EventEmitter {
     this.#idle = ms > 0 && !this.destroyed ? this.#process.after(ms, () => this.emit('timeout')) : undefined;
     return this;
   }
+
+  cork(): void {}
+
+  uncork(): void {}
 
   setNoDelay(): this {
     return this;
@@ -203,28 +218,30 @@ export abstract class OutgoingMessage extends Writable {
   override _final(done: () => void): void {
     this.headersSent = true;
     const [only] = this.#chunks;
-    this.send(this.#chunks.length === 1 ? only! : Buffer.concat(this.#chunks));
+    const headers = [...this.#headers.values()].flatMap(([name, value]) =>
+      [value].flat().flatMap((each) => [name, String(each)]),
+    );
+    this[SEND](headers, this.#chunks.length === 1 ? only! : Buffer.concat(this.#chunks));
     done();
   }
 
-  /** Sends the message with this body. */
-  protected abstract send(body: Buffer): void;
+  /** Sends the message. @param headers alternating names and values */
+  protected abstract [SEND](headers: string[], body: Buffer): void;
+}
 
-  /** Headers as they're sent: alternating names and values. */
-  protected rawHeaders(): string[] {
-    const pairs = [...this.#headers.values()].flatMap(([name, value]) =>
-      [value].flat().map((each) => [name, String(each)]),
-    );
-    return pairs.flat();
+/** @param headers in any of Node's forms: an object, a list of pairs, or alternating names and values */
+export function addHeaders(message: OutgoingMessage, headers: unknown): void {
+  if (Array.isArray(headers) && !Array.isArray(headers[0])) {
+    for (let index = 0; index < headers.length; index += 2)
+      message.appendHeader(headers[index], headers[index + 1]);
+  } else {
+    const entries = Array.isArray(headers) ? headers : Object.entries(headers ?? {});
+    for (const [name, value] of entries) if (value !== undefined) message.setHeader(name, value);
   }
+}
 
-  protected takeHeaders(headers: unknown): void {
-    if (Array.isArray(headers) && !Array.isArray(headers[0])) {
-      for (let index = 0; index < headers.length; index += 2)
-        this.appendHeader(headers[index], headers[index + 1]);
-    } else {
-      const entries = Array.isArray(headers) ? headers : Object.entries(headers ?? {});
-      for (const [name, value] of entries) if (value !== undefined) this.setHeader(name, value);
-    }
-  }
+/** Adds a Content-Length unless the headers already say where the body ends. Body parsers skip a request without one. */
+export function withLength(headers: string[], body: Buffer): string[] {
+  const isFramed = headers.some((name) => /^(content-length|transfer-encoding)$/i.test(name));
+  return isFramed || body.length === 0 ? headers : [...headers, 'Content-Length', String(body.length)];
 }

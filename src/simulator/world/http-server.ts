@@ -1,4 +1,5 @@
-import { HttpConnection, IncomingMessage, OutgoingMessage } from './http-message.ts';
+import { addHeaders, HttpConnection, IncomingMessage, OutgoingMessage, withLength } from './http-message.ts';
+import { ACCEPT, CLOSED, OPEN, SEND, SERVE, TRACK } from './internal.ts';
 import type { ArrivedRequest, Network } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
 import { Server } from './server.ts';
@@ -27,7 +28,7 @@ export class ServerResponse extends OutgoingMessage {
   writeHead(status: number, ...rest: unknown[]): this {
     this.statusCode = status;
     if (typeof rest[0] === 'string') this.statusMessage = rest.shift() as string;
-    this.takeHeaders(rest[0]);
+    addHeaders(this, rest[0]);
     this.headersSent = true;
     return this;
   }
@@ -39,12 +40,12 @@ export class ServerResponse extends OutgoingMessage {
     done(error);
   }
 
-  protected override send(body: Buffer): void {
+  protected override [SEND](headers: string[], body: Buffer): void {
     const isBodiless = this.req.method === 'HEAD' || BODILESS.has(this.statusCode);
     this.#arrived.respond({
       status: this.statusCode,
       statusText: this.statusMessage,
-      headers: this.rawHeaders(),
+      headers,
       body: isBodiless ? Buffer.alloc(0) : body,
       isStalled: !isBodiless && Number(this.getHeader('content-length')) > body.length,
     });
@@ -55,6 +56,7 @@ export class ServerResponse extends OutgoingMessage {
 export class HttpServer extends Server {
   /** How long a client waits for a response before its connection times out, ms. 0 means forever. */
   timeout = 0;
+  readonly #process: SimulatedProcess;
   readonly #serveBytes: ((socket: Socket, server: HttpServer) => void) | undefined;
 
   /** @param serveBytes speaks HTTP with clients that send bytes. Without it, such clients are turned away. */
@@ -65,32 +67,29 @@ export class HttpServer extends Server {
     serveBytes?: (socket: Socket, server: HttpServer) => void,
   ) {
     super(network, process);
+    this.#process = process;
     if (onRequest) this.on('request', onRequest);
     this.#serveBytes = serveBytes;
   }
 
-  override accept(socket: Socket): void {
+  protected override [ACCEPT](socket: Socket): void {
     if (!this.#serveBytes) return void socket.destroy();
-    super.accept(socket);
+    super[ACCEPT](socket);
     this.#serveBytes(socket, this);
   }
 
-  override serve(arrived: ArrivedRequest): void {
+  protected override [SERVE](arrived: ArrivedRequest): void {
     const { method, url, headers, body } = arrived.request;
-    const connection = new HttpConnection(this.process, () => arrived.breakOff());
-    const request = new IncomingMessage(connection, headers, body);
+    const connection = new HttpConnection(this.#process, () => arrived.breakOff());
+    const request = new IncomingMessage(connection, withLength(headers, body), body);
     const response = new ServerResponse(arrived, request);
     Object.assign(request, { method, url });
     connection.setTimeout(this.timeout).on('timeout', () => {
       const heard = [response, this].filter((each) => each.emit('timeout', connection));
       if (heard.length === 0) connection.destroy();
     });
-    this.track(connection);
-    const over = () => {
-      this.untrack(connection);
-      connection.closed();
-    };
-    response.once('close', over);
+    this[TRACK](connection);
+    response.once('close', () => connection[CLOSED]());
     arrived.onAbandoned = () => {
       request.aborted = true;
       request.destroy();
@@ -106,7 +105,7 @@ export class HttpServer extends Server {
   }
 
   closeAllConnections(): void {
-    for (const connection of [...this.open]) (connection as HttpConnection | Socket).destroy();
+    for (const connection of [...this[OPEN]]) (connection as HttpConnection | Socket).destroy();
   }
 
   closeIdleConnections(): void {}

@@ -57,6 +57,8 @@ export class Network {
   #lastPort = 50_000;
   /** How many messages have been sent so far. */
   sent = 0;
+  /** Hears of each HTTP request when it's sent. */
+  onRequest?: (from: SimulatedProcess, port: number, request: WholeRequest) => void;
 
   /**
    * @param random decides how long each message takes

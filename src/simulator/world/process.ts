@@ -29,6 +29,7 @@ export class SimulatedProcess implements Owner {
   setBackMs = 0;
   #isPaused = false;
   readonly #onEnd = new Set<() => void>();
+  readonly #handles = new Set<() => void>();
 
   /**
    * @param random the process's own random numbers
@@ -59,6 +60,21 @@ export class SimulatedProcess implements Owner {
   onEnd(clean: () => void): () => void {
     this.#onEnd.add(clean);
     return () => this.#onEnd.delete(clean);
+  }
+
+  /** Like `onEnd`, for a port or a connection. A process isn't idle while it has one. */
+  keepRunning(close: () => void): () => void {
+    this.#handles.add(close);
+    const forget = this.onEnd(close);
+    return () => {
+      this.#handles.delete(close);
+      forget();
+    };
+  }
+
+  /** Whether it has nothing left to wait for. That's when Node exits by itself. */
+  get isIdle(): boolean {
+    return this.#handles.size === 0 && !this.scheduler.hasWorkFor(this);
   }
 
   /** Prints text, with or without a line break at its end. */

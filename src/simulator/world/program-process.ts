@@ -132,13 +132,17 @@ export abstract class ProgramProcess extends SimulatedProcess {
 
   /** The global object of this process. Other processes don't see what this one sets there. */
   protected globalOf(own: Record<string | symbol, unknown>, onSet?: (key: string | symbol) => void): object {
-    const global: object = new Proxy(globalThis, {
-      get: (target, key) => {
+    const global: object = new Proxy(own, {
+      get: (_own, key) => {
         if (key === 'globalThis' || key === 'global') return global;
-        return key in own ? own[key] : Reflect.get(target, key);
+        return key in own ? own[key] : Reflect.get(globalThis, key);
       },
-      has: (target, key) => key in own || Reflect.has(target, key),
-      set: (_target, key, value) => {
+      has: (_own, key) => key in own || key in globalThis,
+      defineProperty: (_own, key, property) => {
+        onSet?.(key);
+        return Reflect.defineProperty(own, key, { configurable: true, ...property });
+      },
+      set: (_own, key, value) => {
         own[key] = value;
         onSet?.(key);
         return true;

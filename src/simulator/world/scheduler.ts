@@ -7,6 +7,8 @@ export interface Scheduled {
   owner: Owner | undefined;
   /** Undefined if the event was canceled, which frees everything that `run` refers to. */
   run: (() => void) | undefined;
+  /** Whether its owner would exit without waiting for it, as after `timer.unref()`. */
+  isBackground: boolean;
 }
 
 /** An owner of events: a simulated process. */
@@ -54,7 +56,7 @@ export class Scheduler {
   /** Schedules an event this many ms from now. Set its `run` to undefined to cancel it. */
   after(ms: number, owner: Owner | undefined, run: () => void): Scheduled {
     const at = this.now + Math.max(0, ms);
-    const event = { at, order: this.#scheduled++, owner, run };
+    const event = { at, order: this.#scheduled++, owner, run, isBackground: false };
     this.#push(event);
     return event;
   }
@@ -73,6 +75,11 @@ export class Scheduler {
     this.running = owner;
     this.#counter[0]!++;
     return { owner, run };
+  }
+
+  /** Whether this owner has an event to wait for. */
+  hasWorkFor(owner: Owner): boolean {
+    return this.#heap.some((event) => event.owner === owner && event.run && !event.isBackground);
   }
 
   /** Moves the clock without running anything. Events that are due by then can still happen. */

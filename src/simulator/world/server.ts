@@ -1,14 +1,16 @@
 import { EventEmitter } from 'events';
+import { ACCEPT, OPEN, SERVE, TRACK } from './internal.ts';
 import { type ArrivedRequest, type Listener, type Network, systemError } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
 import type { Socket } from './socket.ts';
 
 /** Listens on a port, like `net.Server`. */
-export class Server extends EventEmitter implements Listener {
-  readonly process: SimulatedProcess;
+export class Server extends EventEmitter {
   listening = false;
+  protected readonly [OPEN] = new Set<object>();
+  readonly #process: SimulatedProcess;
   readonly #network: Network;
-  readonly #open = new Set<object>();
+  readonly #listener: Listener;
   #port = 0;
   #isClosing = false;
   #forget = () => {};
@@ -16,7 +18,12 @@ export class Server extends EventEmitter implements Listener {
   constructor(network: Network, process: SimulatedProcess, onConnection?: (socket: Socket) => void) {
     super();
     this.#network = network;
-    this.process = process;
+    this.#process = process;
+    this.#listener = {
+      process,
+      accept: (socket: Socket) => this[ACCEPT](socket),
+      serve: (arrived) => this[SERVE](arrived),
+    };
     if (onConnection) this.on('connection', onConnection);
   }
 
@@ -27,15 +34,15 @@ export class Server extends EventEmitter implements Listener {
     if (onListening) this.once('listening', onListening);
     const network = this.#network;
     const port = Number(wanted) || network.freePort();
-    if (!network.listen(port, this)) {
+    if (!network.listen(port, this.#listener)) {
       const error = systemError('EADDRINUSE', 'listen', `: address already in use 127.0.0.1:${port}`);
-      this.process.after(0, () => this.emit('error', error));
+      this.#process.after(0, () => this.emit('error', error));
       return this;
     }
     this.#port = port;
     this.listening = true;
-    this.#forget = this.process.onEnd(() => network.stopListening(port, this));
-    this.process.after(0, () => this.emit('listening'));
+    this.#forget = this.#process.keepRunning(() => network.stopListening(port, this.#listener));
+    this.#process.after(0, () => this.emit('listening'));
     return this;
   }
 
@@ -47,11 +54,11 @@ export class Server extends EventEmitter implements Listener {
   close(onClose?: (error?: Error) => void): this {
     if (!this.listening) {
       const error = Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' });
-      if (onClose) this.process.after(0, () => onClose(error));
+      if (onClose) this.#process.after(0, () => onClose(error));
       return this;
     }
     if (onClose) this.once('close', onClose);
-    this.#network.stopListening(this.#port, this);
+    this.#network.stopListening(this.#port, this.#listener);
     this.#forget();
     this.listening = false;
     this.#isClosing = true;
@@ -64,7 +71,7 @@ export class Server extends EventEmitter implements Listener {
   }
 
   getConnections(callback: (error: Error | null, count: number) => void): this {
-    this.process.after(0, () => callback(null, this.#open.size));
+    this.#process.after(0, () => callback(null, this[OPEN].size));
     return this;
   }
 
@@ -76,32 +83,28 @@ export class Server extends EventEmitter implements Listener {
     return this;
   }
 
-  accept(socket: Socket): void {
-    this.track(socket);
-    socket.once('close', () => this.untrack(socket));
+  protected [ACCEPT](socket: Socket): void {
+    this[TRACK](socket);
     this.emit('connection', socket);
   }
 
   /** A server that works with bytes can't accept a whole message. */
-  serve(arrived: ArrivedRequest): void {
+  protected [SERVE](arrived: ArrivedRequest): void {
     arrived.breakOff();
   }
 
-  protected track(connection: object): void {
-    this.#open.add(connection);
-  }
-
-  protected untrack(connection: object): void {
-    if (this.#open.delete(connection)) this.#closeIfEmpty();
-  }
-
-  protected get open(): Iterable<object> {
-    return this.#open;
+  /** Counts a connection as open until it closes. */
+  protected [TRACK](connection: EventEmitter): void {
+    this[OPEN].add(connection);
+    connection.once('close', () => {
+      this[OPEN].delete(connection);
+      this.#closeIfEmpty();
+    });
   }
 
   #closeIfEmpty(): void {
-    if (!this.#isClosing || this.#open.size > 0) return;
+    if (!this.#isClosing || this[OPEN].size > 0) return;
     this.#isClosing = false;
-    this.process.after(0, () => this.emit('close'));
+    this.#process.after(0, () => this.emit('close'));
   }
 }

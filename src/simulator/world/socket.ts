@@ -10,12 +10,12 @@ type Done = (error?: Error | null) => void;
 
 /** One end of a connection that carries bytes in order, like `net.Socket`. */
 export class Socket extends Duplex {
-  readonly process: SimulatedProcess;
   readonly remoteAddress = '127.0.0.1';
   readonly localAddress = '127.0.0.1';
   remotePort: number | undefined;
   localPort: number | undefined;
   connecting = false;
+  readonly #process: SimulatedProcess;
   readonly #network: Network;
   #peer: Socket | undefined;
   /** When the last message arrives, virtual ms. Later ones can't overtake it. */
@@ -31,9 +31,9 @@ export class Socket extends Duplex {
 
   constructor(network: Network, process: SimulatedProcess, options: DuplexOptions = {}) {
     super({ allowHalfOpen: false, ...options });
-    this.process = process;
+    this.#process = process;
     this.#network = network;
-    this.#forget = process.onEnd(() => this.#hangUp());
+    this.#forget = process.keepRunning(() => this.#hangUp());
   }
 
   connect(options: { port: number | string } | number, ...rest: unknown[]): this {
@@ -44,7 +44,7 @@ export class Socket extends Duplex {
     this.setTimeout(Object(options).timeout ?? this.#idleMs);
     this.remotePort = port;
     this.localPort = this.#network.freePort();
-    this.process.after(this.#network.latency(), () => {
+    this.#process.after(this.#network.latency(), () => {
       if (this.destroyed) return;
       const listener = this.#network.listenerOn(port);
       if (!listener) return this.destroy(systemError('ECONNREFUSED', 'connect', ` 127.0.0.1:${port}`));
@@ -62,7 +62,7 @@ export class Socket extends Duplex {
   }
 
   override _read(): void {
-    this.#peer?.writeOnSoon();
+    if (this.#peer) this.#peer.#writeOnSoon();
   }
 
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
@@ -115,7 +115,7 @@ export class Socket extends Duplex {
     this.#idleMs = ms;
     if (this.#idle) this.#idle.run = undefined;
     if (onTimeout) this.once('timeout', onTimeout);
-    this.#idle = ms > 0 ? this.process.after(ms, () => this.emit('timeout')) : undefined;
+    this.#idle = ms > 0 ? this.#process.after(ms, () => this.emit('timeout')) : undefined;
     return this;
   }
 
@@ -140,8 +140,8 @@ export class Socket extends Duplex {
   }
 
   /** The other end has read something, so there's room for more. */
-  writeOnSoon(): void {
-    if (this.#unblock) this.process.after(this.#network.latency(), () => this.#writeOn());
+  #writeOnSoon(): void {
+    if (this.#unblock) this.#process.after(this.#network.latency(), () => this.#writeOn());
   }
 
   #writeOn(): void {
@@ -168,12 +168,12 @@ export class Socket extends Duplex {
     if (!peer) return;
     const { now } = this.#network.scheduler;
     this.#lastArrival = Math.max(this.#lastArrival, now + this.#network.send());
-    peer.process.after(this.#lastArrival - now, () => {
+    peer.#process.after(this.#lastArrival - now, () => {
       if (!peer.destroyed || peer.#isGone) what(peer);
     });
   }
 
   #tellBack(what: () => void): void {
-    this.process.after(this.#network.latency(), what);
+    this.#process.after(this.#network.latency(), what);
   }
 }

@@ -18,6 +18,7 @@ class Timer {
   readonly #ms: number;
   readonly #repeats: boolean;
   #event: Scheduled | undefined;
+  #isBackground = false;
 
   constructor(process: SimulatedProcess, fire: () => void, ms: number, repeats: boolean) {
     this.#process = process;
@@ -34,7 +35,7 @@ class Timer {
       if (this.#repeats) this.refresh();
       this.#fire();
     });
-    return this;
+    return this.#setBackground(this.#isBackground);
   }
 
   close(): this {
@@ -44,14 +45,20 @@ class Timer {
   }
 
   hasRef(): boolean {
-    return true;
+    return !this.#isBackground;
   }
 
   ref(): this {
-    return this;
+    return this.#setBackground(false);
   }
 
   unref(): this {
+    return this.#setBackground(true);
+  }
+
+  #setBackground(isBackground: boolean): this {
+    this.#isBackground = isBackground;
+    if (this.#event) this.#event.isBackground = isBackground;
     return this;
   }
 
@@ -121,7 +128,7 @@ function promisesOf({ setTimeout, setInterval, setImmediate, clearTimeout }: Tim
   const waitFor = <T>(
     start: (done: () => void) => Timer,
     value?: T,
-    { signal }: { signal?: AbortSignal } = {},
+    { signal, ref = true }: { signal?: AbortSignal; ref?: boolean } = {},
   ) =>
     new Promise<T | undefined>((resolve, reject) => {
       const abort = () => {
@@ -132,6 +139,7 @@ function promisesOf({ setTimeout, setInterval, setImmediate, clearTimeout }: Tim
         signal?.removeEventListener('abort', abort);
         resolve(value);
       });
+      if (!ref) timer.unref();
       if (signal?.aborted) abort();
       else signal?.addEventListener('abort', abort, { once: true });
     });

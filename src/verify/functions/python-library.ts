@@ -1,13 +1,6 @@
 import type { Sources } from '../../course/derive/our-versions.ts';
 import { type Callable, type Caller, LeftSimulation, type Place } from '../../simulator/index.ts';
-import {
-  type CallResults,
-  isSpecial,
-  type Library,
-  mapFields,
-  NotCallable,
-  type Scenario,
-} from './scenario.ts';
+import { type CallResults, type Library, mapFields, NotCallable, type Scenario } from './scenario.ts';
 
 interface Response {
   outcomes: CallResults[];
@@ -56,13 +49,9 @@ function placeOf([file, line]: NonNullable<Response['endless']>): Place | true {
   return file === null ? true : { file, line };
 }
 
-/** TypeScript doesn't know this function yet. */
-const { rawJSON } = JSON as typeof JSON & { rawJSON: (text: string) => unknown };
-
 /** JSON has neither Maps nor Sets. In Python, type hints say what to turn an object or a list into. */
 export function withoutMaps(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  if (isSpecial(value) && value.$ === 'float') return rawJSON(value.value.toFixed(1));
   if (Array.isArray(value) || value instanceof Set) return [...value].map(withoutMaps);
   return mapFields(value instanceof Map ? Object.fromEntries(value) : value, withoutMaps);
 }
