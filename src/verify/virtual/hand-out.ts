@@ -5,6 +5,7 @@ import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { prepareFunctions } from '../functions/prepare-functions.ts';
+import { loadChecks } from '../load-checks.ts';
 import { verdictOf } from '../outcome.ts';
 import type { FinishedJob, JobResult } from '../pool/jobs.ts';
 import { INPUTS } from '../pool/jobs.ts';
@@ -67,9 +68,10 @@ export async function handOut(options: Batch, drops: Drops): Promise<Promise<Fin
     return result ? { result, job: { id: check.id, seed } } : judgeSeeds(check, options, drops.all);
   };
   const runs = new Map(fromBothEnds(checks).map((check) => [check, judgeCheck(check)]));
-  // Whether Python's code starts only shows in a check.
+  // Whether Python's code starts only shows in a check, so this runs one even if none was asked for.
   const whyNotStarted = async () => {
-    const first = (await notStarted) ?? (checks[0] && (await runs.get(checks[0])!).result);
+    const [check] = checks.length > 0 ? checks : await loadChecks(options.lesson.number);
+    const first = check && (await (runs.get(check) ?? judgeCheck(check))).result;
     return first?.outcome.kind === 'not-started' ? first : undefined;
   };
   const judging = [
@@ -78,7 +80,8 @@ export async function handOut(options: Batch, drops: Drops): Promise<Promise<Fin
       const { result, job } = await call;
       // Code that Node can't load mustn't pass, even if no check follows.
       const isLastWord = checks.length === 0 && call === calls.at(-1) && result.outcome.kind === 'kept';
-      if (result.outcome.kind !== 'not-judged' && !isLastWord) return { result, job };
+      if (isLastWord) return { result: (await notStarted) ?? result, job };
+      if (result.outcome.kind !== 'not-judged') return { result, job };
       return { result: (await whyNotStarted()) ?? result, job };
     }),
     ...checks.map((check) => runs.get(check)!),
