@@ -7,7 +7,7 @@ x-node: &node
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   mem_limit: 256m
-  pids_limit: 128
+  pids_limit: 512
   tmpfs: [/tmp]
   stop_grace_period: 5s
 

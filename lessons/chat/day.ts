@@ -25,6 +25,9 @@ const MANY_ROOMS = 10;
 const LONG_HISTORY = 1_050;
 const MAX_CONTENT_BYTES = 60_000;
 const RESEND_MS = 2_000;
+const CATCH_UPS = 8;
+/** How many messages a server can miss. The last takes more than one page of history. */
+const MISSED = [0, 1, 1, 2, 2, 3, 105];
 const HOUR_MS = 3_600_000;
 
 /** What a chat's users do on a bad day. The seed decides, and the model judges. */
@@ -76,6 +79,7 @@ export class Day {
       [trial.turnsOn('crowds', 5), 'crowd', () => this.#crowd()],
       [trial.turnsOn('clients that stop reading', 4), 'flood', () => this.#flood()],
       [keepsMessages && trial.turnsOn('long histories', 6), 'history', () => this.#longHistory()],
+      [keepsMessages && trial.turnsOn('slow catch-ups'), 'catch-ups', () => this.#slowCatchUps()],
     ] as const;
     for (const [isOn, name, happen] of surprises) {
       if (!isOn) continue;
@@ -245,6 +249,66 @@ export class Day {
     }
     this.#chat.close(author);
     for (const server of this.#trial.services) await this.#chat.expectServed('reader', server, room, []);
+  }
+
+  /** A server misses some of a room's messages, and while it fetches them, everything else goes on. */
+  async #slowCatchUps(): Promise<void> {
+    const trial = this.#trial;
+    const chat = this.#chat;
+    const room = chat.addRoom('porch');
+    const windows: Window[] = [];
+    for (const server of trial.services) windows.push((await chat.enter('guest', server, room))!);
+    await chat.settle();
+    const near = windows.find(({ socket }) => socket.node === room.sequencer);
+    const far = windows.find((window) => window !== near);
+    for (let n = 1; near && far && n <= CATCH_UPS; n++) {
+      if (this.#begins(`catch-up ${n}`)) await chat.storm(() => this.#catchUp(room, near, far));
+      await chat.settle();
+    }
+    for (const window of windows) chat.close(window);
+  }
+
+  /** @param near at the room's sequencer @param far at the server that falls behind */
+  async #catchUp(room: RoomRecord, near: Window, far: Window): Promise<void> {
+    const trial = this.#trial;
+    const sequencer = near.socket.node;
+    const behind = far.socket.node;
+    const say = (window: Window) => this.#chat.say(window, room, `message ${room.drafts.length + 1}`);
+    const inRoom = { contains: `"${room.id}"`, times: 0 };
+    const fetches = await trial.wire.trap({
+      ...inRoom,
+      from: behind,
+      to: sequencer,
+      path: '/_subscribe',
+      action: 'hold-response',
+    });
+    const deliveries = await trial.wire.trap({
+      ...inRoom,
+      from: sequencer,
+      to: behind,
+      path: '/_deliver',
+      action: 'reset',
+    });
+    for (let missed = oneOf(this.#dice, MISSED); missed > 0; missed--) say(near);
+    await this.#chat.answered(near);
+    await trial.elapse(10);
+    await deliveries.remove();
+    const reads: Promise<unknown>[] = [];
+    const steps = [
+      () => say(near),
+      () => say(near),
+      () => say(far),
+      () => far.send({ type: 'join', room, after: far.rooms.get(room)?.has }),
+      () => reads.push(trial.node(behind).try('GET', `/rooms/${room.id}/messages`)),
+      () => fetches.release(),
+      () => trial.elapse(2 * this.#dice.random() * Number(trial.settings.PUBLISH_TIMEOUT_MS)),
+    ];
+    for (const step of shuffled<() => unknown>(this.#dice, steps).slice(below(this.#dice, steps.length))) {
+      await step();
+      await trial.elapse(30 * this.#dice.random());
+    }
+    await fetches.remove();
+    await Promise.all(reads);
   }
 
   /** A window that isn't silent. With a room, it's nearly always one that's in that room. */

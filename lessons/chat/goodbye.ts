@@ -2,7 +2,7 @@ import type { Trial } from '../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../shared/polite-end.ts';
 import type { ChatClient } from './client.ts';
 
-/** Expects the server to exit soon after a SIGTERM, with code 0, and to say goodbye to these clients. */
+/** Expects the server to exit soon after a SIGTERM, and to say goodbye to these clients. */
 export async function expectGoodbye(
   trial: Trial,
   server: string,

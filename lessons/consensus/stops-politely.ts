@@ -7,7 +7,7 @@ import { electing } from './settings.ts';
 /** Sessions 8 to 10 make the same promise. */
 export const leaderStopsPolitely: Check = {
   id: 'stops-politely',
-  promise: 'After a SIGTERM, the leader exits within 2 s with code 0',
+  promise: 'After a SIGTERM, the leader exits cleanly within 2 s',
   hints: [
     'What does a node have to finish before it can exit?',
     'The provided program lets requests finish and closes its files. What in your code could hold it up?',

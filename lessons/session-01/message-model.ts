@@ -8,7 +8,7 @@ const MAX_BYTES = 200_000;
 /** How long a failed attempt and its pause can take, ms. */
 const FAILURE_MS = Number(brisk.ATTEMPT_TIMEOUT_MS) + Number(brisk.BACKOFF_MAX_MS);
 /** More than the connection pools of popular HTTP clients allow. */
-const CROWD = 130;
+export const CROWD = 130;
 const HOUR_MS = 3_600_000;
 /** Ways to make a new id that's easily mistaken for an old one. */
 const TWINS = [(id: string) => `${id} `, (id: string) => `x${id}`, (id: string) => id.toUpperCase()];

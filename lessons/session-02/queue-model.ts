@@ -113,6 +113,7 @@ export class QueueModel {
   async finish(): Promise<void> {
     await this.#expectAll('at the end');
     if (!this.#trial.isDeep) return;
+    await this.#repeatOldRequests();
     this.#freshStarts = MAX_FRESH_STARTS; // There's no time left to start over.
     await this.#attempt(async () => {
       const { LEASE_MS, BACKOFF_MAX_MS } = this.#settings;
@@ -120,6 +121,32 @@ export class QueueModel {
       await this.#untilCertain();
       for (const _ of this.#tasks.filter(({ status }) => status === 'pending')) await this.#lease(1);
     });
+  }
+
+  /** Any request can come again, much later. None of them can change a task that's finished, or bring it back. */
+  async #repeatOldRequests(): Promise<void> {
+    if (this.#trial.leavesOut('old requests')) return;
+    for (const task of this.#tasks.filter(({ status }) => status === 'completed' || status === 'failed')) {
+      const { id, payload, status, leases } = task;
+      await this.#expect([], '/task', { id, data: payload }, 200);
+      if (status === 'completed') {
+        const retried = await this.#broker.call('POST', `${pathOf(task)}/retry`);
+        this.#trial.expectStatus(retried, 409, `a retry of ${id}, which is completed`, `${id} is done twice`);
+      }
+      for (const leaseId of leases.slice(-2)) {
+        await this.#expect([], `${pathOf(task)}/extend`, { leaseId }, 409);
+        await this.#expect([], `${pathOf(task)}/fail`, { leaseId, error: 'too late' }, 409);
+        const response = await this.#broker.call('POST', `${pathOf(task)}/complete`, {
+          leaseId,
+          result: 'another',
+        });
+        // The broker can take it for a repetition, as long as the first result stays.
+        const isRepeated = status === 'completed' && leaseId === leases.at(-1);
+        this.#trial.expectStatus(response, isRepeated ? [200, 409] : 409, `a late report for ${leaseId}`);
+      }
+    }
+    await this.#pass(Number(this.#settings.LEASE_MS) + NOTICE_MS);
+    await this.#expectAll('after old requests came again');
   }
 
   async #attempt(step: () => Promise<unknown>): Promise<void> {

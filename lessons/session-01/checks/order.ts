@@ -16,6 +16,7 @@ export const order = {
   'long-memory': 'messaging.md#once',
   deadline: 'messaging.md#deadline',
   'keeps-serving': 'messaging.md#slow',
+  'many-at-once': 'messaging.md#many',
   'growing-pauses': 'messaging.md#backoff',
   'no-pointless-pause': 'messaging.md#backoff',
   'many-losses': 'messaging.md#retry',

@@ -9,7 +9,7 @@ const WAITING = 8;
 export const check: Check = {
   id: 'stops-politely',
   promise:
-    'After a SIGTERM in the middle of its work, the broker exits within 2 s with code 0, and nothing is lost',
+    'After a SIGTERM in the middle of its work, the broker exits cleanly within 2 s, and nothing is lost',
   hints: [
     "What does a broker have to finish before it can exit, and what doesn't it have to wait for?",
     'The provided program does this: stop releases the workers that are waiting, and closes the journal. What in your code could hold it up?',

@@ -26,5 +26,6 @@ export const order = {
   'long-wrong-log': 'store.md#newer-logs',
   'bad-input': 'store.md#bad-input',
   'stops-politely': 'every-node.md#stopping',
+  'any-peers': 'store.md#any-peers',
   'bad-day': 'store.md#replicated-bad-day',
 };

@@ -25,5 +25,6 @@ export const order = {
   'knows-its-errors': 'consensus.md#bad-http',
   'bad-input': 'consensus.md#bad-messages',
   'stops-politely': 'every-node.md#stopping',
+  'any-peers': 'consensus.md#any-peers',
   'bad-day': 'every-node.md#bad-days',
 };

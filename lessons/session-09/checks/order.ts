@@ -27,5 +27,6 @@ export const order = {
   'power-failure': 'consensus.md#one-log',
   'bad-input': 'consensus.md#bad-commands',
   'stops-politely': 'every-node.md#stopping',
+  'any-peers': 'consensus.md#any-peers',
   'bad-day': 'every-node.md#bad-days',
 };

@@ -1,0 +1,314 @@
+/** A model of one node's term, vote, and election timer (Raft paper, figure 2), with random peers to try it against. */
+import { isPreVote, type PuppetResponse, type Trial } from '../../src/verify/authoring.ts';
+import { Cluster, type Message } from './cluster.ts';
+import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
+import { parseJson } from './parse-json.ts';
+import { type Peer, SUBJECT } from './peer.ts';
+import type { Position } from './position.ts';
+import { step } from './stages.ts';
+
+const PEERS = ['node2', 'node3'] as const;
+const MIN_MS = 300;
+const MAX_MS = 400;
+const ROUNDS = { virtual: 40, live: 14 };
+const STEPS_WHILE_LATE = 10;
+
+/** An election that begins this soon after a message might have been under way already, ms. */
+const UNDER_WAY_MS = 60;
+/** Timers can be this early, ms. */
+const EARLY_MS = 20;
+/** How long node1 gets to act on a response, and how much later node3 responds to a pre-vote, ms. */
+const MOMENT_MS = 20;
+/** On a real machine, a stall can make a correct timer look wrong, but hardly this many times in a row. */
+const LIVE_TRIES = 3;
+
+const EMPTY: Position = { index: 0, term: 0 };
+
+/** What differs between the store's protocol and Raft's. */
+interface Dialect {
+  /** Where nodes post their messages. */
+  path: string;
+  meet(trial: Trial): Promise<Peer<any>>;
+  /** The `data` of a response to a RequestVote. */
+  vote(isGranted: boolean): object;
+  /** The `data` of a response that refuses a leader's message. */
+  refusal: object;
+}
+
+/** The stage that runs this model. */
+export function anyPeers(dialect: Dialect) {
+  return step({
+    id: 'any-peers',
+    promise: 'Whatever its peers say, and however late, a node keeps its term, its vote, and its timer right',
+    hints: [
+      'A response can be several terms old when it arrives. What has changed since its request left?',
+      "Compare a response's term with the node's term now, not with the request's. Restart the timer only for the current leader, and for a vote that you grant.",
+    ],
+    services: [SUBJECT],
+    seeds: 2,
+    settings: {
+      HEARTBEAT_MS: '100',
+      ELECTION_MIN_MS: `${MIN_MS}`,
+      ELECTION_MAX_MS: `${MAX_MS}`,
+      RPC_TIMEOUT_MS: '8000',
+    },
+    async run(trial: Trial) {
+      const model = new ElectionModel(trial, dialect, await dialect.meet(trial));
+      await model.begin();
+      const rounds = trial.virtual ? ROUNDS.virtual : ROUNDS.live;
+      for (let round = 1; round <= rounds; round++) await model.play(`round ${round}`);
+    },
+  });
+}
+
+/** One of node1's requests that's waiting for its response. */
+interface Held {
+  message: Message;
+  respond(response: PuppetResponse): void;
+}
+
+/** What a message has done to the election timer. The contract leaves some cases open. */
+interface Effect {
+  restarts: 'must' | 'may' | 'never';
+  /** For a report: `a vote that it granted`. */
+  what: string;
+}
+
+/** What a peer sends. Its term is this many after node1's. */
+type Move =
+  | { as: 'leader'; ahead: number; log: 'fits' | 'differs' | 'longer' }
+  | { as: 'candidate'; ahead: number; from: string; log: 'empty' | 'longer' };
+
+class ElectionModel {
+  readonly #trial: Trial;
+  readonly #dialect: Dialect;
+  readonly #peer: Peer<any>;
+  /** The latest term that node1 has shown. */
+  #term = 0;
+  /** By term: the node that got node1's vote. */
+  readonly #votes = new Map<number, string>();
+  /** By term: whether a peer has voted for node1, or has run itself. Real peers never do both. */
+  readonly #winners = new Map<number, 'node1' | 'peers'>();
+  /** By term: when node1 first asked for votes, epoch ms. */
+  readonly #elections = new Map<number, number>();
+  /** Undefined while the peers refuse at once. */
+  #held: Held[] | undefined;
+
+  constructor(trial: Trial, dialect: Dialect, peer: Peer<any>) {
+    this.#trial = trial;
+    this.#dialect = dialect;
+    this.#peer = peer;
+  }
+
+  /** Takes the peers' places, and gives node1 an entry, so that other logs can be behind its own. */
+  async begin(): Promise<void> {
+    const { wire } = this.#trial;
+    for (const to of PEERS) {
+      await wire.trap({ from: SUBJECT, to, path: this.#dialect.path, action: 'puppet', times: 0 });
+      wire.respondAs(to, ({ body, sentAt }) => this.#receive(parseJson(body), sentAt));
+    }
+    const term = this.#peer.term + 10;
+    this.#winners.set(term, 'peers');
+    await this.#peer.append(EMPTY, this.#peer.entries(0, [term], 'first'), { term, from: leaderIn(term) });
+  }
+
+  /** @param name names the round, which has its own random numbers */
+  async play(name: string): Promise<void> {
+    if (this.#trial.leavesOut(name)) return;
+    const dice = streamOf(this.#trial, name);
+    if (below(dice, 3) === 0) return this.#respondLate(dice);
+    const first = randomMove(dice, [1]);
+    const repeated = randomMove(dice, [-1, 0, 0]);
+    for (let tries = this.#trial.virtual ? 1 : LIVE_TRIES; ; tries--) {
+      const wrong = await this.#watchTimer(first, repeated);
+      if (!wrong) return;
+      if (tries === 1) this.#trial.broken({ ...wrong, about: { nodes: [SUBJECT] } });
+    }
+  }
+
+  /** Holds all responses while terms go by, and lets them arrive in any order. */
+  async #respondLate(dice: Dice): Promise<void> {
+    const held: Held[] = [];
+    this.#held = held;
+    const wait = () => this.#trial.elapse(MAX_MS);
+    const send = () => this.#send(randomMove(dice, [0, 1, 2]));
+    const release = async () => {
+      const [late] = held.splice(below(dice, held.length), 1);
+      if (!late) return wait();
+      const { message, respond } = late;
+      const later = message.term + 1 + below(dice, Math.max(1, this.#term - message.term));
+      respond(
+        this.#responseTo(message, oneOf(dice, [message.term, later, Math.max(later, this.#term)]), true),
+      );
+      await this.#trial.elapse(MOMENT_MS);
+      // If node1 has forgotten its vote, one of these gets a second one.
+      for (const from of shuffled(dice, PEERS))
+        await this.#send({ as: 'candidate', ahead: 0, from, log: 'longer' });
+    };
+    for (let n = 0; n < STEPS_WHILE_LATE; n++)
+      await oneOf<() => Promise<unknown>>(dice, [wait, send, send, release, release])();
+    this.#held = undefined;
+    for (const { message, respond } of held) respond(this.#responseTo(message, message.term, false));
+    await this.#trial.elapse(MOMENT_MS);
+    // This ends node1's time as a leader, if it has won.
+    await this.#send({ as: 'leader', ahead: 2, log: 'fits' });
+  }
+
+  /**
+   * Sends one message, and then repeats another until node1 starts an election, or should have.
+   * @returns what was wrong with the time of that election, if anything
+   */
+  async #watchTimer(first: Move, repeated: Move): Promise<{ expected: string; seen: string } | undefined> {
+    const trial = this.#trial;
+    const limitMs = MAX_MS + trial.slackMs;
+    const restarts: { what: string; term: number; sentAt: number; doneAt: number }[] = [];
+    let mayHaveRestartedAt = Date.now();
+    let endsAt = Infinity;
+    let term = Infinity;
+    for (let move = first; ; move = repeated) {
+      const sentAt = Date.now();
+      const { what, ...effect } = await this.#send(move);
+      const doneAt = Date.now();
+      if (move === first) {
+        term = this.#term;
+        endsAt = doneAt + limitMs;
+      }
+      if (move === first || effect.restarts !== 'never') mayHaveRestartedAt = doneAt;
+      if (effect.restarts === 'must') restarts.push({ what, term: this.#term, sentAt, doneAt });
+      const electedAt = this.#elections.get(term + 1);
+      if (electedAt !== undefined) {
+        const last = restarts.findLast(
+          (each) => each.term === term && electedAt > each.doneAt + UNDER_WAY_MS,
+        );
+        if (!last || electedAt >= last.sentAt + MIN_MS - EARLY_MS) return undefined;
+        return {
+          expected: `after ${last.what}, ${SUBJECT} waits at least ${MIN_MS} ms before it starts an election`,
+          seen: `it asked for votes in term ${term + 1} after ${Math.round(electedAt - last.sentAt)} ms`,
+        };
+      }
+      if (this.#term === term && sentAt > mayHaveRestartedAt + limitMs) {
+        return {
+          expected: `${SUBJECT} starts an election within ${MAX_MS} ms, because ${what} doesn't restart its timer`,
+          seen: `after ${Math.round(sentAt - mayHaveRestartedAt)} ms of those, it was still in term ${term}`,
+        };
+      }
+      if (sentAt > endsAt) return undefined;
+      await trial.elapse(MIN_MS / 2);
+    }
+  }
+
+  /** Sends a peer's message, and judges the term and the vote in the response. */
+  async #send(move: Move): Promise<Effect> {
+    await this.#expectRightRole();
+    const before = this.#term;
+    const term = before + move.ahead;
+    if (this.#winners.get(term) === 'node1') return { restarts: 'may', what: 'nothing' };
+    this.#winners.set(term, 'peers');
+    const longer = { index: 1_000, term: term - 1 };
+    if (move.as === 'leader') {
+      const previous = { fits: EMPTY, differs: { index: 1, term }, longer }[move.log];
+      const response = await this.#peer.append(previous, [], { term, from: leaderIn(term) });
+      this.#noteTerm(response.term);
+      if (response.term > term)
+        return { restarts: 'never', what: 'a message from the leader of an earlier term' };
+      return {
+        restarts: 'must',
+        what: `a message from its leader${response.success ? '' : " that doesn't fit its log"}`,
+      };
+    }
+    const response = await this.#peer.askForVote(term, move.log === 'empty' ? EMPTY : longer, move.from);
+    this.#noteTerm(response.term);
+    if (!response.granted)
+      return {
+        restarts: response.term > before ? 'may' : 'never',
+        what: 'a request for a vote that it refuses',
+      };
+    const isRepeated = this.#votes.has(term);
+    this.#noteVote(term, move.from);
+    return { restarts: isRepeated ? 'may' : 'must', what: 'granting its vote' };
+  }
+
+  async #expectRightRole(): Promise<void> {
+    const health = await new Cluster(this.#trial, [SUBJECT]).health(SUBJECT);
+    if (!health) return;
+    const { role, term } = health;
+    this.#noteTerm(term);
+    for (const election of this.#elections.keys()) this.#noteVote(election, SUBJECT);
+    this.#trial.expect(role !== 'leader' || this.#winners.get(term) === 'node1', {
+      expected: `${SUBJECT} doesn't lead in term ${term}, because no peer has voted for it in that term`,
+      seen: 'it says that it leads',
+      about: { nodes: [SUBJECT], fields: { type: 'RequestVote' } },
+      conclusive: true,
+    });
+  }
+
+  #noteTerm(term: number): void {
+    this.#trial.expect(term >= this.#term, {
+      expected: `${SUBJECT}'s term never goes down, and it was ${this.#term}`,
+      seen: `it's back in term ${term}, so it could vote a second time`,
+      about: { nodes: [SUBJECT], fields: { term } },
+      conclusive: true,
+    });
+    this.#term = term;
+  }
+
+  #noteVote(term: number, candidate: string): void {
+    const earlier = this.#votes.get(term) ?? candidate;
+    this.#trial.expect(earlier === candidate, {
+      expected: `${SUBJECT} votes only once in term ${term}`,
+      seen: `it voted for both ${earlier} and ${candidate}`,
+      about: { nodes: [SUBJECT], fields: { term } },
+      conclusive: true,
+    });
+    this.#votes.set(term, candidate);
+  }
+
+  async #receive(message: Message | undefined, sentAt: number): Promise<PuppetResponse> {
+    if (!message || message.type === 'Sync') return UNAVAILABLE;
+    const { type, term, to } = message;
+    if (isPreVote(message)) {
+      // As the contract says, one yes is from the term before the request's.
+      if (to === 'node3') await this.#trial.elapse(MOMENT_MS);
+      return reply(message, to === 'node3' ? term : Math.max(0, term - 1), {
+        ...message.data,
+        ...this.#dialect.vote(true),
+      });
+    }
+    if (type === 'RequestVote' && !this.#elections.has(term)) this.#elections.set(term, sentAt);
+    const held = this.#held;
+    if (!held) return this.#responseTo(message, term, false);
+    return new Promise((respond) => held.push({ message, respond }));
+  }
+
+  /** What a peer in this term could say. @param isWilling whether it grants its vote if it can */
+  #responseTo(message: Message, term: number, isWilling: boolean): PuppetResponse {
+    const isLater = term > message.term;
+    if (message.type !== 'RequestVote')
+      return isLater ? reply(message, term, this.#dialect.refusal) : UNAVAILABLE;
+    const isGranted = isWilling && !isLater && this.#winners.get(term) !== 'peers';
+    if (isGranted) this.#winners.set(term, 'node1');
+    return reply(message, term, this.#dialect.vote(isGranted));
+  }
+}
+
+const UNAVAILABLE: PuppetResponse = {
+  status: 503,
+  body: { error: 'no_leader', message: 'Try again later.' },
+};
+
+function reply(message: Message, term: number, data: object): PuppetResponse {
+  const { type, from, to } = message;
+  return { status: 200, body: { ...message, type: `${type}Response`, term, from: to, to: from, data } };
+}
+
+function leaderIn(term: number): string {
+  return term % 2 === 0 ? 'node2' : 'node3';
+}
+
+/** @param aheads how far its term can be from node1's */
+function randomMove(dice: Dice, aheads: readonly number[]): Move {
+  const ahead = oneOf(dice, aheads);
+  if (below(dice, 3) === 0)
+    return { as: 'leader', ahead, log: oneOf(dice, ['fits', 'differs', 'longer'] as const) };
+  return { as: 'candidate', ahead, from: oneOf(dice, PEERS), log: oneOf(dice, ['empty', 'longer'] as const) };
+}
