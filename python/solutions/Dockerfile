@@ -6,8 +6,7 @@ COPY requirements.txt install_requirements.py ./
 RUN ["python3", "install_requirements.py"]
 # The data volume gets its owner from this folder.
 COPY --chown=10001:10001 data /data
-# The nodes need no certificates. Loading them would take a quarter of aiohttp's startup time.
-ENV PYTHONDONTWRITEBYTECODE=1 SSL_CERT_FILE=/dev/null
+ENV PYTHONDONTWRITEBYTECODE=1
 USER 10001:10001
 HEALTHCHECK --interval=10s --timeout=3s --start-period=10s \
   CMD ["python3", "-c", "import os, urllib.request; urllib.request.urlopen('http://127.0.0.1:' + os.environ['PORT'] + '/health', timeout=2)"]

@@ -7,7 +7,7 @@ import { folderOfNode } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { loadLesson } from '../course/lessons/sessions.ts';
 import { composeFile } from '../course/workspace/compose-folder.ts';
-import { installNodePackages } from '../course/workspace/node-packages.ts';
+import { installDependencies, installNodePackages } from '../course/workspace/node-packages.ts';
 import { writeTree } from '../machine/files/files.ts';
 import { moduleExtension, packagePath } from '../machine/package-root.ts';
 import { type SessionTarget, sessionTarget } from '../session/session-target.ts';
@@ -31,8 +31,8 @@ export interface Box {
   user: number | undefined;
 }
 
-/** How Node, Python, and Go say that a package isn't installed. */
-const NO_PACKAGE = /Cannot find package|No module named|GOPROXY=off|go\.mod requires go/;
+/** How Node, Python, Go, and Cargo say that a package isn't installed. */
+const NO_PACKAGE = /Cannot find package|No module named|GOPROXY=off|go\.mod requires go|offline mode/;
 
 const SYNTAX_ERROR = /^(Syntax|Indentation|Tab)Error/;
 
@@ -76,7 +76,8 @@ export async function judgeAct(
   const credits = creditAll(result.results, checks[0]?.id);
   return {
     outcomes: Object.fromEntries(ids.map((id) => [id, credits.get(idInSuite(id)) ?? 'not-judged'])),
-    feedback: result.verdict === 'pass' ? '' : explain(result, target.lesson),
+    feedback: result.verdict === 'pass' ? '' : explain({ ...result, unconfirmed: undefined }, target.lesson),
+    unconfirmed: result.unconfirmed,
     isUnfinished: outcomes.some(({ kind }) => kind === 'to-write'),
     lacksPackage: outcomes.flatMap(errorsOf).some((error) => NO_PACKAGE.test(error)),
   };
@@ -124,6 +125,7 @@ async function unpack({ session, language, files }: ActRequest, { workspace }: B
   if (track.work === 'program') await Promise.all(files.map(([path]) => chmod(join(folder, path), 0o755)));
   await writeFile(join(workspace, 'package.json'), '{ "type": "module" }');
   await installNodePackages(workspace);
+  if (process.env.DSC_READY_NODE_MODULES) await installDependencies(folder, () => {});
   const languages = track.languages(workspace, lesson, [chosen]);
   const target = sessionTarget(workspace, lesson, languages, track);
   return { ...target, composeFile: composeFile(packagePath(), lesson) };

@@ -2,7 +2,8 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, chown } from 'node:fs/promises';
-import { relative } from 'node:path';
+import { homedir } from 'node:os';
+import { join, relative } from 'node:path';
 import { type Duplex, Writable } from 'node:stream';
 import { createCodeFolder } from '../machine/files/cache-folder.ts';
 import { createTemporaryFolder, removeFolder } from '../machine/files/files.ts';
@@ -16,6 +17,7 @@ import { type Engine, findEngine } from '../stack/docker/engine.ts';
 import { DSC_IN_IMAGE, gradingImage, type ImageOptions } from '../stack/docker/grading-image.ts';
 import { removeContainer } from '../stack/docker/remove.ts';
 import type { Report } from '../stack/runtime.ts';
+import { PackageFolders, PackageImages } from './installed-packages.ts';
 import { type ActReport, type ActRequest, parseReport } from './protocol.ts';
 
 const MB = 1024 * 1024;
@@ -26,13 +28,18 @@ const NODES_USER = 10001;
 /** What the live judge needs to start, stop, and clean up after another user's nodes. They get none of it. */
 const JUDGES_CAPABILITIES = ['SETUID', 'SETGID', 'KILL', 'CHOWN', 'DAC_OVERRIDE'];
 
+/** Without these, compilers would look for newer packages than those that are installed. */
+const OFFLINE = ['GOPROXY=off', 'CARGO_NET_OFFLINE=true'];
+
 export interface Boxes {
   /** What separates a submission from the grader. */
   isolation: 'container' | 'user' | 'none';
   /** How many can run side by side. */
   atOnce: number;
-  /** Runs an act until it ends or the signal aborts, and then removes all that's left of it. */
+  /** Installs the program's packages, runs an act until it ends or the signal aborts, and then removes all that's left of it. */
   run(request: ActRequest, stdout: Writable, stderr: Writable, signal: AbortSignal): Promise<void>;
+  /** Removes the packages that were installed for submissions. */
+  close(): Promise<void>;
 }
 
 /**
@@ -63,7 +70,9 @@ export async function runAct(
     });
   await boxes
     .run(request, into(printed), into(errors), AbortSignal.any([signal, limit.signal]))
-    .catch((error: Error) => limit.abort(error.message))
+    .catch((error: Error) =>
+      limit.abort(error instanceof UserError ? `${error.message} ${error.why ?? ''}` : error.message),
+    )
     .finally(() => clearTimeout(timer));
   signal.throwIfAborted();
   const lastWords = String(Buffer.concat(errors)).trim().slice(-600) || 'It might have run out of memory.';
@@ -91,18 +100,24 @@ export async function containers(program: string, options: ImageOptions): Promis
   });
   const { NCPU, MemTotal } = await engine.docker.info();
   const atOnce = Math.max(1, Math.min(NCPU, Math.floor(MemTotal / LIMITS.memory)));
-  return { isolation: 'container', atOnce, run: inContainer(engine, image, program) };
+  const images = new PackageImages(engine, image);
+  return {
+    isolation: 'container',
+    atOnce,
+    run: inContainer(engine, images, program),
+    close: () => images.close(),
+  };
 }
 
-function inContainer(engine: Engine, image: string, onHost: string): Boxes['run'] {
+function inContainer(engine: Engine, images: PackageImages, onHost: string): Boxes['run'] {
   const program = `/${DSC_IN_IMAGE}/${withSlashes(relative(packagePath(), onHost))}`;
   return async (request, stdout, stderr, signal) => {
     const isLive = request.act === 'live';
     const container = await engine.docker.createContainer({
-      Image: image,
+      Image: await images.imageFor(request, signal),
       Entrypoint: ['node', program, '/box', String(NODES_USER)],
       User: isLive ? '0:0' : `${NODES_USER}:0`,
-      Env: ['HOME=/box', 'NODE_COMPILE_CACHE=/box/.cache/dsc/compiled'],
+      Env: ['HOME=/box', 'NODE_COMPILE_CACHE=/box/.cache/dsc/compiled', ...OFFLINE],
       Labels: { 'dsc.grader': String(process.pid) },
       OpenStdin: true,
       StdinOnce: true,
@@ -154,7 +169,13 @@ export async function processes(program: string, withPython: boolean, report: Re
     requireOthersCanRun(process.execPath, packagePath('bin', 'dsc.js'));
     if (python) requireOthersCanRun(python);
   }
-  return { isolation: canSwitchUser ? 'user' : 'none', atOnce: 1, run: inProcess(program, python) };
+  const folders = new PackageFolders(python);
+  return {
+    isolation: canSwitchUser ? 'user' : 'none',
+    atOnce: 1,
+    run: inProcess(program, python, folders),
+    close: () => folders.close(),
+  };
 }
 
 function requireOthersCanRun(program: string, ...args: string[]): void {
@@ -167,14 +188,23 @@ function requireOthersCanRun(program: string, ...args: string[]): void {
   });
 }
 
-function inProcess(program: string, python: string | undefined): Boxes['run'] {
+function inProcess(program: string, python: string | undefined, folders: PackageFolders): Boxes['run'] {
   return async (request, stdout, stderr, signal) => {
+    const packages = await folders.variablesFor(request, signal);
     const user = canSwitchUser ? spareUser() : undefined;
     const judge = request.act === 'virtual' ? user : undefined;
     // Another user can't get into root's cache.
     const home = user ? createTemporaryFolder('grade') : createCodeFolder('grade');
     if (user) await (judge ? chown(home, user, user) : chmod(home, 0o755));
-    const env = { ...inheritedEnvironment(), HOME: home, XDG_CACHE_HOME: home, DSC_READY_PYTHON: python };
+    const env = {
+      RUSTUP_HOME: join(homedir(), '.rustup'),
+      CARGO_NET_OFFLINE: 'true',
+      ...inheritedEnvironment(),
+      HOME: home,
+      XDG_CACHE_HOME: home,
+      DSC_READY_PYTHON: python,
+      ...packages,
+    };
     const options = { ...AS_GROUP, cwd: home, env, uid: judge, gid: judge };
     const child = spawn(process.execPath, [program, home, String(user ?? '')], options);
     const identity = child.pid && identify(child.pid);

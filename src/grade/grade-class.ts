@@ -2,8 +2,10 @@
 
 import { readFile } from 'node:fs/promises';
 import type { Lesson } from '../course/lessons/lesson.ts';
+import { MANIFESTS } from '../course/workspace/program-templates.ts';
 import type { Track } from '../course/workspace/track.ts';
 import { UserError } from '../machine/user-error.ts';
+import { COMPILERS } from '../stack/docker/grading-image.ts';
 import type { Report } from '../stack/runtime.ts';
 import type { Boxes } from './boxes.ts';
 import { containers, processes, runAct } from './boxes.ts';
@@ -61,7 +63,7 @@ export async function gradeClass(grading: Grading): Promise<void> {
     (request) =>
       runAct(boxes, { ...request, session: lesson.number }, seconds, signal);
   report('working out the points');
-  // An empty program keeps nothing.
+  // Promises that the starter already keeps are worth no points. An empty program keeps none.
   const rubric = weigh(
     all,
     track.work === 'program' ? [] : await keptByStarter(lesson, all, within(TIMEOUT.usual)),
@@ -87,6 +89,7 @@ export async function gradeClass(grading: Grading): Promise<void> {
   // After an error or Ctrl-C, every box has to be gone before the command ends.
   const workers = Array.from({ length: boxes.atOnce }, work);
   await Promise.allSettled(workers);
+  await boxes.close();
   await Promise.all(workers);
 }
 
@@ -101,7 +104,7 @@ async function openBoxes(
   if (!usesContainers) return processes(program, has('.py'), report);
   const additions = additionsFile ? await readFile(additionsFile, 'utf8') : '';
   return containers(program, {
-    withGo: track.work === 'program' && has('.go'),
+    compilers: track.work === 'program' ? COMPILERS.filter((language) => has(MANIFESTS[language])) : [],
     additions,
     report,
     warn,

@@ -60,7 +60,7 @@ export async function gradeSubmission(
 }
 
 async function gradeProgram(program: Program, rubric: Rubric, run: RunAct): Promise<Grade> {
-  const virtual = await judgeTwice('virtual', program, rubric, run);
+  const virtual = await judgeInVirtualTime(program, rubric, run);
   const claimed = having('kept', virtual, rubric);
   const unsimulated = having('not-judged', virtual, rubric);
   const witnesses = chooseWitnesses(claimed);
@@ -98,6 +98,16 @@ async function gradeProgram(program: Program, rubric: Rubric, run: RunAct): Prom
     notes.push('Live nodes can confirm none of these points, so read the code.');
   if (decidingAct.lacksPackage) notes.push("It might need a package that the grader doesn't have.");
   return { status: notes.length > 0 ? 'flagged' : 'graded', points, outcomes, notes, feedback };
+}
+
+/** As in `dsc verify`, if a stage without faults fails here but passes live, none of the simulation's failures count. */
+async function judgeInVirtualTime(program: Program, rubric: Rubric, run: RunAct) {
+  const virtual = await judgeTwice('virtual', program, rubric, run);
+  const doubted = rubric.filter(({ id }) => id === virtual.unconfirmed);
+  const live = await judgeTwice('live', program, doubted, run);
+  if (having('broken', live, doubted).length === doubted.length) return virtual;
+  const notKept = rubric.filter(({ id }) => virtual.outcomes[id] !== 'kept');
+  return { ...virtual, outcomes: { ...virtual.outcomes, ...allAre('not-judged', notKept) } };
 }
 
 /** The kept promises that live nodes have to confirm: the usual ones, but at least two. A starter's would prove nothing. */

@@ -61,6 +61,8 @@ export interface ActReport {
   isUnfinished?: boolean;
   /** Whether the code asks for a package that isn't installed. */
   lacksPackage?: boolean;
+  /** The id of a stage that failed in virtual time, but might pass on live nodes. */
+  unconfirmed?: string | undefined;
 }
 
 const MAX_FEEDBACK = 20_000;
@@ -71,7 +73,7 @@ const MAX_FEEDBACK = 20_000;
  */
 export function parseReport(output: string, ids: readonly string[]): ActReport | undefined {
   try {
-    const { outcomes, feedback, isUnfinished, lacksPackage } = JSON.parse(
+    const { outcomes, feedback, isUnfinished, lacksPackage, unconfirmed } = JSON.parse(
       output.trimEnd().split('\n').at(-1)!,
     );
     if (typeof feedback !== 'string' || !ids.every((id) => CREDITS.includes(outcomes[id]))) return undefined;
@@ -79,6 +81,7 @@ export function parseReport(output: string, ids: readonly string[]): ActReport |
       outcomes: Object.fromEntries(ids.map((id) => [id, outcomes[id]])),
       feedback: printable(feedback.slice(-MAX_FEEDBACK), false),
       ...(isUnfinished === true && { isUnfinished }),
+      ...(ids.includes(unconfirmed) && { unconfirmed }),
       ...(lacksPackage === true && { lacksPackage }),
     };
   } catch {

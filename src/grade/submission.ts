@@ -6,7 +6,7 @@ import { WORK_FILE } from '../course/derive/edited-file.ts';
 import { exerciseFile, LANGUAGES, type Language } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { loadLessons } from '../course/lessons/sessions.ts';
-import { readPageWork } from '../course/workspace/page-work.ts';
+import { fillEarlierSessions, readPageWork } from '../course/workspace/page-work.ts';
 import type { Track } from '../course/workspace/track.ts';
 import { FROM_SCRATCH_FOLDER } from '../course/workspace/workspace.ts';
 import { isSource } from '../stack/code-version.ts';
@@ -54,7 +54,7 @@ export async function readSubmission(place: string, lesson: Lesson, track: Track
       const own = lesson.exercises.map(({ file }) => exerciseFile(file, language));
       const roots = rootsOf(own, paths).filter((root) => basename(root) !== FROM_SCRATCH_FOLDER);
       const files =
-        (await readBest(roots)) ?? (workFile && (await readWork(join(folder, workFile), language)));
+        (await readBest(roots)) ?? (workFile && (await readWork(join(folder, workFile), lesson, language)));
       if (files && files.size > 0) found.push(await withProvided(files, lesson, language, notes));
     }
   }
@@ -126,8 +126,10 @@ async function readBelow(
   return files;
 }
 
-async function readWork(file: string, language: Language): Promise<Files> {
-  const files = [...(await readPageWork(file)).files].filter(([, each]) => each.language === language);
+async function readWork(file: string, lesson: Lesson, language: Language): Promise<Files> {
+  const work = await readPageWork(file);
+  await fillEarlierSessions(work, lesson.number);
+  const files = [...work.files].filter(([, each]) => each.language === language);
   return new Map(files.map(([path, { text }]) => [path.slice(language.length + 1), Buffer.from(text)]));
 }
 

@@ -7,6 +7,8 @@ const LISTENING = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A (?:\S+\s+){5}(\d+)/
 /** How much of a command line is shown, in characters. */
 const LONGEST_COMMAND = 60;
 
+const IPV4_MAPPED = '00000000000000000000ffff';
+
 export interface ListeningSocket {
   /** `127.0.0.1:3000` */
   address: string;
@@ -60,6 +62,8 @@ export async function listenerOn(port: number): Promise<string | undefined> {
 function readHost(hex: string): string {
   const bytes = Buffer.from(hex, 'hex').swap32();
   if (bytes.length === 4) return bytes.join('.');
+  // A JVM listens on an IPv4 address with an IPv6 socket (RFC 4291, section 2.5.5.2).
+  if (bytes.toString('hex', 0, 12) === IPV4_MAPPED) return bytes.subarray(12).join('.');
   const words = Array.from({ length: 8 }, (_, index) => bytes.readUInt16BE(2 * index).toString(16));
   // URL shortens the address by leaving out zeros.
   return new URL(`http://[${words.join(':')}]`).hostname;

@@ -30,3 +30,11 @@ function contention(ms: number): number | undefined {
   const usedMs = (used.user + used.system) / 1000;
   return usedMs > 0.5 ? (performance.now() - began) / usedMs : undefined;
 }
+
+/** A start gets at most this many times as long on a busy machine. */
+const MAX_START_SLOWNESS = 6;
+
+/** The whole factor by which to extend the time that a program has to start. */
+export function startSlowness(): number {
+  return Math.min(MAX_START_SLOWNESS, Math.floor(measureSlowness(MAX_START_SLOWNESS)));
+}

@@ -1,14 +1,14 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { readdir, readFile, rm } from 'node:fs/promises';
-import { devNull } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { atomicWrite } from './files/atomic-write.ts';
 import { cacheFolder, cacheFolders } from './files/cache-folder.ts';
 import { createTemporaryFolder, removeFolder } from './files/files.ts';
 import { withLock } from './files/lock.ts';
+import { runInstaller } from './installer.ts';
 import { packagePath } from './package-root.ts';
 import { isWindows } from './system.ts';
 import { UserError } from './user-error.ts';
@@ -27,14 +27,12 @@ const CANDIDATES = isWindows
 /** The course's code needs Python 3.11. */
 const LEAST_MINOR = 11;
 
-/** The environment variables of every Python that runs a learner's code. */
+/** The environment variables of every Python that runs a learner's code. The contract lists them. */
 export const PYTHON_SETTINGS = {
   // Python compares only time and size, and would sometimes run outdated code.
   PYTHONDONTWRITEBYTECODE: '1',
   // As in a container. On Windows, the default depends on the user's language.
   PYTHONUTF8: '1',
-  // Otherwise, aiohttp spends a quarter of its startup time loading certificates that nodes don't need.
-  SSL_CERT_FILE: devNull,
 };
 
 /** Turns off the user's settings that would make pip install packages somewhere else. */
@@ -44,6 +42,8 @@ const INTO_THE_ENVIRONMENT = {
   PIP_PREFIX: undefined,
   PIP_ROOT: undefined,
 };
+
+export const PIP_INSTALL = ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check'];
 
 /** What pip prints if it can't reach a registry. */
 const NO_NETWORK = /connection|timed out|name resolution|getaddrinfo|proxy|certificate/i;
@@ -55,25 +55,46 @@ let found: Awaited<ReturnType<typeof findPython>> | undefined;
 
 /**
  * Finds or creates a virtual environment with the course's Python packages, in the user's cache.
+ * @param code a folder whose `requirements.txt` can list more packages. As in Docker, they're installed second.
  * @returns absolute path of the environment's Python
- * @throws UserError if there's no Python >= 3.11, or the packages can't be installed
+ * @throws UserError if there's no Python >= 3.11, or the packages can't be installed; the signal's reason
  */
-export async function pythonEnvironment(report: (step: string) => void): Promise<string> {
+export async function pythonEnvironment(
+  report: (step: string) => void,
+  code?: string,
+  signal?: AbortSignal,
+): Promise<string> {
   // `dsc grade` sets this for its judges, which can't install anything.
   if (process.env.DSC_READY_PYTHON) return process.env.DSC_READY_PYTHON;
-  const { name, base, requirements } = await wantedEnvironment();
+  const list = code && join(code, 'requirements.txt');
+  const added = list ? addedRequirements(await readFile(list).catch(() => Buffer.alloc(0))) : [];
+  const { name, base, requirements } = await wantedEnvironment(added);
   const complete = findComplete(name);
   if (complete) return interpreter(complete);
   const directory = cacheFolder(name);
   const prepare = async () => {
     if (findComplete(name)) return;
-    report("creating a Python environment with the course's packages (only once)");
+    report(
+      added.length > 0
+        ? 'installing the packages in requirements.txt'
+        : "creating a Python environment with the course's packages (only once)",
+    );
     await removeFolder(directory);
-    await createEnvironment(base.path, directory, ['-r', requirements]);
+    await createEnvironment(base.path, directory, ['-r', requirements], signal);
+    if (list && added.length > 0) {
+      const pip = [interpreter(directory), ...PIP_INSTALL, '-r', list];
+      await runInstaller(pip, list, { env: INTO_THE_ENVIRONMENT, signal }).catch(async (error) => {
+        await removeFolder(directory);
+        throw error;
+      });
+    }
     await atomicWrite(join(directory, COMPLETE), '');
   };
   // Another dsc command might already be creating it. If so, this one waits and uses the result.
-  await withLock(cacheFolder(), 'preparing Python', prepare, { waitMs: INSTALL_WITHIN_MS });
+  await withLock(cacheFolder(), 'preparing Python', prepare, {
+    waitMs: INSTALL_WITHIN_MS,
+    ...(signal && { signal }),
+  });
   return interpreter(findComplete(name) ?? directory);
 }
 
@@ -97,14 +118,23 @@ export async function hasPackages(): Promise<boolean> {
   }
 }
 
+/** The lines of a `requirements.txt` that the course's own doesn't have, without comments. */
+export function addedRequirements(content: Buffer): string[] {
+  const linesOf = (text: string) => text.split('\n').map((line) => line.replace(/(^|\s)#.*/, '').trim());
+  const ours = linesOf(readFileSync(packagePath('python/solutions/requirements.txt'), 'utf8'));
+  // In Windows PowerShell, `pip freeze > requirements.txt` writes UTF-16.
+  const text = content.toString(content[0] === 0xff ? 'utf16le' : 'utf8');
+  return linesOf(text).filter((line) => line !== '' && !ours.includes(line));
+}
+
 /** Each Python, and each list of packages, has its own environment. */
-async function wantedEnvironment() {
+async function wantedEnvironment(added: readonly string[] = []) {
   const requirements = packagePath('python/solutions/requirements.txt');
   found ??= await findPython();
   const base = found;
   const key = createHash('sha256')
     .update(await readFile(requirements))
-    .update(base.version + base.path)
+    .update(base.version + base.path + added.join())
     .digest('hex')
     .slice(0, 12);
   return { name: `python-${key}`, base, requirements };
@@ -131,13 +161,15 @@ export async function createEnvironment(
   const refuse = (what: string, output: string, fix: string) =>
     new UserError(what, { code: 'python-setup', why: output.trim().split(/\r?\n/).at(-1) ?? '', fix });
   const created = await execa(python, ['-m', 'venv', directory], options);
+  signal?.throwIfAborted();
   if (created.failed) {
     const fix =
       'Install the venv module (Debian and Ubuntu: apt install python3-venv), then run the command again.';
     throw refuse("Python can't create a virtual environment.", created.all, fix);
   }
-  const pip = ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', ...packages];
+  const pip = [...PIP_INSTALL, ...packages];
   const { failed, all } = await execa(interpreter(directory), pip, options);
+  signal?.throwIfAborted();
   if (!failed) return;
   const fix = NO_NETWORK.test(all)
     ? 'Check your network, then run the command again. The download is needed only once.'

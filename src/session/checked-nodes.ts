@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { folderOfNode } from '../course/lessons/languages.ts';
 import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
@@ -13,7 +11,6 @@ import type { Stack } from '../stack/stack.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import { chosenRuntime } from './chosen-runtime.ts';
 import { useCourseSettings } from './learners-compose.ts';
-import { linkPython } from './link-python.ts';
 import { findStack, type SessionTarget } from './session-target.ts';
 
 /** Hears about long work. */
@@ -46,11 +43,8 @@ export async function prepareNodes(
   progress: Reporter,
   signal?: AbortSignal,
 ): Promise<{ nodes: CheckedNodes; ignored: IgnoredLine[] }> {
-  const { workspace, lesson, languages } = target;
+  const { workspace, lesson } = target;
   const changed = await completeWorkspace(workspace, lesson);
-  if (languages.includes('python') && !existsSync(join(workspace, '.venv'))) {
-    await linkPython(workspace, progress.step);
-  }
   const nodes = await findNodes(target, runtime, progress, signal);
   try {
     return { nodes, ignored: [...changed, ...(await useCourseSettings(nodes.stack, workspace, lesson))] };

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { writeSolution } from '../course/derive/write-solution.ts';
-import { formatLanguages } from '../course/lessons/languages.ts';
+import { formatLanguages, isCourseLanguage } from '../course/lessons/languages.ts';
 import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { composeFile, serviceNames } from '../course/workspace/compose-folder.ts';
 import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
@@ -21,6 +21,7 @@ import type { VerifyResult } from '../verify/result.ts';
 import type { VerifyEvent } from '../verify/run.ts';
 import type { CheckedNodes, Reporter } from './checked-nodes.ts';
 import { prepareNodes, putBack, solutionNodes } from './checked-nodes.ts';
+import { installPackages } from './packages.ts';
 import type { SessionPlan } from './plan.ts';
 import { keepResults } from './saved-results.ts';
 import type { SessionTarget } from './session-target.ts';
@@ -42,7 +43,6 @@ export type SessionEvent =
   | VerifyEvent
   /** A step in getting live nodes ready, which can take minutes. */
   | { type: 'preparing'; text: string }
-  | { type: 'warning'; text: string }
   /** A line of the learner's Compose file that the checks override. */
   | { type: 'ignored-line'; line: IgnoredLine }
   /** The result counts, but it couldn't be saved. */
@@ -71,8 +71,8 @@ export async function verifySession(
   const { target, solution } = plan;
   try {
     if (solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
-    else await prepareFolder(target);
-    return await new SessionRun(plan, client).run(engine);
+    else await prepareFolder(target, client);
+    return await new SessionRun(withoutNeedlessNodes(plan), client).run(engine);
   } finally {
     if (solution) await removeFolder(target.home);
   }
@@ -94,7 +94,7 @@ export async function recordVirtual(
   return keepRun(target.workspace, happened, result).catch(() => undefined);
 }
 
-async function prepareFolder(target: SessionTarget): Promise<void> {
+async function prepareFolder(target: SessionTarget, { signal, onEvent }: SessionClient): Promise<void> {
   const { workspace, lesson, track, languages } = target;
   await requireUsableCode(target);
   if (languages.includes('other') && track.isEmpty(workspace, lesson)) {
@@ -105,6 +105,14 @@ async function prepareFolder(target: SessionTarget): Promise<void> {
     });
   }
   await completeWorkspace(workspace, lesson);
+  await installPackages(target, (text) => onEvent({ type: 'preparing', text }), signal);
+}
+
+/** That an empty program does nothing needs no confirmation, so the first screen doesn't wait for live nodes. */
+function withoutNeedlessNodes(plan: SessionPlan): SessionPlan {
+  const { workspace, lesson, track, languages } = plan.target;
+  const isSimulated = plan.acts === 'both' && languages.every(isCourseLanguage);
+  return isSimulated && track.isEmpty(workspace, lesson) ? { ...plan, acts: 'virtual' } : plan;
 }
 
 class SessionRun {

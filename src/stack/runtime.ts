@@ -90,6 +90,8 @@ export interface LogOptions {
  */
 export interface Runtime {
   readonly name: RuntimeName;
+  /** How many times longer than usual a node can take to start right now. Without it, the machine is never busy. */
+  slowness?(): number;
 
   /**
    * Builds images or programs, and finds interpreters.

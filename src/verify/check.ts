@@ -296,7 +296,7 @@ export interface Trial {
   /** Reads a stopped node's files, for checks of its storage. */
   readData(node: string): Promise<Map<string, Buffer>>;
   writeData(node: string, path: string, content: Buffer): Promise<void>;
-  /** Sends a SIGTERM. Returns how the node ended and how long that took. */
+  /** Sends a SIGTERM. Returns how long the node took to end, and its exit code: as in a shell, 143 if the signal ended it. */
   terminate(node: string): Promise<{ exitCode: number | null; ms: number }>;
   /** What the node has printed since the check started. */
   output(node: string): Promise<string[]>;
@@ -375,8 +375,8 @@ export interface Check extends Property {
    */
   live?: string;
   /**
-   * What a pass on live nodes leaves open: "whether a node calls fsync". There, the promise can be broken, but it
-   * counts as kept only if virtual time agrees.
+   * What a pass on live nodes leaves open: "whether a node calls fsync". The rest of the promise is judged
+   * there, and the report names this part.
    */
   liveCannotShow?: string;
   /** Why the check is worth keeping even though no mutant needs it. */

@@ -5,8 +5,8 @@ import type { Check, Property } from './check.ts';
 import type { NotJudged } from './outcome.ts';
 import { isNotJudged, isProblem, NOT_REACHED } from './outcome.ts';
 import type { CheckResult, VerifyResult } from './result.ts';
-import { notJudgedIn, overallVerdict } from './result.ts';
-import { resultOf } from './run.ts';
+import { firstToExplain, notJudgedIn, overallVerdict } from './result.ts';
+import { type Attempt, resultOf } from './run.ts';
 
 /** What a learner wants judged. */
 export interface Wanted {
@@ -52,8 +52,40 @@ export function decideLiveAct(wanted: Wanted, virtual: VerifyResult | undefined)
   if (needed.length === 0) return undefined;
   // What live nodes can't show doesn't matter if virtual time has shown it.
   const withoutCaveat = ({ liveCannotShow: _, ...check }: Check) => check;
-  const checks = needed.map((check) => (isKept(virtual, check) ? withoutCaveat(check) : check));
-  return { checks, canWait: isSimulated };
+  const kept = needed.filter((check) => isKept(virtual, check)).map(withoutCaveat);
+  // Those without a verdict come first, because they're the likeliest to fail.
+  const open = needed.filter((check) => !isKept(virtual, check));
+  return { checks: [...open, ...kept], canWait: isSimulated };
+}
+
+/**
+ * A whole program can use any library, so what looks like its bug can be a gap in the simulation. If no fault was
+ * involved, live nodes can tell which it is.
+ * @param failed the first run that failed in virtual time
+ * @returns the check to repeat on live nodes before the program is blamed
+ */
+export function checkToConfirm(
+  { target, checks }: Wanted,
+  virtual: VerifyResult,
+  failed: Attempt | undefined,
+): Check | undefined {
+  if (target.track.simulation === 'required' || !failed?.isWithoutFaults) return undefined;
+  const first = firstToExplain(virtual.results);
+  return checks.find((check) => check.id === first?.id && canBeLive(check) && check.world !== 'rough');
+}
+
+/** The outcome in virtual time of a check that failed there, but passed on live nodes. */
+export function simulationGap({ id }: Check): NotJudged {
+  const why = `The stage ${id} fails in virtual time but passes on live nodes, so dsc judges your program live.`;
+  return { kind: 'not-judged', reason: 'not-simulated', why };
+}
+
+/** Once the simulation has been wrong about a program, none of its failures count. */
+export function withoutFailures(virtual: VerifyResult, gap: NotJudged): VerifyResult {
+  const results = virtual.results.map((result) =>
+    result.outcome.kind === 'kept' ? result : { ...result, outcome: gap },
+  );
+  return { ...virtual, results };
 }
 
 /**
@@ -69,7 +101,7 @@ export function conclude(
   if (!lastAct) throw new RangeError('a result needs at least one act');
   const { track, languages } = wanted.target;
   const results = [...wanted.functions, ...wanted.checks].map((promise) => {
-    const result = decidingResult(resultIn(virtual, promise), resultIn(live, promise));
+    const result = decidingResult(resultIn(virtual, promise), resultIn(live, promise), track);
     if (!result) return resultOf(promise, virtual ? NOT_REACHED : LEFT_OUT, languages);
     const isExcused = live && track.simulation === 'optional' && isNotJudged(result.outcome, 'not-simulated');
     if (!isExcused) return result;
@@ -94,7 +126,7 @@ export function conclude(
 }
 
 /** The outcome of a promise that only a simulation could confirm. */
-export function notShownLive({ liveCannotShow = 'what takes hundreds of runs' }: Partial<Check>): NotJudged {
+function notShownLive({ liveCannotShow = 'what takes hundreds of runs' }: Partial<Check>): NotJudged {
   return { kind: 'not-judged', reason: 'not-live', why: `Live nodes can't show ${liveCannotShow}.` };
 }
 
@@ -102,9 +134,11 @@ export function notShownLive({ liveCannotShow = 'what takes hundreds of runs' }:
 function decidingResult(
   virtual: CheckResult | undefined,
   live: CheckResult | undefined,
+  { simulation }: Track,
 ): CheckResult | undefined {
   if (!virtual || !live) return live ?? virtual;
-  if (isNotJudged(live.outcome, 'not-live')) return virtual;
+  const isPartlySeen = live.outcome.kind === 'kept' && live.outcome.unseen !== undefined;
+  if (isPartlySeen && simulation === 'required') return virtual;
   if (isNotJudged(live.outcome, 'not-reached') && virtual.outcome.kind === 'kept') return virtual;
   return live;
 }

@@ -5,7 +5,7 @@ import type { Track } from '../course/workspace/track.ts';
 import type { Stack } from '../stack/stack.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import type { LiveAct, Wanted } from './decide.ts';
-import { conclude, decideLiveAct } from './decide.ts';
+import { checkToConfirm, conclude, decideLiveAct, simulationGap, withoutFailures } from './decide.ts';
 import type { FunctionCheck } from './functions/function-check.ts';
 import type { JobResult } from './pool/jobs.ts';
 import type { AnyCode, Platform } from './pool/platform.ts';
@@ -64,28 +64,40 @@ export class Engine {
   }
 
   /**
-   * Judges the code in virtual time, and then on live nodes if `decideLiveAct` says so.
+   * Judges the code in virtual time, and then on live nodes if `decideLiveAct` or `checkToConfirm` says so.
    * @throws the signal's reason if it aborts; UserError if the code or the machine can't be prepared
    */
   async verify(plan: Plan, { signal, onEvent = () => {}, withNodes }: Client): Promise<Verified> {
     const options = { ...plan, ...plan.target, signal, onEvent };
-    const virtual = await this.#inVirtualTime(options);
-    const finish = (live?: VerifyResult) => {
-      const result = conclude(plan, virtual?.result, live);
+    const { result: virtual, failed } = (await this.#inVirtualTime(options)) ?? {};
+    const finish = (result: VerifyResult) => {
       onEvent({ type: 'finished', result });
       return result;
     };
-    const act = decideLiveAct(plan, virtual?.result);
-    if (!act || !withNodes) return { result: finish(), failed: virtual?.failed };
+    const doubted = virtual && checkToConfirm(plan, virtual, failed);
+    const act = doubted ? { checks: [doubted], canWait: false } : decideLiveAct(plan, virtual);
+    if (!act || !withNodes || plan.acts === 'virtual') {
+      const result = conclude(plan, virtual, undefined);
+      if (doubted) result.unconfirmed = doubted.id;
+      return { result: finish(result), failed };
+    }
 
     const { notBuilt, verifyLive } = await import('./live-act.ts');
-    const live = { ...options, checks: act.checks };
+    const judge = async (stack: Stack) => {
+      const live = await verifyLive({ ...options, checks: act.checks, stack });
+      if (!virtual || !doubted || live.verdict !== 'pass') return finish(conclude(plan, virtual, live));
+      const gap = simulationGap(doubted);
+      onEvent({ type: 'warning', text: gap.why });
+      const trusted = withoutFailures(virtual, gap);
+      const { checks } = decideLiveAct(plan, trusted) ?? act;
+      return finish(conclude(plan, trusted, await verifyLive({ ...options, checks, stack })));
+    };
     try {
-      const result = await withNodes(async (stack) => finish(await verifyLive({ ...live, stack })), act);
-      return { result, failed: undefined };
+      return { result: await withNodes(judge, act), failed: undefined };
     } catch (error) {
       if (!(error instanceof NodeDidNotStart)) throw error;
-      return { result: finish(await notBuilt(error, live)), failed: undefined };
+      const live = await notBuilt(error, { ...options, checks: act.checks });
+      return { result: finish(conclude(plan, virtual, live)), failed: undefined };
     }
   }
 

@@ -2,7 +2,7 @@ import type { Track } from '../course/workspace/track.ts';
 import type { Stack } from '../stack/stack.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import type { Check } from './check.ts';
-import { canBeLive, notShownLive } from './decide.ts';
+import { canBeLive } from './decide.ts';
 import { verdictOf } from './outcome.ts';
 import { explainStart } from './report/explain.ts';
 import type { VerifyResult } from './result.ts';
@@ -38,7 +38,9 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
       const judgment = await (check.deepSeeds ? runBadDays(check, run, track) : runCheck(check, run));
       const isKept = judgment.outcome.kind === 'kept';
       previous = isKept ? check : undefined;
-      return isKept && check.liveCannotShow ? { outcome: notShownLive(check) } : judgment;
+      if (judgment.outcome.kind === 'kept' && check.liveCannotShow)
+        judgment.outcome.unseen = check.liveCannotShow;
+      return judgment;
     },
   };
   process.on('unhandledRejection', forgetLateVerdict);

@@ -22,6 +22,8 @@ export interface Kept {
   kind: 'kept';
   /** What the run showed: "node2 got 4 requests in 812 ms". */
   facts: string[];
+  /** The part of the promise that wasn't judged, because only virtual time can show it: "whether a node calls fsync". */
+  unseen?: string;
 }
 
 /** The run called a function that's still a stub. */

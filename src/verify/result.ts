@@ -40,6 +40,8 @@ export interface VerifyResult {
   needLive: string[];
   /** Why the code can't be simulated, if it can't. */
   notSimulated?: string | undefined;
+  /** The id of a failed stage that would have been repeated on live nodes, if this run had any. */
+  unconfirmed?: string | undefined;
   /** Set if a program that's built from scratch has kept all promises in virtual time. */
   comparison?: Comparison;
 }

@@ -26,6 +26,7 @@ export type VerifyEvent =
   /** The nodes that the current check needs are responding, and all others are stopped. */
   | { type: 'nodes-ready'; services: readonly string[] }
   | { type: 'check-finished'; result: CheckResult }
+  | { type: 'warning'; text: string }
   /** A fault or note from a check, as it happens. */
   | NoteEvent
   /** Work between checks, in a few lowercase words. */
@@ -65,6 +66,8 @@ export interface Attempt {
   unwritten?: string[] | undefined;
   /** Whether the nodes don't seem to know the request at all. */
   looksMissing?: boolean;
+  /** Set if the nodes ran, and dsc interfered with neither them nor their messages. */
+  isWithoutFaults?: boolean;
 }
 
 export type Judgment = Attempt & Partial<Pick<CheckResult, 'ms' | 'attempts'>>;

@@ -10,6 +10,7 @@ import { conclude, decideLiveAct, type Wanted } from '../../src/verify/decide.ts
 import type { NotJudged, Outcome, Verdict } from '../../src/verify/outcome.ts';
 import { isFailure, standingOf } from '../../src/verify/outcome.ts';
 import { junit } from '../../src/verify/report/reporters.ts';
+import { unseenWords } from '../../src/verify/report/wording.ts';
 import type { VerifyResult } from '../../src/verify/result.ts';
 import { notJudgedIn } from '../../src/verify/result.ts';
 import type { Attempt } from '../../src/verify/run.ts';
@@ -39,13 +40,14 @@ const SESSION: Wanted = {
   target: { track: GUIDED, languages: ['typescript'] },
 };
 
-type Word = Verdict | NotJudged['reason'];
+type Word = Verdict | 'partly-seen' | NotJudged['reason'];
 
 /** What an act says about each promise. */
 type Says = Record<string, Word>;
 
 function outcomeOf(word: Word): Attempt['outcome'] {
   if (word === 'pass') return KEPT;
+  if (word === 'partly-seen') return { ...KEPT, unseen: 'whether a node calls fsync' };
   if (word === 'fail') return BROKEN;
   if (word === 'environment') return TOO_BUSY;
   if (word === 'inconclusive') return { ...TOO_BUSY, cause: 'situation' };
@@ -93,7 +95,7 @@ test.each<[string, Partial<Wanted>, Says | undefined, string[] | undefined, bool
   ['a broken promise', {}, { echo: 'fail' }, undefined],
   ['an inconclusive check', {}, { echo: 'inconclusive' }, undefined],
   ['a problem of the machine', {}, { echo: 'not-simulated', signal: 'environment' }, undefined],
-  ['leaving the simulation', {}, LEFT_SIMULATION, ['echo', 'signal'], false],
+  ['leaving the simulation', {}, LEFT_SIMULATION, ['signal', 'echo'], false],
   ['leaving it with --simulated', { acts: 'virtual' }, LEFT_SIMULATION, undefined],
   ['leaving it, and a broken promise', {}, { echo: 'not-simulated', signal: 'fail' }, undefined],
   ['leaving it on a bad day alone', { checks: [BAD_DAY] }, { 'bad-day': 'not-simulated' }, undefined],
@@ -163,7 +165,7 @@ test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed
 
 const SYNCS = checkOf('syncs', { liveCannotShow: 'whether a node calls fsync' });
 const COMPILED: Says = { echo: 'not-simulated', syncs: 'not-simulated', 'bad-day': 'not-simulated' };
-const BLIND: Says = { echo: 'pass', syncs: 'not-live' };
+const BLIND: Says = { echo: 'pass', syncs: 'partly-seen' };
 
 test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
   // what's shown, from scratch, virtual time, live nodes, the outcome, the entries
@@ -173,7 +175,7 @@ test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
     COMPILED,
     BLIND,
     'session passed',
-    ['pass', 'not-live', 'not-live'],
+    ['pass', 'pass', 'not-live'],
   ],
   [
     "in the guided track, they aren't",
@@ -189,7 +191,7 @@ test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
     { echo: 'pass', syncs: 'not-simulated', 'bad-day': 'not-simulated' },
     BLIND,
     'session passed',
-    ['pass', 'not-live', 'not-live'],
+    ['pass', 'pass', 'not-live'],
   ],
   [
     "live nodes can break a promise that they can't confirm",
@@ -209,7 +211,10 @@ test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
   const result = conclude(wanted, await actOf('simulated', virtual), await actOf('process', live));
   expect(result.passed ? 'session passed' : result.verdict).toBe(outcome);
   expect(wanted.checks.map(({ id }) => saysOf(result)[id])).toEqual(entries);
-  if (result.passed) expect(notJudgedIn(result)[0]!.why).toContain('whether a node calls fsync');
+  if (result.passed)
+    expect(unseenWords(result)).toEqual([
+      'In syncs, dsc judged everything except whether a node calls fsync.',
+    ]);
 });
 
 test("what live nodes can't show matters only until virtual time has shown it", async () => {

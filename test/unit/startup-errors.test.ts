@@ -79,7 +79,7 @@ const IN_PYTHON: Record<string, Expected> = {
     1,
     'import left_pad',
     "ModuleNotFoundError: No module named 'left_pad'",
-    'to get .venv, and then install it: .venv/bin/pip install left_pad',
+    'requirements.txt, and dsc will install it',
   ],
   'an unknown name': [1, 'backof', "NameError: name 'backof' is not defined"],
   'a missing environment variable': [3, "['MY_KEY']", "KeyError: 'MY_KEY'", 'in the Compose file'],

@@ -6,6 +6,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { installPackages } from '../../session/packages.ts';
 import { planVerify, requireCode, useLanguages } from '../../session/plan.ts';
 import { recordDamage } from '../../session/record-damage.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../../session/session-target.ts';
@@ -55,6 +56,8 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
   if (!options.solution) {
     requireCode(target);
     await requireUsableCode(target);
+    const progress = await ProgressLine.create(context, options.json);
+    await installPackages(target, progress.step, context.signal).finally(() => progress.stop());
   }
   if (!target.languages.every(isCourseLanguage)) {
     throw new UserError('Only TypeScript and Python can be simulated.', {

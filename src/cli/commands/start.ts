@@ -34,7 +34,7 @@ import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { chosenRuntime, rememberRuntime } from '../../session/chosen-runtime.ts';
 import { ignoredByStart } from '../../session/learners-compose.ts';
-import { linkPython } from '../../session/link-python.ts';
+import { installPackages } from '../../session/packages.ts';
 import {
   codeFolders,
   otherLanguage,
@@ -101,7 +101,7 @@ export async function run(typed: OptionsOf<'start'>, context: Context): Promise<
   }
 }
 
-/** In place of a session, learners can name the file that they downloaded from the published book. */
+/** In place of a session, learners can name the file that they downloaded from the course's site. */
 async function withPageWork(options: OptionsOf<'start'>, { cwd }: Context): Promise<StartOptions> {
   if (!options.session?.endsWith('.json')) return options;
   const { readPageWork } = await import('../../course/workspace/page-work.ts');
@@ -149,7 +149,7 @@ async function startInWorkspace(
     context.say(...changes, '');
   }
   const settings = await parseSettings(options.set ?? [], target.composeFile);
-  if (languages.includes('python')) await linkPython(workspace, progress.step);
+  await installPackages(target, progress.step, context.signal);
   let notes: string[] = [];
   const warnings: string[] = [];
   const solution = options.solution && (await solutionCode(target));

@@ -60,7 +60,8 @@ export function onPlanned(state: LoopState, found: Snapshot): Effect[] {
   const stuck = plan.checks.findIndex(({ id }) => id === state.stuckAt);
   const isResumed = occasion === 'saved' && plan.whole && stuck > 0;
   state.run = { phase: 'judging', occasion, snapshot, isResumed };
-  return [verify(isResumed ? { ...plan, checks: plan.checks.slice(stuck), whole: false } : plan, occasion)];
+  if (!isResumed) return [verify(plan, occasion)];
+  return [verify({ ...plan, checks: plan.checks.slice(stuck), whole: false, acts: 'live' }, occasion)];
 }
 
 export function onResult(
@@ -166,11 +167,15 @@ function reusablePass(
   return isUsual && isSameCode && lastRun.result.passed ? lastRun.result : undefined;
 }
 
-function rememberFailure(state: LoopState, { verdict, seed, runtime, results }: VerifyResult): void {
+function rememberFailure(
+  state: LoopState,
+  { verdict, seed, notSimulated, acts, results }: VerifyResult,
+): void {
   // A run that the machine stopped doesn't show that the bug is gone.
   if (verdict !== 'environment') state.seed = verdict === 'fail' ? seed : undefined;
   const first = firstToExplain(results);
   // A compiler's error says nothing about how far the program has come.
   if (first && causeOf(first.outcome).kind === 'not-started') return;
-  state.stuckAt = first?.stage && runtime !== 'simulated' ? first.id : undefined;
+  const isLiveOnly = notSimulated !== undefined || acts.every(({ runtime }) => runtime !== 'simulated');
+  state.stuckAt = first?.stage && isLiveOnly && state.options.simulated !== true ? first.id : undefined;
 }

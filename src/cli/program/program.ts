@@ -46,7 +46,10 @@ function addCourseCommands(add: Add) {
         'after',
         '\nTo continue with code that you wrote in the book, name its file: dsc-work.json',
       )
-      .option('--from-scratch', 'write the whole program, in its own folder; --lang can also be go or other')
+      .option(
+        '--from-scratch',
+        'write the whole program, in its own folder; --lang can also be go, java, rust, or other',
+      )
       .addOption(runtimeOption())
       .option('--dir <folder>', 'your course folder, or where to create it (default: ./dsc-course)')
       .option('--yes', 'skip all questions')

@@ -160,7 +160,7 @@ async function runCall(
   const { program, args, ...settings } =
     language === 'python'
       ? {
-          program: await pythonEnvironment(() => {}),
+          program: await pythonEnvironment(() => {}, call.folder),
           args: ['-u', '-m', 'simulation.debugging'],
           cwd: dsc,
           env: ENVIRONMENT,

@@ -1,7 +1,7 @@
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Outcome, ToWrite, Undecided } from '../../verify/outcome.ts';
-import { blameOf, isFailure, standingOf } from '../../verify/outcome.ts';
+import { blameOf, causeOf, isFailure, standingOf, verdictOf } from '../../verify/outcome.ts';
 import {
   countWords,
   keptTitle,
@@ -11,6 +11,7 @@ import {
   survivedFacts,
   undecidedWords,
   unjudgedWords,
+  unseenWords,
 } from '../../verify/report/wording.ts';
 import {
   type CheckResult,
@@ -98,7 +99,7 @@ export function explainResult(result: VerifyResult, lesson: Lesson, options: Sum
   const first = firstToExplain(result.results);
   if (!first) return unjudged(result, options);
   const lines = explainOutcome(first, result, options);
-  if (standsAlone(first)) return lines;
+  if (standsAlone(first)) return stacked(unconfirmedNote(first, result, options), lines);
   const others = result.results.filter((check) => check !== first && isFailure(check.outcome));
   if (others[0]) {
     const note = options.paint.dim(`(${sameRun(others[0], result, options)} says why)`);
@@ -107,6 +108,17 @@ export function explainResult(result: VerifyResult, lesson: Lesson, options: Sum
   lines.push(...nodesToStart(first.outcome, result, options));
   const notJudged = notJudgedIn(result).filter(({ reason }) => reason !== 'not-reached');
   return stacked(notJudgedSection(notJudged, options), lines);
+}
+
+function unconfirmedNote(
+  { outcome }: CheckResult,
+  { unconfirmed }: VerifyResult,
+  { paint, width }: SummaryOptions,
+): string[] {
+  if (!unconfirmed || !isFailure(outcome)) return [];
+  const text =
+    'This ran only in virtual time. To rule out a gap in the simulation, a plain dsc verify repeats it on live nodes.';
+  return [paint.dim(paragraph('', text, width))];
 }
 
 function explainOutcome(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
@@ -156,7 +168,11 @@ function endOfChecklist(result: VerifyResult, { paint, width }: SummaryOptions):
   }
   const later = standings.filter((standing) => standing === 'not-reached').length;
   if (!first || standsAlone(first) || later === 0) return [''];
-  const more = `${later} more will be checked once this promise is kept (or now, with --all)`;
+  // The machine's faults, and nodes that don't start, can end even a run with --all.
+  const couldGoOn = !result.results.some(
+    ({ outcome }) => verdictOf(outcome) === 'environment' || causeOf(outcome).kind === 'not-started',
+  );
+  const more = `${later} more will be checked once this promise is kept${couldGoOn ? ' (or now, with --all)' : ''}`;
   return [paint.dim(paragraph('  · ', more, width)), ''];
 }
 
@@ -276,6 +292,7 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   const lines = [color.bold(paragraph('', title, options.width))];
   const limits = `${result.notSimulated} Live nodes can't show power failures, or the rarest timing.`;
   if (result.notSimulated) lines.push(paint.dim(paragraph('', limits, options.width)));
+  lines.push(...unseenWords(result).map((text) => paint.dim(paragraph('', text, options.width))));
   if (result.comparison) lines.push(paragraph('', numberToBeat(result.comparison), options.width));
   lines.push(...factsSection(result, lesson, options), ...notJudgedSection(notJudged, options));
   if (!own || (options.hasKeys && result.passed)) return lines;

@@ -1,6 +1,6 @@
-/** A reader's code from the published book, as the browser stores it, and as `dsc start` gets it. */
+/** A reader's code from the course's site, as the browser stores it, and as `dsc start` gets it. */
 import { structuredPatch } from 'diff';
-import type { Language } from '../lessons/languages.ts';
+import { LANGUAGES, type Language } from '../lessons/languages.ts';
 
 export interface EditedFile {
   text: string;
@@ -19,6 +19,27 @@ export interface PageWork {
   language: Language;
   /** By their paths in a course folder: `python/messaging/retry.py`. */
   files: Record<string, EditedFile>;
+}
+
+/** Several times the whole course in both languages. */
+export const MAX_WORK_BYTES = 2_000_000;
+
+/** Merging takes quadratic time at worst. */
+const MAX_LINES = 5_000;
+
+/** @returns undefined if it's damaged, or isn't from the book */
+export function parsePageWork(json: string): PageWork | undefined {
+  const isCode = (text: unknown) => typeof text === 'string' && text.split('\n').length <= MAX_LINES;
+  try {
+    const work: PageWork = JSON.parse(json);
+    const isKnown =
+      work.format === 'dsc-work-1' && Number.isInteger(work.session) && LANGUAGES.includes(work.language);
+    return isKnown && Object.values(work.files).every(({ text, starter }) => isCode(text) && isCode(starter))
+      ? work
+      : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /**

@@ -3,7 +3,9 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 export type Language = 'typescript' | 'python';
 
 /** These exist only from scratch, and only live nodes can judge them. */
-export type LiveLanguage = 'go' | 'other';
+export type LiveLanguage = (typeof LIVE_LANGUAGES)[number];
+
+const LIVE_LANGUAGES = ['go', 'java', 'rust', 'other'] as const;
 
 export type AnyLanguage = Language | LiveLanguage;
 
@@ -13,6 +15,8 @@ export const LANGUAGE_NAMES: Readonly<Record<AnyLanguage, string>> = {
   typescript: 'TypeScript',
   python: 'Python',
   go: 'Go',
+  java: 'Java',
+  rust: 'Rust',
   other: 'another language',
 };
 
@@ -51,12 +55,13 @@ export function parseLanguages(text: string): Language[] {
  */
 export function parseProgramLanguage(text: string): AnyLanguage {
   const word = text.trim().toLowerCase();
-  if (word === 'go' || word === 'other') return word;
+  const live = LIVE_LANGUAGES.find((language) => language === word);
+  if (live) return live;
   if (SPELLINGS[word]?.length === 1) return SPELLINGS[word][0]!;
   throw new UserError(`There's no empty program for "${text}".`, {
     code: 'unknown-language',
     why: 'From scratch, each system has one program, in one language.',
-    fix: '--lang ts, --lang py, --lang go, or for any other language, --lang other',
+    fix: '--lang ts, py, go, java, or rust, or for any other language, --lang other',
     exitCode: ExitCode.usage,
   });
 }
@@ -106,7 +111,7 @@ export function languageOf<Each extends AnyLanguage>(pattern: readonly Each[], i
 /** The pattern as a learner would type it: `ts,py`. */
 export function formatLanguages(pattern: readonly AnyLanguage[]): string {
   return pattern
-    .map((language) => ({ typescript: 'ts', python: 'py', go: 'go', other: 'other' })[language])
+    .map((language) => (isCourseLanguage(language) ? { typescript: 'ts', python: 'py' }[language] : language))
     .join(',');
 }
 

@@ -150,6 +150,7 @@ unfixable = ["F401"]
 const GITIGNORE = `node_modules/
 .venv
 __pycache__/
+target/
 .dsc/
 *.dsc-tmp
 .dsc.lock

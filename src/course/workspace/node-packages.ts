@@ -1,14 +1,18 @@
 import { existsSync } from 'node:fs';
-import { cp, mkdir } from 'node:fs/promises';
+import { cp, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { removeLeftovers, temporaryName } from '../../machine/files/atomic-write.ts';
 import { move, removeFolder } from '../../machine/files/files.ts';
+import { runInstaller } from '../../machine/installer.ts';
 
 const require = createRequire(import.meta.url);
 
 /** The packages that TypeScript nodes import, which are the `dependencies` in the solutions' package.json. */
 const NEEDED_BY_NODES = ['ws'];
+
+/** Changes neither `package.json` nor its lock file. */
+export const NPM_INSTALL = ['npm', 'install', '--no-save', '--no-audit', '--no-fund', '--fetch-retries=1'];
 
 /** Types for editors. */
 const TYPES = ['@types/node', '@types/ws'];
@@ -29,6 +33,40 @@ export function nodePackages(): Map<string, string> {
  */
 export async function installNodePackages(folder: string): Promise<void> {
   for (const [name, from] of nodePackages()) await copyPackage(from, join(folder, 'node_modules', name));
+}
+
+/** The dependencies in a `package.json` that dsc doesn't provide, each with its version. None if it isn't valid. */
+export function addedDependencies(manifest: string): [name: string, version: string][] {
+  try {
+    const dependencies = Object.entries<string>(JSON.parse(manifest.trim()).dependencies ?? {});
+    return dependencies.filter(([name]) => !NEEDED_BY_NODES.includes(name));
+  } catch {
+    return [];
+  }
+}
+
+/**
+ * Runs `npm install` in a folder with code, if its `package.json` lists packages that dsc hasn't installed there yet.
+ * @throws UserError `packages-not-installed`; the signal's reason
+ */
+export async function installDependencies(
+  folder: string,
+  report: (step: string) => void,
+  signal?: AbortSignal,
+): Promise<void> {
+  const read = (path: string) => readFile(path, 'utf8').catch(() => '');
+  const manifest = join(folder, 'package.json');
+  const modules = join(folder, 'node_modules');
+  const receipt = join(modules, '.dsc-installed');
+  const wanted = addedDependencies(await read(manifest)).join('\n');
+  if (wanted === (await read(receipt))) return;
+  // `dsc grade` sets this for its judges, which can't install anything.
+  const ready = process.env.DSC_READY_NODE_MODULES;
+  if (ready) return existsSync(modules) ? undefined : symlink(ready, modules, 'junction');
+  report('installing the packages in package.json');
+  await runInstaller([...NPM_INSTALL, '--prefix', folder], manifest, { signal });
+  await mkdir(modules, { recursive: true });
+  await writeFile(receipt, wanted);
 }
 
 /** Copies types for Node and for the nodes' packages into a folder's node_modules, so that editors show no false errors. */

@@ -1,4 +1,4 @@
-/** Brings the code that a reader wrote in the published book into a course folder. */
+/** Brings the code that a reader wrote in the course's site into a course folder. */
 
 import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
@@ -6,21 +6,19 @@ import { join, posix } from 'node:path';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { readText } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { deriveTree } from '../derive/derive-tree.ts';
-import { type PageWork, upToDate } from '../derive/edited-file.ts';
+import { deriveTree, solutionOf } from '../derive/derive-tree.ts';
+import { MAX_WORK_BYTES, type PageWork, parsePageWork, upToDate } from '../derive/edited-file.ts';
+import { missingImports } from '../derive/imports.ts';
+import { findFunction } from '../derive/our-versions.ts';
+import { findStub } from '../derive/stand-ins.ts';
+import { loadTasks } from '../derive/tasks.ts';
 import { exerciseFile, LANGUAGES, type Language } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import { loadLessons } from '../lessons/sessions.ts';
+import { loadLesson, loadLessons } from '../lessons/sessions.ts';
 import { Backup } from './backup.ts';
 import { readProgress, updateProgress } from './progress.ts';
 import { scaffold } from './scaffold.ts';
 import { sha256 } from './write-files.ts';
-
-/** Several times the whole course in both languages. */
-const MAX_BYTES = 2_000_000;
-
-/** Merging takes quadratic time at worst. */
-const MAX_LINES = 5_000;
 
 export interface BroughtWork extends Pick<PageWork, 'session' | 'language'> {
   /** By their paths in a course folder, in the sessions' order. The texts fit this version of the course. */
@@ -44,7 +42,7 @@ export async function readPageWork(file: string): Promise<BroughtWork> {
   const found = await stat(file).catch(() => undefined);
   if (!found?.isFile())
     throw refusal("There's no such file.", 'Move it here from your downloads, or give its whole path.');
-  const work = found.size > MAX_BYTES ? undefined : parse(await readFile(file, 'utf8'));
+  const work = found.size > MAX_WORK_BYTES ? undefined : parsePageWork(await readFile(file, 'utf8'));
   if (!work) throw refusal("It's damaged, or it isn't from the book.");
   const files: BroughtWork['files'] = new Map();
   for (const lesson of await loadLessons()) {
@@ -61,17 +59,27 @@ export async function readPageWork(file: string): Promise<BroughtWork> {
   return { session: work.session, language: work.language, files, leftOut };
 }
 
-function parse(json: string): PageWork | undefined {
-  const isCode = (text: unknown) => typeof text === 'string' && text.split('\n').length <= MAX_LINES;
-  try {
-    const work: PageWork = JSON.parse(json);
-    const isKnown =
-      work.format === 'dsc-work-1' && Number.isInteger(work.session) && LANGUAGES.includes(work.language);
-    return isKnown && Object.values(work.files).every(({ text, starter }) => isCode(text) && isCode(starter))
-      ? work
-      : undefined;
-  } catch {
-    return undefined;
+/**
+ * As in the book, our versions stand in for the functions of a system's earlier sessions that the reader hasn't begun.
+ * @param session the one that the work is for
+ */
+export async function fillEarlierSessions({ files }: BroughtWork, session: number): Promise<void> {
+  const { system } = await loadLesson(session);
+  for (const [path, file] of files) {
+    const { lesson, language } = file;
+    if (lesson.system !== system || lesson.number >= session) continue;
+    const name = posix.relative(language, path);
+    const starter = (await deriveTree(language, { session: lesson.number, kind: 'starter' })).get(name) ?? '';
+    const solution = await solutionOf(language, lesson.number);
+    for (const task of await loadTasks([lesson])) {
+      const named = { id: task.name, file: task.file };
+      const stub =
+        exerciseFile(task.file, language) === name && findStub(file.text, starter, named, language);
+      const ours = findFunction(solution, named, language);
+      if (stub && ours)
+        file.text =
+          missingImports(file.text, starter, language) + file.text.replace(stub.text, () => ours.text);
+    }
   }
 }
 
@@ -79,10 +87,11 @@ function parse(json: string): PageWork | undefined {
  * Writes the files, and sets up their sessions if they're new here. The caller holds the workspace's lock.
  * @returns the backups' paths in the workspace, if that changed anything that the learner had written
  */
-export async function writePageWork(workspace: string, { files }: BroughtWork): Promise<string[]> {
+export async function writePageWork(workspace: string, work: BroughtWork): Promise<string[]> {
+  await fillEarlierSessions(work, work.session);
   const backup = new Backup(workspace);
   const others: (string | undefined)[] = [];
-  for (const [path, { text, lesson, language }] of files) {
+  for (const [path, { text, lesson, language }] of work.files) {
     const file = join(workspace, path);
     if (!existsSync(file)) others.push((await scaffold(workspace, lesson, [language])).backup);
     const { shipped } = await readProgress(workspace);

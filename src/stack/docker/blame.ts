@@ -1,7 +1,7 @@
 /** Decides whether the learner can have caused a failed build. */
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { providedDockerfiles } from '../../course/workspace/empty-programs.ts';
+import { providedVersions } from '../../course/workspace/empty-programs.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { readBuildStages } from '../compose/dockerfile.ts';
@@ -11,7 +11,7 @@ import { BuildFailed } from './build.ts';
 import type { PullFailed } from './pull.ts';
 
 /** Besides the Dockerfile, these files decide how an image is built. */
-const BUILD_FILES = ['.dockerignore', 'package.json', 'requirements.txt'];
+const BUILD_FILES = ['.dockerignore', 'package.json', 'requirements.txt', 'pom.xml', 'Cargo.toml'];
 
 /**
  * @returns NodeDidNotStart if the code doesn't compile; an error that names the files that aren't as dsc provides them;
@@ -48,7 +48,7 @@ async function changedFiles({ context, dockerfile }: Build): Promise<string[]> {
       await read(packagePath('solutions', name)),
       await read(packagePath('python/solutions', name)),
     ];
-    if (name === dockerfile) provided.push(...providedDockerfiles().map(withoutLayout));
+    provided.push(...providedVersions(name).map(withoutLayout));
     if (!provided.includes(await read(join(context, name)))) changed.push(name);
   }
   return changed;

@@ -4,6 +4,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { MAVEN_IMAGE, RUST_IMAGE } from '../../course/workspace/program-templates.ts';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
 import { moduleExtension, packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
@@ -27,8 +28,11 @@ const FOLDERS = [
 /** Large packages that a judge never loads. */
 const NOT_NEEDED = /^(@types\/.*|dockerode|highlight\.js|inquirer|open|ora|protobufjs)$/;
 
+/** The languages whose tools are added only if a submission needs them. */
+export const COMPILERS = ['go', 'java', 'rust'] as const;
+
 export interface ImageOptions {
-  withGo: boolean;
+  compilers: readonly (typeof COMPILERS)[number][];
   /** The instructor's lines for the Dockerfile. */
   additions: string;
   report: Report;
@@ -42,18 +46,27 @@ export interface ImageOptions {
  * @throws UserError if there's no base image, or the build fails
  */
 export async function gradingImage(engine: Engine, options: ImageOptions): Promise<string> {
-  const { withGo, additions, report, signal } = options;
-  const languages: BaseLanguage[] = withGo ? ['node', 'python', 'go'] : ['node', 'python'];
+  const { compilers, additions, report, signal } = options;
+  const languages: BaseLanguage[] = compilers.includes('go') ? ['node', 'python', 'go'] : ['node', 'python'];
   const { variables: bases, warnings } = await ensureBaseImages(engine, languages, { report, signal });
   for (const warning of warnings) options.warn(warning);
-  const go = `COPY --from=${bases.GO_IMAGE} /usr/local/go /usr/local/go
-ENV PATH=/usr/local/go/bin:$PATH GOROOT=/usr/local/go GOPROXY=off CGO_ENABLED=0 GOCACHE=/opt/go-cache
-RUN ["go", "build", "net/http", "encoding/json"]`;
+  const tools = {
+    go: `COPY --from=${bases.GO_IMAGE} /usr/local/go /usr/local/go
+ENV PATH=/usr/local/go/bin:$PATH GOROOT=/usr/local/go CGO_ENABLED=0 GOCACHE=/opt/go-cache
+RUN ["go", "build", "net/http", "encoding/json"]`,
+    java: `COPY --from=${MAVEN_IMAGE} /opt/java/openjdk /opt/java/openjdk
+COPY --from=${MAVEN_IMAGE} /usr/share/maven /usr/share/maven
+ENV PATH=/opt/java/openjdk/bin:/usr/share/maven/bin:$PATH JAVA_HOME=/opt/java/openjdk`,
+    // Rust also needs that image's C compiler. Both images have the same release of Debian.
+    rust: `COPY --from=${RUST_IMAGE} /usr /usr
+COPY --from=${RUST_IMAGE} /etc/alternatives /etc/alternatives
+ENV PATH=/usr/local/cargo/bin:$PATH RUSTUP_HOME=/usr/local/rustup`,
+  };
   const dockerfile = `FROM ${bases.PYTHON_IMAGE}
 COPY --from=${bases.NODE_IMAGE} /usr/local /usr/local
 COPY ${DSC_IN_IMAGE}/python/solutions/*requirements.* /
 RUN ["python3", "install_requirements.py"]
-${withGo ? go : ''}
+${compilers.map((language) => tools[language]).join('\n')}
 ${additions}
 COPY opt /opt
 ENV ESBUILD_BINARY_PATH=/opt/esbuild DSC_READY_PYTHON=/usr/local/bin/python3

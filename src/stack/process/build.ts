@@ -1,18 +1,26 @@
 import { existsSync } from 'node:fs';
-import { cp, glob, readdir, readFile, realpath, stat, utimes, writeFile } from 'node:fs/promises';
-import { basename, extname, join, relative, sep } from 'node:path';
+import { cp, glob, readdir, realpath, stat, utimes, writeFile } from 'node:fs/promises';
+import { basename, join, relative, sep } from 'node:path';
+import { installDependencies } from '../../course/workspace/node-packages.ts';
 import { removeFolder } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
-import { isUnknownToShell, nameAsProgram } from '../../machine/system.ts';
+import { isUnknownToShell, nameAsProgram, withSlashes } from '../../machine/system.ts';
 import { UserError } from '../../machine/user-error.ts';
-import { codeVersion, isSource } from '../code-version.ts';
+import { codeVersion } from '../code-version.ts';
 import { readBuildSteps } from '../compose/dockerfile.ts';
 import type { Build } from '../compose/model.ts';
 import type { Report } from '../runtime.ts';
 import { didNotBuild } from '../startup/node-did-not-start.ts';
+import { updateCopy } from './update-copy.ts';
 
 /** A file that marks a finished build. */
 const DONE = '.dsc-built';
+
+/** The folder in which every version is built, so that compilers find their earlier work. Nodes run in copies of it. */
+const WORK_FOLDER = '.work';
+
+/** Cargo's compiled dependencies, which take hundreds of MB, and which nodes don't need. */
+const INTERMEDIATE = /^target\/(debug|release)\/(deps|build|incremental|\.fingerprint)$/;
 
 /** How long to wait for another command's build, ms. */
 const WAIT_MS = 600_000;
@@ -44,17 +52,15 @@ export async function buildCode(
     if (existsSync(join(folder, DONE))) return utimes(folder, new Date(), new Date());
     await removeOlder(builds);
     await removeFolder(folder);
-    const source = await realpath(build.context);
-    // Only what the version covers, so nothing that was compiled by hand. Tools like make need the files' times.
-    const filter = async (path: string) =>
-      isSource(relative(source, path)) && existsSync(path) && !(await isBinaryProgram(path));
-    await cp(source, folder, { recursive: true, dereference: true, preserveTimestamps: true, filter });
+    const workFolder = join(builds, WORK_FOLDER);
+    await updateCopy(await realpath(build.context), workFolder, JSON.stringify([steps, env]));
+    await installDependencies(workFolder, report, signal);
     const { execa } = await loadExeca();
     for (const [program = '', ...args] of steps) {
       const command = [program, ...args].join(' ');
       report(`building your program (${command})`);
-      const { failed, code, all, shortMessage } = await execa(nameAsProgram(program, folder), args, {
-        cwd: folder,
+      const { failed, code, all, shortMessage } = await execa(nameAsProgram(program, workFolder), args, {
+        cwd: workFolder,
         env,
         stdin: 'ignore',
         all: true,
@@ -65,8 +71,11 @@ export async function buildCode(
       });
       signal?.throwIfAborted();
       if (code === 'ENOENT' || (failed && isUnknownToShell(program))) throw notInstalled(program);
-      if (failed) throw didNotBuild(command, all?.trim() ? all.replaceAll(folder + sep, '') : shortMessage!);
+      if (failed)
+        throw didNotBuild(command, all?.trim() ? all.replaceAll(workFolder + sep, '') : shortMessage!);
     }
+    const filter = (path: string) => !INTERMEDIATE.test(withSlashes(relative(workFolder, path)));
+    await cp(workFolder, folder, { recursive: true, verbatimSymlinks: true, filter });
     for (const { from, to } of copies) {
       for await (const found of glob([from, `${from}.exe`], { cwd: folder })) {
         const made = join(folder, found);
@@ -81,18 +90,18 @@ export async function buildCode(
   return folder;
 }
 
-/** Whether a file begins like a compiled program of Linux (ELF) or macOS (Mach-O), whose name doesn't show that. */
-async function isBinaryProgram(path: string): Promise<boolean> {
-  if (extname(path) !== '' || !(await stat(path)).isFile()) return false;
-  return ['7f454c46', 'cffaedfe'].includes((await readFile(path)).toString('hex', 0, 4));
-}
+const TOOLCHAINS: Record<string, string> = {
+  go: 'Go (https://go.dev/dl)',
+  cargo: 'Rust (https://rustup.rs)',
+  mvn: 'Maven and a JDK (17 or newer)',
+};
 
 /** The error for a compiler or an interpreter that the Dockerfile names. */
 export function notInstalled(program: string): UserError {
   return new UserError(`${program} isn't installed on this machine, or isn't on the PATH.`, {
     code: 'program-missing',
     why: "Your Dockerfile uses it, and local processes have only this machine's programs.",
-    fix: `Install ${program === 'go' ? 'Go (https://go.dev/dl)' : 'it'} and open a new terminal, or use --runtime docker.`,
+    fix: `Install ${TOOLCHAINS[program] ?? 'it'} and open a new terminal, or use --runtime docker.`,
   });
 }
 

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { removeFolder } from '../../machine/files/files.ts';
 import { newestLines } from '../../machine/files/newest-lines.ts';
 import { listeningSockets, openSockets } from '../../machine/listening.ts';
+import { startSlowness } from '../../machine/load.ts';
 import { writeAsUser } from '../../machine/processes/other-user.ts';
 import type { Ending, ProcessIdentity } from '../../machine/processes/process-control.ts';
 import {
@@ -20,7 +21,7 @@ import {
   resume,
   startInBackground,
 } from '../../machine/processes/processes.ts';
-import { backgroundPython, PYTHON_SETTINGS, pythonEnvironment } from '../../machine/python.ts';
+import { backgroundPython, inEnvironment, PYTHON_SETTINGS, pythonEnvironment } from '../../machine/python.ts';
 import { inheritedEnvironment, nameAsProgram, withSlashes } from '../../machine/system.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { NOT_ON_THIS_SYSTEM, UserError } from '../../machine/user-error.ts';
@@ -65,9 +66,9 @@ export interface Guest {
  */
 export class ProcessRuntime implements Runtime {
   readonly name = 'process';
+  readonly slowness = startSlowness;
   readonly #home: string;
   readonly #guest: Guest | undefined;
-  #python: string | undefined;
   /** Processes that this dsc command started. Exit codes are known only for these. */
   readonly #children = new Map<string, ChildProcess>();
   /** The folders that nodes run in, by their Dockerfile. Nodes with the same code share one build. */
@@ -377,9 +378,14 @@ export class ProcessRuntime implements Runtime {
   /** Uses dsc's own Node and the course's Python in place of those in the images. */
   async #executable(program: string, folder: string, report: Report): Promise<string> {
     if (program === 'node') return process.execPath;
-    if (!program.startsWith('python')) return nameAsProgram(program, folder);
-    this.#python ??= await pythonEnvironment(report);
-    return backgroundPython(this.#python);
+    const isPython = program.startsWith('python');
+    const mightBeScript = !program.includes('/') && existsSync(join(folder, 'requirements.txt'));
+    if (!isPython && !mightBeScript) return nameAsProgram(program, folder);
+    const python = await pythonEnvironment(report, folder);
+    if (isPython) return backgroundPython(python);
+    // Packages bring programs of their own, such as uvicorn.
+    const script = inEnvironment(dirname(dirname(python)), program);
+    return existsSync(script) ? script : program;
   }
 
   async #record(service: string): Promise<ProcessIdentity | undefined> {

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { inEnvironment } from '../../machine/python.ts';
 import type { CodePlace, OwnCode } from './own-code.ts';
 
 /** What dsc knows about an error beyond what the runtime prints. */
@@ -111,7 +110,8 @@ async function missingPackage({ groups: [name = '', importer], code }: Found): P
     return { message, place, fix: "The path to your own file must start with './' or '../'." };
   }
   const folder = basename(code.folder);
-  return { message, place, fix: `If the name is right, install it: npm install --prefix ${folder} ${name}` };
+  const fix = `If the name is right, install it: npm install --prefix ${folder} ${name}`;
+  return { message, place, fix: fix + (await dockerfileNote(code, 'package.json')) };
 }
 
 async function missingPartOfPackage({ groups: [name = '', importer], code }: Found): Promise<Cause> {
@@ -166,12 +166,15 @@ async function missingModule({ groups: [name = ''], code }: Found): Promise<Caus
     return { fix: await whatIsThere(join(code.folder, first, ...rest.slice(0, -1)), '.py', code) };
   }
   const requirements = `${basename(code.folder)}/requirements.txt`;
-  const pip = inEnvironment('.venv', 'pip');
-  // Git ignores .venv, so a clone of the course folder has none.
-  const before = existsSync(join(code.folder, '..', pip)) ? '' : 'run npx dsc start to get .venv, and then ';
-  return {
-    fix: `If the name is right, ${before}install it: ${pip} install ${name} (and for Docker, add it to ${requirements})`,
-  };
+  const fix = `If the name is right, add its package to ${requirements}, and dsc will install it.`;
+  return { fix: fix + (await dockerfileNote(code, 'requirements.txt')) };
+}
+
+/** A Dockerfile of the learner's own, or one from dsc 1.0.0, might never read the list of packages. */
+async function dockerfileNote(code: OwnCode, manifest: string): Promise<string> {
+  const dockerfile = await readFile(join(code.folder, 'Dockerfile'), 'utf8').catch(() => manifest);
+  const isRead = dockerfile.replaceAll('*', '').includes(manifest);
+  return isRead ? '' : ` (For Docker, your Dockerfile also has to install what ${manifest} lists.)`;
 }
 
 /** Matches errors from the course's own code, and the bare name that Python's `os.environ` reports. */

@@ -5,7 +5,7 @@ import { explainExit, explainTrouble, type StartingNode, type Trouble } from './
 import { floodOf } from './flood.ts';
 import type { StartFailure } from './start-failure.ts';
 
-/** How long to wait for a node's first response, ms. */
+/** How long to wait for a node's first response on an idle machine, ms. */
 export const READY_WITHIN_MS = 20_000;
 
 /** How long to keep trying when a node responds incorrectly or listens elsewhere, ms. */
@@ -39,6 +39,7 @@ export async function waitUntilReady(
   const { runtime, service } = node;
   const began = performance.now();
   let inspectAt = began + INSPECT_EVERY_MS;
+  let limitMs = READY_WITHIN_MS;
   let trouble: Trouble | undefined;
   /** When the trouble started. */
   let since = 0;
@@ -57,7 +58,8 @@ export async function waitUntilReady(
     }
     if (!before) since = now;
     const isHopeless = trouble && now - since > TROUBLE_FOR_MS;
-    if (isHopeless || now - began > READY_WITHIN_MS) {
+    if (now - began > limitMs) limitMs = READY_WITHIN_MS * (runtime.slowness?.() ?? 1);
+    if (isHopeless || now - began > limitMs) {
       return explainTrouble(
         node,
         health,

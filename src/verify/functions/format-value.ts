@@ -44,7 +44,8 @@ export function formatValue(value: unknown, options: FormatOptions, other?: any)
   if (typeof value === 'number') return formatNumber(value);
   if (typeof value !== 'object' || value === null)
     return (options.language === 'python' && PYTHON_WORDS[String(value)]) || String(value);
-  if (Array.isArray(value) || value instanceof Set) return formatList([...value], options, other);
+  if (Array.isArray(value)) return formatList(value, options, other);
+  if (value instanceof Set) return formatSet(value, options, other);
   if (isSpecial(value)) return formatSpecial(value, options);
   const all: [string, unknown][] = value instanceof Map ? [...value] : Object.entries(value);
   const matter = all.filter(([key]) => options.fields?.has(key));
@@ -86,6 +87,13 @@ function formatSpecial(value: Special, options: FormatOptions): string {
   if (value.$ === 'system') return `${value.name}${value.name === 'ENOSPC' ? ' (the disk is full)' : ''}`;
   if (value.$ !== 'new') return formatName(value.name, options.language).replace(COMBINING, escaped);
   return `${value.class.split('#')[1]}(${value.args.map((arg) => formatValue(arg, options)).join(', ')})`;
+}
+
+/** As each language prints it, so that it isn't mistaken for a list. */
+function formatSet(items: ReadonlySet<unknown>, options: FormatOptions, other: unknown): string {
+  const inBraces = `{${formatList([...items], options, other).slice(1, -1)}}`;
+  if (options.language === 'typescript') return `Set ${inBraces}`;
+  return items.size > 0 ? inBraces : 'set()';
 }
 
 function formatList(items: any[], options: FormatOptions, other: any): string {

@@ -66,7 +66,17 @@ export async function judgeFunction(
     if (found) break;
   }
   if (!found) return undefined;
-  return found.isFinal ? tell(found, []) : simplest(check, found, judging);
+  return found.isFinal ? tellFinal(found, judging) : simplest(check, found, judging);
+}
+
+/** The learner's code can't run this input again, but ours still shows its parameters' names, and the fields that matter. */
+async function tellFinal(found: Found, { reference }: Judging): Promise<Counterexample> {
+  if (found.unwritten) return tell(found, []);
+  reference.reset();
+  const ours = await reference
+    .perform([{ ...found.input.value, isWatched: true }])
+    .catch(ignoreIfNotCallable);
+  return tell(found, [{ calls: [], fakes: [] }, ...(ours ?? [])]);
 }
 
 /** Looks for a smaller input that reveals a violation, too. */
@@ -93,7 +103,7 @@ async function simplest(check: FunctionDescription, first: Found, judging: Judgi
     found =
       (await firstFailing(check, [found.input], judging).catch(ignoreIfNotCallable)) ?? (await shrink(true));
   }
-  if (found.isFinal) return tell(found, []);
+  if (found.isFinal) return tellFinal(found, judging);
   const watched: CallResults[] = [];
   for (const library of [judging.library, judging.reference]) {
     library.reset();

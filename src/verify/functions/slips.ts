@@ -31,23 +31,29 @@ interface Evidence {
 /** A hint, and the pattern that calls for it. Its named groups fill the hint's gaps, and have to pass the test. */
 type Sign = [key: `#${string}`, pattern: RegExp, test?: (groups: Record<string, string>) => unknown];
 
-/** Errors of Node and Python that leave no doubt. */
+/** Errors that leave no doubt, in the words of Python, V8, Firefox, and WebKit. */
 const CLEAR_ERRORS: Sign[] = [
   ['#shared-coroutine', /^RuntimeError: (coroutine is being awaited|cannot reuse already awaited)/],
   ['#not-awaitable', /^TypeError: .*(can't be used in 'await'|can't be awaited|a coroutine was expected)/],
   ['#changed-in-loop', /^RuntimeError: .* (changed size|changed|mutated) during iteration/],
-  ['#no-value-yet', /^(UnboundLocalError|ReferenceError: Cannot access)[^']*'(?<name>\w+)/],
-  ['#constant', /^TypeError: Assignment to constant/],
+  ['#no-value-yet', /^(UnboundLocalError|ReferenceError: (Cannot|can't) access)[^']*'(?<name>\w+)/],
+  [
+    '#constant',
+    /^TypeError: (Assignment to constant|invalid assignment to const|Attempted to assign to readonly)/,
+  ],
   ['#missing-new', /^TypeError: Class constructor (?<name>\w+)/],
   ['#wrong-arguments', /^TypeError: (?<name>\w+)[\w.]*\(\) (missing|takes|got)/],
-  ['#recursion', /^(RecursionError|RangeError: Maximum call stack)/],
+  ['#recursion', /^(RecursionError|RangeError: Maximum call stack|InternalError: too much recursion)/],
 ];
 
 /** Errors that are often just the result of a slip in an earlier line. */
 const OTHER_ERRORS: Sign[] = [
-  ['#unknown-name', /^(NameError: name '|ReferenceError: )(?<name>\w+)/],
+  ['#unknown-name', /^(NameError: name '|ReferenceError: (Can't find variable: )?)(?<name>\w+)/],
   ['#never-awaited', /^(Type|Attribute)Error: .*\bcoroutine\b/],
-  ['#nothing-there', /^(Type|Attribute)Error: .*('NoneType'|of (undefined|null)|undefined is not)/],
+  [
+    '#nothing-there',
+    /^(Type|Attribute)Error: .*('NoneType'|of (undefined|null)|(undefined|null) is not|is (undefined|null)$)/,
+  ],
   ['#dict-field', /^AttributeError: 'dict' object has no attribute '(?<name>\w+)/],
   ['#unknown-field', /^AttributeError: '(?<type>\w+)' object has no attribute '(?<name>\w+)/],
   ['#not-a-dict', /^TypeError: '(?<type>[A-Z]\w+)' object (is not subscriptable|does not support item)/],

@@ -1,5 +1,5 @@
-import { lstatSync } from 'node:fs';
-import { cp, readFile, writeFile } from 'node:fs/promises';
+import { existsSync, lstatSync } from 'node:fs';
+import { cp, readFile, symlink, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { writeSolution } from '../../course/derive/write-solution.ts';
@@ -27,7 +27,7 @@ export const tools: Tools = {
     const paths = [...(await solutionOf(language, lesson.number)).keys()];
     return new Map((await Promise.all(paths.map(read))).flat());
   },
-  findPython: () => pythonEnvironment(() => {}),
+  findPython: (folder) => pythonEnvironment(() => {}, folder),
   readLaunch,
   async buildProgram({ lesson, code }, main, signal) {
     const [printed, program] = await Promise.all([
@@ -66,4 +66,8 @@ async function copyCode(theirs: Code, swaps: readonly Swap[], folder: string): P
     await cp(theirs.code[each], join(folder, each), { recursive: true, dereference: true, filter });
   for (const { language, file, text } of swaps) await writeFile(join(folder, language, file), text);
   await installNodePackages(folder);
+  const packages = join(theirs.code.typescript, 'node_modules');
+  if (theirs.languages.includes('typescript') && existsSync(packages)) {
+    await symlink(packages, join(folder, 'typescript', 'node_modules'), 'junction');
+  }
 }

@@ -40,7 +40,7 @@ export interface Tools {
   /** See `Setup.texts`. */
   readTexts(code: Code, language: Language): Promise<Sources>;
   /** See `Setup.python`. */
-  findPython(): Promise<string>;
+  findPython(folder: string): Promise<string>;
   /** Finds out what the nodes start. @throws UserError `live-only` if that can't be simulated */
   readLaunch(code: AnyCode): Promise<Omit<NodeProgram, 'program'>>;
   /** Bundles the TypeScript that starts with `main`. @returns what Node prints, if it refuses the code */

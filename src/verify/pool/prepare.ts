@@ -21,7 +21,7 @@ export async function prepareCode(source: Code, platform: Platform): Promise<Set
   const { findPython, readTexts } = await platform.tools();
   const read = async (language: Language) =>
     languages.includes(language) ? readTexts(source, language) : new Map();
-  const python = languages.includes('python') ? await findPython() : undefined;
+  const python = languages.includes('python') ? await findPython(code.python) : undefined;
   const texts = { typescript: await read('typescript'), python: await read('python') };
   return { lesson, languages, code, texts, python };
 }

@@ -45,6 +45,10 @@ let lastJob = Promise.resolve();
 /** Whether the last job is a check, rather than a function. */
 let isCheck = false;
 
+/** By path. Each list of packages has its own Python. */
+const interpreters = new Map<string, PythonHost>();
+
+/** The one that was used last. */
 let interpreter: PythonHost | undefined;
 
 /** Turns this thread into one that judges. Call it once. @returns the listener for the thread's messages */
@@ -101,7 +105,10 @@ async function prepare(
   if (known && known.code === setup.functions?.reference.code) setup.functions.reference = known;
   const { number } = setup.lesson;
   // Python loads its packages while this thread loads the checks.
-  if (setup.python) interpreter ??= await platform.startPython(setup.python);
+  if (setup.python) {
+    interpreter = interpreters.get(setup.python) ?? (await platform.startPython(setup.python));
+    interpreters.set(setup.python, interpreter);
+  }
   const checks = await platform.loadChecks(number);
   const functions = setup.functions ? await loadFunctions(number, languageOf(setup.languages, 0)) : [];
   // Node would do this when the thread ends, but not if it's terminated.

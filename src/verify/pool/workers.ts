@@ -1,4 +1,5 @@
 import type { Unsimulated } from '../../simulator/index.ts';
+import type { Undecided } from '../outcome.ts';
 import {
   type Endless,
   type FromWorker,
@@ -66,6 +67,14 @@ export class Workers {
    * @throws the signal's reason if it aborts before the job has begun
    */
   async judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
+    const result = await this.#judge(job, signal);
+    const { what, hasBlocked } = result.unsimulated ?? {};
+    const knowsCpuTime = [...this.#all].some((worker) => worker.cpuMs);
+    const mightBeDevice = (what === TOO_SLOW || hasBlocked) && !knowsCpuTime;
+    return mightBeDevice ? { ...result, outcome: DEVICE_TOO_SLOW } : result;
+  }
+
+  async #judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
     let worker = this.#idle.shift() ?? (await new Promise<Thread>((resolve) => this.#waiting.push(resolve)));
     if (signal?.aborted) {
       this.#release(worker);
@@ -155,7 +164,7 @@ export class Workers {
         // A thread that couldn't report its CPU time can't report its line, either.
         const found = since.firstCpuMs === undefined ? undefined : this.#findEndless(worker, job);
         Promise.resolve(found).then((at) => {
-          blocked.by = { node: CODE, what, ...(at?.place && { place: at.place }) };
+          blocked.by = { node: CODE, what, hasBlocked: true, ...(at?.place && { place: at.place }) };
           resolve(blocked.by);
         }, reject);
       }, PING_EVERY_MS);
@@ -198,6 +207,14 @@ const CODE = 'A node';
 
 /** The code isn't stuck, but it does so much that judging it here takes too long. */
 const TOO_SLOW = 'a computation that takes seconds';
+
+/** A browser can measure only real time, so it can't tell slow code from a slow device. */
+const DEVICE_TOO_SLOW: Undecided = {
+  kind: 'undecided',
+  cause: 'machine',
+  why: 'The check took too long. This device might be slow or busy.',
+  next: 'Close other tabs, keep this one in front, and verify again. If it keeps happening, look for a long computation in your code.',
+};
 
 const TOO_LARGE = 'more memory than a simulation has';
 

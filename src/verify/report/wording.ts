@@ -177,3 +177,13 @@ export function timelineNote({ earlier, played }: Pick<Timeline, 'earlier' | 'pl
   if (played) notes.push(`dsc plays ${listed(played)}`);
   return notes.join(' · ');
 }
+
+/** What was left open about promises that were otherwise kept, one sentence for each such thing. */
+export function unseenWords({ results }: VerifyResult): string[] {
+  const partly = results.flatMap(({ id, outcome }) =>
+    outcome.kind === 'kept' && outcome.unseen ? { id, unseen: outcome.unseen } : [],
+  );
+  return [...Map.groupBy(partly, ({ unseen }) => unseen)].map(
+    ([unseen, checks]) => `In ${listed(checks.map(({ id }) => id))}, dsc judged everything except ${unseen}.`,
+  );
+}

@@ -75,7 +75,8 @@ async function judge(error: unknown, trial: StackTrial, run: Run): Promise<Attem
   const problem = await findReadOnlyFile(trial);
   if (problem) return inconclusive(problem.why, problem.next);
   await expectTimeEnough(error, trial, run.patience);
-  return explain(error, trial, run);
+  const isWithoutFaults = !trial.record.hasFaults && !trial.wire.hasTraps;
+  return { ...(await explain(error, trial, run)), isWithoutFaults };
 }
 
 async function tookTooLong(trial: StackTrial): Promise<Attempt> {

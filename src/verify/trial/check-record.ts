@@ -21,6 +21,8 @@ export class CheckRecord {
   readonly stopped = new Set<string>();
   /** Whether the check is made of random steps. */
   isRandom = false;
+  /** Whether the check has injected a fault. Asking a node to shut down isn't one. */
+  hasFaults = false;
   /** How much virtual time was skipped, ms. */
   skippedMs = 0;
   readonly #onEvent: (event: NoteEvent) => void;
@@ -67,11 +69,19 @@ export class CheckRecord {
    * @param fault undefined for a fault that isn't in the ledger
    */
   fault(text: string, node?: string, fault?: FaultReference): void {
+    this.hasFaults = true;
     this.#enter({ kind: 'fault', text, ...(node && { node }), ...(fault && { fault }) });
+  }
+
+  /** Records that a node is asked to shut down. */
+  shutdown(node: string): void {
+    this.stopped.add(node);
+    this.#enter({ kind: 'fault', text: `SIGTERM to ${node}`, node });
   }
 
   /** Records that a node is being started again. */
   restart(text: string, node: string): void {
+    this.hasFaults = true;
     this.#enter({ kind: 'fault', text, node, isRestart: true });
   }
 

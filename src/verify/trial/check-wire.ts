@@ -10,6 +10,7 @@ const POLL_MS = 200;
  */
 export class CheckWire implements WireView {
   isIncomplete = false;
+  hasTraps = false;
   readonly #stack: BareStack;
   readonly #puppets: Promise<void>[] = [];
   #firstMessage = 0;
@@ -33,6 +34,7 @@ export class CheckWire implements WireView {
 
   async trap(trap: Trap): ReturnType<WireView['trap']> {
     const { wire } = this.#stack;
+    this.hasTraps = true;
     const { id } = await wire.addTrap(trap);
     return {
       caught: async () => {

@@ -303,9 +303,11 @@ export class StackTrial implements Trial {
   }
 
   async terminate(node: string): Promise<{ exitCode: number | null; ms: number }> {
-    this.record.fault(`SIGTERM to ${node}`, node);
-    this.record.stopped.add(node);
-    return this.stack.terminate(node, this.patience(TERMINATE_WITHIN_MS));
+    this.record.shutdown(node);
+    const ending = await this.stack.terminate(node, this.patience(TERMINATE_WITHIN_MS));
+    const state = await this.stack.state(node);
+    const isBySignal = state.status === 'exited' && state.signal === 'SIGTERM';
+    return isBySignal ? { ...ending, exitCode: 143 } : ending;
   }
 
   async output(node: string): Promise<string[]> {

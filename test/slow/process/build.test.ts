@@ -45,7 +45,8 @@ test('code is built once for each change, in a copy, and old builds are removed'
   expect(await stack.health('node2', 20_000)).toMatchObject({ source: 'three' });
   expect([await builds(), existsSync(join(code, 'server.cjs'))]).toEqual([3, false]);
   const kept = await readdir(join(home, 'build'), { recursive: true });
-  expect(kept.filter((path) => path.endsWith('server.cjs'))).toHaveLength(2);
+  // Two builds, and the folder in which they were made.
+  expect(kept.filter((path) => path.endsWith('server.cjs'))).toHaveLength(3);
 });
 
 test("a compiler's error is the learner's, and is shown as it is", async () => {

@@ -1,0 +1,111 @@
+/** Where submissions' packages are while a class is graded. Submissions with the same list share them. */
+import { hash, randomUUID } from 'node:crypto';
+import { chmod, realpath } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createTemporaryFolder, removeFolder, writeTree } from '../machine/files/files.ts';
+import { runInstaller } from '../machine/installer.ts';
+import { inEnvironment } from '../machine/python.ts';
+import { buildSharedImage } from '../stack/docker/build.ts';
+import type { Engine } from '../stack/docker/engine.ts';
+import { hasImage } from '../stack/docker/listing.ts';
+import { removeImages } from '../stack/docker/remove.ts';
+import { installationOf, type PackagePlace } from './packages.ts';
+import type { Program } from './protocol.ts';
+
+const IN_IMAGE: PackagePlace = {
+  folder: '/packages',
+  python: 'python3',
+  pythonInside: '/packages/venv/bin/python',
+};
+
+/** This user and group can neither read dsc's files nor change the image's. */
+const INSTALLER = '10002:10002';
+
+/** For boxes that are containers. */
+export class PackageImages {
+  readonly #engine: Engine;
+  readonly #base: string;
+  /** Keeps these images apart from those of another `dsc grade`, which would remove them. */
+  readonly #owner = randomUUID();
+  readonly #names = new Set<string>();
+
+  /** @param base the grader's image */
+  constructor(engine: Engine, base: string) {
+    this.#engine = engine;
+    this.#base = base;
+  }
+
+  /**
+   * @returns the name of the grader's image with this program's packages
+   * @throws BuildFailed; the signal's reason
+   */
+  async imageFor(program: Program, signal: AbortSignal): Promise<string> {
+    const installation = installationOf(program, IN_IMAGE);
+    if (!installation) return this.#base;
+    const { manifest, files, commands, variables } = installation;
+    const name = `dsc-grade-packages:${hash('sha256', this.#owner + JSON.stringify(files)).slice(0, 24)}`;
+    if (await hasImage(this.#engine, name)) return name;
+    this.#names.add(name);
+    const dockerfile = [
+      `FROM ${this.#base}`,
+      `COPY --chown=${INSTALLER} packages ${IN_IMAGE.folder}`,
+      `USER ${INSTALLER}`,
+      `WORKDIR ${IN_IMAGE.folder}`,
+      ...Object.entries({ ...variables, HOME: IN_IMAGE.folder }).map(
+        ([key, value]) => `ENV ${key}="${value}"`,
+      ),
+      ...commands.map((command) => `RUN ${JSON.stringify(command)}`),
+      'WORKDIR /',
+    ].join('\n');
+    const context = Object.entries(files).map(([path, text]) => ({ path: `packages/${path}`, text }));
+    const options = { what: `the packages in ${manifest}`, labels: { 'dsc.grade': '1' }, dockerfile, signal };
+    await buildSharedImage(this.#engine, name, context, options);
+    return name;
+  }
+
+  async close(): Promise<void> {
+    await removeImages(this.#engine, [...this.#names]);
+  }
+}
+
+/** For boxes that are processes. */
+export class PackageFolders {
+  readonly #python: string;
+  readonly #parent = createTemporaryFolder('packages');
+  readonly #complete = new Set<string>();
+
+  constructor(python = 'python3') {
+    this.#python = python;
+  }
+
+  /**
+   * @returns the environment variables with which an act finds this program's packages
+   * @throws UserError `packages-not-installed`; the signal's reason
+   */
+  async variablesFor(program: Program, signal: AbortSignal): Promise<Record<string, string>> {
+    const list = JSON.stringify(installationOf(program, IN_IMAGE) ?? {});
+    const folder = join(await realpath(this.#parent), hash('sha256', list).slice(0, 24), 'submission');
+    const pythonInside = inEnvironment(join(folder, 'venv'), 'python');
+    const installation = installationOf(program, { folder, python: this.#python, pythonInside });
+    if (!installation) return {};
+    const { manifest, files, commands, variables } = installation;
+    if (this.#complete.has(folder)) return variables;
+    // Acts can run as other users, who have to read all of this.
+    await chmod(this.#parent, 0o755);
+    const umask = process.umask(0o022);
+    try {
+      await removeFolder(folder);
+      await writeTree(folder, new Map(Object.entries(files)));
+      for (const command of commands)
+        await runInstaller(command, join(folder, manifest), { env: variables, signal });
+    } finally {
+      process.umask(umask);
+    }
+    this.#complete.add(folder);
+    return variables;
+  }
+
+  close(): Promise<void> {
+    return removeFolder(this.#parent);
+  }
+}

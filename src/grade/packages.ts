@@ -1,0 +1,114 @@
+/**
+ * Installs the packages that a submission lists, before its acts, which have no network. Installing runs none of the
+ * submission's code, and none of a package's: manifests that could name code are reduced to names and versions.
+ */
+import { readFileSync } from 'node:fs';
+import { addedDependencies, NPM_INSTALL } from '../course/workspace/node-packages.ts';
+import { MANIFESTS, MAVEN_BUILD, pomWith } from '../course/workspace/program-templates.ts';
+import { packagePath } from '../machine/package-root.ts';
+import { addedRequirements, PIP_INSTALL } from '../machine/python.ts';
+import type { Program } from './protocol.ts';
+
+/** How to fill a folder with packages. */
+export interface Installation {
+  /** The name of the submission's file that lists them. */
+  manifest: string;
+  /** What to put in the folder first, by path. */
+  files: Record<string, string>;
+  /** What to run in it, with `variables`. */
+  commands: string[][];
+  /** The environment variables that lead the tools to that folder, both now and in the acts. */
+  variables: Record<string, string>;
+}
+
+/** Absolute paths, as the installer and the acts see them. */
+export interface PackagePlace {
+  folder: string;
+  /** A Python with the venv module. */
+  python: string;
+  /** Where a virtual environment named `venv` in that folder has its Python. */
+  pythonInside: string;
+}
+
+/** These match a package from a registry, but no URL, path, or option. */
+const NPM_VERSION = /^(?!\.|.*\.(tgz|tar|gz)$)[\w.^~<>=*|+ -]*$/;
+const PIP_REQUIREMENT = /^\w[\w.,;<>=!~*"'()[\] +-]*$/;
+
+/** @returns undefined if the program needs only the course's packages */
+export function installationOf(
+  { files }: Program,
+  { folder, python, pythonInside }: PackagePlace,
+): Installation | undefined {
+  const contents = new Map(files);
+  const read = (path: string) => Buffer.from(contents.get(path) ?? '', 'base64');
+  const copied = (...paths: string[]) =>
+    Object.fromEntries(paths.filter((path) => contents.has(path)).map((path) => [path, String(read(path))]));
+
+  const dependencies = addedDependencies(String(read(MANIFESTS.typescript))).filter(([, version]) =>
+    NPM_VERSION.test(version),
+  );
+  if (dependencies.length > 0) {
+    return {
+      manifest: MANIFESTS.typescript,
+      files: { 'package.json': JSON.stringify({ dependencies: Object.fromEntries(dependencies) }) },
+      // A package can depend on a Git repository, whose scripts npm would run anyway.
+      commands: [[...NPM_INSTALL, '--ignore-scripts', '--git=no-git-while-grading']],
+      variables: { DSC_READY_NODE_MODULES: `${folder}/node_modules` },
+    };
+  }
+  const requirements = addedRequirements(read(MANIFESTS.python)).filter((line) => PIP_REQUIREMENT.test(line));
+  if (requirements.length > 0) {
+    const course = readFileSync(packagePath('python/solutions/requirements.txt'), 'utf8');
+    const pip = [pythonInside, ...PIP_INSTALL, '--only-binary=:all:', '--no-cache-dir', '-r'];
+    return {
+      manifest: MANIFESTS.python,
+      files: { 'course.txt': course, 'requirements.txt': requirements.join('\n') },
+      // The submission's come last, because from then on, starting that Python can run their code.
+      commands: [
+        [python, '-m', 'venv', 'venv'],
+        [...pip, 'course.txt'],
+        [...pip, 'requirements.txt'],
+      ],
+      variables: { DSC_READY_PYTHON: pythonInside },
+    };
+  }
+  if (contents.has('go.sum')) {
+    return {
+      manifest: MANIFESTS.go,
+      files: copied('go.mod', 'go.sum'),
+      commands: [['go', 'mod', 'download', '-modcacherw']],
+      variables: { GOMODCACHE: `${folder}/modules`, GOVCS: '*:off', GOTOOLCHAIN: 'local' },
+    };
+  }
+  if (contents.has(MANIFESTS.rust)) {
+    return {
+      manifest: MANIFESTS.rust,
+      files: { ...copied('Cargo.toml', 'Cargo.lock'), 'src/main.rs': '' },
+      commands: [['cargo', 'fetch', '--quiet']],
+      variables: { CARGO_HOME: `${folder}/cargo` },
+    };
+  }
+  if (contents.has(MANIFESTS.java)) {
+    return {
+      manifest: MANIFESTS.java,
+      files: { 'pom.xml': pomWith(mavenDependencies(String(read(MANIFESTS.java)))) },
+      commands: [MAVEN_BUILD],
+      variables: { MAVEN_OPTS: `-Dmaven.repo.local=${folder}/maven` },
+    };
+  }
+  return undefined;
+}
+
+/** The dependencies of a `pom.xml`, as XML. Its plugins are left out, because Maven would run them. */
+function mavenDependencies(pom: string): string {
+  const textOf = (tag: string, xml: string) => xml.split(`<${tag}>`)[1]?.split('<')[0]?.trim() ?? '';
+  const [, ...dependencies] = pom.replace(/<!--.*?(-->|$)/gs, '').split('<dependency>');
+  const elements = dependencies.map((xml) => {
+    const fields = ['groupId', 'artifactId', 'version'].map((tag) => {
+      const value = textOf(tag, xml).replace(/^\$\{(.+)\}$/, (_, property) => textOf(property, pom));
+      return `<${tag}>${value.replace(/[^\w.-]/g, '')}</${tag}>`;
+    });
+    return `<dependency>${fields.join('')}</dependency>`;
+  });
+  return elements.join('\n');
+}

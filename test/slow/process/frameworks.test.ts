@@ -1,0 +1,122 @@
+import { globSync } from 'node:fs';
+import { appendFile, readFile, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import type { VerifyResult } from '../../../src/verify/result.ts';
+import { firstToExplain } from '../../../src/verify/result.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { FIRST_STAGES, type Framework, listPackages, writeProgram } from '../../support/frameworks.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+async function courseWith(name: Framework): Promise<string> {
+  const course = await temporaryFolder();
+  onTestFinished(async () => void (await dsc(['stop'], course)));
+  await writeProgram(name, course, 'process');
+  return course;
+}
+
+async function verify(course: string, ...words: string[]) {
+  return json(await dsc(['verify', ...words, '--json'], course));
+}
+
+const runtimesOf = ({ acts }: VerifyResult) =>
+  acts.filter(({ checks }) => checks > 0).map(({ runtime }) => runtime);
+
+test.for(['express', 'fastapi'] as const)(
+  '%s passes session 1, and never leaves the simulation',
+  async (name) => {
+    const course = await courseWith(name);
+    await listPackages(name, course);
+    const result = await verify(course);
+    expect(firstToExplain(result.results)).toBeUndefined();
+    expect([result.passed, result.notSimulated]).toEqual([true, undefined]);
+  },
+);
+
+test.for([
+  ['fastify', 'simulated'],
+  ['hono', 'simulated'],
+  ['flask', 'process'],
+] as const)('%s passes its first stages (%s)', async ([name, runtime]) => {
+  const course = await courseWith(name);
+  await listPackages(name, course);
+  const result = await verify(course, FIRST_STAGES);
+  expect([result.verdict, ...runtimesOf(result)]).toEqual(['pass', runtime]);
+});
+
+test('a JVM passes its first stages, even if it takes its time after it has opened its port', async () => {
+  const course = await courseWith('java');
+  await listPackages('java', course);
+  expect(await verify(course, FIRST_STAGES)).toMatchObject({ verdict: 'pass' });
+  const main = join(course, 'messaging/src/main/java/Main.java');
+  const code = await readFile(main, 'utf8');
+  expect(code).toContain('server.start();');
+  await writeFile(main, code.replace('server.start();', 'Thread.sleep(3500); $&'));
+  expect(await verify(course, 'health')).toMatchObject({ verdict: 'pass' });
+});
+
+test("Rust passes its first stages, and an edit doesn't compile its packages again", async () => {
+  const course = await courseWith('rust');
+  await listPackages('rust', course);
+  expect(await verify(course, FIRST_STAGES)).toMatchObject({ verdict: 'pass' });
+  const [library = ''] = globSync(join(course, '.dsc/build/*/.work/target/debug/deps/libtokio-*.rlib'));
+  const { mtimeMs } = await stat(library);
+  await appendFile(join(course, 'messaging/src/main.rs'), 'fn typo() { missing }');
+  expect((await dsc(['verify', 'health'], course)).stdout).toContain('cannot find value `missing`');
+  expect((await stat(library)).mtimeMs).toBe(mtimeMs);
+});
+
+/** A program that keeps the first two promises, unless this condition holds. */
+async function wrongIf(condition: string): Promise<string> {
+  const course = await courseWith('hono');
+  const program = `import { createServer } from 'node:http';
+    const { HOST, PORT, NODE_ID } = process.env;
+    createServer((request, response) => {
+      if (${condition}) throw new Error('not like that');
+      response.end(JSON.stringify({ id: NODE_ID, status: 'ok' }));
+    }).listen(Number(PORT), HOST);`;
+  await writeFile(join(course, 'messaging/main.ts'), program);
+  return course;
+}
+
+test("a gap in the simulation isn't the learner's, but a bug is", async () => {
+  const gap = await wrongIf('!request.socket._handle');
+  expect(await verify(gap, 'listens,health', '--simulated')).toMatchObject({
+    verdict: 'fail',
+    unconfirmed: 'listens',
+  });
+  expect(await verify(gap, 'listens,health')).toMatchObject({
+    verdict: 'pass',
+    notSimulated: expect.stringContaining('passes on live nodes'),
+  });
+  const bug = await verify(await wrongIf('true'), 'listens,health');
+  expect([bug.verdict, ...runtimesOf(bug)]).toEqual(['fail', 'simulated', 'process']);
+});
+
+test("a package that can't be installed is no verdict on the code", async () => {
+  const course = await courseWith('flask');
+  await appendFile(join(course, 'messaging/requirements.txt'), 'flask==999');
+  const { exitCode, stderr } = await dsc(['verify'], course);
+  expect([exitCode, stderr]).toEqual([3, expect.stringContaining("requirements.txt couldn't be installed")]);
+});
+
+test.for([
+  ['hono', 'main.ts', "import fs from 'node:fs'; fs.writeFileSync(FILE, Object.keys(process.env).join());"],
+  ['flask', 'main.py', "import os, pathlib; pathlib.Path(FILE).write_text(','.join(os.environ))"],
+] as const)('nodes get no variables from dsc but those in the contract: $1', async ([name, main, code]) => {
+  const course = await courseWith(name);
+  const file = join(course, 'variables');
+  await writeFile(join(course, 'messaging', main), code.replace('FILE', JSON.stringify(file)));
+  await verify(course, 'listens', '--live');
+  const pages = ['every-node', 'messaging'].map((page) =>
+    readFile(packagePath(`book/src/promises/${page}.md`), 'utf8'),
+  );
+  const contract = (await Promise.all(pages)).join();
+  const added = (await readFile(file, 'utf8')).split(',').filter((variable) => !(variable in process.env));
+  expect(added).toContain('NODE_ID');
+  // Python sets this one itself.
+  expect(added.filter((variable) => !contract.includes(`\`${variable}`) && variable !== 'LC_CTYPE')).toEqual(
+    [],
+  );
+});
