@@ -1,6 +1,6 @@
 /**
  * Judges the same code in a browser and on this machine, and compares the verdicts.
- *   node accuracy/page.ts [--kind solutions|mutants|variants] [--browser chromium|firefox]
+ *   node accuracy/page.ts [--kind solutions|mutants|variants] [--browser chromium|firefox|webkit]
  *     [--session n] [--lang ts|py] [--only id] [--every n] [--exact]
  * Both have to keep the same promises, and name the same failure in the same place. `--exact` compares every word.
  * With each solution, its starter has to ask for the first function. Exits with 1 if anything differs.
@@ -14,6 +14,7 @@ import { loadLesson } from '../src/course/lessons/sessions.ts';
 import { formatName } from '../src/verify/functions/names.ts';
 import { blameOf } from '../src/verify/outcome.ts';
 import { firstToExplain, type VerifyResult } from '../src/verify/result.ts';
+import { BROWSERS } from '../test/support/browsers.ts';
 import { alteredCode, comparable, openPageJudge } from '../test/support/page-judge.ts';
 import { type Alteration, mutantsOf, nameOf, type Of, variantsOf } from './alteration.ts';
 import { CHOICE, choose } from './choose.ts';
@@ -35,7 +36,9 @@ const { values: args } = parseArgs({
   },
 });
 const chosen = await choose(KINDS[args.kind]!, args);
-const page = await openPageJudge(args);
+const browser = BROWSERS.find((name) => name.toLowerCase() === args.browser);
+if (!browser) throw new Error(`There's no browser named ${args.browser}.`);
+const page = await openPageJudge({ browser });
 let same = 0;
 for (const alteration of chosen) {
   try {

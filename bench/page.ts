@@ -1,4 +1,4 @@
-/** Measures verifying in the published book: what it downloads, and how long session 8 takes compared with the CLI. */
+/** Measures verifying in the course's site: what it downloads, and how long session 8 takes compared with the CLI. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -6,6 +6,7 @@ import { solutionOf } from '../src/course/derive/derive-tree.ts';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { LANGUAGES, type Language } from '../src/course/lessons/languages.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
+import { BROWSERS, type BrowserName } from '../test/support/browsers.ts';
 import { launchChromium } from '../test/support/chromium.ts';
 import { openPageJudge, type PageJudge } from '../test/support/page-judge.ts';
 import { serveSite } from '../test/support/site.ts';
@@ -44,7 +45,27 @@ export async function measurePage(): Promise<string[]> {
       }
     });
   }
-  return [...(await measureBytes()), ...rows];
+  return [...(await measureBytes()), ...rows, ...(await measureBrowsers())];
+}
+
+/** The whole session in each engine, in a browser that has just started. */
+async function measureBrowsers(): Promise<string[]> {
+  const rows: string[] = [];
+  for (const language of LANGUAGES) {
+    const times: Record<BrowserName, number[]> = { Chromium: [], Firefox: [], WebKit: [] };
+    for (let round = 0; round < ROUNDS; round++) {
+      for (const browser of BROWSERS) {
+        const page = await openPageJudge({ browser });
+        times[browser].push((await inPage(page, language).finally(page.close))['the whole session']);
+      }
+    }
+    const chromium = median(times.Chromium);
+    const ratioOf = (browser: BrowserName) => `${browser} ${(median(times[browser]) / chromium).toFixed(2)}`;
+    rows.push(
+      `| ${language}, the whole session, cold: other engines / Chromium | ${ratioOf('Firefox')}, ${ratioOf('WebKit')} (of ${seconds(chromium)}) | <= 2 |`,
+    );
+  }
+  return rows;
 }
 
 async function inCli(workspace: string, language: Language): Promise<Times> {

@@ -134,7 +134,7 @@ async function clusters(): Promise<void> {
   rows.push(...(await measureClusters()));
 }
 
-/** Verifying in the published book, compared with the CLI. */
+/** Verifying in the course's site, compared with the CLI. */
 async function page(): Promise<void> {
   const { measurePage } = await import('./page.ts');
   rows.push(...(await measurePage()));

@@ -54,7 +54,14 @@ const NEEDS: readonly Need[] = [
       return failed ? 'docker compose' : undefined;
     },
   },
-  programs(/\/browser\/page-judge\./, 'firefox'),
+  programs(
+    /\/browser\/(page-judge|three-engines)\./,
+    'firefox',
+    'geckodriver',
+    'WebKitWebDriver',
+    'xvfb-run',
+  ),
+  programs(/\/process\/frameworks\./, 'mvn', 'cargo'),
   programs(/\/process\/top\./, 'tmux'),
 ];
 

@@ -24,7 +24,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends tmux zsh
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends tmux zsh webkit2gtk-driver xvfb dbus-x11
       # Some tests fill a disk or lower a limit in a user namespace of their own, which Ubuntu restricts.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci

@@ -1,5 +1,3 @@
-/** The judge of the published book, without the book around it. */
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -14,9 +12,9 @@ import { solutionOf } from '../../src/course/derive/derive-tree.ts';
 import { createTemporaryFolder, removeFolder } from '../../src/machine/files/files.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { Progress, ReadersCode, Requests } from '../../src/web/judge/protocol.ts';
-import { launchChromium } from './chromium.ts';
+import { type BrowserName, openTab } from './browsers.ts';
 
-/** Playwright can't drive an ordinary Firefox, so the page takes its orders from a WebSocket. */
+/** The page takes its orders from a WebSocket, which can also carry progress. */
 const SCRIPT = `
   import { JudgeClient } from './client.ts';
   const client = new JudgeClient(new URL('./', location.href));
@@ -42,7 +40,10 @@ let built: ReturnType<typeof judgeFiles> | undefined;
  * Serves the judge as plain files, and opens it in a new browser.
  * @param options.policy a Content-Security-Policy
  */
-export async function openPageJudge({ browser = 'chromium', policy = '' } = {}): Promise<PageJudge> {
+export async function openPageJudge({
+  browser = 'Chromium' as BrowserName,
+  policy = '',
+} = {}): Promise<PageJudge> {
   const folder = createTemporaryFolder('page-judge');
   built ??= judgeFiles();
   for (const [path, content] of await built) {
@@ -59,7 +60,8 @@ export async function openPageJudge({ browser = 'chromium', policy = '' } = {}):
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const connected = once(new WebSocketServer({ server }), 'connection');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-  const quit = await (browser === 'firefox' ? inFirefox(url, join(folder, 'profile')) : inChromium(url));
+  const tab = await openTab(browser);
+  await tab.goTo(url);
   const [socket] = (await connected) as [WebSocket];
   return {
     ask: (name, request, onProgress) =>
@@ -74,29 +76,11 @@ export async function openPageJudge({ browser = 'chromium', policy = '' } = {}):
         socket.send(JSON.stringify([name, request]));
       }),
     async close() {
-      await quit();
+      await tab.close();
       server.close().closeAllConnections();
       await removeFolder(folder);
     },
   };
-}
-
-async function inChromium(url: string) {
-  const browser = await launchChromium();
-  // Nothing listens there, so the page can't reach any other host.
-  const page = await browser.newPage({ proxy: { server: 'http://127.0.0.1:1', bypass: '127.0.0.1' } });
-  page.on('pageerror', console.error).on('console', (line) => console.error(line.text()));
-  await page.goto(url);
-  return () => browser.close();
-}
-
-async function inFirefox(url: string, profile: string) {
-  mkdirSync(profile);
-  const firefox = spawn('firefox', ['--headless', '--no-remote', '--profile', profile, url], {
-    stdio: 'ignore',
-  });
-  await once(firefox, 'spawn');
-  return async () => void (firefox.kill() && (await once(firefox, 'exit')));
 }
 
 /** A solution with some changes, as a page would hand it over. */

@@ -21,7 +21,7 @@ export interface ServedSite {
   close(): void;
 }
 
-/** Serves the published site as plain files. All test files of one run of Vitest share a build. */
+/** Serves the course's site as plain files. All test files of one run of Vitest share a build. */
 export async function serveSite(): Promise<ServedSite> {
   const home = packagePath('dist', 'tests');
   const [folder, stamp] = [join(home, 'site'), join(home, 'built-for')];

@@ -43,6 +43,7 @@ const READS: Readonly<Record<string, string>> = {
   'src/verify/source/': 'source code',
   'src/verify/report/not-implemented.ts': 'what a stub of the starter throws',
   'src/book/site/build-site.ts': "the book's HTML",
+  'src/book/site/stand-in.ts': 'source code',
   'src/web/editor/code-view.ts': 'what a stub of the starter throws',
   'src/web/editor/other-files.ts': 'source code',
   'src/web/judge/translate.ts': 'source code',

@@ -10,7 +10,7 @@ from simulation.watchdog import EVERY_S, MAX_CPU_S, OnStuck
 # How much more memory a single turn can use, in bytes.
 MAX_BYTES = 200 * 2**20
 # A slow laptop's Python counts this far in LAPTOP_S. A slower machine gets up to MAX_SLOWNESS times as much time.
-COUNT, LAPTOP_S, MAX_SLOWNESS = 500_000, 0.03, 5
+COUNT, LAPTOP_S, MAX_SLOWNESS = 500_000, 0.03, 20
 # A line that was stuck before gets only this share of the time. Otherwise, every node would take as long again.
 SHARE_OF_SUSPECTS = 0.15
 
@@ -65,7 +65,8 @@ class Supervisor:
         self._last_s = self._clock()
 
     def _exceeds(self, used_s: float, limit_s: float) -> bool:
-        if used_s > limit_s and not self._slowness:
+        if used_s > limit_s * max(1, self._slowness):
+            # The machine might have become busier since the last measurement.
             began = self._clock()
             sum(1 for _ in range(COUNT))
             self._slowness = min((self._clock() - began) / LAPTOP_S, MAX_SLOWNESS)

@@ -9,14 +9,14 @@ import type { Directive, Use } from './directive.ts';
 /**
  * `{{#write onRequestVote one-vote-a-term}}` asks for a function of the chapter's session, with the task that's
  * also in its stub. The second word is the anchor of the heading where its explanation starts. A page that isn't a
- * chapter can ask for any function, and add to the task in further lines.
+ * chapter can ask for any function as a sample of the course, and add to the task in further lines.
  */
 export const write: Directive = {
   html: (use) => {
     const task = taskOf(use);
     if (!task) return '';
     const { session, name, file } = task;
-    const data = `data-session="${session}" data-function="${name}" data-file="${file}"`;
+    const data = `data-session="${session}" data-function="${name}" data-file="${file}"${use.chapter ? '' : ' data-sample'}`;
     return [
       `<div class="task" id="${taskAnchor(name)}" ${data}>`,
       languageTabs((language) => `<div class="task-text">\n\n${inWords(task, language, use)}\n\n</div>`),

@@ -1,9 +1,11 @@
-/** The published site is the book, plus what readers need to write and verify code in its pages. */
+/** The course's site is the book, plus what readers need to write and verify code in its pages. */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
-import { deriveTree } from '../../course/derive/derive-tree.ts';
+import { deriveTree, solutionOf } from '../../course/derive/derive-tree.ts';
+import { findFunction } from '../../course/derive/our-versions.ts';
 import { inLanguage } from '../../course/derive/stub.ts';
+import { apiOf } from '../../course/derive/task-api.ts';
 import { loadTasks } from '../../course/derive/tasks.ts';
 import { exerciseFile, LANGUAGES, type Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
@@ -21,6 +23,7 @@ import { repositoryLinks } from '../mdbook/repository.ts';
 import { listPages } from '../pages/list-pages.ts';
 import { judgeFiles } from './judge-files.ts';
 import { licensesOf } from './licenses.ts';
+import { standInFor } from './stand-in.ts';
 
 /** A "Now write", up to its last line. See `directives/write.ts`. */
 const TASK =
@@ -50,14 +53,28 @@ export async function buildSite(folder: string, report: Report = () => {}): Prom
   for (const [path, content] of await judgeFiles()) await write(`assets/judge/${path}`, content);
   await bundleEditor(join(folder, 'assets', 'editor'), {
     tasks: (await Promise.all(lessons.map(tasksOf))).flat(),
+    firstChapter: htmlPath(lessons[0]!.chapters[0]),
     repository: (await repositoryLinks(bookSource())).MDBOOK_OUTPUT__HTML__GIT_REPOSITORY_URL ?? REPOSITORY,
   });
 }
 
 const htmlPath = (place: string) => place.replace(/\.md(#.*)?$/, '.html');
 
-async function starterOf({ number: session, survived }: Lesson, language: Language): Promise<Starter> {
+async function starterOf(lesson: Lesson, language: Language): Promise<Starter> {
+  const { number: session, survived } = lesson;
+  const ours = await solutionOf(language, session);
+  const standIns: Starter['standIns'] = {};
+  const apis: Starter['apis'] = {};
+  for (const task of await loadTasks([lesson])) {
+    standIns[task.name] = standInFor(
+      findFunction(ours, { id: task.name, file: task.file }, language)!,
+      language,
+    );
+    apis[task.name] = await apiOf(task, language);
+  }
   return {
+    standIns,
+    apis,
     files: Object.fromEntries(await deriveTree(language, { session, kind: 'starter' })),
     hints: Object.fromEntries((await loadFunctions(session, language)).map(({ id, hints }) => [id, hints])),
     survived,

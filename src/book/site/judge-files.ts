@@ -85,7 +85,7 @@ async function packOf(lesson: Lesson, lessons: readonly Lesson[]): Promise<strin
     });
   }
   const packages = lesson.system === 'chat' ? { ws: await bundleWs() } : {};
-  // The published book shouldn't say where it was built.
+  // The course's site shouldn't say where it was built.
   const data = JSON.stringify({ texts, packages, launches }, (_, value) =>
     typeof value === 'string' && value.startsWith(packagePath()) ? value.slice(packagePath().length) : value,
   );

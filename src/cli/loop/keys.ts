@@ -26,6 +26,9 @@ export function keysOf(state: LoopState): Key[] {
   };
   const keys = page ? [{ name: 'b', does: 'back', press: back }] : activityKeys(state);
   if (judged && check) keys.push(...hintKeys(state, judged, check));
+  const task = check && judged.snapshot.plan.functions.find(({ id }) => id === subjectOf(check));
+  if (task && !page)
+    keys.push({ name: 't', does: 'types', press: () => openPage(state, { name: 'types', of: task }) });
   if (page?.content.name !== 'read') keys.push(readKey(state, check));
   if (judged && !page) keys.push(...verdictKeys(state, judged, check));
   if (page?.content.name !== 'list') {

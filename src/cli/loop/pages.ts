@@ -44,6 +44,10 @@ export async function pageLines(
       const page = { ...reportPage(content.judged, options, context), verbose: true };
       return stacked(verifySummary(content.judged.result, target.lesson, page));
     }
+    case 'types': {
+      const { apiLines } = await import('./api-text.ts');
+      return apiLines(content.of, target, context);
+    }
     case 'list':
       return listLines(target, context);
     case 'damage':

@@ -1,5 +1,6 @@
 /** The loop's state, what can happen to it, and what it can ask for. `step.ts` connects the three. */
 
+import type { Named } from '../../course/derive/our-versions.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
@@ -85,6 +86,8 @@ export type PageContent =
   | { name: 'solution'; hint: Hint }
   | { name: 'read'; place: string }
   | { name: 'more'; judged: Judged }
+  /** The types and helpers for one of the learner's functions. */
+  | { name: 'types'; of: Named }
   | { name: 'list' }
   /** The learner is waiting for the damage. */
   | { name: 'damage' };

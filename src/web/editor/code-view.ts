@@ -1,4 +1,12 @@
 /** CodeMirror, set up for the book. */
+
+import {
+  acceptCompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+  moveCompletionSelection,
+  selectedCompletion,
+} from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { pythonLanguage } from '@codemirror/lang-python';
@@ -10,6 +18,7 @@ import {
   syntaxHighlighting,
 } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
+import { search, searchKeymap } from '@codemirror/search';
 import {
   EditorSelection,
   EditorState,
@@ -31,6 +40,9 @@ const COLORS = tagHighlighter([
   { tag: [tags.number, tags.bool, tags.null], class: 'hljs-number' },
   { tag: tags.function(tags.definition(tags.variableName)), class: 'hljs-title' },
 ]);
+
+/** How much stays in view above and below a line that gets the cursor. */
+const MARGIN_PX = 140;
 
 const narrow = StateEffect.define<Range | null>();
 
@@ -71,6 +83,8 @@ const stayInside = EditorState.transactionFilter.of((transaction) => {
   const range = transaction.state.field(shown);
   const { anchor, head, from, to } = transaction.newSelection.main;
   if (!range || (from >= range.from && to <= range.to)) return transaction;
+  // A search can find something that's hidden.
+  if (transaction.isUserEvent('select.search')) return [transaction, { effects: narrow.of(null) }];
   const inside = (at: number) => Math.min(Math.max(at, range.from), range.to);
   return [transaction, { selection: EditorSelection.single(inside(anchor), inside(head)), sequential: true }];
 });
@@ -98,17 +112,40 @@ const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc }) => {
   return Decoration.set(lines.map(({ from, text }) => indented(text).range(from)));
 });
 
+/** Takes the chosen completion, or else the best one. @returns false if there are none */
+function completeName(view: EditorView): boolean {
+  if (!selectedCompletion(view.state)) moveCompletionSelection(true)(view);
+  return acceptCompletion(view);
+}
+
+/** How long after Escape a Tab leaves the editor, ms. That's CodeMirror's own time. */
+const LEAVES_WITHIN_MS = 2_000;
+
+/** Escape and then Tab always leaves the editor, even if that Escape has closed a list of completions. */
+const leaveAfterEscape = EditorView.domEventObservers({
+  keydown({ key }, view) {
+    if (key === 'Escape') view.setTabFocusMode(LEAVES_WITHIN_MS);
+  },
+});
+
 /** A file, or a part of it. */
 export class CodeView {
   readonly body: HTMLElement;
   readonly #view: EditorView;
 
-  /** @param onEdit gets the whole file after each of the reader's changes; without it, the code is read-only */
-  constructor(language: Language, label: string, onEdit?: (text: string) => void) {
+  /**
+   * @param onEdit gets the whole file after each of the reader's changes; without it, the code is read-only
+   * @param help completion and hover
+   */
+  constructor(language: Language, label: string, onEdit?: (text: string) => void, help: Extension = []) {
     const editing: Extension = [
       history(),
       insertLines,
       indentOnInput(),
+      closeBrackets(),
+      leaveAfterEscape,
+      help,
+      keymap.of([{ key: 'Tab', run: completeName }, ...closeBracketsKeymap]),
       keymap.of([indentWithTab, ...historyKeymap, ...defaultKeymap.filter(({ key }) => key !== 'Mod-Enter')]),
       EditorView.updateListener.of(({ transactions }) => {
         if (transactions.some((it) => it.docChanged && !it.annotation(Transaction.remote)))
@@ -127,6 +164,7 @@ export class CodeView {
           EditorView.lineWrapping,
           hangingIndent,
         ],
+        [search({ top: true }), keymap.of(searchKeymap)],
         [shown, hideTheRest, stayInside],
         EditorView.editorAttributes.of({ class: 'hljs' }),
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
@@ -187,7 +225,10 @@ export class CodeView {
       this.text.split('\n').findIndex((text, n) => text.includes('not implemented: ') && this.has(n + 1)) + 1;
     const { from, to } = this.#codeOn(line ?? stub);
     if (line || stub)
-      this.#view.dispatch({ selection: { anchor: from, head: line ? from : to }, scrollIntoView: true });
+      this.#view.dispatch({
+        selection: { anchor: from, head: line ? from : to },
+        effects: EditorView.scrollIntoView(from, { yMargin: MARGIN_PX }),
+      });
     this.#view.focus();
   }
 

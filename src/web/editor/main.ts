@@ -2,9 +2,10 @@
 
 import { CodeSwitch, clustersInPage } from '../own-code/code-switch.ts';
 import { element, partOf } from '../widgets/dom.ts';
-import { codeOf, loadStarter } from './readers-code.ts';
+import { loadStarter, runnableCodeOf } from './readers-code.ts';
 import { chosenLanguage, hasUnsaved, keysOf, load, onChange } from './storage.ts';
 import { TaskEditor } from './task-editor.ts';
+import { nextChapter } from './verdict-view.ts';
 import { JUDGE_FOLDER } from './verifier.ts';
 
 /** By the task's id and the language. */
@@ -15,7 +16,7 @@ const styles = new Promise((onload, onerror) => {
   document.head.append(element('link', { rel: 'stylesheet', href, onload, onerror }));
 });
 
-const read = (session: number) => codeOf(session, chosenLanguage());
+const read = (session: number) => runnableCodeOf(session, chosenLanguage(), () => true);
 const python = new URL('python/', JUDGE_FOLDER).href;
 const switches = clustersInPage().map((cluster) => new CodeSwitch(cluster, { read, python }));
 const allCode = () =>
@@ -33,6 +34,11 @@ window.addEventListener('beforeunload', (event) => {
   if (hasUnsaved()) event.preventDefault();
 });
 
+/** The reward for the landing page's task: its cluster runs the reader's code, and the first chapter is a click away. */
+function showElection(): void {
+  void switches[0]?.present(nextChapter());
+}
+
 /**
  * Gives each task of the page an editor in the reader's language, unless it has one.
  * @param clicked the task that gets the focus
@@ -46,7 +52,12 @@ export async function open(clicked?: Element | null): Promise<void> {
     )!;
     const [starter] = await Promise.all([loadStarter(task.session, language), styles]);
     if (editors.has(`${box.id} ${language}`)) continue;
-    const editor = new TaskEditor(task, language, starter);
+    const editor = new TaskEditor(
+      task,
+      language,
+      starter,
+      'sample' in box.dataset ? showElection : undefined,
+    );
     editors.set(`${box.id} ${language}`, editor);
     partOf(box, `.task-preview[data-language=${language}]`).replaceWith(editor.body);
   }

@@ -1,23 +1,27 @@
 import { upToDate } from '../../course/derive/edited-file.ts';
+import type { ApiEntry, TaskApi } from '../../course/derive/task-api.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import { button, element, partOf } from '../widgets/dom.ts';
 import { CodeView } from './code-view.ts';
 import type { ReadersFile } from './readers-code.ts';
 import { keysOf, load } from './storage.ts';
+import type { Mistake } from './verdict-view.ts';
 
 /** Shows the session's other files, and the copies of the reader's own, read-only. */
 export class OtherFiles {
   readonly body: HTMLElement;
   readonly #own: ReadersFile;
   readonly #language: Language;
+  readonly #api: TaskApi;
   readonly #view: CodeView;
   readonly #choice = element('select', { 'aria-label': 'File to read', onchange: () => this.#showChoice() });
   readonly #restore: HTMLElement;
   #files: Record<string, string> = {};
 
   /** @param restore gets the text of the copy that the reader wants back */
-  constructor(own: ReadersFile, language: Language, restore: (text: string) => void) {
+  constructor(own: ReadersFile, language: Language, api: TaskApi, restore: (text: string) => void) {
     this.#own = own;
+    this.#api = api;
     this.#language = language;
     this.#view = new CodeView(language, 'Code to read');
     this.#restore = button('Restore', () =>
@@ -40,27 +44,20 @@ export class OtherFiles {
       .reverse();
   }
 
-  /** Lists the files, beginning with those that the reader's file imports. @param at a line to go to */
-  showFiles(files: Record<string, string>, at?: { path: string; line: number }): void {
+  /** Lists the files, beginning with those that declare the task's types and helpers. @param at by default, the first of those */
+  showFiles(files: Record<string, string>, at: Mistake | ApiEntry | undefined = this.#api.entries[0]): void {
     this.#files = files;
-    const paths = Object.keys(files).filter(
-      (path) => /(?<!__)\.(ts|py)$/.test(path) && `${this.#language}/${path}` !== this.#own.path,
+    const needed = [...new Set(this.#api.entries.map(({ file }) => file))];
+    const rest = Object.keys(files).filter(
+      (path) => /(?<!__|requirements)\.(ts|py)$/.test(path) && !needed.includes(path),
     );
-    const base = `file:///${this.#own.path.replace(/^\w+\//, '')}`;
-    const imported = [...this.#own.starter.matchAll(/from '(.+)';|^from (\S+) import/gm)].map(
-      ([, file, module]) =>
-        file ? new URL(file, base).pathname.slice(1) : `${module!.replaceAll('.', '/')}.py`,
-    );
-    const group = (label: string, isImported: boolean) =>
-      element(
-        'optgroup',
-        { label },
-        ...paths.filter((path) => imported.includes(path) === isImported).map((path) => new Option(path)),
-      );
-    this.#choice.replaceChildren(group('Imported by your file', true), group('The rest', false));
-    if (at) this.#choice.value = at.path.replace(`${this.#language}/`, '');
+    const group = (label: string, paths: string[]) =>
+      element('optgroup', { label }, ...paths.map((path) => new Option(path)));
+    this.#choice.replaceChildren(group('For this task', needed), group('The rest', rest));
+    const path = at && 'file' in at ? at.file : (at ?? this.#own).path.replace(`${this.#language}/`, '');
+    this.#choice.value = path;
     this.#showChoice();
-    if (at) this.#view.focus(at.line);
+    if (at) this.#view.focus('file' in at ? lineOf(at, files[path] ?? '') : at.line);
   }
 
   showCopies(): void {
@@ -75,4 +72,10 @@ export class OtherFiles {
     this.#view.show(copy?.text ?? this.#files[this.#choice.value] ?? '');
     partOf(this.body, '.cm-scroller').scrollTo(0, 0);
   }
+}
+
+/** Where an entry is declared now. The reader's code might have moved it. */
+function lineOf({ name, line }: ApiEntry, text: string): number {
+  const declaration = new RegExp(`^((export|async|function|def|class|interface|type|const) )*${name}\\b`);
+  return text.split('\n').findIndex((each) => declaration.test(each)) + 1 || line;
 }

@@ -1,4 +1,4 @@
-/** The only script that the published site adds to every page. It shows progress, and loads the editor on first use. */
+/** The only script that the course's site adds to every page. It shows progress, and loads the editor on first use. */
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import { element, partOf } from '../widgets/dom.ts';
 import { chosenLanguage, keysOf, load, onChange } from './storage.ts';

@@ -1,7 +1,8 @@
 import { type EditedFile, upToDate } from '../../course/derive/edited-file.ts';
+import { findStub, withStandIn } from '../../course/derive/stand-ins.ts';
 import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import type { ReadersCode } from '../judge/protocol.ts';
-import type { Starter } from './site-data.ts';
+import type { SiteTask, Starter } from './site-data.ts';
 import { load, save } from './storage.ts';
 
 const starters = new Map<string, Starter>();
@@ -61,4 +62,31 @@ export async function codeOf(session: number, language: Language): Promise<Reade
     if (saved) files[path] = upToDate(saved, (await loadStarter(task.session, language)).files[path]!);
   }
   return { session, language, files };
+}
+
+/**
+ * Like `codeOf`, ready to run.
+ * @param canStandIn whether ours takes this function's place if the reader hasn't begun it
+ */
+export async function runnableCodeOf(
+  session: number,
+  language: Language,
+  canStandIn: (task: SiteTask) => boolean,
+): Promise<ReadersCode> {
+  const { files } = await codeOf(session, language);
+  const names: string[] = [];
+  for (const task of SITE.tasks.filter((each) => each.session <= session && canStandIn(each))) {
+    const path = exerciseFile(task.file, language);
+    const text = files[path];
+    const isOurs = task.session < session && !load('file', `${language}/${path}`);
+    if (text === undefined || isOurs) continue;
+    const given = await loadStarter(task.session, language);
+    const starter = given.files[path] ?? '';
+    const stub = findStub(text, starter, { id: task.name, file: task.file }, language);
+    const standIn = given.standIns[task.name];
+    if (!stub || !standIn) continue;
+    files[path] = withStandIn(text, starter, stub, standIn, language);
+    names.push(stub.name);
+  }
+  return { session, language, files, standIns: names };
 }

@@ -1,4 +1,7 @@
 /** What the site's build (`book/site/build-site.ts`) writes for the editor. */
+
+import type { StandIn } from '../../course/derive/stand-ins.ts';
+import type { TaskApi } from '../../course/derive/task-api.ts';
 import type { Task } from '../../course/derive/tasks.ts';
 import type { Hints } from '../../verify/check.ts';
 
@@ -9,6 +12,8 @@ export interface SiteTask extends Omit<Task, 'text'> {
 
 export interface Site {
   tasks: SiteTask[];
+  /** Where a newcomer begins: `fundamentals/01-what-is-ds.html`. */
+  firstChapter: string;
   /** What to clone. */
   repository: string;
 }
@@ -24,6 +29,10 @@ export interface Starter {
   files: Record<string, string>;
   /** Each function's general hints, by its id. */
   hints: Record<string, Hints>;
+  /** Our version of each function, by its name in TypeScript. */
+  standIns: Record<string, StandIn>;
+  /** The types and helpers for each function, by the same name. */
+  apis: Record<string, TaskApi>;
   /** The checks whose facts a pass shows. */
   survived: string[];
   /** What only live nodes can show: `a real process gets a real signal`. */

@@ -1,7 +1,8 @@
-import { type PageWork, WORK_FILE } from '../../course/derive/edited-file.ts';
-import type { Language } from '../../course/lessons/languages.ts';
+import { MAX_WORK_BYTES, type PageWork, parsePageWork, WORK_FILE } from '../../course/derive/edited-file.ts';
+import { exerciseFile, LANGUAGES, type Language } from '../../course/lessons/languages.ts';
 import { button, element } from '../widgets/dom.ts';
-import { keysOf, load } from './storage.ts';
+import { ReadersFile } from './readers-code.ts';
+import { keysOf, load, save } from './storage.ts';
 
 const WHY =
   "In this page, time, the network, and the disks are simulated, and nothing checks your types. On your computer, your nodes are real processes that you can call, pause, and kill. You need them for the chapters' experiments, and to pass a session.";
@@ -35,4 +36,54 @@ export function takeHome(session: number, language: Language): HTMLElement {
     element('p', {}, WHY),
     element('ol', {}, ...steps),
   );
+}
+
+/** "Import your work": takes the file from `takeHome` back, in this browser or another. */
+export function bringBack(): HTMLElement {
+  const status = element('p', { role: 'status' });
+  const input = element('input', { type: 'file', accept: '.json' });
+  input.onchange = async () => {
+    const [file] = input.files ?? [];
+    if (!file) return;
+    const work = file.size > MAX_WORK_BYTES ? undefined : parsePageWork(await file.text().catch(() => ''));
+    status.textContent = work
+      ? importWork(work)
+      : `${file.name} is damaged, or it isn't from this book. Nothing has changed.`;
+    input.value = '';
+  };
+  const label = element(
+    'label',
+    {},
+    `If you've downloaded ${WORK_FILE} before, you can go on from there. `,
+    input,
+  );
+  return element(
+    'details',
+    { class: 'work-home' },
+    element('summary', {}, 'Import your work'),
+    element('p', {}, label),
+    status,
+  );
+}
+
+/** Stores the files that have tasks, and keeps a copy of each one that it replaces. @returns what happened, for the reader */
+function importWork({ files }: PageWork): string {
+  const imported = new Set<string>();
+  for (const language of LANGUAGES) {
+    for (const { session, name, file } of SITE.tasks) {
+      const path = `${language}/${exerciseFile(file, language)}`;
+      const edited = files[path];
+      if (edited && edited.text !== load('file', path)?.text) {
+        new ReadersFile(path, edited.starter).keepCopy();
+        save('file', path, { text: edited.text, starter: edited.starter });
+        imported.add(path);
+      }
+      if (!imported.has(path)) continue;
+      // Earlier verdicts were about other code.
+      save('done', `${language} ${session}`, undefined);
+      save('done', `${language} ${session} ${name}`, undefined);
+    }
+  }
+  if (imported.size === 0) return 'This browser already has all the code in that file.';
+  return `Imported ${[...imported].join(', ')}. Any code that this replaced is under "Copies".`;
 }

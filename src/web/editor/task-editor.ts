@@ -1,14 +1,16 @@
 import { inLanguage } from '../../course/derive/stub.ts';
+import type { ApiEntry } from '../../course/derive/task-api.ts';
 import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import { taskAnchor } from '../../course/lessons/task-place.ts';
 import { button, element, write } from '../widgets/dom.ts';
+import { apiHelp, apiList } from './api-view.ts';
 import { CodeView } from './code-view.ts';
 import { functionRange } from './function-range.ts';
 import { OtherFiles } from './other-files.ts';
 import { codeOf, ReadersFile } from './readers-code.ts';
 import type { SiteTask, Starter } from './site-data.ts';
 import { hasUnsaved, load, onChange, save } from './storage.ts';
-import { takeHome } from './take-home.ts';
+import { bringBack, takeHome } from './take-home.ts';
 import type { Mistake } from './verdict-view.ts';
 import { Verifier } from './verifier.ts';
 
@@ -37,18 +39,26 @@ export class TaskEditor {
 
   #wantsWhole = false;
 
-  constructor(task: SiteTask, language: Language, { files }: Starter) {
+  /** @param showSample see `Editors` */
+  constructor(task: SiteTask, language: Language, { files, apis }: Starter, showSample?: () => void) {
+    const api = apis[task.name]!;
     const path = exerciseFile(task.file, language);
     this.#task = task;
     this.#language = language;
     this.#file = new ReadersFile(`${language}/${path}`, files[path]!);
     const label = `Your code for ${inLanguage(task.name, language)}. To leave it, press Escape and then Tab.`;
-    this.#view = new CodeView(language, label, (text) => {
-      this.#verifier.edited();
-      this.#file.write(text);
-    });
-    this.#others = new OtherFiles(this.#file, language, (text) => this.#replaceWith(text));
+    this.#view = new CodeView(
+      language,
+      label,
+      (text) => {
+        this.#verifier.edited();
+        this.#file.write(text);
+      },
+      apiHelp(api, language),
+    );
+    this.#others = new OtherFiles(this.#file, language, api, (text) => this.#replaceWith(text));
     this.#verifier = new Verifier(task, language, {
+      showSample,
       goTo: (mistake) => this.#goTo(mistake),
       mark: (mistake) => {
         for (const each of TaskEditor.#all)
@@ -67,7 +77,9 @@ export class TaskEditor {
       element('div', { class: 'work-code', onfocusin: () => this.#verifier.warmUp() }, this.#view.body),
       this.#warning,
       this.#verifier.body,
+      apiList(api, (entry) => this.#toggle(this.#provided, entry)),
       takeHome(task.session, language),
+      bringBack(),
     );
     TaskEditor.#all.push(this);
     this.#show(false);
@@ -125,7 +137,7 @@ export class TaskEditor {
   }
 
   /** Opens or closes what this button shows, and closes the other one's. @param at a line to open it at */
-  async #toggle(pressed: HTMLElement | undefined, at?: Mistake): Promise<void> {
+  async #toggle(pressed: HTMLElement | undefined, at?: Mistake | ApiEntry): Promise<void> {
     const open = at || pressed?.ariaExpanded === 'false' ? pressed : undefined;
     for (const each of [this.#provided, this.#copies]) each.ariaExpanded = String(each === open);
     this.#others.body.hidden = !open;

@@ -21,7 +21,7 @@ import { button, element } from '../widgets/dom.ts';
 import type { Starter } from './site-data.ts';
 
 const LEFT_OVER =
-  "It's in a file that you began in an earlier session. To use our version instead, reset that whole file.";
+  'You began it in an earlier session. To use our version instead, follow the link, and press Reset there.';
 
 /** A line of a file in a course folder, from 1. */
 export interface Mistake {
@@ -89,6 +89,17 @@ function editorHost(run: Verified['run'], { starter, goTo }: VerdictContext): Ou
     ],
     showsPromise: false,
   };
+}
+
+/** What the landing page says once its function is right. @param show runs the page's cluster with the reader's code */
+export function sampleView({ results }: VerifyResult, show: () => void): HTMLElement {
+  const watch = button('Watch it elect a leader', show, { class: 'work-main' });
+  return element('div', {}, worksView(results), element('p', {}, watch), nextChapter());
+}
+
+export function nextChapter(): HTMLElement {
+  const link = element('a', { href: path_to_root + SITE.firstChapter }, 'chapter 1');
+  return element('p', {}, 'That rule is from session 8. The course begins with ', link, '.');
 }
 
 /** Says that these functions are right. */

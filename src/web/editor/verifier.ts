@@ -5,12 +5,12 @@ import { type CheckResult, firstToExplain, type VerifyResult } from '../../verif
 import { DEEP } from '../../verify/seeds.ts';
 import { JudgeClient } from '../judge/client.ts';
 import type { Progress, ReadersCode } from '../judge/protocol.ts';
-import { headline } from '../verdict/parts.ts';
+import { headline, standInWords } from '../verdict/parts.ts';
 import { button, element } from '../widgets/dom.ts';
-import { codeOf, loadStarter } from './readers-code.ts';
+import { codeOf, loadStarter, runnableCodeOf } from './readers-code.ts';
 import type { SiteTask } from './site-data.ts';
 import { load, save } from './storage.ts';
-import { damageView, type Mistake, mistakeIn, verdictView, worksView } from './verdict-view.ts';
+import { damageView, type Mistake, mistakeIn, sampleView, verdictView, worksView } from './verdict-view.ts';
 
 export const JUDGE_FOLDER = new URL(`${path_to_root}assets/judge/`, location.href);
 
@@ -26,6 +26,8 @@ let running: AbortController | undefined;
 export interface Editors {
   mark(mistake: Mistake | undefined): void;
   goTo(mistake: Mistake): void;
+  /** Set for the landing page's sample task, which is judged without the rest of its session. It shows the code at work. */
+  showSample: (() => void) | undefined;
 }
 
 /** An editor's Verify button, with the progress and the verdict below it. */
@@ -87,7 +89,7 @@ export class Verifier {
     this.#spoken.textContent = 'Verifying.';
     this.#busy('Starting…');
     try {
-      const code = await codeOf(this.#task.session, this.#language);
+      const code = await runnableCodeOf(this.#task.session, this.#language, (task) => this.#canStandIn(task));
       const result = await this.#judge(code, run.signal);
       // The verdict stands, whatever happens to this search.
       this.#findDamage(code, result, run.signal).catch(() => {});
@@ -101,8 +103,14 @@ export class Verifier {
     this.#rest();
   }
 
+  /** In a chapter, the session's other functions are what the reader writes next. */
+  #canStandIn(task: SiteTask): boolean {
+    return this.#editors.showSample ? task !== this.#task : task.session < this.#task.session;
+  }
+
   async #judge(code: ReadersCode, signal: AbortSignal): Promise<VerifyResult> {
     const { session, language } = code;
+    const { showSample, goTo } = this.#editors;
     const key = `${language} ${session}`;
     const starter = await loadStarter(session, language);
     const working: CheckResult[] = [];
@@ -131,13 +139,19 @@ export class Verifier {
     const seed = load('seed', key) ?? Math.floor(Math.random() * DEEP);
     const verified = await judge.ask(
       'verify',
-      { ...code, seed, first: this.#task.name },
+      { ...code, seed, first: this.#task.name, only: showSample !== undefined },
       { onProgress, signal },
     );
     const { verdict } = verified.result;
     save('seed', key, verdict === 'fail' ? seed : undefined);
+    if (showSample && verdict === 'pass') {
+      this.#show(sampleView(verified.result, showSample));
+      return verified.result;
+    }
     if (verdict === 'pass' || verdict === 'fail') save('done', key, verdict === 'pass' || undefined);
-    this.#show(verdictView(verified, { starter, working, goTo: this.#editors.goTo }));
+    this.#show(verdictView(verified, { starter, working, goTo }));
+    if (!showSample && code.standIns?.length)
+      this.#verdict.append(element('p', { class: 'ui-faint' }, standInWords(code)));
     if (!this.#isOutdated) this.#editors.mark(mistakeIn(verified.result));
     return verified.result;
   }

@@ -3,10 +3,20 @@ import { whyUnsupported } from './support.ts';
 
 const NOT_LOADED = "The checks couldn't be loaded. Check your connection, and try again.";
 
+/** A worker that takes longer than this to drop a canceled request is replaced, ms. */
+const CANCELS_WITHIN_MS = 1_000;
+
+interface Waiting {
+  sent: ToJudge;
+  take(message: FromJudge): void;
+}
+
 /** A page's side of the judge, which runs in workers. It loads nothing until the first request. */
 export class JudgeClient {
   readonly #script: URL;
-  readonly #waiting = new Map<number, (message: FromJudge) => void>();
+  readonly #waiting = new Map<number, Waiting>();
+  /** A timer for each canceled request that the worker hasn't let go of yet. */
+  readonly #canceling = new Map<number, ReturnType<typeof setTimeout>>();
   #worker: Worker | undefined;
   #last = 0;
 
@@ -27,39 +37,67 @@ export class JudgeClient {
     signal?.throwIfAborted();
     const unsupported = whyUnsupported(request.language);
     if (unsupported) throw new Error(unsupported);
-    this.#worker ??= this.#start();
-    const worker = this.#worker;
     const id = ++this.#last;
     const { promise, resolve, reject } = Promise.withResolvers<any>();
-    this.#waiting.set(id, (message) => {
+    const take = (message: FromJudge) => {
       if ('progress' in message) onProgress?.(message.progress);
       else if ('result' in message) resolve(message.result);
-      else reject(new Error(message.error));
-    });
-    const cancel = () => {
-      worker.postMessage({ id, name: 'cancel' } satisfies ToJudge);
-      reject(signal!.reason);
+      else if ('error' in message) reject(new Error(message.error));
     };
+    const cancel = () => {
+      this.#send({ id, name: 'cancel' });
+      this.#canceling.set(
+        id,
+        setTimeout(() => this.#startOver(), CANCELS_WITHIN_MS),
+      );
+      reject(signal?.reason);
+    };
+    const sent = { id, name, request };
+    this.#waiting.set(id, { sent, take });
     signal?.addEventListener('abort', cancel);
-    worker.postMessage({ id, name, request } satisfies ToJudge);
+    this.#send(sent);
     return promise.finally(() => {
       this.#waiting.delete(id);
       signal?.removeEventListener('abort', cancel);
     });
   }
 
-  #start(): Worker {
-    const worker = new Worker(this.#script, { type: 'module' });
-    worker.onmessage = ({ data }: MessageEvent<FromJudge>) =>
-      'error' in data ? this.#giveUp(data.error) : this.#waiting.get(data.id)?.(data);
-    worker.onerror = () => this.#giveUp(NOT_LOADED);
-    return worker;
+  #send(message: ToJudge): void {
+    if (!this.#worker) {
+      this.#worker = new Worker(this.#script, { type: 'module' });
+      this.#worker.onmessage = ({ data }) => this.#take(data);
+      this.#worker.onerror = () => this.#giveUp(NOT_LOADED);
+    }
+    this.#worker.postMessage(message);
+  }
+
+  #take(message: FromJudge): void {
+    if ('error' in message) {
+      this.#giveUp(message.error);
+    } else if ('canceled' in message) {
+      clearTimeout(this.#canceling.get(message.id));
+      this.#canceling.delete(message.id);
+    } else {
+      this.#waiting.get(message.id)?.take(message);
+    }
+  }
+
+  /** Gives the requests that are still wanted to a new worker. */
+  #startOver(): void {
+    this.#endWorker();
+    for (const { sent } of this.#waiting.values()) this.#send(sent);
   }
 
   /** A worker remembers the imports that failed, so the next request gets a new one. */
   #giveUp(error: string): void {
+    this.#endWorker();
+    for (const [id, { take }] of this.#waiting) take({ id, error });
+  }
+
+  #endWorker(): void {
     this.#worker?.terminate();
     this.#worker = undefined;
-    for (const [id, take] of this.#waiting) take({ id, error });
+    for (const timer of this.#canceling.values()) clearTimeout(timer);
+    this.#canceling.clear();
   }
 }

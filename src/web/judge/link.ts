@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import type { Sources } from '../../course/derive/our-versions.ts';
 import type { Program } from '../../simulator/index.ts';
 import type { LineMap } from '../node/modules.ts';
+import { ADD_FRAME } from './own-stacks.ts';
 import { Refusal, type Translated, translate } from './translate.ts';
 
 /** The packages that code can import, each as one CommonJS file, by name. */
@@ -13,12 +14,13 @@ const translations = new Map<string, { text: string; module: Translated }>();
 
 /** Runs each module once. A module with a top-level `await` has to be imported before it's required. */
 const LOADER = `const __files = {}, __watchLoop = globalThis.dscWatchLoop ?? (() => () => {});
+${ADD_FRAME}
 const __run = (file) => {
   const module = __files[file], url = 'file://' + __folder + '/' + file;
   const find = (name) => /^(\\.|file:)/.test(name) ? decodeURI(new URL(name, url).pathname).slice(__folder.length + 1) : name;
   const meta = { url, main: module.isMain === true, filename: url.slice(7), dirname: url.slice(7, url.lastIndexOf('/')) };
   module.exports ??= {};
-  return module.define(module, module.exports, (name) => __require(find(name)), (name) => __load(find(name)), meta, (line) => __watchLoop(file, line))();
+  return module.define(module, module.exports, (name) => __require(find(name)), (name) => __load(find(name)), meta, (line) => __watchLoop(file, line), __addFrame.bind(null, meta.filename))();
 };
 const __require = (file) => {
   const module = __files[file];
@@ -119,7 +121,7 @@ function concatenate(folder: string, modules: Map<string, Translated>, start: st
   const map: LineMap = [];
   for (const [file, { code, imports, isAsync }] of modules) {
     const targets = JSON.stringify(imports.map(({ from }) => targetOf(file, from)));
-    const define = `(module, exports, require, __import, __meta, __watch) => ${isAsync ? 'async ' : ''}() => {`;
+    const define = `(module, exports, require, __import, __meta, __watch, __frame) => ${isAsync ? 'async ' : ''}() => {`;
     lines.push(`__files['${file}'] = { imports: ${targets}, define: ${define}`);
     map.push([packages.has(file) ? `node_modules/${file}/index.js` : file, lines.length]);
     lines.push(...code.split('\n'), '} };');

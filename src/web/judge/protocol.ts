@@ -16,6 +16,8 @@ export interface ReadersCode {
   files: Record<string, string>;
   /** The file that a figure's nodes start, if it isn't `main.ts`. */
   main?: string;
+  /** The names of the functions that are ours, because the reader hasn't begun them. */
+  standIns?: string[];
 }
 
 export type Progress =
@@ -44,12 +46,20 @@ export interface FoundDamage {
 export interface Requests {
   /** Loads what it takes to judge this code, such as Python. */
   warmUp(code: ReadersCode): undefined;
-  /** @param request.first the function to judge before the others, in either language's spelling */
-  verify(request: ReadersCode & { seed: number; first?: string | undefined }): Verified;
+  /**
+   * @param request.first the function to judge before the others, in either language's spelling
+   * @param request.only whether to judge nothing else
+   */
+  verify(request: ReadersCode & { seed: number; first?: string | undefined; only?: boolean }): Verified;
   /** @param request.name a failure's `culprit` */
   damage(request: ReadersCode & { seed: number; name: string }): FoundDamage | NoDamage;
 }
 
 export type ToJudge = { id: number; name: keyof Requests; request: unknown } | { id: number; name: 'cancel' };
 
-export type FromJudge = { id: number } & ({ progress: Progress } | { result: unknown } | { error: string });
+export type FromJudge = { id: number } & (
+  | { progress: Progress }
+  | { result: unknown }
+  | { error: string }
+  | { canceled: true }
+);

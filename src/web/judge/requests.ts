@@ -39,14 +39,14 @@ const handlers: Handlers = {
     );
   },
 
-  async verify({ session, language, seed, first = '' }, run) {
+  async verify({ session, language, seed, first = '', only = false }, run) {
     const suite = await loadSuite(GUIDED, session, language);
     const edited = suite.functions.filter(({ id }) => sameName(id, first));
     const plan: Plan = {
       target: { ...run, track: GUIDED },
-      functions: [...new Set([...edited, ...suite.functions])],
-      checks: suite.checks,
-      whole: true,
+      functions: only ? edited : [...new Set([...edited, ...suite.functions])],
+      checks: only ? [] : suite.checks,
+      whole: !only,
       acts: 'virtual',
       all: false,
       seed,
@@ -74,11 +74,17 @@ function replayOf({ events, recording }: JobResult, code: Code) {
 
 const queue = new Queue();
 const running = new Map<number, AbortController>();
+let current: number | undefined;
 const send = (message: FromJudge) => postMessage(message);
 
 export function take(message: ToJudge): void {
   const { id } = message;
-  if (message.name === 'cancel') return void running.get(id)?.abort();
+  if (message.name === 'cancel') {
+    running.get(id)?.abort();
+    // The current request confirms that itself, once it's out of the way.
+    if (id !== current) send({ id, canceled: true });
+    return;
+  }
   const { session, language, files } = message.request as ReadersCode;
   const cancel = new AbortController();
   running.set(id, cancel);
@@ -87,6 +93,7 @@ export function take(message: ToJudge): void {
   const onLoading = (share: number) => onEvent({ type: 'loading', share });
   downloads.on('loading', onLoading);
   void queue.run(async () => {
+    current = id;
     try {
       signal.throwIfAborted();
       await loadPack(session);
@@ -103,6 +110,8 @@ export function take(message: ToJudge): void {
         error: `The checks couldn't run, which says nothing about your code. Check your connection, and try again. (${error})`,
       });
     } finally {
+      current = undefined;
+      if (signal.aborted) send({ id, canceled: true });
       running.delete(id);
       downloads.off('loading', onLoading);
     }

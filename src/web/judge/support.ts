@@ -7,8 +7,9 @@ const INSTEAD = 'so use another browser, or continue on your computer.';
 
 /** @returns one sentence if this browser can't judge code in this language */
 export function whyUnsupported(language: Language): string | undefined {
-  // `JSON.rawJSON` is the newest feature that the judge uses.
-  if (!('rawJSON' in JSON)) return `This browser is too old to run the checks, ${INSTEAD}`;
+  // These are the newest features that the judge uses.
+  if (!('any' in AbortSignal && 'withResolvers' in Promise && 'groupBy' in Map))
+    return `The checks need at least Chrome 119, Firefox 124, or Safari 17.4, ${INSTEAD}`;
   if (throws(() => new Function('')))
     return `This browser doesn't let the page run your code (eval is blocked), ${INSTEAD}`;
   if (language === 'python' && throws(() => new WebAssembly.Module(EMPTY_MODULE)))

@@ -2,10 +2,11 @@
 import { type AnyNode, parse, tokenizer } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { transform } from 'sucrase';
+import { AFTER_BODY, BEFORE_BODY, NEEDS_OWN_STACKS, withOwnStacks } from './own-stacks.ts';
 import { throws } from './support.ts';
 
 export interface Translated {
-  /** CommonJS, which also needs `__import`, `__meta`, and `__watch` (see `link.ts`). */
+  /** CommonJS, which also needs `__import`, `__meta`, `__watch`, and `__frame` (see `link.ts`). */
   code: string;
   imports: { from: string; names: { name: string; line: number }[] }[];
   /** Undefined if they can't be told from this module alone. */
@@ -84,7 +85,8 @@ export function translate(text: string, path: string): Translated {
     (code, [at, text, removed = 0]) => code.slice(0, at) + text + code.slice(at + removed),
     script,
   );
-  return { ...module, code: transform(imports + edited, { ...AS_WRITTEN, transforms: ['imports'] }).code };
+  const { code } = transform(imports + edited, { ...AS_WRITTEN, transforms: ['imports'] });
+  return { ...module, code: NEEDS_OWN_STACKS ? `${BEFORE_BODY}${code}\n${AFTER_BODY}` : code };
 }
 
 function read(text: string, path: string) {
@@ -98,14 +100,42 @@ function read(text: string, path: string) {
   try {
     const script = withoutTypes(text);
     // Acorn finds what sucrase overlooks, such as a name that's declared twice.
-    return { script, tree: parse(script, SYNTAX) };
+    const tree = parse(script, SYNTAX);
+    if (!NEEDS_OWN_STACKS) return { script, tree };
+    const tracked = withOwnStacks(script, tree);
+    return { script: tracked, tree: parse(tracked, SYNTAX) };
   } catch (error) {
     const { message, loc } = error as Error & { loc?: { line: number; column: number } };
+    const unclosed = unclosedBrace(text);
+    if (unclosed)
+      throw new Refusal(
+        'SyntaxError: A closing } is missing. It probably belongs to this {',
+        `${path}:${unclosed}`,
+      );
     throw new Refusal(
       `SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '')}`,
-      `${path}:${loc?.line ?? 1}:${loc?.column || 1}`,
+      `${path}:${Math.min(loc?.line ?? 1, text.trimEnd().split('\n').length)}:${loc?.column || 1}`,
     );
   }
+}
+
+/**
+ * A parser notices a missing `}` only much later, but the indentation shows where it belongs.
+ * @returns the line and column of its `{`; undefined unless adding it there makes the code valid
+ */
+function unclosedBrace(text: string): string | undefined {
+  const lines = text.split('\n');
+  const depthOf = (line: string) => line.search(/\S/);
+  for (const [n, line] of lines.entries()) {
+    if (!line.trimEnd().endsWith('{')) continue;
+    const after = lines.findIndex(
+      (other, m) => m > n && other.trim() !== '' && depthOf(other) <= depthOf(line),
+    );
+    if (lines[after]?.[depthOf(line)] === '}') continue;
+    const closed = lines.toSpliced(after < 0 ? lines.length : after, 0, '}').join('\n');
+    if (!throws(() => parse(withoutTypes(closed), SYNTAX))) return `${n + 1}:${line.trimEnd().length}`;
+  }
+  return undefined;
 }
 
 /** Only in a comment or a string can a stray parenthesis go unnoticed. */

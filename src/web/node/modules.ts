@@ -88,6 +88,13 @@ function orElse<T>(attempt: () => T, fallback: T): T {
   }
 }
 
+const PROMISIFIED = Symbol.for('nodejs.util.promisify.custom');
+
+/** The package has a symbol of its own, which the simulator's timers don't know. */
+const promisify = Object.assign((original: any) => original?.[PROMISIFIED] ?? util.promisify(original), {
+  custom: PROMISIFIED,
+});
+
 const randomFillSync = crypto.getRandomValues.bind(crypto);
 const strictDecoder = new TextDecoder('utf-8', { fatal: true });
 
@@ -132,7 +139,16 @@ const MODULES: Record<string, any> = {
     fileURLToPath: (url: string) => decodeURIComponent(new URL(url).pathname),
     pathToFileURL: (file: string) => new URL(file, 'file:///'),
   },
-  util: { ...util, format, inspect, isDeepStrictEqual, stripVTControlCharacters, TextDecoder, TextEncoder },
+  util: {
+    ...util,
+    promisify,
+    format,
+    inspect,
+    isDeepStrictEqual,
+    stripVTControlCharacters,
+    TextDecoder,
+    TextEncoder,
+  },
   vm: { Script },
 };
 

@@ -1,11 +1,12 @@
 /** Node's order of events, in a worker. Without it, the same seed would give another run than in the CLI. */
 import { EventEmitter } from 'events/events.js';
+import { nextTask } from './next-task.ts';
 
 type Callback = (...args: any[]) => void;
 
 const ticks: Callback[] = [];
 const immediates: Callback[] = [];
-const channel = new MessageChannel();
+const scheduleStep = nextTask(step);
 let isScheduled = false;
 
 /** How many immediates have begun. */
@@ -27,12 +28,12 @@ function enqueue(queue: Callback[], run: Callback): void {
 }
 
 function schedule(): void {
-  if (!isScheduled) channel.port2.postMessage(undefined);
+  if (!isScheduled) scheduleStep();
   isScheduled = true;
 }
 
 // A browser finishes all promises after each task. If they add ticks, those come before the next immediate.
-channel.port1.onmessage = () => {
+function step(): void {
   if (ticks.length === 0) {
     immediateCount++;
     ticks.push(immediates.shift()!);
@@ -43,7 +44,7 @@ channel.port1.onmessage = () => {
     isScheduled = false;
     if (ticks.length + immediates.length > 0) schedule();
   }
-};
+}
 
 addEventListener(
   'error',

@@ -1,5 +1,6 @@
 import type { Cluster } from '../../observe/model/events.ts';
 import type { ReadersCode } from '../judge/protocol.ts';
+import { standInWords } from '../verdict/parts.ts';
 import { button, element, partOf, write } from '../widgets/dom.ts';
 import { WorkerPlayback } from './worker-playback.ts';
 
@@ -37,6 +38,7 @@ export class CodeSwitch {
   readonly #yours = button('', () => void this.run());
   readonly #ours = button('Run our solution', () => this.#runSolution());
   readonly #problem = element('p', { class: 'ui-problem', role: 'alert' });
+  readonly #next = element('div');
   /** Ends the run of the reader's code. Undefined while the nodes run our solution. */
   #run: AbortController | undefined;
 
@@ -46,7 +48,7 @@ export class CodeSwitch {
     this.#system = system;
     this.#source = source;
     const row = element('div', { class: 'ui-row' }, this.#yours, this.#ours, this.#words);
-    figure.prepend(element('div', { class: 'ui-parts own-nodes' }, row, this.#problem));
+    figure.prepend(element('div', { class: 'ui-parts own-nodes' }, row, this.#problem, this.#next));
     this.#reset();
   }
 
@@ -58,6 +60,14 @@ export class CodeSwitch {
   /** Says that the nodes don't run the latest code. */
   markOutdated(): void {
     if (this.isOn) write(this.#words, 'Your code has changed since this run.');
+  }
+
+  /** Brings the figure into view, and runs the reader's code. @param next says where to go afterward */
+  async present(next: HTMLElement): Promise<void> {
+    this.#next.replaceChildren(next);
+    this.#yours.focus({ preventScroll: true });
+    this.#figure.scrollIntoView();
+    await this.run();
   }
 
   /** Starts the story again with the reader's code. */
@@ -82,8 +92,12 @@ export class CodeSwitch {
       const playback = new WorkerPlayback(tell, signal);
       const solution = String(dscPrograms[this.#session]);
       await playback.load({ code, system: this.#system, python: this.#source.python, solution });
-      await dscClusters.showIn(this.#figure, (...args) => playback.begin(...args));
-      write(this.#words, `These nodes run your code. ${code.language === 'python' ? IN_PYTHON : ''}`);
+      const cluster = await dscClusters.showIn(this.#figure, (...args) => playback.begin(...args));
+      cluster.playIfAutomatic();
+      write(
+        this.#words,
+        `These nodes run your code. ${standInWords(code)} ${code.language === 'python' ? IN_PYTHON : ''}`,
+      );
     } catch (error) {
       tell((error as Error).message, true);
     }
@@ -92,7 +106,9 @@ export class CodeSwitch {
   #runSolution(): void {
     this.#yours.focus();
     this.#reset();
-    void dscClusters.showSolution(this.#figure, dscPrograms[this.#session]!);
+    void dscClusters
+      .showSolution(this.#figure, dscPrograms[this.#session]!)
+      .then((cluster) => cluster.playIfAutomatic());
   }
 
   #reset(run?: AbortController): void {

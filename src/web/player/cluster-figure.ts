@@ -24,6 +24,7 @@ export class ClusterFigure {
   readonly #playback: Playback;
   readonly #client: string | undefined;
   readonly #windowMs: number;
+  readonly #autoplay: Story['autoplay'];
   readonly #people: Story['people'];
   readonly #ring = element('div', { class: 'cluster-drawing' });
   readonly #canvas = element('canvas', {
@@ -65,6 +66,7 @@ export class ClusterFigure {
     this.#client = hasClient ? CLIENT : undefined;
     const client = hasClient ? [new ClientBox(story, this.player, this.#playback)] : [];
     this.#people = people;
+    this.#autoplay = autoplay;
     const list = Object.keys(people).length > 0 ? [new PeopleList(act, people)] : [];
     this.#parts = [nodes, ...list, faults, news, ...client];
     const acts = element('div', { class: 'cluster-acts' }, faults.body, ...client.map(({ body }) => body));
@@ -103,6 +105,11 @@ export class ClusterFigure {
     // The diagram only notes the colors of another theme. A run that has stopped wouldn't draw it again.
     const theme = new MutationObserver(() => this.#showWords());
     theme.observe(document.documentElement, { attributeFilter: ['class'] });
+  }
+
+  /** Lets time pass, if the story does that without a click. */
+  playIfAutomatic(): void {
+    if (this.#autoplay) this.player.play();
   }
 
   #act(what: string, args: string[] = []): void {

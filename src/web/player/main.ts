@@ -29,10 +29,11 @@ export async function bringToLife(
   const found = moment && (await show(retold(story, moment)).catch(() => undefined));
   const isSame = found !== undefined && lastMessage(found.model) === moment?.after;
   if (!isSame) await show(story);
-  new IntersectionObserver(([entry]) => {
-    shown.get(figure)!.player.isVisible = entry!.isIntersecting;
+  new IntersectionObserver((entries) => {
+    // A busy page gets several changes at once.
+    shown.get(figure)!.player.isVisible = entries.at(-1)!.isIntersecting;
   }).observe(figure);
-  if (story.autoplay && !isSame) shown.get(figure)!.player.play();
+  if (!isSame) shown.get(figure)!.playIfAutomatic();
   return shared === undefined || isSame;
 }
 

@@ -32,3 +32,9 @@ export function withCode(text: string): HTMLElement {
 export function pageOf(chapter: string): string {
   return `${path_to_root}${chapter.replace(/\.md(?=#|$)/, '.html')}`;
 }
+
+/** A sentence that names the functions that aren't the reader's. Empty if there are none. */
+export function standInWords({ standIns = [] }: { standIns?: string[] }): string {
+  if (standIns.length === 0) return '';
+  return `Our code stands in for ${new Intl.ListFormat('en').format(standIns)}, which you haven't written.`;
+}

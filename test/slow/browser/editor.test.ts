@@ -192,3 +192,42 @@ test.for([
   const notices = await readFile(join(site.folder, 'assets', folder, 'LICENSES.txt'), 'utf8');
   expect(notices).toMatch(new RegExp(`# ${name} [^#]*Copyright`));
 });
+
+test('a task shows its types and helpers, completes their names, and opens their file', async () => {
+  const page = await newReader();
+  const task = await begin(page, '', 'if (!data.voteGranted) return;');
+  await page.keyboard.type('\nnode.clus');
+  await page.getByRole('option', { name: 'clusterSize' }).waitFor();
+  await page.keyboard.type('terSize;\nhasMajority(');
+  expect(await codeIn(task).textContent()).toContain('hasMajority()');
+  await codeIn(task)
+    .getByText('hasMajority')
+    .last()
+    .hover({ position: { x: 40, y: 8 } });
+  await page.locator('.work-hover', { hasText: 'boolean' }).waitFor();
+  await task.getByText('Types and helpers').click();
+  expect(await seriousViolations(page, false, '.work-api')).toEqual([]);
+  await press(task, 'Provided code');
+  await task.getByRole('textbox', { name: 'Code to read' }).getByText('interface RaftState').waitFor();
+});
+
+test("the landing page's answer can move to another browser, and doesn't block session 9", async () => {
+  const rule = `if (node.state === 'candidate' && term === node.currentTerm && data.voteGranted && hasMajority(node.votes.add(from).size, node.clusterSize)) becomeLeader(node, effects);`;
+  const first = await begin(await newReader(), '', rule);
+  await first.getByText('Continue on your computer').click();
+  const [download] = await Promise.all([first.page().waitForEvent('download'), press(first, 'Download dsc')]);
+
+  const page = await newReader();
+  const task = await begin(page, '', 'return;;');
+  await task.getByText('Import your work').click();
+  await task.locator('[type=file]').setInputFiles(import.meta.filename);
+  await task.getByText('Nothing has changed.').waitFor();
+  await task.locator('[type=file]').setInputFiles(await download.path());
+  await task.getByText(rule).waitFor();
+  await press(task, 'Copies');
+  await task.getByText('return;;').waitFor();
+
+  await page.goto(`${site.url}consensus/14-log-replication.html`);
+  await replaceAll(task, 'export function onAppendEntries() {}');
+  expect(await verify(task)).toMatch(/^onAppendEntries.*Our code stands in for becomeFollower/s);
+});

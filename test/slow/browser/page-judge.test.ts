@@ -6,13 +6,16 @@ import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { prepare } from '../../../src/verify/pool/prepare.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { firstToExplain, notJudgedIn } from '../../../src/verify/result.ts';
+import { BROWSERS } from '../../support/browsers.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { alteredCode, openPageJudge } from '../../support/page-judge.ts';
 
 const chromium = await openPageJudge();
-const firefox = await openPageJudge({ browser: 'firefox' });
+const firefox = await openPageJudge({ browser: 'Firefox' });
+const webKit = await openPageJudge({ browser: 'WebKit' });
+const PAGES = { Chromium: chromium, Firefox: firefox, WebKit: webKit };
 const workers = new Workers(LOCAL, 1);
-afterAll(() => Promise.all([chromium.close(), firefox.close(), workers.close()]));
+afterAll(() => Promise.all([chromium.close(), firefox.close(), webKit.close(), workers.close()]));
 
 const FILE = 'messaging/retry.ts';
 const FIRST_LINE = 'const ceiling =';
@@ -37,11 +40,13 @@ test.for([
   [7, 'each-server-counts', 'Chromium'],
   [8, 'leads-without-being-heard', 'Chromium'],
   [8, 'tells-one-only', 'Firefox'],
+  [7, 'each-server-counts', 'WebKit'],
+  [8, 'tells-one-only', 'WebKit'],
 ] as const)(
   'the same seed gives the same run as in the CLI: session %i, %s, in %s',
   async ([session, id, browser]) => {
     const alteration = (await mutantsOf(session)).find((each) => each.id === id)!;
-    const page = browser === 'Firefox' ? firefox : chromium;
+    const page = PAGES[browser];
     const { result, run } = await page.ask('verify', { ...(await alteredCode(alteration)), seed: 7 });
     const local = await withCode({ session, languages: ['typescript'], alteration }, async (code) => {
       const setup = await prepare(code, LOCAL);
@@ -72,10 +77,7 @@ test.for([
   expect(place).toMatchObject({ name: `typescript/${FILE}`, line });
 });
 
-describe.for([
-  ['Chromium', chromium],
-  ['Firefox', firefox],
-] as const)('in %s', ([, page]) => {
+describe.for(Object.entries(PAGES))('in %s', ([, page]) => {
   test.for(['timing.missing.field;', 'for (const all = []; ; ) try { all.push({ failures }); } catch {}'])(
     'a failure names its line: %s',
     async (inside) => {
@@ -104,15 +106,16 @@ test.for([
   expect(notJudgedIn(result)[0]!.why).toContain(`${FILE}:${LINE}`);
 });
 
-test('after all that, ordinary code passes', async () => {
+test.for(BROWSERS)('after all that, ordinary code passes in %s', async (browser) => {
   const above = `import assert from 'node:assert/strict'; import * as crypto from 'crypto'; await sleep(1);
+    import { promisify } from 'node:util'; await promisify(setTimeout)(1);
     // enum Kind { a }
   `;
   const inside = `assert.deepEqual([Buffer.from([255]).toString('base64url')], ['_w']);
     console.table([crypto.randomUUID(), structuredClone(timing)]);
     outer: for (const a of [1]) for (const b in [a]) continue outer;
     if (failures) do; while (false); else while (false) {}for (; false; );`;
-  expect(await firstProblem(inside, above)).toBeUndefined();
+  expect(await firstProblem(inside, above, PAGES[browser])).toBeUndefined();
 });
 
 test('a browser that forbids eval gets one sentence', async () => {

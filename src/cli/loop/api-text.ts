@@ -1,0 +1,28 @@
+import type { Declaration } from '../../course/derive/declarations.ts';
+import type { Named } from '../../course/derive/our-versions.ts';
+import { apiOf } from '../../course/derive/task-api.ts';
+import { courseLanguages } from '../../course/lessons/languages.ts';
+import type { SessionTarget } from '../../session/session-target.ts';
+import { inline } from '../output/inline.ts';
+import { type Page, paragraph } from '../output/paragraph.ts';
+import { stacked } from '../output/rows.ts';
+
+/** The types and helpers for a function: the same list as below its editor in the book. */
+export async function apiLines(
+  { id, file }: Named,
+  { lesson, languages }: SessionTarget,
+  { paint, width }: Page,
+): Promise<string[]> {
+  const [language] = courseLanguages(languages);
+  const { signature, entries } = await apiOf({ session: lesson.number, name: id, file }, language);
+  const describe = ({ signature, doc }: Declaration, indent: string, place = '') => [
+    paragraph(indent, paint.cyan(signature) + paint.dim(place), width),
+    ...(doc ? [paragraph(`${indent}    `, inline(doc, paint), width)] : []),
+  ];
+  const groups = entries.map((entry) => [
+    ...describe(entry, '', ` · ${entry.file}`),
+    ...entry.members.flatMap((member) => describe(member, '  ')),
+  ]);
+  const none = entries.length === 0 ? ['It needs nothing but its arguments.'] : [];
+  return stacked([paint.bold(paragraph('', signature, width))], none, ...groups);
+}

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { withCode } from '../../../accuracy/solution.ts';
+import { standInFor } from '../../../src/book/site/stand-in.ts';
+import { deriveTree, solutionOf } from '../../../src/course/derive/derive-tree.ts';
+import { findFunction } from '../../../src/course/derive/our-versions.ts';
+import { findStub, withStandIn } from '../../../src/course/derive/stand-ins.ts';
+import { loadTasks } from '../../../src/course/derive/tasks.ts';
+import { exerciseFile, LANGUAGES } from '../../../src/course/lessons/languages.ts';
+import { loadLessons } from '../../../src/course/lessons/sessions.ts';
+import { GUIDED } from '../../../src/course/workspace/track.ts';
+import { writeTree } from '../../../src/machine/files/files.ts';
+import { Engine } from '../../../src/verify/engine.ts';
+import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
+
+const cases = (await loadLessons()).flatMap((lesson) =>
+  LANGUAGES.map((language) => ({ session: lesson.number, lesson, language })),
+);
+
+test.for(cases)(
+  'stand-ins pass, and move no line: session $session in $language',
+  async ({ session, lesson, language }, { signal }) => {
+    const starter = await deriveTree(language, { session, kind: 'starter' });
+    const solution = await solutionOf(language, session);
+    const files = new Map(starter);
+    for (const { name: id, file } of await loadTasks([lesson])) {
+      const path = exerciseFile(file, language);
+      const named = { id, file };
+      const stub = findStub(files.get(path)!, starter.get(path)!, named, language)!;
+      expect(stub.line).toBe(findFunction(starter, named, language)?.line);
+      const standIn = standInFor(findFunction(solution, named, language)!, language);
+      files.set(path, withStandIn(files.get(path)!, starter.get(path)!, stub, standIn, language));
+    }
+    const functions = await loadFunctions(session, language);
+    const { results } = await withCode({ session, languages: [language] }, async (code) => {
+      await writeTree(code.code[language], files);
+      const engine = new Engine(LOCAL);
+      const plan = {
+        target: { ...code, track: GUIDED },
+        functions,
+        checks: [],
+        seed: 1,
+        acts: 'virtual',
+        whole: false,
+        all: true,
+      } as const;
+      return (await engine.verify(plan, { signal }).finally(() => engine.close())).result;
+    });
+    expect(results.map(({ outcome }) => outcome)).toMatchObject(functions.map(() => ({ kind: 'kept' })));
+  },
+);
