@@ -5,8 +5,15 @@ const WITHIN_MS = 2_000;
 /** 143 is what a JVM or uvicorn exits with after a graceful shutdown. */
 const EXIT_CODES = [0, 143];
 
-/** Expects a node to exit by itself soon after a SIGTERM. Returns how long that took, ms. */
-export async function expectPoliteEnd(trial: Trial, node: string): Promise<number> {
+/**
+ * Expects a node to exit by itself soon after a SIGTERM. Returns how long that took, ms.
+ * @param hasResponded whether the requests that it was working on got their responses
+ */
+export async function expectPoliteEnd(
+  trial: Trial,
+  node: string,
+  hasResponded = async () => true,
+): Promise<number> {
   const { exitCode, ms } = await trial.terminate(node);
   const withoutCode =
     ms < WITHIN_MS
@@ -15,6 +22,12 @@ export async function expectPoliteEnd(trial: Trial, node: string): Promise<numbe
   trial.expect(exitCode !== null && EXIT_CODES.includes(exitCode), {
     expected: `after a SIGTERM, ${node} exits by itself with code 0 or 143`,
     seen: exitCode === null ? withoutCode : `exit code ${exitCode}`,
+    about: { nodes: [node] },
+  });
+  // A node that doesn't handle the signal ends with 143, too.
+  trial.expect(exitCode === 0 || (await hasResponded()), {
+    expected: `${node} responds to the requests that it's working on before it exits`,
+    seen: 'the SIGTERM ended it while they were still waiting',
     about: { nodes: [node] },
   });
   trial.expect(ms <= WITHIN_MS + trial.slackMs, {

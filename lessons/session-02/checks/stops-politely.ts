@@ -27,6 +27,8 @@ export const check: Check = {
       queue.broker.try('POST', '/lease', { worker: 'idle', waitMs: 30_000 }, { timeoutMs: 60_000 }),
     );
     await trial.elapse(50);
+    // Even a slow broker has got to those requests once it responds to a later one.
+    await queue.broker.call('GET', '/health');
     // These tasks arrive while the broker is stopping. There are more waiting workers than tasks, so some
     // workers keep waiting.
     const posted = Array.from({ length: WAITING / 2 }, async (_, n) => {
@@ -34,7 +36,9 @@ export const check: Check = {
       const { response } = await queue.broker.try('POST', '/task', { id, data: n });
       if (response?.status === 201) kept.push(id);
     });
-    const ms = await expectPoliteEnd(trial, 'broker');
+    const hasResponded = async () =>
+      (await Promise.all(waiting)).filter(({ response }) => response).length > posted.length;
+    const ms = await expectPoliteEnd(trial, 'broker', hasResponded);
     await Promise.all([...waiting, ...posted]);
     await trial.faults.restart('broker');
     await queue.expectKept(kept, 'after the stop');
