@@ -229,5 +229,5 @@ test("the landing page's answer can move to another browser, and doesn't block s
 
   await page.goto(`${site.url}consensus/14-log-replication.html`);
   await replaceAll(task, 'export function onAppendEntries() {}');
-  expect(await verify(task)).toMatch(/^onAppendEntries.*Our code stands in for becomeFollower/s);
+  expect(await verify(task)).toMatch(/result of onAppendEntries.*Our code stands in for becomeFollower/s);
 });

@@ -55,7 +55,9 @@ test.for(BROWSERS.flatMap((browser) => LANGUAGES.map((language) => ({ browser, l
     await replaceLine(crash);
     expect(await verify()).toMatch(/(Type|Attribute)Error.*push/);
     expect(await textOf('.cm-lintRange')).toBe(crash);
-    await expect.poll(() => textOf('.work-verdict')).not.toContain('Looking for a cluster');
+    // This time, the search gets to end. In Python, that takes too long to wait for.
+    if (language === 'typescript')
+      await expect.poll(() => textOf('.work-verdict')).not.toContain('Looking for a cluster');
     await replaceLine(correct);
     expect(await verify()).toContain('chapter 1');
     expect(await verify()).toContain('chapter 1');
