@@ -14,7 +14,7 @@ export async function expectPoliteEnd(
   node: string,
   hasResponded = async () => true,
 ): Promise<number> {
-  const { exitCode, ms } = await trial.terminate(node);
+  const { exitCode, ms, isBySignal } = await trial.terminate(node);
   const withoutCode =
     ms < WITHIN_MS
       ? 'another signal ended it'
@@ -24,8 +24,8 @@ export async function expectPoliteEnd(
     seen: exitCode === null ? withoutCode : `exit code ${exitCode}`,
     about: { nodes: [node] },
   });
-  // A node that doesn't handle the signal ends with 143, too.
-  trial.expect(exitCode === 0 || (await hasResponded()), {
+  // uvicorn sends itself the signal again when it's done, which looks just like having no handler.
+  trial.expect(!isBySignal || (await hasResponded()), {
     expected: `${node} responds to the requests that it's working on before it exits`,
     seen: 'the SIGTERM ended it while they were still waiting',
     about: { nodes: [node] },

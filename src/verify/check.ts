@@ -297,7 +297,7 @@ export interface Trial {
   readData(node: string): Promise<Map<string, Buffer>>;
   writeData(node: string, path: string, content: Buffer): Promise<void>;
   /** Sends a SIGTERM. Returns how long the node took to end, and its exit code: as in a shell, 143 if the signal ended it. */
-  terminate(node: string): Promise<{ exitCode: number | null; ms: number }>;
+  terminate(node: string): Promise<{ exitCode: number | null; ms: number; isBySignal: boolean }>;
   /** What the node has printed since the check started. */
   output(node: string): Promise<string[]>;
 }

@@ -302,12 +302,12 @@ export class StackTrial implements Trial {
     await this.stack.writeData(node, path, content);
   }
 
-  async terminate(node: string): Promise<{ exitCode: number | null; ms: number }> {
+  async terminate(node: string): Promise<{ exitCode: number | null; ms: number; isBySignal: boolean }> {
     this.record.shutdown(node);
     const ending = await this.stack.terminate(node, this.patience(TERMINATE_WITHIN_MS));
     const state = await this.stack.state(node);
     const isBySignal = state.status === 'exited' && state.signal === 'SIGTERM';
-    return isBySignal ? { ...ending, exitCode: 143 } : ending;
+    return { ms: ending.ms, exitCode: isBySignal ? 143 : ending.exitCode, isBySignal };
   }
 
   async output(node: string): Promise<string[]> {
