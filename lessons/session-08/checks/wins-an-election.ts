@@ -1,4 +1,4 @@
-import { campaigning } from '../../consensus/settings.ts';
+import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 import { step } from '../../shared/stages.ts';
@@ -8,5 +8,6 @@ export const check = step({
   promise: 'A candidate that gets the votes becomes the leader',
   services: [SUBJECT],
   settings: campaigning,
+  timeLimits: TIME_LIMITS,
   run: async (trial) => void (await (await Voters.play(trial)).leads()),
 });

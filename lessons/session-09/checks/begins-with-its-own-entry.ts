@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import type { AppendEntries, LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { campaigning } from '../../consensus/settings.ts';
+import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { brief } from '../../shared/brief.ts';
 import { SUBJECT } from '../../shared/peer.ts';
@@ -17,6 +17,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
   services: [SUBJECT],
   settings: campaigning,
+  timeLimits: TIME_LIMITS,
   worthKeeping: 'The entry is provided; if a learner changes what a leader sends, the check says what broke.',
   async run(trial: Trial) {
     const peer = await RaftPeer.meet(trial);

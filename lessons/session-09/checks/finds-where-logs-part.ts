@@ -1,7 +1,7 @@
 import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { campaigning } from '../../consensus/settings.ts';
+import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 import { BEGINNING } from '../../shared/position.ts';
@@ -16,6 +16,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: [SUBJECT],
   settings: campaigning,
+  timeLimits: TIME_LIMITS,
   async run(trial: Trial) {
     const peer = await RaftPeer.meet(trial);
     const mark = trial.unique('e');

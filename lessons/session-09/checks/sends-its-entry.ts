@@ -1,4 +1,4 @@
-import { campaigning } from '../../consensus/settings.ts';
+import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 import { step } from '../../shared/stages.ts';
@@ -8,6 +8,7 @@ export const check = step({
   promise: 'A new leader writes an entry of its own, and sends it to its followers',
   services: [SUBJECT],
   settings: campaigning,
+  timeLimits: TIME_LIMITS,
   async run(trial) {
     const voters = await Voters.play(trial);
     await voters.leads();

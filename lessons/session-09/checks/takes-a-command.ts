@@ -1,5 +1,5 @@
 import { command } from '../../consensus/commands.ts';
-import { campaigning } from '../../consensus/settings.ts';
+import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 import { step } from '../../shared/stages.ts';
@@ -9,6 +9,7 @@ export const check = step({
   promise: "A leader turns a client's command into an entry",
   services: [SUBJECT],
   settings: campaigning,
+  timeLimits: TIME_LIMITS,
   async run(trial) {
     const voters = await Voters.play(trial);
     await voters.leadsAndCommits();

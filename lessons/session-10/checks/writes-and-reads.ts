@@ -1,5 +1,5 @@
 import { KeyValues } from '../../consensus/key-values.ts';
-import { campaigning } from '../../consensus/settings.ts';
+import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 import { step } from '../../shared/stages.ts';
@@ -9,6 +9,7 @@ export const check = step({
   promise: 'A leader writes, reads, and deletes a key',
   services: [SUBJECT],
   settings: campaigning,
+  timeLimits: TIME_LIMITS,
   async run(trial) {
     await (await Voters.play(trial)).leadsAndCommits();
     const store = new KeyValues(trial);
