@@ -14,7 +14,8 @@ import type { Program } from './protocol.ts';
 
 const IN_IMAGE: PackagePlace = {
   folder: '/packages',
-  python: 'python3',
+  // It uses the image's pip, and also sees the packages that the instructor has added.
+  createVenv: ['python3', '-m', 'venv', '--without-pip', '--system-site-packages'],
   pythonInside: '/packages/venv/bin/python',
 };
 
@@ -86,7 +87,11 @@ export class PackageFolders {
     const list = JSON.stringify(installationOf(program, IN_IMAGE) ?? {});
     const folder = join(await realpath(this.#parent), hash('sha256', list).slice(0, 24), 'submission');
     const pythonInside = inEnvironment(join(folder, 'venv'), 'python');
-    const installation = installationOf(program, { folder, python: this.#python, pythonInside });
+    const installation = installationOf(program, {
+      folder,
+      createVenv: [this.#python, '-m', 'venv'],
+      pythonInside,
+    });
     if (!installation) return {};
     const { manifest, files, commands, variables } = installation;
     if (this.#complete.has(folder)) return variables;

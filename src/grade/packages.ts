@@ -24,20 +24,20 @@ export interface Installation {
 /** Absolute paths, as the installer and the acts see them. */
 export interface PackagePlace {
   folder: string;
-  /** A Python with the venv module. */
-  python: string;
+  /** The command that creates a virtual environment, without its name. */
+  createVenv: string[];
   /** Where a virtual environment named `venv` in that folder has its Python. */
   pythonInside: string;
 }
 
 /** These match a package from a registry, but no URL, path, or option. */
 const NPM_VERSION = /^(?!\.|.*\.(tgz|tar|gz)$)[\w.^~<>=*|+ -]*$/;
-const PIP_REQUIREMENT = /^\w[\w.,;<>=!~*"'()[\] +-]*$/;
+const PIP_REQUIREMENT = /^(?!.*\s-)\w[\w.,;<>=!~*"'()[\] +-]*$/;
 
 /** @returns undefined if the program needs only the course's packages */
 export function installationOf(
   { files }: Program,
-  { folder, python, pythonInside }: PackagePlace,
+  { folder, createVenv, pythonInside }: PackagePlace,
 ): Installation | undefined {
   const contents = new Map(files);
   const read = (path: string) => Buffer.from(contents.get(path) ?? '', 'base64');
@@ -65,7 +65,7 @@ export function installationOf(
       files: { 'course.txt': course, 'requirements.txt': requirements.join('\n') },
       // The submission's come last, because from then on, starting that Python can run their code.
       commands: [
-        [python, '-m', 'venv', 'venv'],
+        [...createVenv, 'venv'],
         [...pip, 'course.txt'],
         [...pip, 'requirements.txt'],
       ],

@@ -96,6 +96,10 @@ async function gradeProgram(program: Program, rubric: Rubric, run: RunAct): Prom
   const notes: string[] = [];
   if (points > 0 && !having('kept', live, rubric).some(({ isFree }) => !isFree))
     notes.push('Live nodes can confirm none of these points, so read the code.');
+  if (virtual.gaps.length > 0)
+    notes.push(
+      `It was judged live, because ${named(virtual.gaps)} fails only in virtual time. That's either a gap in the simulation or a race.`,
+    );
   if (decidingAct.lacksPackage) notes.push("It might need a package that the grader doesn't have.");
   return { status: notes.length > 0 ? 'flagged' : 'graded', points, outcomes, notes, feedback };
 }
@@ -105,9 +109,11 @@ async function judgeInVirtualTime(program: Program, rubric: Rubric, run: RunAct)
   const virtual = await judgeTwice('virtual', program, rubric, run);
   const doubted = rubric.filter(({ id }) => id === virtual.unconfirmed);
   const live = await judgeTwice('live', program, doubted, run);
-  if (having('broken', live, doubted).length === doubted.length) return virtual;
+  if (having('broken', live, doubted).length === doubted.length) return { ...virtual, gaps: [] };
+  const gaps = having('kept', live, doubted);
   const notKept = rubric.filter(({ id }) => virtual.outcomes[id] !== 'kept');
-  return { ...virtual, outcomes: { ...virtual.outcomes, ...allAre('not-judged', notKept) } };
+  const instead = allAre(gaps.length > 0 ? 'not-judged' : 'no-verdict', notKept);
+  return { ...virtual, gaps, outcomes: { ...virtual.outcomes, ...instead } };
 }
 
 /** The kept promises that live nodes have to confirm: the usual ones, but at least two. A starter's would prove nothing. */

@@ -4,6 +4,7 @@ import { JSDOM } from 'jsdom';
 import { expect, test } from 'vitest';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { GUIDED } from '../../src/course/workspace/track.ts';
+import { installationOf } from '../../src/grade/packages.ts';
 import { gradeSubmission, noVerdict, outOf } from '../../src/grade/points.ts';
 import type { Credit } from '../../src/grade/protocol.ts';
 import { parseReport } from '../../src/grade/protocol.ts';
@@ -35,6 +36,9 @@ test.each([
   ['no verdict twice', '-+-? ...?', 'no-verdict', null],
   ['bad luck with live nodes', '++++ ..+- ...+', 'no-verdict', null],
   ["guided code that can't be simulated", 'oooo .+++', 'no-verdict', null],
+  ['a doubted failure that live nodes confirm', '++-+ ..-. ..-. ...+', 'graded', 3.5],
+  ["a doubted failure that they don't", '++-- ..+. ..++', 'flagged', 4.5],
+  ['a doubted failure, and no verdict live', '++-- crash crash', 'no-verdict', null],
   ['a compiled program', 'oooo .+++', 'graded', 3.5],
   ['a compiled program with a bug', 'oooo .++- ...-', 'graded', 1],
 ])('%s', async (name, script, status, points) => {
@@ -48,7 +52,11 @@ test.each([
       if (signs === 'crash') return 'It crashed.';
       const outcomes = ITEMS.map(({ id }, index) => [id, SIGNS[signs[index]!]]).filter(([, each]) => each);
       expect(ids).toEqual(outcomes.map(([id]) => id));
-      return { outcomes: Object.fromEntries(outcomes), feedback: '' };
+      return {
+        outcomes: Object.fromEntries(outcomes),
+        feedback: '',
+        unconfirmed: name.includes('doubted') ? 'quiet' : undefined,
+      };
     },
   );
   expect({ ...grade, runs }).toMatchObject({ status, points, runs: [] });
@@ -117,4 +125,24 @@ test("without an engine, dsc refuses, and a prepared report doesn't survive", as
   expect(run).toMatchObject({ exitCode: 3, stderr: expect.stringContaining('--no-container') });
   const { submissions } = JSON.parse(await readFile(join(cwd, 'out/grades.json'), 'utf8'));
   expect(submissions).toMatchObject(['ann-work', 'bob-work'].map((name) => ({ name, points: null })));
+});
+
+test.for([
+  [
+    'requirements.txt',
+    'flask\nevil --no-binary evil\n-e evil\n./evil\nevil @ https://example.com/a.zip\nevil\r--no-binary=:all:',
+  ],
+  [
+    'package.json',
+    '{"dependencies": {"a": "^1", "b": "evil/b", "c": "file:evil", "d": "evil.tgz"}, "scripts": {"install": "evil"}}',
+  ],
+  [
+    'pom.xml',
+    '<parent>evil</parent><plugin>evil</plugin><dependency><systemPath>evil</systemPath></dependency>',
+  ],
+] as const)('only names and versions are taken from %s', ([manifest, text]) => {
+  const place = { folder: '', createVenv: [], pythonInside: '' };
+  const installation = installationOf({ language: undefined, files: [[manifest, btoa(text)]] }, place);
+  expect(installation?.files[manifest]).toEqual(expect.not.stringContaining('evil'));
+  expect(installation?.manifest).toBe(manifest);
 });

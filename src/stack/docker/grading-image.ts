@@ -50,17 +50,20 @@ export async function gradingImage(engine: Engine, options: ImageOptions): Promi
   const languages: BaseLanguage[] = compilers.includes('go') ? ['node', 'python', 'go'] : ['node', 'python'];
   const { variables: bases, warnings } = await ensureBaseImages(engine, languages, { report, signal });
   for (const warning of warnings) options.warn(warning);
+  // Each one is tried here, because a compiler that doesn't work would look like a learner's mistake.
   const tools = {
     go: `COPY --from=${bases.GO_IMAGE} /usr/local/go /usr/local/go
 ENV PATH=/usr/local/go/bin:$PATH GOROOT=/usr/local/go CGO_ENABLED=0 GOCACHE=/opt/go-cache
 RUN ["go", "build", "net/http", "encoding/json"]`,
     java: `COPY --from=${MAVEN_IMAGE} /opt/java/openjdk /opt/java/openjdk
 COPY --from=${MAVEN_IMAGE} /usr/share/maven /usr/share/maven
-ENV PATH=/opt/java/openjdk/bin:/usr/share/maven/bin:$PATH JAVA_HOME=/opt/java/openjdk`,
+ENV PATH=/opt/java/openjdk/bin:/usr/share/maven/bin:$PATH JAVA_HOME=/opt/java/openjdk
+RUN ["mvn", "--version"]`,
     // Rust also needs that image's C compiler. Both images have the same release of Debian.
     rust: `COPY --from=${RUST_IMAGE} /usr /usr
 COPY --from=${RUST_IMAGE} /etc/alternatives /etc/alternatives
-ENV PATH=/usr/local/cargo/bin:$PATH RUSTUP_HOME=/usr/local/rustup`,
+ENV PATH=/usr/local/cargo/bin:$PATH RUSTUP_HOME=/usr/local/rustup
+RUN echo 'fn main() {}' | rustc - -o /tmp/empty`,
   };
   const dockerfile = `FROM ${bases.PYTHON_IMAGE}
 COPY --from=${bases.NODE_IMAGE} /usr/local /usr/local
