@@ -1,5 +1,6 @@
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { readTree } from '../support/course-fixture.ts';
@@ -26,6 +27,9 @@ test('from scratch has its own folder and progress, and judges only the program 
     id: 'listens',
     verdict: 'unwritten',
   });
+
+  // The program has its own package.json, and npx looks no further than that.
+  await execa({ cwd: join(own, 'messaging') })`npx --offline dsc --version`;
 
   await cp(packagePath('accuracy', 'controls', 'messaging'), join(own, 'messaging'), { recursive: true });
   const verified = json(

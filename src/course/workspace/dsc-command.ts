@@ -6,7 +6,7 @@ import { stateFolder } from './workspace.ts';
 import type { GivenFile } from './write-files.ts';
 
 /** Not `dsc.js`: in its folder, cmd would take that file for the command, and open it with Windows Script Host. */
-const LAUNCHER = 'run-dsc.js';
+export const LAUNCHER = 'run-dsc.js';
 
 /**
  * Makes `npx dsc` work in a workspace. npx looks at the commands in the nearest package.json before anything

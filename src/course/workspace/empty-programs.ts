@@ -1,10 +1,12 @@
 /** The programs of a from-scratch folder: one for each system, in a folder with that system's name. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmod } from 'node:fs/promises';
+import { join, posix } from 'node:path';
 import { removeLeftovers, temporaryName } from '../../machine/files/atomic-write.ts';
 import { move, writeTree } from '../../machine/files/files.ts';
 import type { AnyLanguage } from '../lessons/languages.ts';
 import type { SystemName } from '../lessons/lesson.ts';
+import { LAUNCHER, withDscCommand } from './dsc-command.ts';
 import { emptyProgram, MANIFESTS } from './program-templates.ts';
 
 /** Where the learner begins. */
@@ -42,7 +44,7 @@ export function isEmptyProgram(workspace: string, system: SystemName): boolean {
   const language = programLanguage(workspace, system) ?? 'other';
   const files = Object.entries(emptyProgram(system, language));
   const isOwn = (entry: string) =>
-    !entry.startsWith('.') && !files.some(([name]) => name.split('/')[0] === entry);
+    !entry.startsWith('.') && entry !== LAUNCHER && !files.some(([name]) => name.split('/')[0] === entry);
   const isAsWritten = ([name, text]: [string, string]) => {
     // These might be from another version of dsc, and without code, they make no difference.
     if (language !== 'other' && ['Dockerfile', MANIFESTS[language]].includes(name)) return true;
@@ -65,10 +67,17 @@ export async function writeEmptyProgram(
   if (existsSync(folder)) return [];
   await removeLeftovers(folder);
   const aside = join(workspace, temporaryName(system));
-  const files = emptyProgram(system, language);
-  await writeTree(aside, new Map(Object.entries(files)));
+  const files = await withDscCommand(
+    Object.entries(emptyProgram(system, language)).map(([name, content]) => ({
+      path: `${system}/${name}`,
+      content,
+      role: { kind: 'optional' },
+    })),
+  );
+  await writeTree(aside, new Map(files.map(({ path, content }) => [posix.relative(system, path), content])));
+  if (language === 'typescript') await chmod(join(aside, LAUNCHER), 0o755);
   await move(aside, folder);
-  return Object.keys(files).map((name) => `${system}/${name}`);
+  return files.map(({ path }) => path);
 }
 
 /** Every version of a file that an empty program begins with. Between systems, those differ only in comments and names. */

@@ -35,11 +35,12 @@ export async function installNodePackages(folder: string): Promise<void> {
   for (const [name, from] of nodePackages()) await copyPackage(from, join(folder, 'node_modules', name));
 }
 
-/** The dependencies in a `package.json` that dsc doesn't provide, each with its version. None if it isn't valid. */
+/** What a `package.json` needs to build and run that dsc doesn't provide, each with its version. None if it isn't valid. */
 export function addedDependencies(manifest: string): [name: string, version: string][] {
   try {
-    const dependencies = Object.entries<string>(JSON.parse(manifest.trim()).dependencies ?? {});
-    return dependencies.filter(([name]) => !NEEDED_BY_NODES.includes(name));
+    const { dependencies, devDependencies, scripts } = JSON.parse(manifest.trim());
+    const needed = { ...(scripts?.build && devDependencies), ...dependencies };
+    return Object.entries<string>(needed).filter(([name]) => !NEEDED_BY_NODES.includes(name));
   } catch {
     return [];
   }
