@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { readdir, readFile, rm } from 'node:fs/promises';
+import { readdir, readFile, rm, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { atomicWrite } from './files/atomic-write.ts';
@@ -80,6 +80,8 @@ export async function pythonEnvironment(
         : "creating a Python environment with the course's packages (only once)",
     );
     await removeFolder(directory);
+    const sufficient = list && added.length > 0 && (await findSufficient(list));
+    if (sufficient) return symlink(sufficient, directory, 'junction');
     await createEnvironment(base.path, directory, ['-r', requirements], signal);
     if (list && added.length > 0) {
       const pip = [interpreter(directory), ...PIP_INSTALL, '-r', list];
@@ -127,6 +129,23 @@ export function addedRequirements(content: Buffer): string[] {
   return linesOf(text).filter((line) => line !== '' && !ours.includes(line));
 }
 
+/** Finds an environment that already has all these packages, so that removing or pinning one needs no network. */
+async function findSufficient(list: string): Promise<string | undefined> {
+  const { execa } = await import('execa');
+  const { name } = await wantedEnvironment();
+  for (const entry of await readdir(cacheFolder(), { withFileTypes: true })) {
+    const directory = entry.isDirectory() && entry.name.startsWith(name) && findComplete(entry.name);
+    if (!directory) continue;
+    const dryRun = [...PIP_INSTALL, '--no-index', '--dry-run', '--report=-', '-r', list];
+    const { failed, stdout } = await execa(interpreter(directory), dryRun, {
+      reject: false,
+      env: INTO_THE_ENVIRONMENT,
+    });
+    if (!failed && stdout.includes('"install": []')) return directory;
+  }
+  return undefined;
+}
+
 /** Each Python, and each list of packages, has its own environment. */
 async function wantedEnvironment(added: readonly string[] = []) {
   const requirements = packagePath('python/solutions/requirements.txt');
@@ -134,10 +153,11 @@ async function wantedEnvironment(added: readonly string[] = []) {
   const base = found;
   const key = createHash('sha256')
     .update(await readFile(requirements))
-    .update(base.version + base.path + added.join())
+    .update(base.version + base.path)
     .digest('hex')
     .slice(0, 12);
-  return { name: `python-${key}`, base, requirements };
+  const suffix = added.length > 0 ? `-${hash('sha256', added.join()).slice(0, 8)}` : '';
+  return { name: `python-${key}${suffix}`, base, requirements };
 }
 
 /**

@@ -120,3 +120,12 @@ test.for([
     [],
   );
 });
+
+test('a changed list needs no network if its packages are already here', async () => {
+  const course = await courseWith('flask');
+  await listPackages('flask', course);
+  await verify(course, 'listens', '--simulated');
+  // No earlier run of this test has had the same list.
+  await writeFile(join(course, 'messaging/requirements.txt'), `flask<${Date.now()}`);
+  expect(await dsc(['verify', 'listens'], course, { PIP_NO_INDEX: '1' })).toMatchObject({ exitCode: 0 });
+});
