@@ -49,6 +49,15 @@ test('code is built once for each change, in a copy, and old builds are removed'
   expect(kept.filter((path) => path.endsWith('server.cjs'))).toHaveLength(3);
 });
 
+test('as in Docker, a build can count on not finding its earlier output', async () => {
+  const compile = `for (const folder of ['obj', 'src/obj']) require('fs').mkdirSync(folder);${COMPILED_PROGRAM['compile.cjs']}`;
+  const { code, create, builds } = await compiled({ 'compile.cjs': compile, 'src/a.c': '' });
+  const stack = await create();
+  await writeFile(join(code, 'source.txt'), 'two');
+  await stack.prepare(() => {});
+  expect(await builds()).toBe(2);
+});
+
 test("a compiler's error is the learner's, and is shown as it is", async () => {
   await expect((await compiled({ 'source.txt': 'wrong' })).create()).rejects.toMatchObject(COMPILER_ERROR);
 });
