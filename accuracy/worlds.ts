@@ -4,6 +4,8 @@
  *   node accuracy/worlds.ts [--seeds 45] [--session n] [--only id] [--every n] [--seed n]
  * The default makes more than 100,000 runs. Exits with 1 if a run doesn't pass.
  */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { formatLanguages, type Language, parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
@@ -59,7 +61,10 @@ async function correctSolutions(session: number): Promise<(Solution & { id: stri
     ...(await variantsOf(session)).map((alteration) => {
       return { id: alteration.id, session, languages: [alteration.language], alteration };
     }),
-    ...CONTROLS.filter((control) => control.session === session).map((control) => {
+    // Go can't be simulated.
+    ...CONTROLS.filter(
+      (control) => control.session === session && !existsSync(join(control.code, 'go.mod')),
+    ).map((control) => {
       return { ...control, languages: typescript };
     }),
   ];
