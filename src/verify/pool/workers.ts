@@ -68,10 +68,15 @@ export class Workers {
    */
   async judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
     const result = await this.#judge(job, signal);
-    const { what, hasBlocked } = result.unsimulated ?? {};
+    const what = result.unsimulated?.what;
     const knowsCpuTime = [...this.#all].some((worker) => worker.cpuMs);
-    const mightBeDevice = (what === TOO_SLOW || hasBlocked) && !knowsCpuTime;
+    const mightBeDevice = (what === TOO_SLOW || what === this.#blocks) && !knowsCpuTime;
     return mightBeDevice ? { ...result, outcome: DEVICE_TOO_SLOW } : result;
+  }
+
+  /** What the code is said to use if its thread falls silent. */
+  get #blocks(): string {
+    return `a call that blocks for more than ${this.#blockedAfterMs / 1_000} s`;
   }
 
   async #judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
@@ -160,11 +165,10 @@ export class Workers {
         settle();
         if (left) return resolve(left);
         if (!isBlocked) return void this.#findEndless(worker, job).then(resolve, reject);
-        const what = `a call that blocks for more than ${this.#blockedAfterMs / 1_000} s`;
         // A thread that couldn't report its CPU time can't report its line, either.
         const found = since.firstCpuMs === undefined ? undefined : this.#findEndless(worker, job);
         Promise.resolve(found).then((at) => {
-          blocked.by = { node: CODE, what, hasBlocked: true, ...(at?.place && { place: at.place }) };
+          blocked.by = { node: CODE, what: this.#blocks, ...(at?.place && { place: at.place }) };
           resolve(blocked.by);
         }, reject);
       }, PING_EVERY_MS);
