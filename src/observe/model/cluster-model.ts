@@ -193,7 +193,7 @@ export class ClusterModel {
     if (event.type === 'check-finished') {
       const { result } = event;
       decide({ id: result.id, verdict: standingOf(result.outcome), result });
-      if (isFailure(result.outcome)) this.#tell(`Check failed: ${result.promise}`, at);
+      if (isFailure(result.outcome)) this.#tell(`Check failed: ${result.promise.replaceAll('`', '')}`, at);
     }
     if (event.type === 'finished') {
       const { verdict, results } = event.result;

@@ -50,7 +50,7 @@ function make({ promise }: CheckState): HTMLElement {
     { class: 'ui-check' },
     element('span', { class: 'ui-mark', 'aria-hidden': 'true' }),
     ' ',
-    element('span', {}, promise),
+    withCode(promise),
     ' ',
     element('span', { class: 'ui-faint' }),
   );
