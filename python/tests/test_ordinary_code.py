@@ -243,7 +243,7 @@ class Leaving(unittest.TestCase):
             "threading.Timer(1, print).start()": "a thread",
             "import queue; queue.Queue().get()": WAITS,
             "(lock := threading.Lock()).acquire(); lock.acquire()": "a threading.Lock that's already locked",
-            "asyncio.SelectorEventLoop()": "a selector or an event loop of its own",
+            "asyncio.selector_events.BaseSelectorEventLoop()": "a selector or an event loop of its own",
             "signal.signal(signal.SIGALRM, print)": "SIGALRM",
             "os.times()": "os.times",
             "os.environ['HOME']": "an environment variable that isn't set here",

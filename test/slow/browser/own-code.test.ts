@@ -91,7 +91,11 @@ test('whatever goes wrong is said in words, and our solution runs again afterwar
     if (!outcome!.includes('stopped')) await goTo(page, 5_000);
     return page.locator('.own-nodes').getByRole('alert').textContent();
   };
-  expect(await problemWith((_, starter) => starter)).toMatch(/haven't written yet at messaging\/\w+.ts:\d+/);
+  // Ours stands in only for a function that the reader hasn't begun.
+  const begun = (starter: string) => starter.replaceAll("throw new Error('not implemented", 'let begun; $&');
+  expect(await problemWith((_, starter) => begun(starter))).toMatch(
+    /haven't written yet at messaging\/\w+.ts:\d+/,
+  );
   for (const [line, words] of [
     [')', /can't be loaded at \S+:1. SyntaxError/],
     ["import assert from 'node:assert'; assert.equal(1, 2);", /crashed at \S+:1. AssertionError/],
