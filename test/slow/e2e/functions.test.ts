@@ -131,7 +131,6 @@ test.each([
 
 test.each([
   ['typescript', replace('messaging/retry.ts', 'export function backoffMs', 'function backoffMs')],
-  ['typescript', replace('messaging/retry.ts', 'import', "throw new Error('no'); import")],
   ['python', replace('messaging/retry.py', 'def backoff_ms(', 'def pause_ms(')],
   ['python', replace('messaging/retry.py', 'timing: Timing) -> float', 'timing)')],
 ] as const)(
@@ -169,3 +168,11 @@ test.each([
     expect(hint.stdout).toContain('wait');
   },
 );
+
+test.each([
+  ['typescript', replace('messaging/retry.ts', 'import', "throw new Error('no'); import")],
+  ['python', replace('messaging/retry.py', 'def backoff_ms(', 'def def backoff_ms(')],
+] as const)("code in %s that doesn't start is explained, even without a check", async (language, change) => {
+  const { results } = await judge(language, change);
+  expect(results[0]).toMatchObject({ outcome: { kind: 'not-started' } });
+});
