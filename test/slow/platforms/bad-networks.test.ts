@@ -152,6 +152,12 @@ describe('packages', () => {
     await expectNodes('docker');
     await shell('rm .docker/config.json');
     await addPackages();
+    expect(await start()).toMatchObject({
+      exitCode: 3,
+      stderr: expect.stringContaining("package.json couldn't be installed"),
+    });
+    // This installs them on the machine, but not in the images.
+    await dsc('verify --simulated', { HTTP_PROXY: proxy });
     const failed = await start();
     expect(failed).toMatchObject({
       exitCode: 3,
