@@ -4,7 +4,7 @@ import { Cluster, type Message } from './cluster.ts';
 import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
 import { parseJson } from './parse-json.ts';
 import { type Peer, SUBJECT } from './peer.ts';
-import type { Position } from './position.ts';
+import { BEGINNING } from './position.ts';
 import { step } from './stages.ts';
 
 const PEERS = ['node2', 'node3'] as const;
@@ -21,8 +21,6 @@ const EARLY_MS = 20;
 const MOMENT_MS = 20;
 /** On a real machine, a stall can make a correct timer look wrong, but hardly this many times in a row. */
 const LIVE_TRIES = 3;
-
-const EMPTY: Position = { index: 0, term: 0 };
 
 /** What differs between the store's protocol and Raft's. */
 interface Dialect {
@@ -74,7 +72,7 @@ interface Effect {
   what: string;
 }
 
-/** What a peer sends. Its term is this many after node1's. */
+/** What a peer sends. Its term is node1's plus `ahead`. */
 type Move =
   | { as: 'leader'; ahead: number; log: 'fits' | 'differs' | 'longer' }
   | { as: 'candidate'; ahead: number; from: string; log: 'empty' | 'longer' };
@@ -109,7 +107,10 @@ class ElectionModel {
     }
     const term = this.#peer.term + 10;
     this.#winners.set(term, 'peers');
-    await this.#peer.append(EMPTY, this.#peer.entries(0, [term], 'first'), { term, from: leaderIn(term) });
+    await this.#peer.append(BEGINNING, this.#peer.entries(0, [term], 'first'), {
+      term,
+      from: leaderIn(term),
+    });
   }
 
   /** @param name names the round, which has its own random numbers */
@@ -206,7 +207,7 @@ class ElectionModel {
     this.#winners.set(term, 'peers');
     const longer = { index: 1_000, term: term - 1 };
     if (move.as === 'leader') {
-      const previous = { fits: EMPTY, differs: { index: 1, term }, longer }[move.log];
+      const previous = { fits: BEGINNING, differs: { index: 1, term }, longer }[move.log];
       const response = await this.#peer.append(previous, [], { term, from: leaderIn(term) });
       this.#noteTerm(response.term);
       if (response.term > term)
@@ -216,7 +217,7 @@ class ElectionModel {
         what: `a message from its leader${response.success ? '' : " that doesn't fit its log"}`,
       };
     }
-    const response = await this.#peer.askForVote(term, move.log === 'empty' ? EMPTY : longer, move.from);
+    const response = await this.#peer.askForVote(term, move.log === 'empty' ? BEGINNING : longer, move.from);
     this.#noteTerm(response.term);
     if (!response.granted)
       return {

@@ -12,6 +12,7 @@ import { removeImages } from '../stack/docker/remove.ts';
 import { installationOf, type PackagePlace } from './packages.ts';
 import type { Program } from './protocol.ts';
 
+/** These paths are inside a Linux container, whatever system the grader runs on. */
 const IN_IMAGE: PackagePlace = {
   folder: '/packages',
   // It uses the image's pip, and also sees the packages that the instructor has added.

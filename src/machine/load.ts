@@ -34,7 +34,7 @@ function contention(ms: number): number | undefined {
 /** A start gets at most this many times as long on a busy machine. */
 const MAX_START_SLOWNESS = 6;
 
-/** The whole factor by which to extend the time that a program has to start. */
+/** How many times longer than usual a program gets to start, as a whole number. */
 export function startSlowness(): number {
   return Math.min(MAX_START_SLOWNESS, Math.floor(measureSlowness(MAX_START_SLOWNESS)));
 }

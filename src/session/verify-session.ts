@@ -108,7 +108,7 @@ async function prepareFolder(target: SessionTarget, { signal, onEvent }: Session
   await installPackages(target, (text) => onEvent({ type: 'preparing', text }), signal);
 }
 
-/** That an empty program does nothing needs no confirmation, so the first screen doesn't wait for live nodes. */
+/** An empty program's failure needs no confirmation, so the first screen doesn't wait for live nodes. */
 function withoutNeedlessNodes(plan: SessionPlan): SessionPlan {
   const { workspace, lesson, track, languages } = plan.target;
   const isSimulated = plan.acts === 'both' && languages.every(isCourseLanguage);

@@ -30,7 +30,6 @@ const KEYS: Record<string, string> = {
   Enter: '\uE006',
   Shift: '\uE008',
   Control: '\uE009',
-  End: '\uE010',
   Home: '\uE011',
 };
 

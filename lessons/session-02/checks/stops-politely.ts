@@ -27,7 +27,7 @@ export const check: Check = {
       queue.broker.try('POST', '/lease', { worker: 'idle', waitMs: 30_000 }, { timeoutMs: 60_000 }),
     );
     await trial.elapse(50);
-    // Even a slow broker has got to those requests once it responds to a later one.
+    // Even a slow broker has received those requests once it responds to a later one.
     await queue.broker.call('GET', '/health');
     // These tasks arrive while the broker is stopping. There are more waiting workers than tasks, so some
     // workers keep waiting.
