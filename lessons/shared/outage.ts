@@ -1,5 +1,4 @@
 import type { MeasuredAnswer, ProbedCluster } from '../../src/verify/authoring.ts';
-import { seconds } from './reigns.ts';
 
 /** The time from one attempt to the next, ms. */
 const TRY_EVERY_MS = 100;
@@ -61,4 +60,8 @@ export class Attempts {
     if (await attempt.catch(() => false)) this.#successes.push(Date.now());
     this.#waiting--;
   }
+}
+
+function seconds(ms: number): string {
+  return ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
 }

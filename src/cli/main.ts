@@ -24,7 +24,6 @@ const MODULES = {
   chat: () => import('./commands/chat.ts'),
   completion: () => import('./commands/completion.ts'),
   doctor: () => import('./commands/doctor.ts'),
-  exercise: () => import('./commands/exercise.ts'),
   grade: () => import('./commands/grade.ts'),
   hint: () => import('./commands/hint.ts'),
   list: () => import('./commands/list.ts'),
@@ -178,6 +177,8 @@ async function wrongUse(error: CommanderError, words: readonly string[]): Promis
     // Other tools have both meanings of this word.
     if (command === 'watch')
       fix = 'To verify after every save, type "dsc". To see your cluster live: dsc top';
+    if (command === 'exercise' || command === 'exercises')
+      fix = 'Each chapter ends with its exercises, and their answers: dsc book';
   }
   return new UserError(`${what[0]?.toUpperCase()}${what.slice(1).replace(/\.?$/, '.')}`, {
     code: error.code

@@ -19,8 +19,6 @@ export type {
   Trial,
   Waiting,
 } from './check.ts';
-export type { Evidence, Experiment, Finding, NodeChange } from './experiments/experiment.ts';
-export type { MeasuredAnswer, Predict, PredictionQuestion, ProbedCluster } from './experiments/prediction.ts';
 export {
   type Facts,
   type FunctionDescription,
@@ -50,6 +48,7 @@ export {
   type TestCase,
 } from './functions/test-case.ts';
 export type { SentRequest } from './linearizability/history.ts';
+export type { MeasuredAnswer, Predict, PredictionQuestion, ProbedCluster } from './predictions/prediction.ts';
 export {
   DONE,
   found,

@@ -5,8 +5,7 @@ import { importLessonModule, loadLesson, sessionFolder } from '../course/lessons
 import { lessonsPath, moduleExtension } from '../machine/package-root.ts';
 import type { Benchmark, Check } from './check.ts';
 import { readSection } from './contract.ts';
-import type { Experiment } from './experiments/experiment.ts';
-import type { Predict } from './experiments/prediction.ts';
+import type { Predict } from './predictions/prediction.ts';
 
 const ORDER = 'order';
 
@@ -56,13 +55,6 @@ async function loadListed(session: number, lessons: string): Promise<Listed[]> {
   if (unlisted.length > 0) throw new Error(`missing from the order in ${folder}: ${unlisted.join(', ')}`);
   if (missing.length > 0) throw new Error(`no file in ${folder} for: ${missing.join(', ')}`);
   return Promise.all(ids.map(async (id) => ({ check: await loadCheck(folder, id), section: order[id]! })));
-}
-
-/** What `dsc exercise` can look for in this session, from `experiments.ts` in the session's folder. */
-export async function loadExperiments(session: number, lessons = lessonsPath()): Promise<Experiment[]> {
-  const folder = join(lessons, sessionFolder(session));
-  const { experiments } = await importFrom<{ experiments: Experiment[] }>(folder, 'experiments');
-  return experiments;
 }
 
 /**

@@ -82,8 +82,6 @@ test.each<Example>([
   ['book --no-open --until-stop', 'book', { open: false, untilStop: true }],
   ['stop --all', 'stop', { all: true }],
   ['doctor --json', 'doctor', { json: true }],
-  ['exercise', 'exercise', {}],
-  ['exercise 6.6 --watch', 'exercise', { number: '6.6', watch: true }],
   ['hint', 'hint', {}],
   ['hint same-id', 'hint', { check: 'same-id' }],
   [

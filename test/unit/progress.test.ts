@@ -73,16 +73,32 @@ test('format 1 stays until an upgrade, which keeps all of its progress', async (
       1: { startedAt: at, passedAt: at, passedIn: ['py'], stepsDone: 2, runs: 7, hints: { a: 2 } },
     },
     quizzes: { one: { right: 2, of: 6 } },
-    exercises: { '1.1': at },
     shipped: { 'README.md': 'hash' },
   };
-  await writeTree(folder, { 'dsc.json': JSON.stringify({ format: 1, session: 1, ...old }) });
+  const manifest = { format: 1, session: 1, exercises: { '1.1': at }, ...old };
+  await writeTree(folder, { 'dsc.json': JSON.stringify(manifest) });
   await updateProgress(folder, (progress) => {
     progress.session = 2;
   });
   expect(JSON.parse(await readFile(join(folder, 'dsc.json'), 'utf8'))).toMatchObject({ format: 1, ...old });
   await recordOrigin(folder);
   expect(await readProgress(folder)).toMatchObject({ format: 2, session: 2, ...old });
+});
+
+test('a log with exercises, which an older dsc recorded, can be read and continued', async () => {
+  const folder = await temporaryFolder();
+  const at = '2026-12-17T10:00:00.000Z';
+  const lines = [
+    { at, session: 1, quizzes: { one: { right: 2, of: 6 } } },
+    { at, exercises: { '1.1': at } },
+  ];
+  const log = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+  await writeTree(folder, { 'dsc-progress.jsonl': log });
+  await updateProgress(folder, (progress) => {
+    progress.session = 2;
+  });
+  expect(await readProgress(folder)).toMatchObject({ session: 2, quizzes: { one: { right: 2 } } });
+  expect(await readFile(join(folder, 'dsc-progress.jsonl'), 'utf8')).toContain(log);
 });
 
 test("two machines' logs add up to the best of both, in either order", () => {

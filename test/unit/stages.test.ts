@@ -45,7 +45,7 @@ test('promises, failures, and nudges never name our code, which not every learne
     String.raw`${nudge}|\b(?:promise|expected|seen|damage|hints):\s*\[?(${literal})`,
     'g',
   );
-  const sources = await textsIn('lessons', /^(?!.*(functions|experiments|predictions|lesson\.ts)).*\.ts$/);
+  const sources = await textsIn('lessons', /^(?!.*(functions|predictions|lesson\.ts)).*\.ts$/);
   const texts = sources.flatMap(([file, source]) =>
     [...source.matchAll(shown)].map(
       (match) => `${file}: ${(match[1] ?? match[2]!).replace(/\$\{.*?\}+/g, '')}`,

@@ -28,13 +28,9 @@ export async function run(options: OptionsOf<'progress'>, context: Context): Pro
       title,
       ...progress.sessions[number],
     }));
-    const { languages, fromScratch = false, session, quizzes, exercises } = progress;
+    const { languages, fromScratch = false, session, quizzes } = progress;
     context.print(
-      JSON.stringify(
-        { workspace, fromScratch, languages, session, sessions: rows, quizzes, exercises },
-        null,
-        2,
-      ),
+      JSON.stringify({ workspace, fromScratch, languages, session, sessions: rows, quizzes }, null, 2),
     );
     return ExitCode.ok;
   }

@@ -1,5 +1,5 @@
 import { type FaultToPredict, predictFault } from '../../session/faults/predict-fault.ts';
-import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
+import type { MeasuredAnswer, PredictionQuestion } from '../../verify/predictions/prediction.ts';
 import { type Context, hasKeyboard } from '../context.ts';
 import { besideMarks, choose } from '../output/choose.ts';
 import { paragraph } from '../output/paragraph.ts';

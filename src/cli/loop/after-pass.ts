@@ -1,4 +1,4 @@
-/** What the loop leads through once a session is passed: use it, break it, the quiz, experiments, an incident, and the next session. */
+/** What the loop leads through once a session is passed: use it, break it, the quiz, an incident, and the next session. */
 
 import { FINALE, loadIncident } from '../../course/incidents/incidents.ts';
 import { chapterNumbers } from '../../course/lessons/sessions.ts';
@@ -19,7 +19,7 @@ import { courseEntries, courseFinished, entryAfter, offerFromScratch } from '../
 import { runDsc } from './foreground.ts';
 
 export interface Activity {
-  /** `step 1 of 6` */
+  /** `step 1 of 5` */
   place: string;
   title: string;
   lines(page: Page): string[];
@@ -35,7 +35,7 @@ const ADDRESS = /\{(\w+)\}/g;
 export async function currentActivity(target: SessionTarget, context: Context): Promise<Activity> {
   const { workspace, lesson } = target;
   const at = (await readProgress(workspace)).sessions[lesson.number]?.stepsDone ?? 0;
-  const steps = [useIt, breakIt, quiz, experiments, incidentStep(`session-${lesson.number}`)];
+  const steps = [useIt, breakIt, quiz, incidentStep(`session-${lesson.number}`)];
   if ((await loadIncident(FINALE)).lesson.number === lesson.number) steps.push(incidentStep(FINALE));
   const place = `step ${Math.min(at, steps.length) + 1} of ${steps.length + 1}`;
   const skip = async () => {
@@ -79,17 +79,6 @@ function quiz({ lesson }: SessionTarget, done: Done): Content {
   const chapters = `chapter${numbers.length > 1 ? 's' : ''} ${new Intl.ListFormat('en').format(numbers)}`;
   const lines = linesOf(`Test yourself on ${chapters}. Every answer comes with an explanation.`);
   return { title: 'The quiz', lines, enter: running('take the quiz', [commandLine('quiz')], done) };
-}
-
-function experiments(target: SessionTarget, done: Done): Content {
-  const lines = linesOf(
-    'The chapters have more ways to break your nodes by hand. Try them in another terminal, and dsc tells you whether you saw the effect.',
-  );
-  return {
-    title: 'Experiments',
-    lines,
-    enter: running('list them', [commandLine('exercise')], done, target),
-  };
 }
 
 /** A step that's done once its incident is solved. */

@@ -103,9 +103,6 @@ function addCourseCommands(add: Add) {
     add('quiz [chapter]', "this session's unanswered quizzes, or one chapter's", 'dsc quiz')
       .option('--answers <letters>', 'grade these answers, one letter per question')
       .option('--json', 'print JSON'),
-    add('exercise [number]', "list this session's things to break, or check one", 'dsc exercise 6.6')
-      .option('--watch', "keep looking until it's done")
-      .option('--json', 'print JSON'),
     add('oncall [session]', "get from a customer's complaint to a colleague's bug", 'dsc oncall 4')
       .addHelpText('after', '\nEach session has an incident. After the last one: dsc oncall finale')
       .option('--lang <language>', 'ts or py (default: as in your course folder)')

@@ -331,10 +331,7 @@ function factsSection({ results }: VerifyResult, { survived }: Lesson, options: 
   return facts.length === 0 ? [] : ['', `  ${title}`, ...facts.map((fact) => paragraph('  · ', fact, width))];
 }
 
-/**
- * Suggests starting the nodes, because hints and experiments need them, and those that ran the checks are
- * gone.
- */
+/** Suggests starting the nodes, because hints need them, and those that ran the checks are gone. */
 function nodesToStart(
   outcome: Outcome,
   { session, incident }: VerifyResult,

@@ -177,7 +177,6 @@ const README = `# My distributed systems course
 | \`npx dsc verify --debug\` | steps through a function's failing call; in VS Code, press F5 |
 | \`npx dsc hint\` | helps with the first check that failed |
 | \`npx dsc chaos kill node2\` | breaks something; \`npx dsc chaos heal\` undoes it |
-| \`npx dsc exercise\` | lists the exercises where you break something, and checks them |
 | \`npx dsc status\`, \`npx dsc logs node1\` | shows the state of the nodes, and what they print |
 | \`npx dsc book\`, \`npx dsc quiz\` | opens the book where you are; asks this session's questions |
 | \`npx dsc solution --diff\` | compares your code with a solution |

@@ -32,8 +32,6 @@ export interface LoggedProgress {
   sessions: Record<string, SessionProgress>;
   /** The best result in each chapter's quiz, by the chapter's name. */
   quizzes: Record<string, Score>;
-  /** When `dsc exercise` first saw the outcome of each exercise. */
-  exercises: Record<string, string>;
   /** The session that each system's provided code is from, by its folder: `python/store`. */
   setUpFor: Record<string, number>;
   /** SHA-256 of each file as dsc wrote it, by its path in the workspace. Shows which files the learner changed. */
@@ -45,7 +43,7 @@ export interface Change extends Partial<LoggedProgress> {
   at: string;
 }
 
-const TABLES = ['sessions', 'quizzes', 'exercises', 'setUpFor', 'shipped'] as const;
+const TABLES = ['sessions', 'quizzes', 'setUpFor', 'shipped'] as const;
 
 /** Adds up the changes. What was achieved on any machine counts; for everything else, the latest change wins. */
 export function replay(log: readonly Change[]): LoggedProgress {
@@ -54,7 +52,6 @@ export function replay(log: readonly Change[]): LoggedProgress {
     session: 0,
     sessions: {},
     quizzes: {},
-    exercises: {},
     setUpFor: {},
     shipped: {},
   };
@@ -63,7 +60,6 @@ export function replay(log: readonly Change[]): LoggedProgress {
     progress.session = change.session ?? progress.session;
     progress.sessions = combine(progress.sessions, change.sessions, combineSessions);
     progress.quizzes = combine(progress.quizzes, change.quizzes, betterScore);
-    progress.exercises = { ...change.exercises, ...progress.exercises };
     Object.assign(progress.setUpFor, change.setUpFor);
     Object.assign(progress.shipped, change.shipped);
   }

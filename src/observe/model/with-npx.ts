@@ -9,7 +9,6 @@ const COMMANDS = [
   'chat',
   'completion',
   'doctor',
-  'exercise',
   'grade',
   'hint',
   'list',

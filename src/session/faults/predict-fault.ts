@@ -4,13 +4,13 @@ import { sleep } from '../../machine/wait.ts';
 import { definitionOf } from '../../stack/faults/fault.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { LiveProbe } from '../../verify/experiments/live-probe.ts';
+import { loadPredictions } from '../../verify/load-checks.ts';
+import { LiveProbe } from '../../verify/predictions/live-probe.ts';
 import type {
   MeasuredAnswer,
   PassingFault,
   PredictionQuestion,
-} from '../../verify/experiments/prediction.ts';
-import { loadPredictions } from '../../verify/load-checks.ts';
+} from '../../verify/predictions/prediction.ts';
 import { chooseFault } from './inject-fault.ts';
 
 export interface FaultToPredict {

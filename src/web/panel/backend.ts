@@ -1,5 +1,5 @@
 import type { ClusterEvent } from '../../observe/model/events.ts';
-import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
+import type { MeasuredAnswer, PredictionQuestion } from '../../verify/predictions/prediction.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import type { ReadersCode } from '../judge/protocol.ts';
 

@@ -1,4 +1,4 @@
-import type { MeasuredAnswer, PredictionQuestion } from '../../verify/experiments/prediction.ts';
+import type { MeasuredAnswer, PredictionQuestion } from '../../verify/predictions/prediction.ts';
 import { button, element, partOf, write } from '../widgets/dom.ts';
 import type { PredictedAction } from './backend.ts';
 import type { Connection } from './connection.ts';

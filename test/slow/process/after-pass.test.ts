@@ -32,7 +32,7 @@ test('after a pass, the steps get working nodes, and Ctrl-C in a prediction harm
   type('\r');
   expect(await shown('Press Enter')).toMatch(/running your latest code.*"reply": "hello"/s);
   type('\r');
-  await shown('step 2 of 6');
+  await shown('step 2 of 5');
   for (const question of ['How many replies', 'the first one?', 'handled?']) {
     type('\r');
     await shown(question);
@@ -43,7 +43,7 @@ test('after a pass, the steps get working nodes, and Ctrl-C in a prediction harm
   await shown('Press Enter');
   expect(json(await dsc(['status', '--json'], workspace)).faults).toEqual([]);
   type('\r');
-  await shown('step 2 of 6');
+  await shown('step 2 of 5');
   await appendFile(join(workspace, 'typescript', 'messaging', 'inbox.ts'), '\nconst x = ;\n');
   await shown('SyntaxError');
   type('q');

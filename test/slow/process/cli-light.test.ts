@@ -121,6 +121,11 @@ test('an unknown command exits with 2 and suggests a similar one', async () => {
   });
 });
 
+test('someone who looks for exercises is sent to the book', async () => {
+  const { stderr, exitCode } = await dsc(['exercise', '6.6'], await temporaryFolder());
+  expect([exitCode, stderr]).toEqual([2, expect.stringMatching(/exercises.*: dsc book$/)]);
+});
+
 test('with --json an error is JSON on stderr', async () => {
   const { stdout, stderr, exitCode } = await dsc(['progress', '--json'], await temporaryFolder());
   expect({ stdout, exitCode }).toEqual({ stdout: '', exitCode: 2 });

@@ -76,34 +76,32 @@ test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that t
   await dsc(['stop'], workspace);
   await writeSolution(workspace, 1);
   const first = dscInTerminal([], workspace);
-  await first.shown('passed, step 1 of 6');
+  await first.shown('passed, step 1 of 5');
   for (const step of [2, 3]) {
     first.type('s');
-    await first.shown(`step ${step} of 6`);
+    await first.shown(`step ${step} of 5`);
   }
   first.type('\r');
   await first.shown('❯');
   first.type('\x03');
   await first.shown('Press Enter to continue');
   first.type('\r');
-  await first.shown('step 3 of 6');
+  await first.shown('step 3 of 5');
   first.type('\x03');
   expect(await first.shown('To continue')).not.toContain('Still running');
   expect((await first.ended).exitCode).toBe(130);
   expect((await dsc(['status'], workspace)).stderr).toContain('No nodes are running');
 
   const second = dscInTerminal([], workspace);
-  await second.shown('passed, step 3 of 6');
-  for (const offer of ['Enter list them', 'Enter take the ticket']) {
-    second.type('s');
-    await second.shown(offer);
-  }
+  await second.shown('passed, step 3 of 5');
+  second.type('s');
+  await second.shown('Enter take the ticket');
   second.type('\r');
   await second.shown('n last night');
   second.type('q');
   await second.shown('Press Enter to continue');
   second.type('\r');
-  await second.shown('step 5 of 6');
+  await second.shown('step 4 of 5');
   second.type('q');
   await second.ended;
   expect(json(await dsc(['replay', '--list', '--json'], workspace)).runs).toHaveLength(1);
