@@ -30,7 +30,6 @@ const MODULES = {
   logs: () => import('./commands/logs.ts'),
   next: () => import('./commands/next.ts'),
   oncall: () => import('./commands/oncall.ts'),
-  progress: () => import('./commands/progress.ts'),
   quiz: () => import('./commands/quiz.ts'),
   replay: () => import('./commands/replay.ts'),
   reset: () => import('./commands/reset.ts'),
@@ -47,7 +46,6 @@ const MODULES = {
 /** These are about the learner's own code, so they're different in an incident's folder. */
 const ABOUT_OWN_CODE: readonly CommandName[] = [
   'hint',
-  'list',
   'next',
   'reset',
   'simulate',

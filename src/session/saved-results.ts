@@ -1,4 +1,5 @@
 import { mkdir } from 'node:fs/promises';
+import { type Progress, readProgress } from '../course/workspace/progress.ts';
 import { stateFolder } from '../course/workspace/workspace.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
 import { readJson } from '../machine/files/files.ts';
@@ -28,6 +29,17 @@ export function readResults(workspace: string): Promise<Results | undefined> {
   const isWhole = ({ session, sessions }: Results) =>
     typeof session === 'number' && Object.values(sessions).every((verdicts) => verdicts instanceof Object);
   return readJson(fileOf(workspace), isWhole);
+}
+
+/**
+ * The progress, with the runs that are counted in `.dsc/` added to each session's.
+ * @throws UserError like `readProgress`
+ */
+export async function readProgressWithRuns(workspace: string): Promise<Progress> {
+  const progress = await readProgress(workspace);
+  const results = await readResults(workspace);
+  for (const [session, own] of Object.entries(progress.sessions)) own.runs += results?.runs?.[session] ?? 0;
+  return progress;
 }
 
 /**

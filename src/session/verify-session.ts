@@ -226,7 +226,7 @@ class SessionRun {
   }
 }
 
-/** Saves the results for `dsc list`, `dsc hint`, and `dsc progress`. */
+/** Saves the results for `dsc list` and `dsc hint`. */
 async function saveProgress(result: VerifyResult, { target, whole }: SessionPlan): Promise<void> {
   await keepResults(target.workspace, result.session, result.results, whole, result.seed);
   if (!result.passed) return;

@@ -90,8 +90,6 @@ test.each<Example>([
     { session: '2', diff: true, lang: 'ts', out: 'there' },
   ],
   ['reset 1 --yes', 'reset', { session: '1', yes: true }],
-  ['progress --json', 'progress', { json: true }],
-  ['report', 'progress', {}],
   ['completion zsh', 'completion', { shell: 'zsh' }],
 ])('dsc %s', async (line, command, options) => {
   expect(await typed(line)).toEqual([command, options]);

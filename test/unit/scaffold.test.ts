@@ -181,7 +181,7 @@ test("node_modules has Node's types, and the dsc command works anywhere in the w
   for (const name of ['@types/node', 'undici-types']) {
     await expect(stat(join(workspace, 'node_modules', name, 'package.json'))).resolves.toBeTruthy();
   }
-  const { stdout } = await execa(process.execPath, [join(workspace, 'run-dsc.js'), 'progress', '--json'], {
+  const { stdout } = await execa(process.execPath, [join(workspace, 'run-dsc.js'), 'list', '--json'], {
     cwd: join(workspace, 'typescript/messaging'),
   });
   expect(JSON.parse(stdout)).toMatchObject({ workspace, session: 1 });

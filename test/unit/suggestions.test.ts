@@ -18,6 +18,8 @@ test.each([
   ['kill', 'dsc chaos kill <node>'],
   ['solve', 'dsc solution'],
   ['docs', 'dsc book'],
+  ['progress --json', 'dsc list --json'],
+  ['report', 'dsc list'],
   ['menu', 'dsc'],
   ['xyzzy', undefined],
 ])('instead of "dsc %s" it suggests "%s"', (typed, suggested) => {

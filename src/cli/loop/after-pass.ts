@@ -7,6 +7,7 @@ import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { fits } from '../../session/checked-nodes.ts';
 import { findLeader } from '../../session/faults/choose-victim.ts';
+import { solvedIncidents } from '../../session/on-call/incident-progress.ts';
 import { findStack, requireStack, type SessionTarget } from '../../session/session-target.ts';
 import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Stack } from '../../stack/stack.ts';
@@ -89,7 +90,6 @@ function incidentStep(id: string) {
       `A customer writes: "${title}." The bug is in a colleague's cluster, and no check will name it for you. Allow 15 minutes. Your own code stays as it is.`,
     );
     const doneIfSolved = async () => {
-      const { solvedIncidents } = await import('../../session/on-call/incident-folder.ts');
       if ((await solvedIncidents(workspace)).includes(id)) await done();
     };
     const enter = running('take the ticket', [commandLine('oncall', { session: id })], doneIfSolved);

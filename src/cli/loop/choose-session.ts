@@ -1,8 +1,8 @@
-import { renderEntries } from '../commands/list.ts';
 import type { Context } from '../context.ts';
 import { choose } from '../output/choose.ts';
 import { commandWords } from '../program/program.ts';
 import { courseEntries } from '../session/course-entries.ts';
+import { renderEntries } from '../session/progress-text.ts';
 import { mayReplaceNodes } from '../session/replace-nodes.ts';
 import { runDsc } from './foreground.ts';
 

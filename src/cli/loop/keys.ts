@@ -85,9 +85,10 @@ function onCallKeys(state: LoopState): Key[] {
     add('l', 'list of steps', { about: 'steps' });
     const given = state.incidentHints ?? 0;
     const count = open?.about === 'hints' ? given + 1 : Math.max(given, 1);
-    const showHints = () => {
+    const showHints = (): Effect[] => {
       state.incidentHints = count;
-      return openPage(state, { name: 'incident', about: 'hints', count });
+      const opened = openPage(state, { name: 'incident', about: 'hints', count });
+      return [...opened, { type: 'record-incident-hints', count }];
     };
     if (count > HINTS) add('g', 'give up', { about: 'answer' });
     else keys.push({ name: 'h', does: open?.about === 'hints' ? 'next hint' : 'hint', press: showHints });

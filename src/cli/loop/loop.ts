@@ -13,6 +13,7 @@ import { withLock } from '../../machine/files/lock.ts';
 import { Queue } from '../../machine/queue.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { recordIncidentHints } from '../../session/on-call/incident-progress.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { findTarget, openStack } from '../../session/session-target.ts';
 import type { SessionClient } from '../../session/verify-session.ts';
@@ -158,6 +159,8 @@ class Loop {
         );
         return this.#send({ type: 'hint-taken', hint });
       }
+      case 'record-incident-hints':
+        return recordIncidentHints(target.workspace, target.track.incident!, effect.count);
       case 'load-page': {
         const lines = await pageLines(effect.content, this.#state, this.#context).catch((error) => {
           if (!asUserError(error)) throw error;

@@ -133,6 +133,7 @@ export type Effect =
   | { type: 'load-activity' }
   | { type: 'skip-activity'; activity: Activity }
   | { type: 'take-hint'; id: string }
+  | { type: 'record-incident-hints'; count: number }
   | { type: 'load-page'; content: PageContent }
   | { type: 'open-browser'; place: string }
   /** Gives up the terminal. Unless the learner quits, `shown` follows. */

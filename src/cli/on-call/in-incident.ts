@@ -1,13 +1,10 @@
 /** What other commands do in an incident's folder, where most of them would give its bug away. */
 
-import { mkdir } from 'node:fs/promises';
 import { loadIncident } from '../../course/incidents/incidents.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
-import { stateFolder } from '../../course/workspace/workspace.ts';
-import { atomicWrite } from '../../machine/files/atomic-write.ts';
-import { readJson } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { CommandName } from '../../observe/model/with-npx.ts';
+import { readIncident, recordIncidentHints } from '../../session/on-call/incident-progress.ts';
 import { findTarget, type SessionTarget } from '../../session/session-target.ts';
 import type { Context } from '../context.ts';
 import { documentLines } from './documents.ts';
@@ -37,14 +34,7 @@ export async function runInIncident(
     .filter(isGiven)
     .map(([name]) => name);
   const allowed = ALLOWED[command];
-  if (!allowed || given.some((name) => !allowed.includes(name))) {
-    throw new UserError("That doesn't work in an incident's folder.", {
-      code: 'on-call',
-      why: "This is a colleague's code, and finding its bug is up to you.",
-      fix: 'Run npx dsc to go on, or leave this folder for the course. To start the incident over, delete its folder.',
-      exitCode: ExitCode.usage,
-    });
-  }
+  if (!allowed || given.some((name) => !allowed.includes(name))) throw notInIncident();
   if (command === 'hint') await giveHint(target, context);
   else if (command === 'solution')
     context.print(...(await documentLines({ about: 'answer' }, target, context)));
@@ -52,13 +42,22 @@ export async function runInIncident(
   return ExitCode.ok;
 }
 
+/** The error for a command that makes no sense in an incident's folder. */
+export function notInIncident(): UserError {
+  return new UserError("That doesn't work in an incident's folder.", {
+    code: 'on-call',
+    why: "This is a colleague's code, and finding its bug is up to you.",
+    fix: 'Run npx dsc to go on, or leave this folder for the course. To start the incident over, delete its folder.',
+    exitCode: ExitCode.usage,
+  });
+}
+
 /** Each call adds one. */
 async function giveHint(target: SessionTarget, context: Context): Promise<void> {
-  const { hints } = await loadIncident(target.track.incident!);
-  const file = stateFolder(target.workspace, 'hints-given.json');
-  const count = Math.min(hints.length, ((await readJson<number>(file, Number.isInteger)) ?? 0) + 1);
-  await mkdir(stateFolder(target.workspace), { recursive: true });
-  await atomicWrite(file, String(count));
+  const { id, hints } = await loadIncident(target.track.incident!);
+  const given = (await readIncident(target.workspace, id))?.hints[id] ?? 0;
+  const count = Math.min(hints.length, given + 1);
+  await recordIncidentHints(target.workspace, id, count);
   context.print(...(await documentLines({ about: 'hints', count }, target, context)), '');
   context.say(count < hints.length ? 'For another: dsc hint' : 'To give up and see the answer: dsc solution');
 }

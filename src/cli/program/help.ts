@@ -14,15 +14,15 @@ const ESSENTIALS = [
 
 /** In two columns, the first half is about the course, and the second half is about the nodes. */
 const OTHERS: Record<Exclude<CommandName, 'start' | 'verify' | 'book' | 'stop'>, string> = {
-  list: 'sessions and their checks',
+  list: 'sessions and progress',
   next: 'start the next session',
   hint: 'help with a failure',
   quiz: "this session's questions",
   oncall: 'find a hidden bug',
   solution: 'our code, or a diff',
   reset: 'start a session over',
-  progress: "what you've passed",
   grade: 'points for a class',
+  doctor: 'check this machine',
   completion: 'for bash, zsh, and fish',
   top: 'your cluster, live',
   status: 'which nodes are running',
@@ -33,7 +33,6 @@ const OTHERS: Record<Exclude<CommandName, 'start' | 'verify' | 'book' | 'stop'>,
   scenario: 'play faults from a file',
   replay: 'a failure, step by step',
   simulate: 'a hundred bad days',
-  doctor: 'check this machine',
 };
 
 /** What follows the options of `dsc verify`. */

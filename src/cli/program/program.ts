@@ -115,9 +115,6 @@ function addCourseCommands(add: Add) {
       '--yes',
       'skip all questions',
     ),
-    add('progress', 'what you started, verified, and passed', 'dsc progress --json')
-      .alias('report')
-      .option('--json', 'print JSON'),
   ] as const;
 }
 

@@ -13,15 +13,18 @@ import { chapterLines } from '../output/chapter-lines.ts';
 import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph } from '../output/paragraph.ts';
+import { stacked } from '../output/rows.ts';
 import { markOf } from '../output/standing.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { type CourseEntry, nextStep } from './course-entries.ts';
+import { nextStep } from './course-entries.ts';
+import type { SessionReport } from './course-report.ts';
+import { renderSessionProgress } from './progress-text.ts';
 
-/** Prints a session's chapters and checks. */
+/** Prints a session's chapters and checks, and what the learner has done in it. */
 export async function showSession(
   session: string,
   { json }: OptionsOf<'list'>,
-  entries: readonly CourseEntry[],
+  entries: readonly SessionReport[],
   context: Context,
 ): Promise<ExitCode> {
   const lesson = await loadLesson(parseSession(session));
@@ -43,7 +46,7 @@ export async function showSession(
   const next = entry.current
     ? await nextStep(entries, context)
     : [asTyped(`Next: dsc start session-${lesson.number}`)];
-  context.print('', ...next);
+  context.print('', ...stacked(renderSessionProgress(entry, context), next));
   return ExitCode.ok;
 }
 

@@ -180,7 +180,7 @@ const README = `# My distributed systems course
 | \`npx dsc status\`, \`npx dsc logs node1\` | shows the state of the nodes, and what they print |
 | \`npx dsc book\`, \`npx dsc quiz\` | opens the book where you are; asks this session's questions |
 | \`npx dsc solution --diff\` | compares your code with a solution |
-| \`npx dsc list\`, \`npx dsc next\` | shows the sessions; starts the next one |
+| \`npx dsc list\`, \`npx dsc next\` | shows the sessions and your progress; starts the next one |
 | \`npx dsc stop\` | stops the nodes |
 `;
 

@@ -19,7 +19,7 @@ export interface SessionProgress {
   stepsDone?: number;
   /** The runs that an older dsc counted. Later ones are counted in `.dsc/`, which git ignores. */
   runs: number;
-  /** How many hints were shown for each check. */
+  /** How many hints were shown for each check, or for an incident. */
   hints: Record<string, number>;
 }
 

@@ -15,7 +15,6 @@ const COMMANDS = [
   'logs',
   'next',
   'oncall',
-  'progress',
   'quiz',
   'replay',
   'reset',

@@ -4,7 +4,6 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { buildProgram } from '../../../src/cli/program/program.ts';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
-import { updateProgress } from '../../../src/course/workspace/progress.ts';
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
@@ -127,25 +126,12 @@ test('someone who looks for exercises is sent to the book', async () => {
 });
 
 test('with --json an error is JSON on stderr', async () => {
-  const { stdout, stderr, exitCode } = await dsc(['progress', '--json'], await temporaryFolder());
+  const { stdout, stderr, exitCode } = await dsc(['status', '--json'], await temporaryFolder());
   expect({ stdout, exitCode }).toEqual({ stdout: '', exitCode: 2 });
   expect(JSON.parse(stderr).error).toMatchObject({
     code: 'no-workspace',
     fix: expect.stringContaining('dsc start'),
   });
-});
-
-test("progress shows the language in which each session was passed, if it's known", async () => {
-  const workspace = await workspaceOfSession1();
-  const passedAt = '2026-12-17T10:00:00.000Z';
-  await updateProgress(workspace, ({ sessions }) => {
-    sessions[2] = { startedAt: passedAt, passedAt, runs: 3, hints: {} };
-    sessions[3] = { startedAt: passedAt, passedAt, passedIn: ['ts', 'py'], runs: 4, hints: {} };
-  });
-  const { stdout } = await dsc(['progress'], workspace);
-  expect(stdout).toMatch(/The work queue .* 2026-12-17 +- +3 /);
-  expect(stdout).toMatch(/cut in two\? .* 2026-12-17 +ts and py +4 /);
-  expect(stdout).toContain("You've passed 2 of 10 sessions.");
 });
 
 test('an unknown session is one clear error', async () => {
@@ -184,7 +170,7 @@ test('hint says where to look after a failure, and gives a nudge first otherwise
   expect(once.stdout).toContain(nudge);
   expect(once.stdout).not.toContain(place);
   expect((await dsc(['hint', first!.id], workspace)).stdout).toContain(place);
-  expect(JSON.parse((await dsc(['progress', '--json'], workspace)).stdout).sessions[0].hints).toEqual({
+  expect(JSON.parse((await dsc(['list', '--json'], workspace)).stdout).sessions[0].hints).toEqual({
     [second!.id]: 2,
     [first!.id]: 2,
   });
@@ -251,7 +237,7 @@ test('the script for bash completes', async () => {
   expect(stdout.split('\n')).toEqual(['verify', sessions.join(' ')]);
 });
 
-test.each([[['list']], [['list', '1']], [['progress']], [['--help']], [['verify', '--help']]])(
+test.each([[['list']], [['list', '1']], [['--help']], [['verify', '--help']]])(
   "dsc %j doesn't load heavy packages",
   async (words) => {
     const loaded = await packagesLoadedBy(words, await workspaceOfSession1());

@@ -169,11 +169,11 @@ test('a newer dsc says that the folder is older, and upgrades it only if the lea
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
   const own = join(workspace, 'typescript/messaging/retry.ts');
   await writeFile(own, `${await readFile(own, 'utf8')}// mine\n`);
-  expect(await dsc(['progress'], workspace)).toMatchObject({
+  expect(await dsc(['list'], workspace)).toMatchObject({
     exitCode: 0,
     stderr: expect.stringMatching(/from dsc 0\.0\.9, which is older .* upgrade it: node .*dsc\.js.? start$/),
   });
-  expect((await dsc(['progress', '--json'], workspace)).stderr).toBe('');
+  expect((await dsc(['list', '--json'], workspace)).stderr).toBe('');
   const start = ['start', 'session-1', '--runtime', 'process'];
   expect(await dsc(start, workspace)).toMatchObject({
     exitCode: 2,
@@ -188,7 +188,7 @@ test('a newer dsc says that the folder is older, and upgrades it only if the lea
   expect(await dsc([...start, '--yes'], workspace)).toMatchObject({ exitCode: 0 });
   expect((await readProgress(workspace)).dsc?.version).toBe(VERSION);
   expect(await readFile(own, 'utf8')).toContain('// mine');
-  expect((await dsc(['progress'], workspace)).stderr).toBe('');
+  expect((await dsc(['list'], workspace)).stderr).toBe('');
 });
 
 test('a folder in which 0.1.0 passed session 1 keeps its code and progress, passes again, and goes on', async () => {

@@ -67,7 +67,7 @@ testOnDisk('on a full disk dsc says what it could not write, and does what needs
 testOnDisk('in a read-only folder a report is refused before the work for it begins', async () => {
   const freeze = 'mount --bind course disk; mount -o remount,ro,bind disk; cd disk';
   const report = 'verify --reporter junit --output reports/a.xml';
-  const runs = await onDisk(freeze, [report, 'solution --out new', 'reset --yes', 'progress']);
+  const runs = await onDisk(freeze, [report, 'solution --out new', 'reset --yes', 'list']);
   expect(runs.map(({ code }) => code)).toEqual([3, 3, 3, 0]);
   expect(runs[0]!.text).toMatch(/^✖ dsc couldn't \w+ \S+\/reports\.\n {2}Why: [^\n]*read-only/);
 });

@@ -42,6 +42,8 @@ test("the loop leads from a ticket to its postmortem, and leaves the learner's c
     type('h');
     await shown(next);
   }
+  const incidents = async () => json(await dsc(['list', '--json'], course)).sessions[3].incidents;
+  await expect.poll(incidents).toMatchObject([{ id: 'session-4', hints: { 'session-4': 3 } }]);
 
   await reproduce(folder, '4');
   await shown('Reproduced: node1 confirmed');

@@ -34,7 +34,7 @@ test('answers are graded and explained, and the best result is kept', async () =
   expect(marked.stdout).toContain(`${right.length} of ${right.length} right.`);
   const worse = json(await dsc(['quiz', '1', '--answers', wrong, '--json'], workspace));
   expect(worse).toMatchObject({ right: right.length - 1, of: right.length });
-  const { quizzes } = json(await dsc(['progress', '--json'], workspace));
+  const { quizzes } = json(await dsc(['list', '--json'], workspace));
   expect(quizzes).toEqual({ '01-what-is-ds': { right: right.length, of: right.length } });
 });
 

@@ -1,0 +1,54 @@
+/** How far the learner has gotten with the incidents. Each keeps its progress in its own folder. */
+import { basename, dirname, join } from 'node:path';
+import { incidentIds } from '../../course/incidents/incidents.ts';
+import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
+import type { SessionProgress } from '../../course/workspace/progress-log.ts';
+import { findWorkspace, ON_CALL_FOLDER } from '../../course/workspace/workspace.ts';
+import { readProgressWithRuns } from '../saved-results.ts';
+
+/** An incident that the learner has started. Its `hints` have one entry, under its id. */
+export interface IncidentProgress extends SessionProgress {
+  /** `session-4`, or `finale`. */
+  id: string;
+  /** The session whose code it runs on. */
+  session: number;
+}
+
+/** Where the incidents' folders are, or would be: in the course folder, or if there's none, in the current one. */
+export async function onCallFolder(cwd: string): Promise<string> {
+  const workspace = await findWorkspace(cwd);
+  if (!workspace) return basename(cwd) === ON_CALL_FOLDER ? cwd : join(cwd, ON_CALL_FOLDER);
+  return (await readProgress(workspace)).incident ? dirname(workspace) : join(workspace, ON_CALL_FOLDER);
+}
+
+/** The incidents that the learner has started, in the order of the course. Leaves out those that can't be read. */
+export async function startedIncidents(cwd: string): Promise<IncidentProgress[]> {
+  const parent = await onCallFolder(cwd);
+  const ids = await incidentIds();
+  const found = await Promise.all(ids.map((id) => readIncident(join(parent, id), id).catch(() => undefined)));
+  return found.filter((incident) => incident !== undefined);
+}
+
+/** The ids of the incidents that the learner has solved, in the order of the course. */
+export async function solvedIncidents(cwd: string): Promise<string[]> {
+  const started = await startedIncidents(cwd);
+  return started.filter(({ passedAt }) => passedAt).map(({ id }) => id);
+}
+
+/**
+ * @returns undefined if the incident hasn't been started in this folder
+ * @throws UserError like `readProgress`
+ */
+export async function readIncident(folder: string, id: string): Promise<IncidentProgress | undefined> {
+  const { session, sessions } = await readProgressWithRuns(folder);
+  const own = sessions[session];
+  return own && { id, session, ...own };
+}
+
+/** Records that the learner has seen the first `count` hints of the incident in this folder. */
+export async function recordIncidentHints(folder: string, id: string, count: number): Promise<void> {
+  await updateProgress(folder, (progress) => {
+    const { hints } = sessionProgress(progress, progress.session);
+    hints[id] = Math.max(hints[id] ?? 0, count);
+  });
+}

@@ -1,0 +1,104 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import widthOf from 'fast-string-width';
+import { expect, test } from 'vitest';
+import { updateProgress } from '../../../src/course/workspace/progress.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { keepResults } from '../../../src/session/saved-results.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { dscInTerminal } from '../../support/terminal.ts';
+
+const startedAt = '2026-12-16T10:00:00.000Z';
+const passedAt = '2026-12-17T10:00:00.000Z';
+
+/** A course folder in session 3. The learner has passed two sessions, and has taken two hints in an incident. */
+async function courseMidway(): Promise<{ course: string; incident: string }> {
+  const course = await createWorkspace(await temporaryFolder(), ['typescript']);
+  await updateProgress(course, (progress) => {
+    progress.session = 3;
+    progress.sessions = {
+      1: { startedAt, passedAt, passedIn: ['ts', 'py'], runs: 4, hints: { a: 2, b: 1 } },
+      2: { startedAt, passedAt, runs: 3, hints: {} },
+      3: { startedAt, runs: 0, hints: {} },
+    };
+    progress.quizzes = { '01-what-is-ds': { right: 5, of: 8 }, '02-message-passing': { right: 7, of: 8 } };
+  });
+  await keepResults(course, 1, [], true);
+  const incident = join(course, 'on-call/session-1');
+  await createWorkspace(incident, ['typescript'], { incident: 'session-1' });
+  await updateProgress(incident, (progress) => {
+    progress.session = 1;
+    progress.sessions[1] = { startedAt: passedAt, runs: 0, hints: {} };
+  });
+  for (const hint of [1, 2]) expect((await dsc(['hint'], incident)).stdout).toContain(`Hint ${hint} of 3`);
+  return { course, incident };
+}
+
+async function screenOf(words: string[], cwd: string, columns: number): Promise<string> {
+  const { all } = await dscInTerminal(words, cwd, columns).ended;
+  return stripVTControlCharacters(all!).replaceAll('\r', '');
+}
+
+test("list shows each session's progress, and counts its incident's hints", async () => {
+  const { course } = await courseMidway();
+  const { stdout } = await dsc(['list'], course);
+  expect(stdout).toMatch(/Nobody answers +2026-12-16 +2026-12-17 +ts and py +5 +5 +12 of 16 +ch\. 1-2\n/);
+  expect(stdout).toMatch(/The work queue +2026-12-16 +2026-12-17 +3 +0 +ch\. 3\n/);
+  expect(stdout).toMatch(/cut in two\? +2026-12-16 +not yet +0 +0 /);
+  expect(stdout).toContain("You've passed 2 of 10 sessions.");
+
+  const details = (await dsc(['list', '1'], course)).stdout;
+  expect(details).toMatch(/Session +started 2026-12-16, passed 2026-12-17 in ts and py, 5 runs, 3 hints\n/);
+  expect(details).toMatch(/Quiz +12 of 16\n +On call +started 2026-12-17, 0 runs, 2 hints\n/);
+
+  const { sessions, ...folder } = json(await dsc(['list', '--json'], course));
+  expect(folder).toEqual({
+    workspace: course,
+    fromScratch: false,
+    languages: ['typescript'],
+    session: 3,
+    quizzes: { '01-what-is-ds': { right: 5, of: 8 }, '02-message-passing': { right: 7, of: 8 } },
+  });
+  expect(sessions[0]).toMatchObject({
+    number: 1,
+    startedAt,
+    passedAt,
+    passedIn: ['ts', 'py'],
+    runs: 5,
+    hints: { a: 2, b: 1 },
+    incidents: [{ id: 'session-1', hints: { 'session-1': 2 } }],
+  });
+});
+
+test('list fits in a terminal, and leaves out columns only if it has to', async () => {
+  const { course } = await courseMidway();
+  for (const [columns, firstLine] of [
+    [80, /^ +session +passed +in +runs +hints +quiz$/],
+    [50, /^ +session +passed$/],
+    [36, /^ ✔ +1 +Nobody answers$/],
+  ] as const) {
+    const lines = (await screenOf(['list'], course, columns)).split('\n');
+    expect(lines[0]).toMatch(firstLine);
+    expect(lines.filter((line) => widthOf(line) > columns)).toEqual([]);
+    expect(lines.length).toBeLessThan(24);
+  }
+});
+
+test("in an incident's folder, list shows that incident, but no checks", async () => {
+  const { incident } = await courseMidway();
+  const { stdout } = await dsc(['list'], incident);
+  expect(stdout).toMatch(/^On call: ".*"\n {2}started 2026-12-17, 0 runs, 2 hints\n/);
+  expect(json(await dsc(['list', '--json'], incident))).toMatchObject({ incident: 'session-1', session: 1 });
+  expect(await dsc(['list', '1'], incident)).toMatchObject({ exitCode: 2, stdout: '' });
+});
+
+test.each(['dsc.json', 'dsc-progress.jsonl'])("list works if an incident's %s is damaged", async (name) => {
+  const { course, incident } = await courseMidway();
+  await writeFile(join(incident, name), '{"at":');
+  expect(await dsc(['list'], course)).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringMatching(/ts and py +5 +3 /),
+  });
+});
