@@ -1,6 +1,6 @@
 /**
  * Runs the bad days of `dsc simulate` on solutions that are known to be right or wrong.
- *   node accuracy/bad-days.ts [--kind solutions|variants|mutants] [--session n] [--lang ts|py|mixed]
+ *   npm run accuracy -- bad-days [--kind solutions|variants|mutants] [--session n] [--lang ts|py|mixed]
  *     [--only id] [--every n] [--seeds n] [--seed n] [--from-scratch]
  * Solutions and variants must pass with every seed. If they do, it exits with 0. For mutants, it prints which
  * ones the bad days catch on their own. `--from-scratch` takes the seeds of the deeper search.

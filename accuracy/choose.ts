@@ -3,7 +3,7 @@ import { availableSessions } from '../src/course/lessons/sessions.ts';
 import type { Alteration, Of } from './alteration.ts';
 import { shareOf } from './shard.ts';
 
-/** The options that `npm run mutants` and `npm run variants` share, for `parseArgs`. */
+/** The options that `mutants.ts` and `variants.ts` share, for `parseArgs`. */
 export const CHOICE = {
   session: { type: 'string' },
   lang: { type: 'string' },

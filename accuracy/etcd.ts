@@ -1,7 +1,7 @@
 /**
  * Verifies a real etcd cluster with session 10's checks, faults included. If etcd fails a check, the check is
  * probably wrong.
- *   node accuracy/etcd.ts [--runs 1] [--seed n] [--only id]
+ *   npm run accuracy -- etcd [--runs 1] [--seed n] [--only id]
  * Needs `etcd` 3.4 or later (Debian: etcd-server). Exits with 1 if a check doesn't pass.
  */
 import { parseArgs } from 'node:util';

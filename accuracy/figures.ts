@@ -31,7 +31,7 @@ async function listedRow(): Promise<string[]> {
     '[wrong](mutants), with one plausible mistake each',
     format(mutants.length),
     `[${format(caught.length)} are caught](results/mutants.json), ${format(live.length)} of them only on live nodes, and ${format(deep.length)} only from scratch`,
-    '`npm run mutants`',
+    '`npm run accuracy -- mutants`',
   ];
 }
 
@@ -48,7 +48,7 @@ async function generatedRow(): Promise<string[]> {
     '[changed by mutation testers](generated), in every line that learners write',
     format(caught + equivalent + survived),
     results.join(', '),
-    '`npm run mutants -- --generate`',
+    '`npm run accuracy -- mutants --generate`',
   ];
 }
 
@@ -56,14 +56,19 @@ async function correctRows(): Promise<string[][]> {
   const variants = (await Promise.all((await availableSessions()).map(variantsOf))).flat();
   const controls = new Set(CONTROLS.map(({ id }) => id));
   return [
-    ['[correct](variants), in other styles', format(variants.length), 'all must pass', '`npm run variants`'],
+    [
+      '[correct](variants), in other styles',
+      format(variants.length),
+      'all must pass',
+      '`npm run accuracy -- variants`',
+    ],
     [
       '[whole systems](controls), written from the contract alone',
       format(controls.size),
       'all must pass',
-      '`npm run controls`',
+      '`npm run accuracy -- controls`',
     ],
-    ['[a real etcd](etcd), behind the API of session 10', '1', 'it must pass', '`npm run control:etcd`'],
+    ['[a real etcd](etcd), behind the API of session 10', '1', 'it must pass', '`npm run accuracy -- etcd`'],
   ];
 }
 

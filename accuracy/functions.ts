@@ -1,6 +1,6 @@
 /**
  * Calls the functions of correct solutions with many inputs: all of ours, and those in the file that a variant changes.
- *   node accuracy/functions.ts [--inputs 1000] [--session n] [--lang ts|py] [--only id] [--seed n]
+ *   npm run accuracy -- functions [--inputs 1000] [--session n] [--lang ts|py] [--only id] [--seed n]
  * Exits with 1 if a function fails.
  */
 import { parseArgs } from 'node:util';

@@ -1,7 +1,7 @@
 /**
  * Finds the runs in which each function's listed mutants do harm, and writes them to `lessons/session-NN/harmful-runs.ts`.
  * "See it break" tries those first, because learners make the same mistakes.
- *   node accuracy/harmful-runs.ts [session...]
+ *   npm run accuracy -- harmful-runs [session...]
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -36,7 +36,7 @@ await sideBySide(named.length > 0 ? named : await availableSessions(), async (se
   await workers.close();
   const file = join(lessonsPath(), sessionFolder(session), 'harmful-runs.ts');
   const comment =
-    '/** The runs that "see it break" tries first for each function. Don\'t edit this: run `npm run harmful-runs`. */';
+    '/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- harmful-runs`. */';
   await writeFile(file, `${comment}\nexport const harmfulRuns = ${JSON.stringify(found)};\n`);
   await execa('biome', ['format', '--write', file], { preferLocal: true });
 });

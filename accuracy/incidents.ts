@@ -1,6 +1,6 @@
 /**
  * Shows that every incident is what it claims to be, in both languages.
- *   npm run incidents -- [session-4 finale ...] [--lang py] [--every n]
+ *   npm run accuracy -- incidents [session-4 finale ...] [--lang py] [--every n]
  * Our fix has to pass the whole session, too. That's slow, so `--every` limits it to a share of the incidents.
  */
 import assert from 'node:assert/strict';

@@ -1,10 +1,10 @@
 /**
  * Verifies every mutant and says which function or check catches it.
- *   node accuracy/mutants.ts [--session n] [--lang ts|py] [--only id] [--every n]
+ *   npm run accuracy -- mutants [--session n] [--lang ts|py] [--only id] [--every n]
  *     [--runtime simulated|process|docker] [--by function|check] [--write]
- *   node accuracy/mutants.ts --from-scratch [--session n] [--lang ts|py] [--only id] [--every n] [--runtime ...]
- *   node accuracy/mutants.ts --show [--session n] [--lang ts|py] [--only id] [--every n] [--by function|check]
- *   node accuracy/mutants.ts --generate [--session n] [--lang ts|py] [--every n] [--write]
+ *   npm run accuracy -- mutants --from-scratch [--session n] [--lang ts|py] [--only id] [--every n] [--runtime ...]
+ *   npm run accuracy -- mutants --show [--session n] [--lang ts|py] [--only id] [--every n] [--by function|check]
+ *   npm run accuracy -- mutants --generate [--session n] [--lang ts|py] [--every n] [--write]
  * It begins with whatever caught the mutant last time. If that's no longer enough, it goes on like `dsc verify`,
  * and calls the functions first. With `--write`, every mutant goes through the functions and the checks, and the
  * results are written to results/mutants.json. Survivors go on to the deeper search, and then to local processes.

@@ -1,6 +1,6 @@
 /**
  * Judges the same code in a browser and on this machine, and compares the verdicts.
- *   node accuracy/page.ts [--kind solutions|mutants|variants] [--browser chromium|firefox|webkit]
+ *   npm run accuracy -- page [--kind solutions|mutants|variants] [--browser chromium|firefox|webkit]
  *     [--session n] [--lang ts|py] [--only id] [--every n] [--exact]
  * Both have to keep the same promises, and name the same failure in the same place. `--exact` compares every word.
  * With each solution, its starter has to ask for the first function. Exits with 1 if anything differs.

@@ -1,7 +1,7 @@
 /**
  * Repeats the same bad day over and over, in every session and language. Everything recorded about it must be the same
  * each time, down to the last byte.
- *   node accuracy/repeats.ts [--times 100] [--session n] [--lang ts|py]
+ *   npm run accuracy -- repeats [--times 100] [--session n] [--lang ts|py]
  * Other seeds run in between, and during the second half, every core is busy.
  */
 import type { ChildProcess } from 'node:child_process';

@@ -1,6 +1,6 @@
 /**
  * Looks for false failures: verifies the complete solutions over and over while every core is busy.
- *   node accuracy/soak.ts [--runs 50] [--session n] [--every n] [--runtime process|docker|both]
+ *   npm run accuracy -- soak [--runs 50] [--session n] [--every n] [--runtime process|docker|both]
  *     [--idle] [--stop] [--seed n]
  * The runs of a session alternate between languages, mixes of languages, and runtimes. With --stop, dsc
  * itself is suspended again and again for 0.5 to 5 s, as if by Ctrl-Z, and checks can be inconclusive. Any

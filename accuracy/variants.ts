@@ -1,6 +1,6 @@
 /**
  * Verifies correct solutions in other styles. Every check must pass.
- *   node accuracy/variants.ts [--session n] [--lang ts|py] [--only id] [--every n]
+ *   npm run accuracy -- variants [--session n] [--lang ts|py] [--only id] [--every n]
  *     [--runtime simulated|process|docker] [--from-scratch]
  * `--every 3` takes a third of them (shard.ts says which). Exits with 1 if a check doesn't pass.
  */

@@ -1,7 +1,7 @@
 /**
  * Looks for false verdicts in virtual time. Runs every check on every correct solution (ours in each mix of languages,
  * the variants, and the controls) with one seed after another. A run is one check in a world of its own.
- *   node accuracy/worlds.ts [--seeds 45] [--session n] [--only id] [--every n] [--seed n]
+ *   npm run accuracy -- worlds [--seeds 45] [--session n] [--only id] [--every n] [--seed n]
  * The default makes more than 100,000 runs. Exits with 1 if a run doesn't pass.
  */
 import { existsSync } from 'node:fs';

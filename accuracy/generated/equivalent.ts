@@ -2,7 +2,7 @@
 interface Equivalent {
   /** Under the language's code folder: `messaging/retry.ts`. */
   file: string;
-  /** As `npm run mutants -- --generate` prints it. */
+  /** As `npm run accuracy -- mutants --generate` prints it. */
   change: string;
   /** Why a client, a peer, or a restart can't see it. */
   why: string;

@@ -1,4 +1,4 @@
-/** The runs that "see it break" tries first for each function. Don't edit this: run `npm run harmful-runs`. */
+/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- harmful-runs`. */
 export const harmfulRuns = {
   join: [
     { id: 'bad-day', seed: 1 },

@@ -24,7 +24,7 @@ export async function checkChecks(session: number, catches: Catches): Promise<Pr
       ? [problemAt(file, chapter, `${broken}: correct "chapter" here, or the page in book/src`)]
       : [];
     if (!caughtBy.has(id) && !worthKeeping) {
-      const command = `npm run mutants -- --session ${session} --only <id> --write`;
+      const command = `npm run accuracy -- mutants --session ${session} --only <id> --write`;
       const add = `add one to accuracy/mutants/${folder}.ts, then ${command}`;
       problems.push(
         problemAt(

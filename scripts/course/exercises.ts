@@ -47,7 +47,7 @@ export async function checkExercises({ lesson, language, files }: Starter): Prom
 }
 
 function withoutMutant({ id, symbol }: Exercise, session: number, language: Language): Problem {
-  const command = `npm run mutants -- --session ${session} --only <id> --write`;
+  const command = `npm run accuracy -- mutants --session ${session} --only <id> --write`;
   const message = `no mutant has a mistake in ${symbol} (${id}): add one, then ${command}`;
   return problemAt(`accuracy/mutants/${sessionFolder(session)}.ts`, `export const ${language}`, message);
 }

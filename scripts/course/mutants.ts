@@ -29,7 +29,7 @@ export async function checkMutants(session: number, catches: Catches): Promise<P
     }
   }
   for (const mutant of mutants.filter((each) => !catches.has(nameOf(each)))) {
-    const command = `npm run mutants -- --session ${session} --only ${mutant.id} --write`;
+    const command = `npm run accuracy -- mutants --session ${session} --only ${mutant.id} --write`;
     const message = `no check is known to catch ${mutant.id} in ${mutant.language}: ${command}`;
     problems.push(problemAt(fileOf('mutants', session), `id: '${mutant.id}'`, message));
   }

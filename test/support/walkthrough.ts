@@ -24,8 +24,8 @@ const PARTS = {
 export type StorySession = keyof typeof PARTS;
 
 /**
- * The checks that need live nodes. All others pass or fail in virtual time, no matter where the nodes run, and `npm run
- * variants` runs them on the same solutions.
+ * The checks that need live nodes. All others pass or fail in virtual time, no matter where the nodes run, and
+ * `npm run accuracy -- variants` runs them on the same solutions.
  */
 async function liveChecks(session: StorySession): Promise<string> {
   const checks = (await loadChecks(session)).filter(({ live }) => live !== undefined);

@@ -19,7 +19,7 @@ test.each([
   'npx dsc call node1 PUT /a "value=$HOME"',
   'npx dsc call node1 PUT /a -d @a.json',
   'npx dsc call node1 PUT /a -d ""',
-  'npm run mutants -- --write',
+  'npm run accuracy -- mutants --write',
 ])('%s is allowed only with a note', (text) => {
   expect(problemOf({ text, hasNote: false })).toContain('Unix shell');
   expect(problemOf({ text, hasNote: true })).toBeUndefined();

@@ -124,7 +124,7 @@ const BREAKS = [
     from: /^ +worthKeeping:\s+.*\n/m,
     to: '',
     problem:
-      /^lessons\/session-01\/checks\/stops-politely.ts:\d+: no mutant .* npm run mutants -- --session 1 /,
+      /^lessons\/session-01\/checks\/stops-politely.ts:\d+: no mutant .* npm run accuracy -- mutants --session 1 /,
   },
 ];
 

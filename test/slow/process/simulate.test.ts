@@ -22,7 +22,7 @@ const FORGETFUL = {
 
 const options = { workers, firstSeed: 1, onProgress: () => {}, signal: new AbortController().signal };
 
-// One session of each system. `npm run bad-days` tries all sessions, and many more seeds.
+// One session of each system. `npm run accuracy -- bad-days` tries all sessions, and many more seeds.
 test.each([1, 2, 5, 7, 10])('the solution for session %i survives its bad days', async (session) => {
   const simulation = await writtenSolution(session);
   const { result, runs } = await simulate({ ...simulation, ...options, seeds: 2 });
