@@ -3,7 +3,8 @@ import type { ComposeModel } from '../stack/compose/model.ts';
 import { useTransport } from '../stack/http.ts';
 import { findLinks } from '../stack/links.ts';
 import { createControl } from '../stack/wire/control.ts';
-import { drive, enter, transportOf } from './node/host.ts';
+import { drive, enter } from './node/host.ts';
+import { transportOf } from './node/transport.ts';
 import { type MakeNode, type Recording, SimulatedRuntime } from './runtime.ts';
 import type { World } from './world/world.ts';
 
