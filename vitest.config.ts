@@ -28,6 +28,7 @@ function project(folder: string, groupOrder = 0) {
 
 export default defineConfig({
   test: {
+    globalSetup: ['test/support/build-bundle.ts'],
     projects: [
       project('test/unit'),
       project('test/smoke'),

@@ -1,15 +1,13 @@
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 
-/** A checkout runs `src/`. The published package runs `dist/src/`. */
-const built = import.meta.filename.endsWith('.js');
+/** Whether this code runs from `dist/bundle/` rather than from `src/`. */
+export const isBundled = import.meta.filename.endsWith('.js');
 
-const root = join(import.meta.dirname, built ? '../../..' : '../..');
-
-/** The extension of this package's own modules, for imports with a computed path. */
-export const moduleExtension = built ? '.js' : '.ts';
+/** Both `src/machine/` and `dist/bundle/` are two levels below it. */
+const root = join(import.meta.dirname, '../..');
 
 /**
+ * Finds one of dsc's own files. Other modules can't use their `import.meta` for that, because bundling moves them.
  * @param parts a path inside this package, e.g. `compose/01-queue`
  * @returns the absolute path
  */
@@ -17,12 +15,7 @@ export function packagePath(...parts: string[]): string {
   return join(root, ...parts);
 }
 
-/** The same as a URL, which `import` needs on Windows. */
-export function packageUrl(path: string): string {
-  return pathToFileURL(packagePath(path)).href;
-}
-
-/** The folder with the lessons' modules. */
+/** The folder with the lessons. */
 export function lessonsPath(...parts: string[]): string {
-  return built ? packagePath('dist', 'lessons', ...parts) : packagePath('lessons', ...parts);
+  return packagePath('lessons', ...parts);
 }

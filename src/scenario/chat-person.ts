@@ -1,6 +1,8 @@
 /** A person in a scenario. They use the chat's own client, on a connection that steps can disturb. */
+
+import { createRequire } from 'node:module';
 import type { Lesson } from '../course/lessons/lesson.ts';
-import { packageUrl } from '../machine/package-root.ts';
+import { packagePath } from '../machine/package-root.ts';
 import type { Fault } from '../stack/faults/fault.ts';
 import { ROOM, type Screen, watchScreen } from './chat-screen.ts';
 
@@ -27,8 +29,9 @@ interface ClientSocket {
   cut(): void;
 }
 
-export async function loadChatClient(): Promise<ChatClientClass> {
-  return (await import(packageUrl('solutions/chat/page/chat-client.js'))).ChatClient;
+export function loadChatClient(): ChatClientClass {
+  const file = packagePath('solutions/chat/page/chat-client.js');
+  return createRequire(file)(file).ChatClient;
 }
 
 /** The server of each person in a chat. Empty for any other system. */
@@ -40,10 +43,8 @@ export function peopleOf({ system }: Lesson, nodes: readonly string[]): Record<s
  * @param servers from `peopleOf`
  * @returns a function that lets all of them join. It loads no file, so it can run in virtual time.
  */
-export async function preparePeople(
-  servers: Record<string, string>,
-): Promise<(trial: Trial) => Map<string, Person>> {
-  const Client = await loadChatClient();
+export function preparePeople(servers: Record<string, string>): (trial: Trial) => Map<string, Person> {
+  const Client = loadChatClient();
   return (trial) =>
     new Map(Object.entries(servers).map(([name, server]) => [name, new Person(name, server, trial, Client)]));
 }

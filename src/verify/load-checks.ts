@@ -1,8 +1,7 @@
-import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { importLessonModule, loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
-import { lessonsPath, moduleExtension } from '../machine/package-root.ts';
+import { hasLessonModule, importLessonModule, lessonModulesIn } from '../course/lessons/lesson-modules.ts';
+import { loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
+import { lessonsPath } from '../machine/package-root.ts';
 import type { Benchmark, Check } from './check.ts';
 import { readSection } from './contract.ts';
 import type { Predict } from './predictions/prediction.ts';
@@ -47,9 +46,9 @@ async function loadListed(session: number, lessons: string): Promise<Listed[]> {
   await loadLesson(session, lessons);
   const folder = join(lessons, sessionFolder(session), 'checks');
   const { order } = await importFrom<{ order?: Record<string, string> }>(folder, ORDER);
-  if (!order) throw new Error(`${join(folder, ORDER)}${moduleExtension} doesn't export "order"`);
+  if (!order) throw new Error(`${join(folder, ORDER)}.ts doesn't export "order"`);
   const ids = Object.keys(order);
-  const present = await checkFiles(folder);
+  const present = lessonModulesIn(folder).filter((name) => name !== ORDER && !name.startsWith('_'));
   const unlisted = present.filter((id) => !ids.includes(id));
   const missing = ids.filter((id) => !present.includes(id));
   if (unlisted.length > 0) throw new Error(`missing from the order in ${folder}: ${unlisted.join(', ')}`);
@@ -78,7 +77,7 @@ export type HarmfulRuns = Record<string, { id: string; seed: number }[]>;
 /** Reads `harmful-runs.ts` in the session's folder. Without one, the search for damage is only slower. */
 export async function loadHarmfulRuns(session: number): Promise<HarmfulRuns> {
   const folder = join(lessonsPath(), sessionFolder(session));
-  if (!existsSync(join(folder, `harmful-runs${moduleExtension}`))) return {};
+  if (!hasLessonModule(join(folder, 'harmful-runs.ts'))) return {};
   return (await importFrom<{ harmfulRuns: HarmfulRuns }>(folder, 'harmful-runs')).harmfulRuns;
 }
 
@@ -86,17 +85,9 @@ async function loadCheck(folder: string, id: string): Promise<Check> {
   const { check } = await importFrom<{ check?: Check }>(folder, id);
   if (check?.id === id) return check;
   const problem = check ? `has the id "${check.id}"` : 'doesn\'t export "check"';
-  throw new Error(`${join(folder, id)}${moduleExtension} ${problem}`);
-}
-
-async function checkFiles(folder: string): Promise<string[]> {
-  const names = await readdir(folder);
-  return names
-    .filter((name) => name.endsWith(moduleExtension) && !name.startsWith('_'))
-    .map((name) => name.slice(0, -moduleExtension.length))
-    .filter((id) => id !== ORDER);
+  throw new Error(`${join(folder, id)}.ts ${problem}`);
 }
 
 function importFrom<T>(folder: string, name: string): Promise<T> {
-  return importLessonModule(join(folder, name + moduleExtension));
+  return importLessonModule(join(folder, `${name}.ts`));
 }

@@ -5,7 +5,7 @@ import { withLock } from '../../src/machine/files/lock.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 /**
- * Packs this checkout, once for all test files of a run, because packing rebuilds `dist/`.
+ * Packs this checkout, once for all test files of a run, because packing rebuilds the book.
  * @returns the tarball's path
  */
 export async function packedTarball(): Promise<string> {

@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { packageUrl } from '../../src/machine/package-root.ts';
+import { packagePath } from '../../src/machine/package-root.ts';
 
-const { ChatClient } = await import(packageUrl('solutions/chat/page/chat-client.js'));
+const { ChatClient } = await import(packagePath('solutions/chat/page/chat-client.js'));
 
 /** What can happen to the first attempt to send a message. */
 const MISHAPS: Record<string, (socket: WebSocket, clientMessageId: string) => void> = {

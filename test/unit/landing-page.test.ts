@@ -13,7 +13,9 @@ test('the landing page starts the course in the same way as the README', async (
 test("the README's setup is one npm script, so that it works in every shell", async () => {
   const [, script = ''] =
     /<!-- start-command -->\n```\nnpm run (\w+)\n```/.exec(await read('README.md')) ?? [];
-  expect(JSON.parse(await read('package.json')).scripts[script]).toMatch(/^npm ci && npx dsc start /);
+  expect(JSON.parse(await read('package.json')).scripts[script]).toMatch(
+    /^npm ci && npm run build && npx dsc start /,
+  );
 });
 
 test.each(['README.md', 'book/src/index.md', 'book/src/introduction.md'])(

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
+import { UNBUNDLED_PACKAGES } from '../../src/machine/bundle/programs.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 interface Locked {
@@ -31,7 +32,9 @@ test.each(['darwin arm64', 'darwin x64', 'linux arm64', 'linux x64', 'win32 x64'
 );
 
 test('everything that learners install is in the tarball, or has an exact version', () => {
-  const downloaded = locked.filter(({ dev, inBundle }) => !dev && !inBundle);
+  const downloaded = [...UNBUNDLED_PACKAGES, ...Object.keys(root.optionalDependencies ?? {})]
+    .map((name) => packages[`node_modules/${name}`]!)
+    .filter(({ inBundle }) => !inBundle);
   const ranges = [root, ...downloaded].flatMap((each) =>
     Object.entries({ ...each.dependencies, ...each.optionalDependencies, ...each.devDependencies }),
   );

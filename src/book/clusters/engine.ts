@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { Script } from 'node:vm';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
@@ -6,7 +5,7 @@ import type { Sources } from '../../course/derive/our-versions.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder, writeTree } from '../../machine/files/files.ts';
-import { moduleExtension, packagePath } from '../../machine/package-root.ts';
+import { packagePath } from '../../machine/package-root.ts';
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { buildPageProgram, FOR_PAGES, WIRE_FOR_PAGES } from '../../simulator/browser/bundle.ts';
 import type { Story } from '../../web/player/story.ts';
@@ -14,7 +13,7 @@ import type { Story } from '../../web/player/story.ts';
 /** The code that simulates clusters in pages, as an expression: the module `observe/playback/cluster-run.ts`. */
 export async function engineForPages(): Promise<string> {
   const { build } = await import('esbuild');
-  const entry = join(import.meta.dirname, `../../observe/playback/cluster-run${moduleExtension}`);
+  const entry = packagePath('src/observe/playback/cluster-run.ts');
   const { outputFiles } = await build({ ...FOR_PAGES, entryPoints: [entry], globalName: 'engine' });
   return `(() => { ${outputFiles[0]!.text}; return engine; })()`;
 }

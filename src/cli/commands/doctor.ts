@@ -3,7 +3,7 @@ import { freemem, machine, release, type } from 'node:os';
 import { relative } from 'node:path';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
-import { packagePath } from '../../machine/package-root.ts';
+import { isBundled, packagePath } from '../../machine/package-root.ts';
 import { findPython, hasPackages } from '../../machine/python.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { asUserError } from '../../machine/system-error.ts';
@@ -23,6 +23,13 @@ import type { OptionsOf } from '../program/program.ts';
 const ENOUGH_MEMORY_MB = 700;
 const ENOUGH_DISK_MB = 2_000;
 
+const UNBUNDLED: Finding = {
+  subject: 'Speed',
+  state: 'note',
+  text: 'dsc runs from its sources, which is slower.',
+  fix: "In dsc's clone: npm run build",
+};
+
 /**
  * `dsc doctor`: shows what this machine has and what's missing, and undoes faults that a crash left behind.
  * With --prepare, it first gets the machine ready for a class without a network.
@@ -33,6 +40,7 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
   const findings = [
     good('Version', `${version} on ${type()} ${release()} (${machine()})`),
     good('Node', `${process.version} at ${process.execPath}`),
+    ...(isBundled ? [] : [UNBUNDLED]),
     ...(await docker(options, context)),
     await python(),
     memory(),

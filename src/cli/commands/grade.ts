@@ -9,8 +9,8 @@ import { gradeClass } from '../../grade/grade-class.ts';
 import { withTotals } from '../../grade/reports.ts';
 import { rubricOf, weigh } from '../../grade/rubric.ts';
 import { findUploads } from '../../grade/uploads/uploads.ts';
+import { programFile } from '../../machine/bundle/programs.ts';
 import { withLock } from '../../machine/files/lock.ts';
-import { moduleExtension } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { tables } from '../grade/tables.ts';
@@ -45,7 +45,7 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
     rubric: options.weights ? await weigh(usual, resolve(cwd, options.weights)) : usual,
     uploads: await findUploads(places),
     output,
-    program: join(import.meta.dirname, '..', 'grade', `box${moduleExtension}`),
+    program: programFile('box'),
     usesContainers: options.container === true,
     additions: options.extend ? await readFile(resolve(cwd, options.extend), 'utf8') : '',
     timeout: options.timeout,

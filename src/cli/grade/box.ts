@@ -11,7 +11,7 @@ import { formatLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Box } from '../../grade/boxes/act.ts';
 import { judgeAct } from '../../grade/boxes/act.ts';
-import type { ActRequest } from '../../grade/boxes/protocol.ts';
+import type { ActReport, ActRequest } from '../../grade/boxes/protocol.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { VerifyResult } from '../../verify/result.ts';
@@ -23,16 +23,18 @@ const box: Box = { workspace: join(process.argv[2]!, 'course'), user: Number(pro
 process.umask(0o022);
 // The input ends only if `dsc grade` is gone.
 const input = createInterface(process.stdin).on('close', () => process.exit(ExitCode.interrupted));
-try {
+judge().then(
+  (report) => process.stdout.write(`\n${JSON.stringify(report)}\n`, () => process.exit(ExitCode.ok)),
+  (error: Error) => process.stderr.write(`${error.message}\n`, () => process.exit(ExitCode.environment)),
+);
+
+async function judge(): Promise<ActReport> {
   const lines = on(input, 'line');
   // The first line doesn't count, because some engines put the body of dockerode's own request there.
   await lines.next();
   const [line] = (await lines.next()).value!;
   const request: ActRequest = JSON.parse(line);
-  const report = await judgeAct(request, box, (result, lesson) => feedbackFor(result, lesson, request));
-  process.stdout.write(`\n${JSON.stringify(report)}\n`, () => process.exit(ExitCode.ok));
-} catch (error) {
-  process.stderr.write(`${(error as Error).message}\n`, () => process.exit(ExitCode.environment));
+  return judgeAct(request, box, (result, lesson) => feedbackFor(result, lesson, request));
 }
 
 /** What `dsc verify` would tell the learner. */

@@ -1,3 +1,4 @@
+import { withSourcePlaces } from '../../machine/bundle/stack-traces.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
@@ -26,7 +27,7 @@ export function renderError(thrown: unknown, style: ErrorStyle): string {
     error instanceof NodeDidNotStart
       ? startFailures(error.failures, { ...style, shownPath: shown })
       : whatWhyFix(error, style);
-  if (verbose) lines.push('', paint.dim(stackOf(thrown)));
+  if (verbose) lines.push('', paint.dim(withSourcePlaces(stackOf(thrown))));
   return lines.join('\n');
 }
 

@@ -1,13 +1,13 @@
 import { readFile, realpath, writeFile } from 'node:fs/promises';
 import inspector from 'node:inspector';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { serialize } from 'node:v8';
 import { execa } from 'execa';
 import { findFunction } from '../../course/derive/our-versions.ts';
 import { courseLanguages, exerciseFile, type Language, languageOf } from '../../course/lessons/languages.ts';
+import { programFile } from '../../machine/bundle/programs.ts';
 import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
-import { moduleExtension, packagePath } from '../../machine/package-root.ts';
+import { packagePath } from '../../machine/package-root.ts';
 import { printable } from '../../machine/printable.ts';
 import { pythonEnvironment } from '../../machine/python.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -156,7 +156,6 @@ async function runCall(
     const text = printable(`${ending.join('\n')}\n`, context.paint.level > 0);
     return writeFile(context.env.DSC_CALL_FILE, JSON.stringify({ ...forPython, ending: text }));
   }
-  const entry = new URL(`../../verify/functions/debugged-call${moduleExtension}`, import.meta.url);
   const { program, args, ...settings } =
     language === 'python'
       ? {
@@ -165,7 +164,7 @@ async function runCall(
           cwd: dsc,
           env: ENVIRONMENT,
         }
-      : { program: process.execPath, args: [fileURLToPath(entry)], cwd: call.folder };
+      : { program: process.execPath, args: [programFile('debugged-call')], cwd: call.folder };
   const file = join(createTemporaryFolder('debug'), 'call');
   await runInForeground(async (interrupted) => {
     // A Ctrl-C that comes before the process exists has to end it, too. In pdb, Ctrl-C only leads to the prompt.

@@ -1,13 +1,7 @@
-import { join } from 'node:path';
-import { lessonsPath, moduleExtension } from '../../machine/package-root.ts';
+import { lessonsPath } from '../../machine/package-root.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import {
-  availableSessions,
-  importLessonModule,
-  loadLesson,
-  parseSession,
-  sessionFolder,
-} from '../lessons/sessions.ts';
+import { importLessonModule } from '../lessons/lesson-modules.ts';
+import { availableSessions, loadLesson, parseSession, sessionFolder } from '../lessons/sessions.ts';
 import type { Incident } from './incident.ts';
 
 /** The id of the incident that ends the course. It runs on the last session's code. */
@@ -37,9 +31,5 @@ export async function loadIncident(typed: string): Promise<LoadedIncident> {
 
 /** The absolute path of the module with an incident's data. */
 export function incidentModule({ id, lesson }: Pick<LoadedIncident, 'id' | 'lesson'>): string {
-  return join(
-    lessonsPath(),
-    sessionFolder(lesson.number),
-    (id === FINALE ? FINALE : 'incident') + moduleExtension,
-  );
+  return lessonsPath(sessionFolder(lesson.number), id === FINALE ? `${FINALE}.ts` : 'incident.ts');
 }

@@ -93,7 +93,7 @@ const LAUNCH = {
       ...IN_TERMINAL,
       program: `${ROOT}/run-dsc.js`,
       args: ['verify', '--debug', '--lang', 'ts'],
-      skipFiles: ['<node_internals>/**', '**/src/{simulator,verify}/**'],
+      skipFiles: ['<node_internals>/**', '**/dist/bundle/**', '**/src/{simulator,verify}/**'],
     },
     {
       name: 'Failing call (Python)',

@@ -1,8 +1,10 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { programFile } from '../bundle/programs.ts';
 import { cacheFolder } from '../files/cache-folder.ts';
-import { moduleExtension, packagePath } from '../package-root.ts';
+import { packagePath } from '../package-root.ts';
 import type { ProcessControl, ProcessIdentity } from './process-control.ts';
 import { Access, listProcesses, type WindowsProcess, withProcess } from './windows-api.ts';
 
@@ -30,7 +32,7 @@ export const windows: ProcessControl = {
     }),
   stoppable({ NODE_OPTIONS = '', PYTHONPATH, ...others }) {
     mkdirSync(sigtermFolder(), { recursive: true });
-    const preload = new URL(`./sigterm-preload${moduleExtension}`, import.meta.url);
+    const preload = pathToFileURL(programFile('sigterm-preload'));
     return {
       ...others,
       DSC_SIGTERM_FOLDER: sigtermFolder(),

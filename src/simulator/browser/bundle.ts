@@ -1,9 +1,8 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { writeTree } from '../../machine/files/files.ts';
-import { moduleExtension } from '../../machine/package-root.ts';
+import { packagePath } from '../../machine/package-root.ts';
 import { buildProgram } from '../node/program.ts';
 import { PARAMETERS } from '../world/program-process.ts';
 
@@ -17,10 +16,10 @@ const MODULES: Readonly<Record<string, string>> = {
 };
 
 /** Parts of the wire that do nothing in a page. */
-const UNUSED = /^\.\/(puppet-calls|resolve)\.[jt]s$/;
+const UNUSED = /^\.\/(puppet-calls|resolve)\.ts$/;
 
 /** The code that expects to be in the simulated world: the runtime, the wire, and the faults. */
-const IN_WORLD = /[\\/](simulator[\\/]runtime|stack[\\/]((wire|faults)[\\/])?[\w-]+)\.[jt]s$/;
+const IN_WORLD = /[\\/](simulator[\\/]runtime|stack[\\/]((wire|faults)[\\/])?[\w-]+)\.ts$/;
 
 /** @param importers the files that get these modules */
 const nodeFor = (importers: RegExp): Plugin => ({
@@ -87,5 +86,5 @@ export async function buildPageProgram(folder: string, system: string): Promise<
 }
 
 function pageModule(name: string): string {
-  return join(import.meta.dirname, `${name}${moduleExtension}`);
+  return packagePath('src/simulator/browser', `${name}.ts`);
 }

@@ -5,8 +5,9 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { MAVEN_IMAGE, RUST_IMAGE } from '../../course/workspace/program-templates.ts';
+import { BUNDLE_FOLDER, UNBUNDLED_PACKAGES } from '../../machine/bundle/programs.ts';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
-import { moduleExtension, packagePath } from '../../machine/package-root.ts';
+import { isBundled, packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { isLeftOut } from '../code-version.ts';
 import type { Report } from '../runtime.ts';
@@ -21,8 +22,8 @@ import type { BaseLanguage } from './names.ts';
 export const DSC_IN_IMAGE = 'opt/dsc';
 
 const FOLDERS = [
-  ...(moduleExtension === '.js' ? ['dist/src', 'dist/lessons'] : ['src', 'lessons']),
-  ...['solutions', 'python/solutions', 'python/simulation', 'compose', 'book/src/promises'],
+  isBundled ? BUNDLE_FOLDER : 'src',
+  ...['lessons', 'solutions', 'python/solutions', 'python/simulation', 'compose', 'book/src/promises'],
 ];
 
 /** Large packages that a judge never loads. */
@@ -116,6 +117,7 @@ async function dependenciesOf(
 ): Promise<ImageFile[]> {
   const missing = Object.keys(manifestOf(folder).dependencies ?? {})
     .filter((name) => !NOT_NEEDED.test(name))
+    .filter((name) => !isBundled || UNBUNDLED_PACKAGES.includes(name))
     .map((name) => [name, findPackage(name, folder)!] as const)
     .filter(([name, found]) => above.get(name) !== found);
   const visible = new Map([...above, ...missing]);

@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import type Dockerode from 'dockerode';
+import { programFile } from '../../machine/bundle/programs.ts';
+import { isBundled } from '../../machine/package-root.ts';
 import type { ComposeModel } from '../compose/model.ts';
 import type { Placement } from '../runtime.ts';
 import type { WireClient } from '../wire/client.ts';
@@ -15,9 +17,6 @@ import { hasImage } from './listing.ts';
 import { readLog } from './logs.ts';
 import { names, OFFICIAL_IMAGES, ROLE_LABEL } from './names.ts';
 
-/** The wire runs from source in a checkout, and as compiled code in the published package. */
-const EXTENSION = import.meta.filename.slice(-3);
-
 /** How long to wait for the wire's first response, ms. */
 const WIRE_WITHIN_MS = 20_000;
 
@@ -28,18 +27,16 @@ const WIRE_WITHIN_MS = 20_000;
 export async function wireImage(engine: Engine, model: ComposeModel, signal?: AbortSignal): Promise<string> {
   const base =
     model.services.map(({ build }) => build?.args.NODE_IMAGE).find((image) => image) ?? OFFICIAL_IMAGES.node;
-  const files = await filesBelow(
-    join(import.meta.dirname, '..', 'wire'),
-    'wire/',
-    (name) => name.includes('.') && !name.endsWith(EXTENSION),
-  );
+  const program = programFile('wire');
+  const main = basename(program);
+  const files = await filesBelow(dirname(program), 'wire/', (name) => isBundled && name !== main);
   const dockerfile = [
     `FROM ${base}`,
     'WORKDIR /wire',
     'COPY package.json .',
     'COPY wire .',
     'USER 10001:10001',
-    `ENTRYPOINT ["node", "main${EXTENSION}"]`,
+    `ENTRYPOINT ["node", "${main}"]`,
     '',
   ].join('\n');
   const hash = createHash('sha256').update(dockerfile);

@@ -14,6 +14,6 @@ export async function chatClient(
   const { host } = new URL(await stack.ownUrl(node));
   const service = stack.model.services.find(({ name }) => name === node);
   const heartbeatMs = Number(service?.environment.HEARTBEAT_MS) || DEFAULT_HEARTBEAT_MS;
-  const Client = await loadChatClient();
+  const Client = loadChatClient();
   return new Client({ server: host, userId, roomId, heartbeatMs });
 }

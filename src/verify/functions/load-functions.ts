@@ -1,10 +1,10 @@
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Language } from '../../course/lessons/languages.ts';
-import { importLessonModule, sessionFolder } from '../../course/lessons/sessions.ts';
-import { lessonsPath, moduleExtension } from '../../machine/package-root.ts';
+import { hasLessonModule, importLessonModule } from '../../course/lessons/lesson-modules.ts';
+import { sessionFolder } from '../../course/lessons/sessions.ts';
+import { lessonsPath } from '../../machine/package-root.ts';
 import type { FunctionCheck, FunctionDescription, HintTexts } from './function-check.ts';
 import { lookUpHint, parseHints } from './hints.ts';
 import { formatName, sameName } from './names.ts';
@@ -16,8 +16,8 @@ import { formatName, sameName } from './names.ts';
  * @throws Error if a function has no hints
  */
 export async function loadFunctions(session: number, language: Language): Promise<FunctionCheck[]> {
-  const file = join(lessonsPath(), sessionFolder(session), 'functions', `order${moduleExtension}`);
-  if (!existsSync(file)) return [];
+  const file = join(lessonsPath(), sessionFolder(session), 'functions', 'order.ts');
+  if (!hasLessonModule(file)) return [];
   const { functions } = await importLessonModule<{ functions: FunctionDescription[] }>(file);
   const hintTexts = await loadHints(session, functions);
   return functions.map((each) => ({

@@ -31,7 +31,7 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
   const conclusive = !need && !incident?.harmIsDelay;
   const venue = venueOf(lesson, nodes);
   const lines = parseScenario(plan.source, venue);
-  const gather = await preparePeople(peopleOf(lesson, nodes));
+  const gather = preparePeople(peopleOf(lesson, nodes));
   return {
     id,
     promise,

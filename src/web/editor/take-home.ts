@@ -25,7 +25,13 @@ export function takeHome(session: number, language: Language): HTMLElement {
       button(`Download ${WORK_FILE}`, download, { class: 'work-link' }),
       ', which has your code from every session.',
     ),
-    step(`Get the course. You need ${needs}.`, `git clone ${SITE.repository} dsc`, 'cd dsc', 'npm ci'),
+    step(
+      `Get the course. You need ${needs}.`,
+      `git clone ${SITE.repository} dsc`,
+      'cd dsc',
+      'npm ci',
+      'npm run build',
+    ),
     step('Move the file into that folder, and start your nodes.', `npx dsc start ${WORK_FILE}`),
   ];
   const summary = element('summary', {}, 'Continue on your computer');

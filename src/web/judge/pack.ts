@@ -1,5 +1,5 @@
 import type { Language } from '../../course/lessons/languages.ts';
-import { bundledLessons } from '../../course/lessons/sessions.ts';
+import { bundledLessons } from '../../course/lessons/lesson-modules.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { NodeProgram } from '../../verify/pool/jobs.ts';
 import { mount } from '../node/files.ts';
@@ -18,10 +18,7 @@ export interface Pack {
 export async function loadPack(session: number): Promise<Pack> {
   const pack: Pack = (await import(new URL(`session-${session}.js`, location.href).href)).default;
   mount(packagePath(), Object.entries(pack.texts));
-  for (const [path, module] of Object.entries(pack.modules)) {
-    mount(packagePath(), [[path, '']]);
-    bundledLessons.set(packagePath(path), module);
-  }
+  for (const [path, module] of Object.entries(pack.modules)) bundledLessons.set(path, async () => module);
   for (const [name, code] of Object.entries(pack.packages)) packages.set(name, code);
   return pack;
 }

@@ -1,13 +1,18 @@
 import { createHash } from 'node:crypto';
-import { readFile, rm } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+import { globSync } from 'node:fs';
+import { copyFile, readFile, rm } from 'node:fs/promises';
+import { basename, delimiter, join, relative } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { dsc, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { filesBelow } from '../../support/files-below.ts';
 import { packedTarball } from '../../support/tarball.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+/** The one that comes with Node 22.19. */
+const NPM_OF_OLDEST_NODE = 'npm@10.9.3';
 
 let tarball: string;
 beforeAll(async () => {
@@ -16,15 +21,20 @@ beforeAll(async () => {
 
 const readJson = async (...path: string[]) => JSON.parse(await readFile(join(...path), 'utf8'));
 
-test("the tarball has the lockfile's packages, and no large file twice", async () => {
+test("the tarball has the lockfile's packages with their licenses, and no large file twice", async () => {
   const folder = await temporaryFolder();
   await execa('tar', ['xzf', tarball, '--strip-components=1'], { cwd: folder });
   const { packages } = await readJson(packagePath('package-lock.json'));
-  const bundled = Object.keys(packages).filter((path) => packages[path].inBundle);
-  expect(bundled).toContain('node_modules/docker-modem');
-  for (const path of bundled) {
+  const { dependencies, inlinedDependencies } = await readJson(folder, 'package.json');
+  expect({ ...dependencies, ...inlinedDependencies }).toEqual(packages[''].dependencies);
+  expect((await readJson(packagePath('package.json'))).dependencies).toEqual(packages[''].dependencies);
+  for (const path of Object.keys(packages).filter((path) => packages[path].inBundle)) {
     expect((await readJson(folder, path, 'package.json')).version, path).toBe(packages[path].version);
   }
+  const licenses = await readFile(join(folder, 'dist/bundle/LICENSES.txt'), 'utf8');
+  for (const name of [...Object.keys(inlinedDependencies), 'docker-modem'])
+    expect(licenses).toContain(`# ${name} ${packages[`node_modules/${name}`].version}\n`);
+  expect(licenses).not.toContain('undefined');
 
   const first = new Map<string, string>();
   for (const path of (await filesBelow(folder)).map((file) => relative(folder, file))) {
@@ -42,6 +52,30 @@ test('the tarball satisfies publint, and has neither the editor nor Pyodide', as
   const { stdout: paths } = await execa('tar', ['tzf', tarball], { lines: true });
   expect(paths.filter((path) => /pyodide|codemirror|(web|assets)\/(editor|judge)\//.test(path))).toEqual([]);
 });
+
+test("on the oldest Node, the instructors' page installs it without a warning, and it works offline", async () => {
+  const tools = await temporaryFolder();
+  const oldest = `${(await readJson(packagePath('package.json'))).engines.node.replace('>=', '')}.0`;
+  const node = `node-${process.platform}-${process.arch}@${oldest}`;
+  await execa`npm install --prefix ${tools} --ignore-scripts ${node} ${NPM_OF_OLDEST_NODE}`;
+  const folder = await temporaryFolder();
+  const course = join(folder, 'dsc-course');
+  const PATH = [join(tools, 'node_modules/.bin'), process.env.PATH].join(delimiter);
+  // The checkout's own .npmrc hides warnings.
+  const env = { ...TEST_ENVIRONMENT, PATH, npm_config_loglevel: 'warn' };
+  const teaching = await readFile(packagePath('book/src/reference/teaching.md'), 'utf8');
+  await copyFile(tarball, join(folder, basename(tarball)));
+  const installed = await execa(/^npm install .*/m.exec(teaching)![0], { cwd: folder, env, shell: true });
+  expect(installed.stderr).not.toMatch(/warn/i);
+  expect(globSync('node_modules/**/binding.gyp', { cwd: folder })).toEqual([]);
+
+  const run = (cwd: string) => execa({ cwd, env: { ...env, npm_config_offline: 'true' } });
+  onTestFinished(async () => void (await dsc(['stop'], course)));
+  expect((await run(folder)`npx dsc doctor`).stdout).toContain(`v${oldest} at`);
+  await run(folder)`npx dsc start session-3 --yes --runtime process --no-book`;
+  await writeSolution(course, 3);
+  expect(await run(course)`npx dsc verify`).toMatchObject({ exitCode: 0, stderr: '' });
+}, 600_000);
 
 test('a course folder from the tarball works after the npx cache is wiped, and after npm ci', async () => {
   const folder = await temporaryFolder();

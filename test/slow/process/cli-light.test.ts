@@ -1,5 +1,6 @@
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { buildProgram } from '../../../src/cli/program/program.ts';
@@ -46,17 +47,22 @@ async function workspaceOfSession1(starter: 'course' | 'fixture' = 'fixture'): P
   return workspace;
 }
 
-async function packagesLoadedBy(words: readonly string[], cwd: string): Promise<string[]> {
-  const file = join(await temporaryFolder(), 'loaded.json');
-  await execa(
-    process.execPath,
-    ['--import', packagePath('test/support/loaded-packages.mjs'), bin, ...words],
-    {
-      cwd,
-      env: { LOADED_PACKAGES: file },
-      reject: false,
-    },
+/** Runs dsc from its sources, where every package is a file of its own. The bundle runs the same modules. */
+function packagesLoadedBy(words: readonly string[], cwd: string): Promise<string[]> {
+  const main = pathToFileURL(packagePath('src/cli/main.ts'));
+  return packagesLoadedByNode(
+    ['-e', `import('${main}').then(({ main }) => main(${JSON.stringify(words)}))`],
+    cwd,
   );
+}
+
+async function packagesLoadedByNode(args: readonly string[], cwd: string): Promise<string[]> {
+  const file = join(await temporaryFolder(), 'loaded.json');
+  await execa(process.execPath, ['--import', packagePath('test/support/loaded-packages.mjs'), ...args], {
+    cwd,
+    env: { LOADED_PACKAGES: file },
+    reject: false,
+  });
   return JSON.parse(await readFile(file, 'utf8'));
 }
 
@@ -64,7 +70,7 @@ test.each(['--version', '-V'])("%s doesn't load any packages", async (word) => {
   const folder = await temporaryFolder();
   const { version } = JSON.parse(await readFile(packagePath('package.json'), 'utf8'));
   expect(await dsc([word], folder)).toMatchObject({ stdout: version, exitCode: 0 });
-  expect(await packagesLoadedBy([word], folder)).toEqual([]);
+  expect(await packagesLoadedByNode([bin, word], folder)).toEqual([]);
 });
 
 test('list shows all sessions, and the first thing to type', async () => {
