@@ -1,5 +1,6 @@
 import { CommanderError } from 'commander';
 import { cacheNotice } from '../machine/files/cache-folder.ts';
+import { pruneCache } from '../machine/files/prune-cache.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { CommandName } from '../observe/model/with-npx.ts';
 import { type Context, processContext } from './context.ts';
@@ -93,6 +94,7 @@ export async function main(argv: readonly string[]): Promise<ExitCode> {
       exitCode = await (await import('./commands/loop.ts')).run(context);
     }
     await context.written().catch(forgiveReader);
+    await pruneCache(async () => (await import('../stack/process/environments.ts')).environmentsInUse());
     return exitCode;
   } catch (thrown) {
     return await fail(thrown, words, context);

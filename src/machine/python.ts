@@ -8,6 +8,7 @@ import { atomicWrite } from './files/atomic-write.ts';
 import { cacheFolder, cacheFolders } from './files/cache-folder.ts';
 import { createTemporaryFolder, removeFolder } from './files/files.ts';
 import { withLock } from './files/lock.ts';
+import { markUsed } from './files/prune-cache.ts';
 import { runInstaller } from './installer.ts';
 import { packagePath } from './package-root.ts';
 import { isWindows } from './system.ts';
@@ -70,7 +71,10 @@ export async function pythonEnvironment(
   const added = list ? addedRequirements(await readFile(list).catch(() => Buffer.alloc(0))) : [];
   const { name, base, requirements } = await wantedEnvironment(added);
   const complete = findComplete(name);
-  if (complete) return interpreter(complete);
+  if (complete) {
+    await markUsed(complete);
+    return interpreter(complete);
+  }
   const directory = cacheFolder(name);
   const prepare = async () => {
     if (findComplete(name)) return;
@@ -81,7 +85,10 @@ export async function pythonEnvironment(
     );
     await removeFolder(directory);
     const sufficient = list && added.length > 0 && (await findSufficient(list));
-    if (sufficient) return symlink(sufficient, directory, 'junction');
+    if (sufficient) {
+      await markUsed(sufficient);
+      return symlink(sufficient, directory, 'junction');
+    }
     await createEnvironment(base.path, directory, ['-r', requirements], signal);
     if (list && added.length > 0) {
       const pip = [interpreter(directory), ...PIP_INSTALL, '-r', list];
@@ -237,6 +244,11 @@ export async function downloadWheels(
 /** The path of a program in a virtual environment. */
 export function inEnvironment(directory: string, program: string): string {
   return isWindows ? join(directory, 'Scripts', `${program}.exe`) : join(directory, 'bin', program);
+}
+
+/** The folder of the virtual environment that this Python belongs to. */
+export function environmentOf(python: string): string {
+  return dirname(dirname(python));
 }
 
 function interpreter(directory: string): string {

@@ -5,6 +5,7 @@ import { execa } from 'execa';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
 import { move, removeFolder } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
+import { markUsed } from '../../machine/files/prune-cache.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { AS_GROUP, identify, killOrphans } from '../../machine/processes/processes.ts';
 import { createEnvironment, findPython, inEnvironment } from '../../machine/python.ts';
@@ -43,6 +44,7 @@ export async function findMdbook(report: Report, signal?: AbortSignal): Promise<
   const folder = cacheFolder(`mdbook-${MDBOOK_VERSION}`);
   // Where pip puts it, and where cargo does.
   const places = [inEnvironment(folder, 'mdbook'), join(folder, 'bin', 'mdbook')];
+  await markUsed(folder);
   const installed = async () => {
     for (const place of places) if ((await versionOf(place)) === MDBOOK_VERSION) return place;
     return undefined;

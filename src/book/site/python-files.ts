@@ -7,6 +7,7 @@ import { unzipSync, zipSync } from 'fflate';
 import { loadPyodide, version } from 'pyodide';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
+import { markUsed } from '../../machine/files/prune-cache.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { pythonEnvironment } from '../../machine/python.ts';
 import { withSlashes } from '../../machine/system.ts';
@@ -70,6 +71,7 @@ async function cachedArchives(packages: Files): Promise<Files> {
     await mkdir(dirname(file), { recursive: true });
     await atomicWrite(file, zip(await compiledArchives(packages), 0));
   }
+  await markUsed(dirname(file));
   return unzipSync(readFileSync(file));
 }
 

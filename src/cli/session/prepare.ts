@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { buildMissingBook, renderedBook } from '../../book/mdbook/mdbook.ts';
 import { LANGUAGE_NAMES, type Language } from '../../course/lessons/languages.ts';
+import { pin } from '../../machine/files/prune-cache.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { findPython, hasPackages, pythonEnvironment } from '../../machine/python.ts';
+import { environmentOf, findPython, hasPackages, pythonEnvironment } from '../../machine/python.ts';
 import { hasSignals } from '../../machine/system.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { UserError } from '../../machine/user-error.ts';
@@ -48,7 +49,7 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
   const languages: Language[] = python ? ['typescript', 'python'] : ['typescript'];
   for (const lang of languages) {
     await attempt(`${LANGUAGE_NAMES[lang]}, in virtual time and as processes`, async () => {
-      if (lang === 'python' && !(await hasPackages())) await pythonEnvironment(report);
+      if (lang === 'python') await preparePython(report);
       await prove({ lang, simulated: true }, signal);
       await prove({ lang, live: true, runtime: 'process' }, signal);
     });
@@ -64,6 +65,13 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
     ? { subject: 'Ready', state: 'good', text: `for a class without a network, in ${names}` }
     : { subject: 'Not ready', state: 'bad', text: 'fix what failed above, and run this command again' };
   return [...findings, summary];
+}
+
+/** Pins the environment, because the class might be months away. */
+async function preparePython(report: Report): Promise<void> {
+  // If the packages are damaged, this makes the next line install them again.
+  await hasPackages();
+  await pin(environmentOf(await pythonEnvironment(report)));
 }
 
 /**

@@ -1,5 +1,5 @@
 import { globSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { rm, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Finding } from '../../../src/cli/output/finding.ts';
@@ -30,6 +30,11 @@ test("doctor is content with Python only while it has the course's packages, whi
     parts: ['good', 'good', 'good'],
     last: { subject: 'Ready', text: expect.stringContaining('TypeScript and Python') },
   });
+
+  // The class is much later.
+  for (const path of globSync(join(folder, 'dsc/*'))) await utimes(path, 1, 1);
+  await dsc(['list'], folder, machine);
+  expect(await doctor()).toMatchObject({ python: 'good' });
 
   await rm(globSync(join(folder, 'dsc/python-*/lib/*/site-packages/aiohttp'))[0]!, { recursive: true });
   expect(await doctor()).toMatchObject({ python: 'note' });

@@ -1,0 +1,100 @@
+/** Keeps dsc's cache from growing forever. Whatever is removed here is made again when it's needed. */
+import { existsSync } from 'node:fs';
+import { lstat, mkdir, readdir, realpath, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { temporaryName } from './atomic-write.ts';
+import { cacheFolders } from './cache-folder.ts';
+import { move, removeFolder } from './files.ts';
+
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+
+/** Getting a download back takes a network, so it's kept for the length of a school term, ms. */
+const DOWNLOAD_KEPT_MS = 120 * DAY_MS;
+
+/** Compiling a file again takes a few ms. */
+const COMPILED_LIMITS = { unusedMs: 30 * DAY_MS, bytes: 100 * 2 ** 20, files: 5_000 };
+
+/** Python environments, mdBook, and the archives for Python in pages. */
+const DOWNLOAD = /^(python-[\da-f-]+|mdbook-[\d.]+|pyodide)$/;
+
+/** Files whose time says when the cache was last pruned, and that a download must be kept. */
+const PRUNED = 'pruned';
+const PINNED = 'pinned';
+
+/** Downloads are moved here before they're deleted, so that no command finds half of one. */
+const TRASH = 'trash';
+
+/** Notes that a download in the cache is still needed. A read-only cache isn't an error. */
+export async function markUsed(folder: string): Promise<void> {
+  const now = new Date();
+  await utimes(folder, now, now).catch(() => {});
+}
+
+/** Keeps a download in the cache, no matter how long it goes unused. A read-only cache isn't an error. */
+export async function pin(folder: string): Promise<void> {
+  await writeFile(join(folder, PINNED), '').catch(() => {});
+}
+
+/**
+ * Removes what hasn't been used for a long time. Does nothing if it has run within the last hour.
+ * @param findInUse returns the names of the downloads that running nodes depend on; called only if one would be removed
+ */
+export async function pruneCache(findInUse: () => Promise<readonly string[]>): Promise<void> {
+  for (const cache of cacheFolders()) {
+    try {
+      if (!(await takeTurn(cache))) continue;
+      await pruneCompiled(join(cache, 'compiled'));
+      await pruneDownloads(cache, findInUse);
+    } catch (error) {
+      // The cache is missing or read-only, or another command is changing it. The command itself has succeeded.
+      if (!(error as NodeJS.ErrnoException).syscall) throw error;
+    }
+  }
+}
+
+async function takeTurn(cache: string): Promise<boolean> {
+  const file = join(cache, PRUNED);
+  const last = await stat(file).catch(() => undefined);
+  if (last && Math.abs(Date.now() - last.mtimeMs) < HOUR_MS) return false;
+  await writeFile(file, new Date().toISOString());
+  return true;
+}
+
+/** Keeps the files that were used last, up to the limits. */
+async function pruneCompiled(folder: string): Promise<void> {
+  const names = await readdir(folder, { recursive: true }).catch(() => []);
+  const files: { path: string; size: number; usedAt: number }[] = [];
+  for (const path of names.map((name) => join(folder, name))) {
+    const found = await lstat(path).catch(() => undefined);
+    if (found?.isFile())
+      files.push({ path, size: found.size, usedAt: Math.max(found.atimeMs, found.mtimeMs) });
+  }
+  files.sort((one, other) => other.usedAt - one.usedAt);
+  let bytes = 0;
+  for (const [index, { path, size, usedAt }] of files.entries()) {
+    bytes += size;
+    const fits = index < COMPILED_LIMITS.files && bytes <= COMPILED_LIMITS.bytes;
+    if (!fits || Date.now() - usedAt > COMPILED_LIMITS.unusedMs) await rm(path, { force: true });
+  }
+}
+
+async function pruneDownloads(cache: string, findInUse: () => Promise<readonly string[]>): Promise<void> {
+  const downloads = (await readdir(cache)).filter((name) => DOWNLOAD.test(name));
+  for (const folder of downloads.map((name) => join(cache, name))) {
+    if (!(await isUnused(folder, findInUse))) continue;
+    await mkdir(join(cache, TRASH), { recursive: true });
+    await move(folder, join(cache, TRASH, temporaryName(basename(folder))));
+  }
+  await removeFolder(join(cache, TRASH));
+}
+
+/** @param folder can be a link to another download, and then shares its fate */
+async function isUnused(folder: string, findInUse: () => Promise<readonly string[]>): Promise<boolean> {
+  if (!existsSync(folder)) return true;
+  const isOld = async () => Date.now() - (await stat(folder)).mtimeMs > DOWNLOAD_KEPT_MS;
+  if (existsSync(join(folder, PINNED)) || !(await isOld())) return false;
+  const inUse = await findInUse();
+  // Another command might have begun to use it in the meantime.
+  return !inUse.includes(basename(await realpath(folder))) && isOld();
+}
