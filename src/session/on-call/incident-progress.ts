@@ -1,4 +1,5 @@
 /** How far the learner has gotten with the incidents. Each keeps its progress in its own folder. */
+import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { incidentIds } from '../../course/incidents/incidents.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
@@ -24,6 +25,7 @@ export async function onCallFolder(cwd: string): Promise<string> {
 /** The incidents that the learner has started, in the order of the course. Leaves out those that can't be read. */
 export async function startedIncidents(cwd: string): Promise<IncidentProgress[]> {
   const parent = await onCallFolder(cwd);
+  if (!existsSync(parent)) return [];
   const ids = await incidentIds();
   const found = await Promise.all(ids.map((id) => readIncident(join(parent, id), id).catch(() => undefined)));
   return found.filter((incident) => incident !== undefined);
