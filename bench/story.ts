@@ -2,6 +2,7 @@
 import { mutantsOf, nameOf } from '../accuracy/alteration.ts';
 import { readCatches } from '../accuracy/results.ts';
 import { withCode } from '../accuracy/solution.ts';
+import type { Language } from '../src/course/lessons/languages.ts';
 import { GUIDED } from '../src/course/workspace/track.ts';
 import { Engine } from '../src/verify/engine.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
@@ -16,43 +17,57 @@ const SEED = 7;
 
 const { signal } = new AbortController();
 
+interface Search {
+  ms: number;
+  showsHarm: boolean;
+}
+
 /** @returns the lines of the report */
 export async function measureStory(): Promise<string[]> {
-  const catches = await readCatches();
   const rows = await eachSession(async (session, lang) => {
     const language = lang === 'ts' ? 'typescript' : 'python';
     const actMs = await withCode({ session, languages: [language] }, timeVirtualAct);
-    const bugs = (await mutantsOf(session)).flatMap((alteration) => {
-      const name = catches.get(nameOf(alteration))?.function;
-      return name && alteration.language === language ? { alteration, name } : [];
-    });
-    const sample = bugs.filter((_, index) => index % Math.ceil(bugs.length / BUGS) === 0);
-    const times: number[] = [];
-    let harmful = 0;
-    for (const { alteration, name } of sample) {
-      await withCode({ session, languages: [language], alteration }, async (code) => {
-        const began = performance.now();
-        const damage = await findDamage({ ...code, name, seed: SEED, signal }, LOCAL);
-        times.push(performance.now() - began);
-        if (typeof damage === 'object' && showsHarm(damage.failed)) harmful += 1;
-      });
+    const searches: Search[] = [];
+    for (const { alteration, name } of await sampleBugs(session, language)) {
+      const solution = { session, languages: [language], alteration } as const;
+      searches.push(await withCode(solution, (code) => search(code, name)));
     }
-    const ratio = (median(times) / actMs).toFixed(2);
-    return [
-      seconds(actMs),
-      `${seconds(median(times), actMs)} (${ratio})`,
-      seconds(Math.max(...times)),
-      `${harmful} of ${sample.length}`,
-    ];
+    const found = searches.filter(({ showsHarm }) => showsHarm).map(({ ms }) => ms);
+    const notFound = searches.filter(({ showsHarm }) => !showsHarm).map(({ ms }) => ms);
+    return [seconds(actMs), summary(found, actMs), summary(notFound, actMs)];
   });
   return [
-    'The bugs are evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer.',
+    'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer. If it finds no harm, it has tried all of its runs.',
     '',
-    ...table(
-      ['the act in virtual time', "a bug's story, median (ratio <= 1)", 'longest', 'harm shown'],
-      rows,
-    ),
+    ...table(['the act in virtual time', 'harm found: median (ratio <= 1), and longest', 'not found'], rows),
   ];
+}
+
+/** Mutants that exist in both languages, and that a function's check catches in both, with that function's name. */
+async function sampleBugs(session: number, language: Language) {
+  const catches = await readCatches();
+  const bugs = (await mutantsOf(session)).flatMap((alteration) => {
+    const name = catches.get(nameOf(alteration))?.function;
+    return name ? { alteration, name } : [];
+  });
+  const ids = bugs.map(({ alteration }) => alteration.id);
+  const shared = ids.filter((id, index) => ids.indexOf(id) < index);
+  const sample = shared.filter((_, index) => index % Math.ceil(shared.length / BUGS) === 0);
+  return bugs.filter(({ alteration }) => alteration.language === language && sample.includes(alteration.id));
+}
+
+async function search(code: Code, name: string): Promise<Search> {
+  const began = performance.now();
+  const damage = await findDamage({ ...code, name, seed: SEED, signal }, LOCAL);
+  return { ms: performance.now() - began, showsHarm: typeof damage === 'object' && showsHarm(damage.failed) };
+}
+
+/** `4 bugs: 3.4 s (0.86), 13.1 s` @param times ms */
+function summary(times: number[], actMs: number): string {
+  if (times.length === 0) return 'none';
+  const count = times.length === 1 ? '1 bug' : `${times.length} bugs`;
+  const ratio = (median(times) / actMs).toFixed(2);
+  return `${count}: ${seconds(median(times))} (${ratio}), ${seconds(Math.max(...times))}`;
 }
 
 /** @returns ms */
