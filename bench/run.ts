@@ -9,6 +9,7 @@ import { spawnSync } from 'node:child_process';
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { cpus, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
+import { buildBundleIfOutdated } from '../scripts/bundle/build.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { findEngine } from '../src/stack/docker/engine.ts';
 import { median } from './median.ts';
@@ -21,6 +22,7 @@ const wanted = process.argv.slice(2);
 let rows: string[] = [];
 const parts: Record<string, () => Promise<void>> = {
   'start-up': startUp,
+  weight,
   stack,
   watch,
   verify,
@@ -37,6 +39,7 @@ const parts: Record<string, () => Promise<void>> = {
 };
 const unknown = wanted.find((name) => !Object.hasOwn(parts, name));
 if (unknown) throw new Error(`There's no part ${unknown}, only ${Object.keys(parts).join(', ')}.`);
+await buildBundleIfOutdated();
 const sections: string[] = [];
 for (const [name, measure] of Object.entries(parts)) {
   if (wanted.length > 0 && !wanted.includes(name)) continue;
@@ -67,7 +70,7 @@ async function startUp(): Promise<void> {
   const bare = () => timed(process.execPath, ['-e', '0']);
   for (const [command, budget] of [
     ['--version', 1.5],
-    ['list', 3],
+    ['list', 2.5],
   ] as const) {
     const own = () => timed(process.execPath, [DSC, command]);
     own();
@@ -78,6 +81,12 @@ async function startUp(): Promise<void> {
       `| \`dsc ${command}\` / \`node -e 0\` | ${ratio.toFixed(2)} (${ms.toFixed(0)} ms) | <= ${budget} |`,
     );
   }
+}
+
+/** A whole pass and the package, compared with the last commit without a bundle. */
+async function weight(): Promise<void> {
+  const { measureWeight } = await import('./weight.ts');
+  rows.push(...(await measureWeight()));
 }
 
 /** Starting, verifying, and stopping in Docker, compared with Compose. */
