@@ -2,6 +2,7 @@
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
+import { BUNDLED_ENGINE, engineForPages } from '../../src/book/clusters/engine.ts';
 import { licensesOf } from '../../src/book/site/licenses.ts';
 import {
   AUTHORING,
@@ -53,6 +54,7 @@ export async function buildBundle(): Promise<void> {
       .flatMap(({ outputFiles }) => outputFiles)
       .map(({ path, text }) => [basename(path), inAscii(text)] as const),
     ...programs.outputFiles.map(({ path, text }) => [basename(path), text] as const),
+    [basename(BUNDLED_ENGINE), await engineForPages()],
     ['LICENSES.txt', licensesOf({ inputs })],
     // The `open` package looks for this script next to its own code.
     ['xdg-open', await readFile(packagePath('node_modules/open/xdg-open'), 'utf8')],

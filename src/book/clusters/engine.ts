@@ -1,17 +1,23 @@
+import { readFile } from 'node:fs/promises';
 import { Script } from 'node:vm';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import type { Sources } from '../../course/derive/our-versions.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
+import { BUNDLE_FOLDER } from '../../machine/bundle/programs.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder, writeTree } from '../../machine/files/files.ts';
-import { packagePath } from '../../machine/package-root.ts';
+import { isBundled, packagePath } from '../../machine/package-root.ts';
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { buildPageProgram, FOR_PAGES, WIRE_FOR_PAGES } from '../../simulator/browser/bundle.ts';
 import type { Story } from '../../web/player/story.ts';
 
+/** The build saves `engineForPages` here. The package doesn't have its sources, but the terminal's pictures need it. */
+export const BUNDLED_ENGINE = packagePath(BUNDLE_FOLDER, 'page-engine.js');
+
 /** The code that simulates clusters in pages, as an expression: the module `observe/playback/cluster-run.ts`. */
 export async function engineForPages(): Promise<string> {
+  if (isBundled) return readFile(BUNDLED_ENGINE, 'utf8');
   const { build } = await import('esbuild');
   const entry = packagePath('src/observe/playback/cluster-run.ts');
   const { outputFiles } = await build({ ...FOR_PAGES, entryPoints: [entry], globalName: 'engine' });

@@ -4,6 +4,7 @@ import { copyFile, readFile, rm } from 'node:fs/promises';
 import { basename, delimiter, join, relative } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { listPages } from '../../../src/book/pages/list-pages.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { dsc, TEST_ENVIRONMENT } from '../../support/dsc.ts';
@@ -74,7 +75,12 @@ test("on the oldest Node, the instructors' page installs it without a warning, a
   expect((await run(folder)`npx dsc doctor`).stdout).toContain(`v${oldest} at`);
   await run(folder)`npx dsc start session-3 --yes --runtime process --no-book`;
   await writeSolution(course, 3);
-  expect(await run(course)`npx dsc verify`).toMatchObject({ exitCode: 0, stderr: '' });
+  expect((await run(course)`npx dsc verify`).stderr).not.toMatch(/warning/i);
+  // These simulate their clusters, with files that no other command needs.
+  for (const { path } of await listPages()) {
+    const page = basename(path, '.md');
+    if (/^\d/.test(page) || page === 'on-call') await run(course)`node run-dsc.js book ${page} --terminal`;
+  }
 }, 600_000);
 
 test('a course folder from the tarball works after the npx cache is wiped, and after npm ci', async () => {
