@@ -17,6 +17,7 @@ import {
 } from '../../src/machine/bundle/programs.ts';
 import { atomicWrite } from '../../src/machine/files/atomic-write.ts';
 import { readText } from '../../src/machine/files/files.ts';
+import { withLock } from '../../src/machine/files/lock.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { describeSources, findPaths, SOURCES_FILE } from './sources.ts';
 
@@ -37,7 +38,10 @@ const COMMON = {
   logLevel: 'error',
 } satisfies BuildOptions;
 
-/** Replaces the files one by one, so that commands that are running can still start their workers. */
+/** Two builds at the same time take turns. */
+const WRITING = { name: '.build.lock', waitMs: 60_000 };
+
+/** @throws esbuild's error, which it has already printed */
 export async function buildBundle(): Promise<void> {
   // This comes first, so that an edit during the build makes the bundle outdated.
   const sources = describeSources();
@@ -59,6 +63,11 @@ export async function buildBundle(): Promise<void> {
     // The `open` package looks for this script next to its own code.
     ['xdg-open', await readFile(packagePath('node_modules/open/xdg-open'), 'utf8')],
   ]);
+  await withLock(packagePath('dist'), 'build', () => writeBundle(files, sources), WRITING);
+}
+
+/** Replaces the files one by one, so that commands that are running can still start their workers. */
+async function writeBundle(files: ReadonlyMap<string, string>, sources: string): Promise<void> {
   await rm(SOURCES_FILE, { force: true });
   await mkdir(packagePath(BUNDLE_FOLDER), { recursive: true });
   for (const [name, text] of files)
