@@ -20,6 +20,9 @@ const program = basename(import.meta.filename, '.js');
 const requireFromDisk = createRequire(import.meta.url);
 const loaded = new Map<string, CachedScript & { value: unknown }>();
 
+// Node doesn't warn about code in node_modules, but it can't tell that the bundled packages came from there.
+process.noDeprecation = true;
+
 const own = load(OWN_SCRIPT) as OwnScript;
 
 /** Only the CLI has one. The other programs start when they're imported. */

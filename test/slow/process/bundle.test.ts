@@ -52,6 +52,12 @@ test('--verbose shows where an error came from in the sources', async () => {
   expect(stderr).not.toContain('.script.js');
 });
 
+test("Node doesn't warn about the bundled packages", async () => {
+  // dockerode calls the deprecated url.parse.
+  const { stderr } = await dsc(['doctor'], await temporaryFolder(), { DOCKER_HOST: 'tcp://127.0.0.1:1' });
+  expect(stderr).toBe('');
+});
+
 test('no module finds a file by its own place, which is different in the bundle', async () => {
   // The site's builder always runs from its sources.
   const exempt = /^src\/(machine\/(package-root|bundle\/start)\.ts|book\/site\/)/;
