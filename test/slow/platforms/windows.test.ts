@@ -91,15 +91,12 @@ describe('on Windows, a course in Python', () => {
     await writeSolution(course, SESSION);
   });
 
-  test('is judged in virtual time', async () => {
-    const simulated = json(
-      await dsc('verify', String(SESSION), '--simulated', '--seed', '162172', '--json'),
-    ) as VerifyResult;
-    expect(simulated.results.filter(({ outcome }) => outcome.kind !== 'kept')).toEqual([]);
+  test('passes, in virtual time and live', async () => {
+    const { verdict, acts, results } = json(await dsc(...VERIFY)) as VerifyResult;
+    expect(results.filter(({ outcome }) => outcome.kind !== 'kept')).toEqual([]);
+    expect([verdict, acts.length]).toEqual(['pass', 2]);
     const functions = (await loadFunctions(SESSION, 'python')).map(({ id }) => id);
-    expect(simulated.results.map(({ id }) => id)).toEqual(
-      expect.arrayContaining([...functions, 'power-failure']),
-    );
+    expect(results.map(({ id }) => id)).toEqual(expect.arrayContaining([...functions, 'power-failure']));
   });
 
   test("is judged live, and the report says what can't be", async () => {
