@@ -24,7 +24,8 @@ test("Gradescope's scripts get from Node 12 to a score", async () => {
   expect((await onBase`node --version`).stdout).toBe('v12.22.9');
   const run = async (name: string) => {
     const script = await readFile(packagePath('examples', 'grading', name), 'utf8');
-    return onBase`bash -c ${script.replace(/\/(autograder|opt)\b/g, `${cwd}/$1`)}`;
+    // If its input is a socket, bash reads ~/.bashrc, which can change PATH.
+    return onBase`bash --norc -c ${script.replace(/\/(autograder|opt)\b/g, `${cwd}/$1`)}`;
   };
   const submission = join(cwd, 'autograder/submission');
   const grade = async () => {
