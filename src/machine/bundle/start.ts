@@ -21,7 +21,8 @@ const requireFromDisk = createRequire(import.meta.url);
 const loaded = new Map<string, CachedScript & { value: unknown }>();
 
 // Node doesn't warn about code in node_modules, but it can't tell that the bundled packages came from there.
-process.noDeprecation = true;
+// With --no-deprecation, this is already set, and read-only.
+process.noDeprecation ||= true;
 
 const own = load(OWN_SCRIPT) as OwnScript;
 
