@@ -1,6 +1,6 @@
 /** Keeps dsc's cache from growing forever. Whatever is removed here is made again when it's needed. */
-import { existsSync } from 'node:fs';
-import { lstat, mkdir, readdir, realpath, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { existsSync, lstatSync, readdirSync, rmSync } from 'node:fs';
+import { mkdir, readdir, realpath, stat, utimes, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { temporaryName } from './atomic-write.ts';
 import { cacheFolders } from './cache-folder.ts';
@@ -44,7 +44,7 @@ export async function pruneCache(findInUse: () => Promise<readonly string[]>): P
   for (const cache of cacheFolders()) {
     try {
       if (!(await takeTurn(cache))) continue;
-      await pruneCompiled(join(cache, 'compiled'));
+      pruneCompiled(join(cache, 'compiled'));
       await pruneDownloads(cache, findInUse);
     } catch (error) {
       // The cache is missing or read-only, or another command is changing it. The command itself has succeeded.
@@ -61,12 +61,12 @@ async function takeTurn(cache: string): Promise<boolean> {
   return true;
 }
 
-/** Keeps the files that were used last, up to the limits. */
-async function pruneCompiled(folder: string): Promise<void> {
-  const names = await readdir(folder, { recursive: true }).catch(() => []);
+/** Keeps the files that were used last, up to the limits. With thousands of files, synchronous calls are much faster. */
+function pruneCompiled(folder: string): void {
+  const names = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [];
   const files: { path: string; size: number; usedAt: number }[] = [];
   for (const path of names.map((name) => join(folder, name))) {
-    const found = await lstat(path).catch(() => undefined);
+    const found = lstatSync(path, { throwIfNoEntry: false });
     if (found?.isFile())
       files.push({ path, size: found.size, usedAt: Math.max(found.atimeMs, found.mtimeMs) });
   }
@@ -75,7 +75,7 @@ async function pruneCompiled(folder: string): Promise<void> {
   for (const [index, { path, size, usedAt }] of files.entries()) {
     bytes += size;
     const fits = index < COMPILED_LIMITS.files && bytes <= COMPILED_LIMITS.bytes;
-    if (!fits || Date.now() - usedAt > COMPILED_LIMITS.unusedMs) await rm(path, { force: true });
+    if (!fits || Date.now() - usedAt > COMPILED_LIMITS.unusedMs) rmSync(path, { force: true });
   }
 }
 
