@@ -45,7 +45,7 @@ test('a command removes downloads that have gone unused for months, and nothing 
   expect(await downloads()).toEqual(['python-0b', 'python-0c', 'someone-elses']);
 });
 
-test('a pinned environment stays, and a link shares the fate of its target', async () => {
+test('a pinned environment stays, and a link stays as long as its target does', async () => {
   await pin(await download('python-0a', 0));
   await symlink(await lastUsed(cacheFolder('python-0a'), 900), cacheFolder('python-0a-01'));
   await symlink(await download('python-0b', 900), cacheFolder('python-0b-01'));

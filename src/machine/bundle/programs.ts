@@ -31,7 +31,7 @@ export const SCRIPTS = [OWN_SCRIPT, LESSONS_SCRIPT, ...LARGE_PACKAGES];
 /** The dependencies that the bundle needs as folders: esbuild has a native program, and course folders get the others. */
 export const UNBUNDLED_PACKAGES = ['esbuild', 'ws', '@types/node', '@types/ws'];
 
-/** Their files only start `OWN_SCRIPT`, so they can't use top-level `await`. */
+/** These are compiled into `OWN_SCRIPT`, which isn't a module, so they can't use top-level `await`. */
 export const LARGE_PROGRAMS = {
   cli: 'src/cli/main.ts',
   worker: 'src/verify/local/worker-entry.ts',

@@ -62,8 +62,8 @@ function saveCaches(): void {
 /** For dsc's own code, each command has its own cache, so that a quick one doesn't have to load what others need. */
 function cacheFile(script: string): string | undefined {
   const folder = compileCache();
-  const user = script === OWN_SCRIPT ? [program, commandName()] : [];
-  const name = [script, ...user, process.version, crc32(import.meta.dirname)].filter(Boolean).join('-');
+  const usedBy = script === OWN_SCRIPT ? [program, commandName()] : [];
+  const name = [script, ...usedBy, process.version, crc32(import.meta.dirname)].filter(Boolean).join('-');
   return folder && join(folder, 'bundle', name);
 }
 

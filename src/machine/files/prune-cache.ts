@@ -9,17 +9,19 @@ import { move, removeFolder } from './files.ts';
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
-/** Getting a download back takes a network, so it's kept for the length of a school term, ms. */
+/** Downloading again needs a network, so an unused download is kept for the length of a school term, ms. */
 const DOWNLOAD_KEPT_MS = 120 * DAY_MS;
 
-/** Compiling a file again takes a few ms. */
+/** These are tighter, because compiling a file again takes only a few ms. */
 const COMPILED_LIMITS = { unusedMs: 30 * DAY_MS, bytes: 100 * 2 ** 20, files: 5_000 };
 
 /** Python environments, mdBook, and the archives for Python in pages. */
 const DOWNLOAD = /^(python-[\da-f-]+|mdbook-[\d.]+|pyodide)$/;
 
-/** Files whose time says when the cache was last pruned, and that a download must be kept. */
+/** A file that's written each time the cache is pruned. */
 const PRUNED = 'pruned';
+
+/** A download that contains this file is never removed. */
 const PINNED = 'pinned';
 
 /** Downloads are moved here before they're deleted, so that no command finds half of one. */
@@ -53,6 +55,7 @@ export async function pruneCache(findInUse: () => Promise<readonly string[]>): P
   }
 }
 
+/** @returns false if the cache was pruned within the last hour; otherwise, records that it's being pruned now */
 async function takeTurn(cache: string): Promise<boolean> {
   const file = join(cache, PRUNED);
   const last = await stat(file).catch(() => undefined);
@@ -89,7 +92,7 @@ async function pruneDownloads(cache: string, findInUse: () => Promise<readonly s
   await removeFolder(join(cache, TRASH));
 }
 
-/** @param folder can be a link to another download, and then shares its fate */
+/** @param folder can be a link to another download, and is then kept as long as that one is */
 async function isUnused(folder: string, findInUse: () => Promise<readonly string[]>): Promise<boolean> {
   if (!existsSync(folder)) return true;
   const isOld = async () => Date.now() - (await stat(folder)).mtimeMs > DOWNLOAD_KEPT_MS;

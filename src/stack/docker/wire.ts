@@ -29,6 +29,7 @@ export async function wireImage(engine: Engine, model: ComposeModel, signal?: Ab
     model.services.map(({ build }) => build?.args.NODE_IMAGE).find((image) => image) ?? OFFICIAL_IMAGES.node;
   const program = programFile('wire');
   const main = basename(program);
+  // The bundled wire is one file. From its sources, it needs its whole folder.
   const files = await filesBelow(dirname(program), 'wire/', (name) => isBundled && name !== main);
   const dockerfile = [
     `FROM ${base}`,
