@@ -16,6 +16,8 @@ function project(folder: string, groupOrder = 0) {
       name: basename(folder),
       include: [`${folder}/**/*.test.ts`],
       setupFiles: ['test/support/own-ports.ts'],
+      // Node loads the bundle itself.
+      server: { deps: { external: [/\/dist\/bundle\//] } },
       testTimeout: TEST_WITHIN_MS,
       hookTimeout: TEST_WITHIN_MS,
       expect: { poll: { timeout: POLL_WITHIN_MS } },

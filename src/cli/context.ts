@@ -3,7 +3,7 @@ import { printable } from '../machine/printable.ts';
 import { paragraph } from './output/paragraph.ts';
 import { Interruption } from './program/interruption.ts';
 
-/** A command's environment. Tests provide their own. */
+/** A command's environment. */
 export interface Context {
   readonly cwd: string;
   env: NodeJS.ProcessEnv;
@@ -43,19 +43,30 @@ export interface Context {
   written(): Promise<void>;
 }
 
-/** The context of the running process. */
-export function processContext(options: { verbose: boolean }): Context {
-  const { env, stdin, stdout, stderr } = process;
+/** The parts of Node's `process` that a context is made from. */
+type Process = Pick<NodeJS.Process, 'cwd' | 'env'> &
+  Record<'stdout' | 'stderr', NodeJS.WriteStream> &
+  Pick<Context, 'stdin'>;
+
+/** The context of the running process, which also handles its signals. */
+export function processContext(): Context {
+  return createContext(process, new Interruption(process.stdout, process.stderr));
+}
+
+/** A context with this folder, environment, and output. */
+export function createContext(
+  { cwd, env, stdin, stdout, stderr }: Process,
+  interruption: Pick<Context, 'signal' | 'written'>,
+): Context {
   // A terminal of unknown width reports 0, and can't show animations.
   const canMove = stdout.columns > 0 && env.TERM !== 'dumb' && !isCI(env);
-  const interruption = new Interruption(stdout, stderr);
   const paint = new Chalk({ level: colorLevel(env, stdout.isTTY) });
   const paintError = new Chalk({ level: colorLevel(env, stderr.isTTY) });
   const print = (...lines: string[]) =>
     void stdout.write(printable(lines.map((line) => `${line}\n`).join(''), paint.level > 0));
   return {
     get cwd() {
-      return process.cwd(); // Throws if the folder was removed.
+      return cwd(); // Throws if the folder was removed.
     },
     env,
     stdin,
@@ -70,7 +81,7 @@ export function processContext(options: { verbose: boolean }): Context {
     },
     paint,
     paintError,
-    verbose: options.verbose,
+    verbose: false,
     get signal() {
       return interruption.signal;
     },

@@ -3,7 +3,7 @@ import { cacheNotice } from '../machine/files/cache-folder.ts';
 import { pruneCache } from '../machine/files/prune-cache.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { CommandName } from '../observe/model/with-npx.ts';
-import { type Context, processContext } from './context.ts';
+import { type Context, changed, processContext } from './context.ts';
 import { BrokenPipe } from './program/interruption.ts';
 import { buildProgram, type Dispatch, type OptionsOf } from './program/program.ts';
 import { mentionOtherVersion } from './session/upgrade.ts';
@@ -75,10 +75,11 @@ MODULES satisfies {
 /**
  * Runs the command that was typed.
  * @param argv the words after `dsc`
+ * @param given the folder, environment, and output to use
  * @returns the exit code; nothing is thrown
  */
-export async function main(argv: readonly string[]): Promise<ExitCode> {
-  const context = processContext({ verbose: argv.includes('--verbose') });
+export async function main(argv: readonly string[], given: Context = processContext()): Promise<ExitCode> {
+  const context = changed(given, { verbose: argv.includes('--verbose') });
   const words = argv.filter((word) => word !== '--verbose');
   let exitCode: ExitCode = ExitCode.ok;
   const dispatch: Dispatch = async (command, options) => {
@@ -88,7 +89,7 @@ export async function main(argv: readonly string[]): Promise<ExitCode> {
     exitCode = (await runOnCall(command, options, context)) ?? (await run(options, context));
   };
   try {
-    if (words.length > 0) await buildProgram(dispatch).parseAsync(words, { from: 'user' });
+    if (words.length > 0) await buildProgram(dispatch, context).parseAsync(words, { from: 'user' });
     else {
       await beforeCommand(context, { saysVersion: true });
       exitCode = await (await import('./commands/loop.ts')).run(context);

@@ -1,5 +1,10 @@
 import { join } from 'node:path';
+import { PassThrough, Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
+import { createContext } from '../../src/cli/context.ts';
+import { BUNDLE_FOLDER } from '../../src/machine/bundle/programs.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 export interface Run {
@@ -21,18 +26,62 @@ delete process.env.MODE;
 /** The environment for dsc in tests. */
 export const TEST_ENVIRONMENT: Readonly<Record<string, string>> = { NO_COLOR: '1', ...ANY_PORTS };
 
+/** Variables to add. `undefined` removes one. */
+type Variables = Record<string, string | undefined>;
+
+/** Commands run from the bundle, as they do for learners. Its threads start much sooner than those of the sources. */
+const BUNDLE = pathToFileURL(packagePath(BUNDLE_FOLDER, 'cli.js')).href;
+
+let isRunning = false;
+
 /**
- * Runs dsc without a terminal. `dsc start` doesn't serve the book, which would have to be built each time, and
- * `dsc verify` doesn't choose its seed at random.
+ * Runs a command in this process, without a terminal.
+ * @throws Error if another one is still running. Both would share `process.env`, so use `spawnDsc` for that.
  */
-export function dsc(
-  words: readonly string[],
-  cwd: string,
-  env: Record<string, string | undefined> = {},
-): Promise<Run> {
+export async function dsc(words: readonly string[], cwd: string, variables: Variables = {}): Promise<Run> {
+  if (isRunning)
+    throw new Error(`"dsc ${words.join(' ')}" needs spawnDsc, because another command is running.`);
+  isRunning = true;
+  // The modules below src/cli, and the programs that they start, get their variables from `process.env`.
+  const before = setVariables({ ...TEST_ENVIRONMENT, ...variables });
+  const [stdout, stderr] = [new PassThrough(), new PassThrough()];
+  const printed = Promise.all([text(stdout), text(stderr)]);
+  const streams = { stdin: Readable.from([]), stdout, stderr } as unknown as typeof process;
+  const uninterrupted = { signal: new AbortController().signal, written: async () => {} };
+  const context = createContext({ ...streams, cwd: () => cwd, env: process.env }, uninterrupted);
+  try {
+    const { main }: typeof import('../../src/cli/main.ts') = await import(BUNDLE);
+    const exitCode = await main(withDefaults(words), context);
+    stdout.end();
+    stderr.end();
+    const [out = '', error = ''] = (await printed).map((all) => all.replace(/\n$/, ''));
+    return { stdout: out, stderr: error, exitCode };
+  } finally {
+    setVariables(before);
+    isRunning = false;
+  }
+}
+
+/** Like `dsc`, but in a process of its own. That's only for tests that are about the process. */
+export function spawnDsc(words: readonly string[], cwd: string, variables: Variables = {}): Promise<Run> {
+  return dscIn(packagePath(), withDefaults(words), cwd, variables);
+}
+
+/** `dsc start` doesn't serve the book, which would have to be built each time, and `dsc verify` has a fixed seed. */
+function withDefaults(words: readonly string[]): string[] {
   const quiet = words[0] === 'start' ? ['--no-book'] : [];
   const seed = words[0] === 'verify' && !words.includes('--seed') ? ['--seed', '1'] : [];
-  return dscIn(packagePath(), [...words, ...quiet, ...seed], cwd, env);
+  return [...words, ...quiet, ...seed];
+}
+
+/** @returns the values that they had before */
+function setVariables(variables: Variables): Variables {
+  const before = Object.fromEntries(Object.keys(variables).map((name) => [name, process.env[name]]));
+  for (const [name, value] of Object.entries(variables)) {
+    if (value === undefined) delete process.env[name];
+    else process.env[name] = value;
+  }
+  return before;
 }
 
 /** Runs dsc from another checkout, with exactly these arguments. */
@@ -40,7 +89,7 @@ export function dscIn(
   checkout: string,
   words: readonly string[],
   cwd: string,
-  env: Record<string, string | undefined> = {},
+  env: Variables = {},
 ): Promise<Run> {
   return execa(process.execPath, [join(checkout, 'bin', 'dsc.js'), ...words], {
     cwd,

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RuntimeName } from '../../src/stack/runtime.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
-import { dsc, json } from './dsc.ts';
+import { dsc, json, spawnDsc } from './dsc.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 /** For each session, a node to break, and a quick check that shows whether it was healed. */
@@ -132,7 +132,8 @@ export function mixedCluster(
   test(`session ${session}: a cluster of ${lang} passes on ${runtime}`, async () => {
     const how = ['--solution', '--lang', lang, '--runtime', runtime];
     const words = ['verify', String(session), '--only', await liveChecks(session), ...how, '--json'];
-    const verified = await dsc(words, await temporaryFolder(), variables);
+    // The lessons read these variables when they're loaded, which happens only once in a process.
+    const verified = await spawnDsc(words, await temporaryFolder(), variables);
     expect(verified.stderr).toBe('');
     expect(json(verified).results.filter((check: any) => check.verdict !== 'pass')).toEqual([]);
     expect(verified.exitCode).toBe(0);

@@ -153,7 +153,7 @@ test('a save waits while the debugger has the terminal', async () => {
 
 test('"see it break" is offered at once, shows its progress, and opens the replay when there is one', async () => {
   const loop = await openLoop();
-  const context = changed(processContext({ verbose: false }), { isTTY: true, width: Infinity });
+  const context = changed(processContext(), { isTTY: true, width: Infinity });
   const screen = () => frameOf(loop.state, context).body(20).join('\n');
   loop.plan();
   expect(loop.finish({ receive: WRONG_FUNCTION })).toContainEqual({

@@ -1,5 +1,6 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 import type { CommandName } from '../../observe/model/with-npx.ts';
+import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { EXIT_CODES, faultHelp, helpWidth, itemHelp, overview, stepHelp, WRAPPED_HELP } from './help.ts';
 
@@ -11,15 +12,26 @@ export type OptionsOf<Name extends CommandName> = MayBeUndefined<
 /** Called for the command that was typed. */
 export type Dispatch = <Name extends CommandName>(command: Name, options: OptionsOf<Name>) => Promise<void>;
 
-/** Defines the command line. The commands' own code is imported only when they run. */
-export function buildProgram(dispatch: Dispatch): Command {
+/**
+ * Defines the command line. The commands' own code is imported only when they run.
+ * @param output where `--help` goes; by default, to this process's streams
+ */
+export function buildProgram(
+  dispatch: Dispatch,
+  output: Pick<Context, 'stdout' | 'stderr'> = process,
+): Command {
   const program = new Command('dsc')
     .option('-V, --version', 'print the version')
     .option('--verbose', 'show every check, and where an error came from')
     .helpOption('-h, --help', 'show this help')
     .exitOverride()
     .showSuggestionAfterError(true)
-    .configureOutput({ outputError: () => {}, getOutHelpWidth: helpWidth })
+    .configureOutput({
+      writeOut: (text) => output.stdout.write(text),
+      writeErr: (text) => output.stderr.write(text),
+      outputError: () => {},
+      getOutHelpWidth: helpWidth,
+    })
     .configureHelp(WRAPPED_HELP);
   program.helpInformation = overview;
   const add = adderFor(program, dispatch);

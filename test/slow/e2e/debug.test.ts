@@ -11,7 +11,7 @@ import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { pythonEnvironment } from '../../../src/machine/python.ts';
 import { until } from '../../../src/machine/wait.ts';
-import { dsc } from '../../support/dsc.ts';
+import { spawnDsc } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
@@ -36,7 +36,7 @@ const beforeLoop = (statement: string) => ['    while True:', `    ${statement}\
 
 test("a breakpoint() stops in the failing call, and is named if no one's there to type", async () => {
   const { workspace, lineOf } = await course('python', MISTAKE, beforeLoop('breakpoint()'));
-  const plain = await dsc(['verify'], workspace);
+  const plain = await spawnDsc(['verify'], workspace);
   expect(plain.stdout).toContain(`leftover breakpoint() (messaging/retry.py:${lineOf('breakpoint()')})`);
   const terminal = dscInTerminal(['verify', '--debug'], workspace, 200);
   expect(await terminal.shown('(Pdb) ')).toMatch(/retry\.py\(\d+\)send_with_retry/);
@@ -49,7 +49,7 @@ test("a breakpoint() stops in the failing call, and is named if no one's there t
 
 test('a leftover input() is named in a simulated node, and pdb.set_trace() in a live one', async () => {
   const { workspace, lineOf } = await course('python', beforeLoop('input()'));
-  const { stdout } = await dsc(['verify', 'echo-comes-back', '--simulated'], workspace);
+  const { stdout } = await spawnDsc(['verify', 'echo-comes-back', '--simulated'], workspace);
   expect(stdout).toContain(`retry.py:${lineOf('input()')}:5: RuntimeError: a leftover input()`);
   const cwd = join(workspace, 'python');
   await writeFile(join(cwd, 'messaging', 'main.py'), 'import pdb\npdb.set_trace()\n');
@@ -74,9 +74,11 @@ test('a debugger statement stops the failing call, and is harmless once everythi
   const stop = ['    await sleep(pause);', '    debugger;\n    await sleep(pause);'] as const;
   const { workspace, path, lineOf } = await course('typescript', MISTAKE, stop);
   const words = ['verify', 'sendWithRetry', '--debug'];
-  expect((await dsc(words, workspace)).stdout).toContain(`retry.ts:${lineOf('debugger;')}\n-> debugger;`);
+  expect((await spawnDsc(words, workspace)).stdout).toContain(
+    `retry.ts:${lineOf('debugger;')}\n-> debugger;`,
+  );
   await writeFile(path, (await readFile(path, 'utf8')).replace(MISTAKE[1], MISTAKE[0]));
-  const { exitCode, stdout } = await dsc(words, workspace);
+  const { exitCode, stdout } = await spawnDsc(words, workspace);
   expect([exitCode, stdout]).toEqual([0, expect.stringContaining('no failing call to debug')]);
 });
 
@@ -93,7 +95,7 @@ test("an editor's breakpoint in the learner's file is hit through the inspector"
       inspector.waitForDebugger();
     }`,
   );
-  const running = dsc(['verify', '--debug'], workspace, { NODE_OPTIONS: `--require ${preload}` });
+  const running = spawnDsc(['verify', '--debug'], workspace, { NODE_OPTIONS: `--require ${preload}` });
   const read = () => readFile(address, 'utf8').catch(() => '');
   await until(async () => (await read()) !== '', { withinMs: 60_000, what: 'the inspector' });
   const socket = new WebSocket(await read());

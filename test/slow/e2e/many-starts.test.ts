@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../../../src/stack/ports.ts';
-import { dsc, json } from '../../support/dsc.ts';
+import { dsc, json, spawnDsc } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('ten courses of two users can start at the same time, each with its own nodes', async () => {
@@ -12,11 +12,11 @@ test('ten courses of two users can start at the same time, each with its own nod
     environment: { ...Object.fromEntries(wanted), XDG_CACHE_HOME: join(folder, `cache-${index % 2}`) },
   }));
   onTestFinished(async () => {
-    await Promise.all(courses.map(({ course, environment }) => dsc(['stop'], course, environment)));
+    await Promise.all(courses.map(({ course, environment }) => spawnDsc(['stop'], course, environment)));
   });
   const start = ['start', 'session-1', '--runtime', 'process', '--yes', '--json', '--dir'];
   const started = await Promise.all(
-    courses.map(({ course, environment }) => dsc([...start, course], folder, environment)),
+    courses.map(({ course, environment }) => spawnDsc([...start, course], folder, environment)),
   );
   expect(started.map(({ exitCode, stderr }) => (exitCode ? stderr : ''))).toEqual(courses.map(() => ''));
   const urls = started.flatMap((run) => Object.values(json(run).nodes));

@@ -9,7 +9,7 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { ELECTION, figure, press } from '../../support/cluster-page.ts';
 import { condaPython } from '../../support/conda.ts';
-import { dsc, dscIn, json } from '../../support/dsc.ts';
+import { dscIn, json, spawnDsc } from '../../support/dsc.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
 import { promisesKept, promisesKeptHere, SESSION, VERIFY } from '../../support/promises-kept.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -62,12 +62,12 @@ test('a course folder works with CRLF in all of its files', async () => {
   await execa({
     cwd: course,
   })`find typescript compose dsc.json dsc-progress.jsonl -type f -exec sed -i ${'s/$/\\r/'} {} +`;
-  expect(promisesKept(await dsc(VERIFY, course))).toEqual(usual);
-  expect((await dsc(['solution', '--diff'], course)).stdout).toContain('your files are the same');
+  expect(promisesKept(await spawnDsc(VERIFY, course))).toEqual(usual);
+  expect((await spawnDsc(['solution', '--diff'], course)).stdout).toContain('your files are the same');
 });
 
 test('with TMPDIR behind a link, the solution keeps all promises', async () => {
-  expect(promisesKept(await dsc(SOLUTION, '/', await linkedTmpdir()))).toEqual(usual);
+  expect(promisesKept(await spawnDsc(SOLUTION, '/', await linkedTmpdir()))).toEqual(usual);
 });
 
 test("with TMPDIR and the code behind links, a broken promise is the code's fault", async () => {
@@ -76,7 +76,7 @@ test("with TMPDIR and the code behind links, a broken promise is the code's faul
   await sendWithNewIds(course);
   await rename(join(course, 'typescript'), elsewhere);
   await symlink(elsewhere, join(course, 'typescript'));
-  const { results } = json(await dsc(['verify', 'one-id', '--json'], course, await linkedTmpdir()));
+  const { results } = json(await spawnDsc(['verify', 'one-id', '--json'], course, await linkedTmpdir()));
   expect(results).toMatchObject([{ id: 'one-id', verdict: 'fail' }]);
   expect(results[0].outcome.kind).not.toBe('not-started');
 });
@@ -102,14 +102,14 @@ test("with Apple's Python, a clone builds the whole book, and its clusters elect
 
 test('Python keeps all promises without fdatasync, and its packages install with PIP_USER', async () => {
   const env = { XDG_CACHE_HOME: await temporaryFolder(), PIP_USER: '1' };
-  const installed = await dsc(['verify', '1', 'send', '--solution', '--lang', 'py'], '/', env);
+  const installed = await spawnDsc(['verify', '1', 'send', '--solution', '--lang', 'py'], '/', env);
   expect(installed.exitCode, installed.stderr).toBe(0);
   const [packages] = globSync(`${env.XDG_CACHE_HOME}/dsc/python-*/lib/*/site-packages`);
   await writeFile(join(packages!, 'like-a-mac.pth'), "import os; vars(os).pop('fdatasync', None)\n");
-  expect(promisesKept(await dsc([...SOLUTION, '--lang', 'py'], '/', env))).toEqual(usual);
+  expect(promisesKept(await spawnDsc([...SOLUTION, '--lang', 'py'], '/', env))).toEqual(usual);
 });
 
 test('the newest Python keeps all promises', async () => {
   const DSC_PYTHON = join(await condaPython(NEWEST_PYTHON), 'bin', 'python3');
-  expect(promisesKept(await dsc([...SOLUTION, '--lang', 'py'], '/', { DSC_PYTHON }))).toEqual(usual);
+  expect(promisesKept(await spawnDsc([...SOLUTION, '--lang', 'py'], '/', { DSC_PYTHON }))).toEqual(usual);
 });

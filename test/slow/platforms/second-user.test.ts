@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { userName } from '../../../src/machine/this-user.ts';
-import { dsc, dscIn, json } from '../../support/dsc.ts';
+import { dscIn, json, spawnDsc } from '../../support/dsc.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
 // The learner is root, who runs the tests. The stranger is `nobody`, and uses only the
@@ -51,7 +51,7 @@ describe('the shared temporary folder', () => {
   test("neither dsc nor its threads keep compiled code there, but in the learner's cache", async () => {
     const { shared, home, env } = await machine();
     await stranger('mkdir -m 777 "$1/node-compile-cache"', shared);
-    const verified = await dsc(['verify', '1', 'one-id', '--solution', '--simulated'], home, env);
+    const verified = await spawnDsc(['verify', '1', 'one-id', '--solution', '--simulated'], home, env);
     expect(verified.exitCode).toBe(0);
     expect(await readdir(shared, { recursive: true })).toEqual(['node-compile-cache']);
     expect(await readdir(join(home, '.cache', 'dsc'))).toContain('compiled');
@@ -64,7 +64,7 @@ describe('the shared temporary folder', () => {
     const code = `process.getBuiltinModule('fs').writeFileSync(${JSON.stringify(proof)}, '');`;
     await stranger('mkdir "$1/node_modules"; echo "$2" > "$1/node_modules/bufferutil.js"', shared, code);
     const words = ['verify', '6', 'page-is-served', '--solution', '--live', '--runtime', 'process'];
-    expect((await dsc(words, home, env)).exitCode).toBe(0);
+    expect((await spawnDsc(words, home, env)).exitCode).toBe(0);
     expect(existsSync(proof)).toBe(false);
   });
 
@@ -79,11 +79,11 @@ describe('the shared temporary folder', () => {
     const stack = JSON.stringify({ project: 'planted', home: '/nowhere', folder: '0-0', runtime: 'process' });
     await stranger(`${plant}; echo "$4" > "$3"`, shared, name, entry, stack);
     const noEngine = { ...env, DOCKER_HOST: 'unix:///nowhere' };
-    expect((await dsc(['stop', '--all'], home, noEngine)).exitCode).toBe(0);
+    expect((await spawnDsc(['stop', '--all'], home, noEngine)).exitCode).toBe(0);
     expect(existsSync(entry)).toBe(true);
 
     const start = ['start', 'session-1', '--runtime', 'process', '--yes'];
-    const refused = await dsc(start, home, { ...env, XDG_CACHE_HOME: '/dev/null' });
+    const refused = await spawnDsc(start, home, { ...env, XDG_CACHE_HOME: '/dev/null' });
     expect(refused).toMatchObject({ exitCode: 3, stderr: expect.stringContaining('someone else') });
   });
 });
@@ -104,11 +104,11 @@ describe('a running course, in a folder that everyone can read', () => {
   beforeAll(async () => {
     const folder = await openFolder();
     workspace = join(folder, 'course');
-    await dsc(['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace], folder);
+    await spawnDsc(['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace], folder);
     await writeSolution(workspace, 1);
     ({ book, nodes } = await start());
     return async () => {
-      await dsc(['stop'], workspace);
+      await spawnDsc(['stop'], workspace);
       await rm(folder, { recursive: true, force: true });
     };
   });
@@ -154,7 +154,7 @@ describe('a running course, in a folder that everyone can read', () => {
   test("a stranger's message can't control the learner's terminal", async () => {
     const message = { id: '\x1b]52;c;ZXZpbA==\x07', type: 'echo', from: 'node2', to: 'node1', data: 1 };
     expect(await strangerAsks(`${nodes.node1}/message`, '-d', JSON.stringify(message))).toBe('200');
-    const { stdout } = await dsc(['logs', 'node1'], workspace);
+    const { stdout } = await spawnDsc(['logs', 'node1'], workspace);
     expect(stdout).toContain('52;c');
     expect(stdout).not.toContain('\x1b');
   });
@@ -168,7 +168,7 @@ describe('a running course, in a folder that everyone can read', () => {
   });
 
   test("the book's address stays the same after a restart", async () => {
-    await dsc(['stop'], workspace);
+    await spawnDsc(['stop'], workspace);
     expect((await start()).book).toBe(book);
   });
 

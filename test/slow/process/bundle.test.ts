@@ -6,7 +6,7 @@ import { findPaths } from '../../../scripts/bundle/sources.ts';
 import { removeFolder } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { copyCheckout, replaceIn } from '../../support/checkout.ts';
-import { dsc, dscIn } from '../../support/dsc.ts';
+import { dscIn, spawnDsc } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 let clone: string;
@@ -45,7 +45,7 @@ test('a new session counts as an edit', async () => {
 });
 
 test('--verbose shows where an error came from in the sources', async () => {
-  const { stderr } = await dsc(['list', 'nowhere', '--verbose'], await temporaryFolder());
+  const { stderr } = await spawnDsc(['list', 'nowhere', '--verbose'], await temporaryFolder());
   const [, file = '', line] = /at parseSession \((.+):(\d+):\d+\)/.exec(stderr) ?? [];
   expect(file).toBe(packagePath('src/course/lessons/sessions.ts'));
   expect((await readFile(file, 'utf8')).split('\n')[Number(line) - 1]).toContain('throw new UserError');
@@ -54,7 +54,9 @@ test('--verbose shows where an error came from in the sources', async () => {
 
 test("Node doesn't warn about the bundled packages", async () => {
   // dockerode calls the deprecated url.parse.
-  const { stderr } = await dsc(['doctor'], await temporaryFolder(), { DOCKER_HOST: 'tcp://127.0.0.1:1' });
+  const { stderr } = await spawnDsc(['doctor'], await temporaryFolder(), {
+    DOCKER_HOST: 'tcp://127.0.0.1:1',
+  });
   expect(stderr).toBe('');
 });
 

@@ -1,41 +1,17 @@
-import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { buildProgram } from '../../../src/cli/program/program.ts';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { packagePath } from '../../../src/machine/package-root.ts';
 import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { SOURCE, writeTree } from '../../support/course-fixture.ts';
+import { dsc } from '../../support/dsc.ts';
 import { BROKEN } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-
-const bin = packagePath('bin', 'dsc.js');
-const HEAVY = ['dockerode', 'undici', 'execa', 'inquirer', 'ora', 'ws', 'diff'];
-
-interface Run {
-  stdout: string;
-  stderr: string;
-  exitCode?: number | undefined;
-}
-
-/** The environment without the color settings of the person who runs the tests. */
-const { NO_COLOR: _no, FORCE_COLOR: _force, ...UNCOLORED } = process.env;
-
-/** Runs the real program without a terminal. */
-function dsc(words: readonly string[], cwd: string, env: Record<string, string> = {}): Promise<Run> {
-  return execa(process.execPath, [bin, ...words], {
-    cwd,
-    env: { ...UNCOLORED, ...env },
-    extendEnv: false,
-    reject: false,
-    stdin: 'ignore',
-  });
-}
 
 /** A workspace where session 1 was started, but without nodes. It has the course's starter or a small fixture. */
 async function workspaceOfSession1(starter: 'course' | 'fixture' = 'fixture'): Promise<string> {
@@ -46,32 +22,6 @@ async function workspaceOfSession1(starter: 'course' | 'fixture' = 'fixture'): P
   await scaffold(workspace, await loadLesson(1), ['typescript'], options);
   return workspace;
 }
-
-/** Runs dsc from its sources, where every package is a file of its own. The bundle runs the same modules. */
-function packagesLoadedBy(words: readonly string[], cwd: string): Promise<string[]> {
-  const main = pathToFileURL(packagePath('src/cli/main.ts'));
-  return packagesLoadedByNode(
-    ['-e', `import('${main}').then(({ main }) => main(${JSON.stringify(words)}))`],
-    cwd,
-  );
-}
-
-async function packagesLoadedByNode(args: readonly string[], cwd: string): Promise<string[]> {
-  const file = join(await temporaryFolder(), 'loaded.json');
-  await execa(process.execPath, ['--import', packagePath('test/support/loaded-packages.mjs'), ...args], {
-    cwd,
-    env: { LOADED_PACKAGES: file },
-    reject: false,
-  });
-  return JSON.parse(await readFile(file, 'utf8'));
-}
-
-test.each(['--version', '-V'])("%s doesn't load any packages", async (word) => {
-  const folder = await temporaryFolder();
-  const { version } = JSON.parse(await readFile(packagePath('package.json'), 'utf8'));
-  expect(await dsc([word], folder)).toMatchObject({ stdout: version, exitCode: 0 });
-  expect(await packagesLoadedByNode([bin, word], folder)).toEqual([]);
-});
 
 test('list shows all sessions, and the first thing to type', async () => {
   const { stdout, exitCode } = await dsc(['list'], await temporaryFolder());
@@ -89,32 +39,14 @@ test('list --json prints JSON', async () => {
   expect(sessions[9]).toMatchObject({ number: 10, state: 'open' });
 });
 
-test("an output that can't be written, or a missing folder, is the machine's fault", async () => {
-  const dsc = `${process.execPath} ${bin}`;
-  const shell = async (script: string) =>
-    execa('bash', ['-c', script], { cwd: await temporaryFolder(), reject: false });
-  const full = await shell(`${dsc} list >/dev/full`);
-  expect(full).toMatchObject({ exitCode: 3, stderr: expect.stringContaining('disk is full') });
-  const gone = await shell(`mkdir gone; cd gone; rmdir ../gone; ${dsc} list`);
-  expect(gone).toMatchObject({ exitCode: 3, stderr: expect.stringContaining('no longer exists') });
-});
-
-test("in CI, dsc doesn't ask questions, even in a terminal", async () => {
-  const folder = await temporaryFolder();
-  const command = `stty columns 100; CI=true ${process.execPath} ${bin} start session-1`;
-  const { stdout, exitCode } = await execa('script', ['-qec', command, '/dev/null'], {
-    cwd: folder,
-    reject: false,
-  });
-  expect([exitCode, stdout]).toEqual([2, expect.stringContaining('--yes')]);
-});
-
 test("colors are used only if they're requested", async () => {
   const workspace = await workspaceOfSession1();
   const color = String.fromCharCode(27);
-  expect((await dsc(['list'], workspace)).stdout).not.toContain(color);
-  expect((await dsc(['list'], workspace, { FORCE_COLOR: '1' })).stdout).toContain(color);
-  expect((await dsc(['list'], workspace, { FORCE_COLOR: '1', NO_COLOR: '1' })).stdout).not.toContain(color);
+  const listWith = async (FORCE_COLOR?: string, NO_COLOR?: string) =>
+    (await dsc(['list'], workspace, { FORCE_COLOR, NO_COLOR })).stdout;
+  expect(await listWith()).not.toContain(color);
+  expect(await listWith('1')).toContain(color);
+  expect(await listWith('1', '1')).not.toContain(color);
 });
 
 test('an unknown command exits with 2 and suggests a similar one', async () => {
@@ -241,59 +173,6 @@ test('the script for bash completes', async () => {
   const { stdout } = await execa('bash', ['-c', probe]);
   const sessions = (await availableSessions()).map((session) => `session-${session}`);
   expect(stdout.split('\n')).toEqual(['verify', sessions.join(' ')]);
-});
-
-test.each([[['list']], [['list', '1']], [['--help']], [['verify', '--help']]])(
-  "dsc %j doesn't load heavy packages",
-  async (words) => {
-    const loaded = await packagesLoadedBy(words, await workspaceOfSession1());
-    expect(loaded).toContain('chalk');
-    expect(loaded.filter((name) => HEAVY.includes(name))).toEqual([]);
-  },
-);
-
-test("hint doesn't load heavy packages, although it loads all checks", async () => {
-  const workspace = await workspaceOfSession1();
-  const [check] = await loadChecks(1);
-  await keepResults(workspace, 1, [{ ...check!, outcome: BROKEN }], true);
-  const loaded = await packagesLoadedBy(['hint'], workspace);
-  expect(loaded.filter((name) => HEAVY.includes(name))).toEqual([]);
-});
-
-test("it isn't an error if the reader closes the pipe", async () => {
-  const { stderr, exitCode } = await execa(
-    'bash',
-    ['-c', `"${process.execPath}" "${bin}" --help | head -1; exit \${PIPESTATUS[0]}`],
-    {
-      reject: false,
-    },
-  );
-  expect({ stderr, exitCode }).toEqual({ stderr: '', exitCode: 0 });
-});
-
-test("a verdict that no one could read isn't a success", async () => {
-  const command = `"${process.execPath}" "${bin}" verify 1 says-it-is-there --solution --simulated`;
-  const script = `${command} >/dev/null; echo $?; ${command} | true; echo \${PIPESTATUS[0]}`;
-  expect((await execa('bash', ['-c', script])).stdout).toBe('0\n130');
-});
-
-const OLD = ['--import', "data:text/javascript,Object.defineProperty(process,'version',{value:'v20.1.0'})"];
-
-test('an outdated Node is reported in one line', async () => {
-  const folder = await temporaryFolder();
-  await mkdir(join(folder, 'bin'));
-  await copyFile(bin, join(folder, 'bin/dsc.js'));
-  await writeFile(join(folder, 'package.json'), '{"type":"module"}');
-  const result = await execa(process.execPath, [...OLD, join(folder, 'bin/dsc.js'), 'list'], {
-    reject: false,
-  });
-  expect(result).toMatchObject({ exitCode: 3, stdout: '' });
-  expect(result.stderr).toMatch(/^dsc needs Node\.js 22\.19 or newer; this is v20\.1\.0\.[^\n]*$/);
-});
-
-test('in a checkout, the pinned Node replaces an outdated one', async () => {
-  const result = await execa(process.execPath, [...OLD, bin, 'lst'], { reject: false });
-  expect(result).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('Did you mean: dsc list') });
 });
 
 test("verify doesn't blame the learner for another session's provided code, or for a conflict in it", async () => {

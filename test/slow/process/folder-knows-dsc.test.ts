@@ -13,7 +13,7 @@ import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { writeTree } from '../../support/course-fixture.ts';
-import { dsc } from '../../support/dsc.ts';
+import { dsc, spawnDsc } from '../../support/dsc.ts';
 import { smallDsc } from '../../support/small-dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
@@ -232,7 +232,7 @@ test.each(['start', 'reset'])(
 test("under Yarn's Plug'n'Play, dsc says to use npx, and writes nothing", async () => {
   const folder = await temporaryFolder();
   const env = { NODE_OPTIONS: "--import data:text/javascript,process.versions.pnp='3'" };
-  const { stderr, exitCode } = await dsc(
+  const { stderr, exitCode } = await spawnDsc(
     ['start', 'session-1', '--yes', '--runtime', 'process'],
     folder,
     env,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { codeVersion } from '../../../src/stack/code-version.ts';
-import { dsc, json } from '../../support/dsc.ts';
+import { dsc, json, spawnDsc } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
 import { startIn } from '../../support/submissions.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -70,7 +70,7 @@ test('an incident needs no course folder, and its cluster runs live', async () =
     'const { now } = Date; Date.now = () => now() + Math.floor(performance.now() / 100) * 400;',
   );
   const env = { NODE_OPTIONS: `--require ${JSON.stringify(sleepy)}` };
-  const { outcome } = json(await dsc(['scenario', 'scenario.txt', '--live', '--json'], folder, env));
+  const { outcome } = json(await spawnDsc(['scenario', 'scenario.txt', '--live', '--json'], folder, env));
   expect(outcome.seen).toContain('the orders add up to 30');
 });
 

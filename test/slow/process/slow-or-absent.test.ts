@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { findEngine } from '../../../src/stack/docker/engine.ts';
-import { dsc, json } from '../../support/dsc.ts';
+import { dsc, json, spawnDsc } from '../../support/dsc.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -20,7 +20,7 @@ async function serve(listener: RequestListener): Promise<string> {
 async function startSession1() {
   const folder = await temporaryFolder();
   const workspace = join(folder, 'course');
-  const run = (command: string) => dsc(command.split(' '), workspace);
+  const run = (command: string) => spawnDsc(command.split(' '), workspace);
   await dsc(['start', '1', '--runtime', 'process', '--yes', '--dir', workspace], folder);
   onTestFinished(async () => void (await run('stop')));
   return { run, workspace };
