@@ -3,6 +3,7 @@ import { Chalk } from 'chalk';
 import widthOf from 'fast-string-width';
 import { expect, test } from 'vitest';
 import { listPages } from '../../src/book/pages/list-pages.ts';
+import { readSources } from '../../src/book/pages/sources.ts';
 import { terminalPage } from '../../src/book/pages/terminal.ts';
 import { inline } from '../../src/cli/output/inline.ts';
 import { renderMarkdown } from '../../src/cli/output/markdown.ts';
@@ -85,10 +86,11 @@ test.each([
 });
 
 const pages = (await listPages()).map(({ path }) => path);
+const sources = readSources();
 
 test.each(pages)('%s fits the terminal', async (path) => {
   for (const language of ['typescript', 'python'] as const) {
-    const markdown = await terminalPage(path, { language, withSolution: true });
+    const markdown = await terminalPage(path, { language, withSolution: true }, sources);
     for (const width of [50, 80]) {
       const lines = stripVTControlCharacters(renderMarkdown(markdown, { paint, width })).split('\n');
       // A single word or a command can't be split across lines.

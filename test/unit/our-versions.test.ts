@@ -15,7 +15,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
     const functions = await loadFunctions(session, language);
     const ours = await deriveTree(language, { session, kind: 'snapshot' });
     const starter = await deriveTree(language, { session, kind: 'starter' });
-    const rest = (tree: Map<string, string>) =>
+    const rest = (tree: ReadonlyMap<string, string>) =>
       functions.reduce(
         (all, each) => all.replace(findFunction(tree, each, language)!.text, ''),
         [...tree.values()].join(''),

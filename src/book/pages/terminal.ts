@@ -19,11 +19,9 @@ import { readSources, type Sources } from './sources.ts';
 export async function terminalPage(
   page: string,
   options: TerminalReader & { anchor?: string | undefined },
+  reading: Promise<Sources> = readSources(),
 ): Promise<string> {
-  const [source, sources] = await Promise.all([
-    readFile(packagePath('book', 'src', page), 'utf8'),
-    readSources(),
-  ]);
+  const [source, sources] = await Promise.all([readFile(packagePath('book', 'src', page), 'utf8'), reading]);
   const task = taskPieces(source, options.anchor);
   const pieces = (task ?? piecesOf(source)).map((piece) => forTerminal(piece, page, options, sources));
   const whole = (await Promise.all(pieces)).join('\n');

@@ -12,20 +12,33 @@ const ALWAYS = new Set(['shared', 'data']);
 /** Caches and installed packages, which appear once the code has run. */
 const LEFTOVERS = /(^|\/)(node_modules|__pycache__|\.(mypy|ruff|pytest)_cache)(\/|$)/;
 
+type Tree = ReadonlyMap<string, string>;
+
+/** The trees that were derived from this package's solutions, which don't change while dsc runs. */
+const derived = new Map<string, Promise<Tree>>();
+
 /**
  * All files of one session in one language: the top-level files, `shared/`, and the part of its system that it needs.
  * That's the code that the system's `main` imports, directly or indirectly, and every file that isn't code, such as a page for
  * browsers.
  *
- * @param source this package's root
+ * @param source the folder that has the solutions. Trees from this package's own are derived only once.
  * @returns content by path (with `/`), relative to the learner's code folder, sorted by path
  * @throws Error with `file:line` if a solution's markers are wrong
  */
-export async function deriveTree(
-  language: Language,
-  view: View,
-  source = packagePath(),
-): Promise<Map<string, string>> {
+export async function deriveTree(language: Language, view: View, source = packagePath()): Promise<Tree> {
+  if (source !== packagePath()) return deriveFrom(source, language, view);
+  const key = `${language} ${view.session} ${view.kind}`;
+  if (!derived.has(key)) derived.set(key, deriveFrom(source, language, view));
+  return derived.get(key)!;
+}
+
+/** Our solution for a session, as from `deriveTree`. */
+export function solutionOf(language: Language, session: number): Promise<Tree> {
+  return deriveTree(language, { session, kind: 'snapshot' });
+}
+
+async function deriveFrom(source: string, language: Language, view: View): Promise<Tree> {
   const { system } = await loadLesson(view.session);
   const tree = new Map<string, string>();
   const texts = await loadExerciseTexts();
@@ -42,15 +55,6 @@ export async function deriveTree(
     if (isCode(path) && !isNeeded) tree.delete(path);
   }
   return tree;
-}
-
-const solutions = new Map<string, Promise<ReadonlyMap<string, string>>>();
-
-/** Our solution for a session, as from `deriveTree`. It's derived only once. */
-export function solutionOf(language: Language, session: number): Promise<ReadonlyMap<string, string>> {
-  const key = `${language} ${session}`;
-  if (!solutions.has(key)) solutions.set(key, deriveTree(language, { session, kind: 'snapshot' }));
-  return solutions.get(key)!;
 }
 
 /** Before session 7, `topics-until-7.ts` replaces `topics.ts`. */

@@ -22,7 +22,7 @@ export async function codeFiles(
   const lessons = await loadLessons();
   const related = lessons.filter(({ system }) => system === lesson.system);
   const tasks = await loadTasks(related);
-  const trees = new Map<number, Map<string, string>>();
+  const trees = new Map<number, ReadonlyMap<string, string>>();
   const treeOf = async (session: number) => {
     const tree = trees.get(session) ?? (await deriveTree(language, { session, kind: 'starter' }, source));
     trees.set(session, tree);

@@ -27,7 +27,7 @@ async function course(language: Language, ...edits: (readonly [string, string])[
   const tree = await deriveTree(language, { session: 1, kind: 'snapshot' });
   const file = exerciseFile('messaging/retry', language);
   const text = edits.reduce((text, [old, by]) => text.replace(old, by), tree.get(file)!);
-  await writeTree(join(workspace, language), tree.set(file, text));
+  await writeTree(join(workspace, language), new Map(tree).set(file, text));
   const lineOf = (part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
   return { workspace, path: join(workspace, language, file), lineOf };
 }
