@@ -30,7 +30,7 @@ function project(folder: string, groupOrder = 0) {
 
 export default defineConfig({
   test: {
-    globalSetup: ['test/support/build-bundle.ts'],
+    globalSetup: ['test/support/before-all-files.ts'],
     projects: [
       project('test/unit'),
       project('test/smoke'),

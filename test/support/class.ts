@@ -1,10 +1,12 @@
 /** A class that packs its work in all the ways that real ones do, under the names that Canvas and Moodle give it. */
+
 import { appendFile, cp, mkdir, rm, truncate, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { solutionOf } from '../../src/course/derive/derive-tree.ts';
 import { writeTree } from '../../src/machine/files/files.ts';
-import { asPageWork, edit, forgedReport, inJudge, startIn, writeSubmission } from './submissions.ts';
+import { courseIn } from './course-folder.ts';
+import { asPageWork, edit, forgedReport, inJudge, writeSubmission } from './submissions.ts';
 
 const RETRY = 'typescript/messaging/retry.ts';
 const INBOX = 'typescript/messaging/inbox.ts';
@@ -24,8 +26,8 @@ export async function writeClass(root: string): Promise<void> {
     solved: 4,
     mutant: 'votes-twice',
   });
-  await startIn(join(root, 'session-8/votes-twice'), '9');
-  await startIn(join(root, 'scratch/copied'), '1', '--from-scratch', '--lang', 'ts');
+  await courseIn(join(root, 'session-8/votes-twice'), '9');
+  await courseIn(join(root, 'scratch/copied'), '1', '--from-scratch', '--lang', 'ts');
   await writeTree(join(root, 'scratch/copied/messaging'), await solutionOf('typescript', 1));
 }
 

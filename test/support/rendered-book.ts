@@ -1,9 +1,9 @@
-import { mkdtemp, readdir, readFile, realpath, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import type { Browser, BrowserContext } from 'playwright-core';
 import { bookSource, buildBook } from '../../src/book/mdbook/mdbook.ts';
 import { launchChromium } from './chromium.ts';
+import { madeOnce } from './made-once.ts';
 
 export interface RenderedBook {
   folder: string;
@@ -28,20 +28,23 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
+/** @returns the folder with the built book, which all test files of a run share */
+export function builtBook(): Promise<string> {
+  return madeOnce('book', (target) =>
+    buildBook({ source: bookSource(), target, report: () => {}, complain: console.error }),
+  );
+}
+
 /** Builds the book and starts a browser. */
 export async function renderBook(): Promise<RenderedBook> {
-  const folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-book-')));
-  await buildBook({ source: bookSource(), target: folder, report: () => {}, complain: console.error });
+  const folder = await builtBook();
   const browser = await launchChromium();
   const names = await readdir(folder, { recursive: true });
   return {
     folder,
     pages: names.filter((name) => name.endsWith('.html') && !NOT_PAGES.has(name)).sort(),
     browser,
-    close: async () => {
-      await browser.close();
-      await rm(folder, { recursive: true });
-    },
+    close: () => browser.close(),
   };
 }
 

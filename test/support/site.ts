@@ -1,13 +1,9 @@
 import { once } from 'node:events';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
 import sirv from 'sirv';
 import { buildSite } from '../../src/book/site/build-site.ts';
-import { withLock } from '../../src/machine/files/lock.ts';
-import { packagePath } from '../../src/machine/package-root.ts';
-import { identify } from '../../src/machine/processes/processes.ts';
+import { madeOnce } from './made-once.ts';
 
 /** Where GitHub Pages would put the site of a repository called `dsc`. */
 const BASE = '/dsc/';
@@ -23,16 +19,7 @@ export interface ServedSite {
 
 /** Serves the course's site as plain files. All test files of one run of Vitest share a build. */
 export async function serveSite(): Promise<ServedSite> {
-  const home = packagePath('dist', 'tests');
-  const [folder, stamp] = [join(home, 'site'), join(home, 'built-for')];
-  const run = JSON.stringify(identify(process.ppid));
-  const buildOnce = async () => {
-    if ((await readFile(stamp, 'utf8').catch(() => '')) === run) return;
-    await buildSite(folder);
-    await writeFile(stamp, run);
-  };
-  await mkdir(home, { recursive: true });
-  await withLock(home, 'building the site', buildOnce, { waitMs: 300_000 });
+  const folder = await madeOnce('site', buildSite);
   const files = sirv(folder);
   const requested = new Set<string>();
   const server = createServer((request, response) => {

@@ -1,4 +1,4 @@
-import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { alter, mutantsOf } from '../../accuracy/alteration.ts';
 import { deriveTree, solutionOf } from '../../src/course/derive/derive-tree.ts';
@@ -9,7 +9,7 @@ import { exerciseFile, type Language } from '../../src/course/lessons/languages.
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
 import { GUIDED } from '../../src/course/workspace/track.ts';
 import { loadSuite, promisesOf } from '../../src/verify/suite.ts';
-import { dsc } from './dsc.ts';
+import { courseIn } from './course-folder.ts';
 
 export interface Work {
   session?: number;
@@ -22,21 +22,10 @@ export interface Work {
   append?: string;
 }
 
-/** Runs `dsc start` in a folder, and stops the nodes again. */
-export async function startIn(folder: string, ...words: string[]): Promise<void> {
-  await mkdir(folder, { recursive: true });
-  const { exitCode, stderr } = await dsc(
-    ['start', ...words, '--dir', '.', '--yes', '--runtime', 'process'],
-    folder,
-  );
-  await dsc(['stop'], folder);
-  if (exitCode !== 0) throw new Error(stderr);
-}
-
 /** Writes a course folder. By default, it has the untouched starter of session 1. */
 export async function writeSubmission(folder: string, work: Work = {}): Promise<void> {
   const { session = 1, language = 'typescript', solved = 0, mutant, append = '' } = work;
-  await startIn(folder, String(session), '--lang', language);
+  await courseIn(folder, String(session), '--lang', language);
   const solution = await solutionOf(language, session);
   const tasks = await loadTasks([await loadLesson(session)]);
   for (const { name: id, file } of tasks.slice(0, solved)) {

@@ -1,4 +1,5 @@
 /** The learner does the thinking, and has all that it takes. */
+
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { howToRepeat, parseTranscript, writeTranscript } from '../../src/book/directives/transcript.ts';
@@ -6,8 +7,8 @@ import { readSources } from '../../src/book/pages/sources.ts';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import type { Option } from '../../src/course/lessons/chapter.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
+import { courseIn } from '../support/course-folder.ts';
 import { dsc } from '../support/dsc.ts';
-import { startIn } from '../support/submissions.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const { chapters, lessons, transcripts } = await readSources();
@@ -17,7 +18,7 @@ test("a task's steps are its third hint, and no number of hints shows our versio
   const starter = await deriveTree('python', { session: 9, kind: 'starter' });
   expect(starter.get('consensus/replication.py')).not.toContain(STEP);
   const folder = await temporaryFolder();
-  await startIn(folder, '9');
+  await courseIn(folder, '9');
   for (const count of [1, 2, 3, 4]) {
     const { stdout } = await dsc(['hint', 'onAppendEntries'], folder);
     expect(stdout.includes(STEP)).toBe(count >= 3);

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { bookSource, buildBook } from '../../../src/book/mdbook/mdbook.ts';
 import { WorkspaceBackend } from '../../../src/book/server/panel-backend.ts';
 import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
@@ -12,6 +11,7 @@ import { figure } from '../../support/cluster-page.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { seriousViolations, visit } from '../../support/live-page.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
+import { builtBook } from '../../support/rendered-book.ts';
 
 const CHAPTER = 'fundamentals/02-message-passing.html';
 
@@ -33,10 +33,8 @@ beforeAll(async () => {
   await cp(join(folder, 'solution', 'typescript'), join(workspace, 'typescript'), { recursive: true });
   await sendWithNewIds(workspace);
   expect((await dsc(start, folder)).exitCode).toBe(0);
-  const target = join(folder, 'book');
-  await buildBook({ source: bookSource(), target, report: () => {}, complain: console.error });
   cluster = new WorkspaceBackend(workspace);
-  server = await serveBook(target, 0, cluster);
+  server = await serveBook(await builtBook(), 0, cluster);
   browser = await launchChromium();
   ({ page, complaints } = await visit(browser, `${server.url}/${CHAPTER}`));
 });

@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
+import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import { forgedReport, inJudge, startIn, writeSubmission } from '../../support/submissions.ts';
+import { forgedReport, inJudge, writeSubmission } from '../../support/submissions.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const WRAP_MESSAGES = inJudge(`
@@ -89,7 +90,7 @@ test('code that loops or blocks is stopped', async () => {
 
 test('a second run grades only what has changed, and keeps the other rows', async () => {
   const cwd = await temporaryFolder();
-  for (const name of ['ann', 'bob']) await startIn(join(cwd, name), '1', '--from-scratch');
+  for (const name of ['ann', 'bob']) await courseIn(join(cwd, name), '1', '--from-scratch');
   const noEngine = { DOCKER_HOST: 'tcp://127.0.0.1:1' };
   const grade = (words: string, env = {}) =>
     dsc(['grade', '1', '--from-scratch', ...words.split(' ')], cwd, env);
@@ -106,7 +107,7 @@ test('a second run grades only what has changed, and keeps the other rows', asyn
   expect(await grade('*', noEngine)).toMatchObject({ exitCode: 3 });
   expect(await saved()).toMatchObject([{ points: 0 }, { points: null }]);
 
-  await startIn(join(cwd, 'late/ann'), '1', '--from-scratch');
+  await courseIn(join(cwd, 'late/ann'), '1', '--from-scratch');
   await grade('late/ann', noEngine);
   expect(await saved()).toHaveLength(3);
 });

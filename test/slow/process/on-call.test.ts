@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { codeVersion } from '../../../src/stack/code-version.ts';
+import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json, spawnDsc } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
-import { startIn } from '../../support/submissions.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
 test("the loop leads from a ticket to its postmortem, and leaves the learner's code alone", async () => {
   const course = await temporaryFolder();
-  await startIn(course, '4');
+  await courseIn(course, '4');
   const before = await codeVersion(join(course, 'typescript'));
   const folder = join(course, 'on-call/session-4');
   const save = (...lines: string[]) => writeFile(join(folder, 'scenario.txt'), lines.join('\n'));
@@ -76,7 +76,7 @@ test('an incident needs no course folder, and its cluster runs live', async () =
 
 test("on a learner's own nodes, a scenario chooses who times out first, in either language", async () => {
   const course = await temporaryFolder();
-  await startIn(course, '8', '--lang', 'ts,ts,py');
+  await courseIn(course, '8', '--lang', 'ts,ts,py');
   await writeSolution(course, 8);
   for (const node of ['node2', 'node3']) {
     const steps = [

@@ -6,7 +6,6 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { composeFile } from '../../../src/course/workspace/compose-folder.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
-import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
@@ -17,6 +16,7 @@ import type { Job, JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { firstToExplain, notJudgedIn } from '../../../src/verify/result.ts';
 import { type SimulatedOptions, verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
+import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -137,10 +137,8 @@ test('code that Node cannot read fails with file and line, without any node', as
 });
 
 test('of several seeds, the first one that fails is reported', async () => {
-  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
-  await dsc(['start', 'session-1', '--runtime', 'process', '--no-book', '--yes'], workspace);
+  const workspace = await courseIn(await temporaryFolder(), '1');
   const run = await dsc(['verify', '--simulated', '--seed', '7', '--json'], workspace);
-  await dsc(['stop'], workspace);
   expect(json(run)).toMatchObject({ verdict: 'fail', seed: 7 });
 });
 
@@ -148,7 +146,7 @@ test('functions of earlier sessions are judged again, but only once everything i
   const later = await loadLesson(9);
   const firstFailure = async (kind: 'starter' | 'snapshot') => {
     const folder = await temporaryFolder();
-    const tree = await deriveTree('typescript', { session: 9, kind });
+    const tree = new Map(await deriveTree('typescript', { session: 9, kind }));
     const election = tree.get('consensus/election.ts')!;
     tree.set('consensus/election.ts', election.replace('  if (!data.voteGranted) return;\n', ''));
     await writeTree(folder, tree);
