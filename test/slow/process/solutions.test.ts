@@ -106,6 +106,24 @@ describe.each(LANGUAGES)('the nodes in %s', (language) => {
   });
 
   it.each([
+    ['MODE', 'ca', 'MODE is neither cp nor ap: "ca"'],
+    ['VNODES', '0', 'VNODES is not a whole number between 1 and 10000: "0"'],
+    ['RECONCILE_MS', 'soon', 'RECONCILE_MS is not a whole number between 1 and 2147483647: "soon"'],
+  ])('name a wrong %s in session 3 and exit with 2', async (name, value, message) => {
+    const folder = join(directory, 'solution');
+    await writeTree(folder, await deriveTree(language, { session: 3, kind: 'snapshot' }));
+    const { child, stderr } = await run(language, folder, ['store'], {
+      NODE_ID: 'n1',
+      HOST: '127.0.0.1',
+      PORT: '0',
+      DATA_DIR: join(directory, 'data'),
+      [name]: value,
+    });
+    expect(await once(child, 'close')).toEqual([2, null]);
+    expect(stderr()).toBe(`${message}\n`);
+  });
+
+  it.each([
     {
       session: 1,
       args: ['messaging'],

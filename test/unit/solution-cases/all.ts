@@ -1,0 +1,4 @@
+import type { CaseGroup } from './case.ts';
+import { storeGroups } from './store.ts';
+
+export const GROUPS: readonly CaseGroup[] = [...storeGroups];
