@@ -1,4 +1,5 @@
 import type { CaseGroup } from './case.ts';
+import { chatGroups } from './chat.ts';
 import { storeGroups } from './store.ts';
 
-export const GROUPS: readonly CaseGroup[] = [...storeGroups];
+export const GROUPS: readonly CaseGroup[] = [...storeGroups, ...chatGroups];
