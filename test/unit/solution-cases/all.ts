@@ -1,5 +1,6 @@
 import type { CaseGroup } from './case.ts';
 import { chatGroups } from './chat.ts';
+import { consensusGroups } from './consensus.ts';
 import { storeGroups } from './store.ts';
 
-export const GROUPS: readonly CaseGroup[] = [...storeGroups, ...chatGroups];
+export const GROUPS: readonly CaseGroup[] = [...storeGroups, ...chatGroups, ...consensusGroups];
