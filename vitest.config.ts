@@ -1,5 +1,4 @@
 import { availableParallelism } from 'node:os';
-import { basename } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 /** Time limits are only there to end what hangs, so they leave room for a very busy machine. Speed belongs in bench/. */
@@ -7,14 +6,14 @@ const TEST_WITHIN_MS = 300_000;
 const POLL_WITHIN_MS = 60_000;
 
 /**
- * The tests in one folder, named after it.
+ * The tests in some folders below `test/`.
  * @param groupOrder projects with a higher number wait until those with a lower one are done
  */
-function project(folder: string, groupOrder = 0) {
+function project(name: string, folders: string, groupOrder: number) {
   return {
     test: {
-      name: basename(folder),
-      include: [`${folder}/**/*.test.ts`],
+      name,
+      include: [`test/${folders}/**/*.test.ts`],
       setupFiles: ['test/support/own-ports.ts'],
       // Node loads the bundle itself.
       server: { deps: { external: [/\/dist\/bundle\//] } },
@@ -32,14 +31,11 @@ export default defineConfig({
   test: {
     globalSetup: ['test/support/before-all-files.ts'],
     projects: [
-      project('test/unit'),
-      project('test/smoke'),
-      project('test/slow/process'),
-      project('test/slow/browser'),
+      project('local', '*/!(docker|platforms)', 0),
       // Docker creates networks, and Chromium breaks off its requests each time that happens.
-      project('test/slow/docker', 1),
-      project('test/slow/e2e', 2),
-      project('test/slow/platforms', 3),
+      project('docker', '*/docker', 1),
+      // Some of these pack the checkout, which builds the bundle again.
+      project('platforms', '*/platforms', 2),
     ],
   },
 });

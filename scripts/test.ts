@@ -31,7 +31,7 @@ const NEEDS_ENGINE = /^test\/slow\/.*\bdocker\b/;
 const OTHER_SETUPS = /\/platforms\/(bad-networks|older-engines|other-laptops|podman)\./;
 
 /** This grades a whole class, which can take twenty minutes. No share has room for it, so it runs only without --every. */
-const WHOLE_CLASS = 'test/slow/e2e/grade-class-docker.test.ts';
+const WHOLE_CLASS = 'test/matrix/docker/grade-class.test.ts';
 
 const NEEDS: readonly Need[] = [
   {

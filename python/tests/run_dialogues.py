@@ -1,4 +1,4 @@
-"""Runs the Raft core for test/slow/process/dialogues.test.ts. Reads and writes one JSON object per line.
+"""Runs the Raft core for test/ci/virtual/dialogues.test.ts. Reads and writes one JSON object per line.
 
 {"start": {"id", "peers", "persistent", "maxEntriesPerAppend"}} creates a node, and {"input": ...} is its next step.
 {"machine": true} creates a state machine, and {"apply": entry} applies an entry to it.

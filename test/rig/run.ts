@@ -1,6 +1,6 @@
 /**
  * Runs a command in a rig with the current engine, in the learner's copy of this checkout.
- *   npm run rig -- npx vitest run test/slow/docker
+ *   npm run rig -- npm test -- test/ci/docker
  */
 import { Rig } from './rig.ts';
 

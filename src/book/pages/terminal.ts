@@ -14,6 +14,7 @@ import { readSources, type Sources } from './sources.ts';
  * A page as common Markdown for the terminal.
  * @param page its path below `book/src/`
  * @param options.anchor return only the section with this heading, or this task and what explains it
+ * @param reading lets several pages share the book's sources
  * @throws UserError `no-such-heading`
  */
 export async function terminalPage(

@@ -1,0 +1,72 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, onTestFinished, test } from 'vitest';
+import { until } from '../../../src/machine/wait.ts';
+import { observe } from '../../../src/observe/live/observe.ts';
+import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
+import { findObserved } from '../../../src/session/session-target.ts';
+import { requireEngine } from '../../support/docker-stack.ts';
+import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
+import { foreignProgram } from '../../support/foreign-program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+test('after docker compose up has replaced a container, dsc tells the truth about its nodes', async () => {
+  const folder = await temporaryFolder();
+  const workspace = join(folder, 'course');
+  const run = (command: string) => dsc([...command.split(' '), '--json'], workspace);
+  const compose = (command: string) =>
+    execa('docker', ['compose', ...command.split(' ')], {
+      cwd: join(workspace, 'compose', '00-messages'),
+      env: TEST_ENVIRONMENT,
+    });
+  const start = ['start', '1', '--runtime', 'docker', '--yes', '--dir', workspace];
+  expect(await dsc(start, folder)).toMatchObject({ exitCode: 0 });
+  const watching = new AbortController();
+  onTestFinished(async () => {
+    watching.abort();
+    await compose('down --rmi local --timeout 0');
+    await run('stop');
+  });
+  await run('chaos isolate node3');
+  await run('chaos kill node1');
+  await run('chaos kill node2');
+  const before = json(await run('status'));
+  const model = new ClusterModel();
+  void observe(
+    { workspace, find: () => findObserved(workspace) },
+    (event) => model.take(event),
+    watching.signal,
+  );
+
+  await compose('up --detach --timeout 0 node1');
+  const url = `http://${(await compose('port node1 8080')).stdout.trim()}`;
+  const status = json(await run('status'));
+  expect.soft(status).toMatchObject({ wired: false, faults: [{ node: 'node2' }], nodes: [{ url }, {}, {}] });
+  expect.soft((await run('chaos partition node1|node2,node3')).stderr).toContain('no-wire');
+  await foreignProgram(Number(new URL(before.nodes[0].url).port));
+  const responds = async () => (await run('call node1 GET /health')).stdout.includes('"id":"node1"');
+  await until(responds, { withinMs: 20_000, what: 'node1 on its new port' });
+  await until(() => model.nodes.some((node) => node.url === url), {
+    withinMs: 20_000,
+    what: 'the live view',
+  });
+
+  // Faults on nodes still work, and stay in the ledger.
+  await run('chaos pause node1');
+  expect(json(await run('status')).faults).toMatchObject([
+    { node: 'node2' },
+    { kind: 'pause', node: 'node1' },
+  ]);
+
+  // Without dsc's record, the ports come from the containers, too.
+  await rm(join(workspace, '.dsc', 'stack.json'));
+  expect(json(await run('status')).nodes[0].url).toBe(url);
+  watching.abort();
+
+  expect(await dsc(start, folder)).toMatchObject({ exitCode: 0 });
+  expect(json(await run('status'))).toMatchObject({ wired: true, faults: [] });
+  await run('stop');
+  const filters = { label: [`com.docker.compose.project=${before.project}`] };
+  expect(await (await requireEngine()).docker.listContainers({ all: true, filters })).toEqual([]);
+});

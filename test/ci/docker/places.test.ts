@@ -1,0 +1,38 @@
+import { cp, rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { DockerRuntime } from '../../../src/stack/docker/runtime.ts';
+import { requireEngine } from '../../support/docker-stack.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+test("containers stay with a renamed course folder, and are found after it's deleted", async () => {
+  const folder = await temporaryFolder();
+  const env = { XDG_CACHE_HOME: join(folder, 'cache') };
+  const run = (words: readonly string[], cwd: string) => dsc(words, cwd, env);
+  const [course, moved, copy] = ['course', 'moved', 'copy'].map((name) => join(folder, name)) as [
+    string,
+    string,
+    string,
+  ];
+  const start = ['start', 'session-1', '--runtime', 'docker', '--yes', '--json', '--dir', course];
+  const { project } = json(await run(start, folder));
+  const engine = await requireEngine();
+  onTestFinished(() => new DockerRuntime(engine, project, folder).remove());
+  const states = async () => {
+    const { nodes } = json(await run(['status', '--json'], moved));
+    return nodes.map((node: any) => node.state.status);
+  };
+
+  await rename(course, moved);
+  expect((await run(['chaos', 'kill', 'node1'], moved)).exitCode).toBe(0);
+  expect(await states()).toEqual(['exited', 'running', 'running']);
+  expect((await run(['chaos', 'restart', 'node1'], moved)).exitCode).toBe(0);
+
+  await cp(moved, copy, { recursive: true });
+  expect((await run(['stop'], copy)).stdout).toBe('Nothing was running.');
+  expect(await states()).toEqual(['running', 'running', 'running']);
+
+  await rm(moved, { recursive: true });
+  expect((await run(['doctor'], folder)).stdout).toMatch(new RegExp(`deleted or moved: .*${project}`));
+});

@@ -1,0 +1,270 @@
+import assert from 'node:assert/strict';
+import { ChatClient } from '../../../../lessons/chat/client.ts';
+import { ROOM_OF, SERVERS } from '../../../../lessons/chat/servers.ts';
+import { brisk, calm } from '../../../../lessons/chat/settings.ts';
+import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
+import type { Trial } from '../../../../src/verify/check.ts';
+import type { Case, CaseGroup } from './case.ts';
+
+/** Enough virtual time for the servers to tell each other and their clients about a change, ms. */
+const SETTLED_MS = 2 * Number(calm.HEARTBEAT_MS);
+
+const BAD_FRAMES: [frame: string | object, code: string][] = [
+  [`{"type":"join","roomId":${'['.repeat(20_000)}${']'.repeat(20_000)}}`, 'bad_frame'],
+  ['no JSON', 'bad_frame'],
+  ['null', 'bad_frame'],
+  [{ type: 'dance' }, 'unknown_type'],
+  [{}, 'unknown_type'],
+  [{ type: 'join' }, 'bad_room'],
+  [{ type: 'join', roomId: '' }, 'bad_room'],
+  [{ type: 'join', roomId: 7 }, 'bad_room'],
+  [{ type: 'join', roomId: 'r'.repeat(129) }, 'bad_room'],
+  [{ type: 'join', roomId: '\ud800' }, 'bad_room'],
+  [{ type: 'join', roomId: 'a', after: -1 }, 'bad_frame'],
+  [{ type: 'join', roomId: 'a', after: '1' }, 'bad_frame'],
+  [{ type: 'leave', roomId: 'a' }, 'not_joined'],
+  [{ type: 'message', roomId: 'a', content: 'x', clientMessageId: '1' }, 'not_joined'],
+  [{ type: 'message', roomId: 'a', content: '', clientMessageId: '1' }, 'bad_frame'],
+  [{ type: 'message', roomId: 'a', content: 'x' }, 'bad_frame'],
+  [{ type: 'message', roomId: 'a', content: { a: 1 }, clientMessageId: '1' }, 'bad_frame'],
+];
+
+const DRAFT = { roomId: ROOM_OF.chat1, userId: 'a', content: 'c', clientMessageId: '1' };
+const SUBSCRIPTION = { roomId: ROOM_OF.chat1, server: 'chat2', after: 0 };
+
+/** For chat1. */
+const BAD_REQUESTS: BadRequest[] = [
+  ['POST', '/_publish', { ...DRAFT, roomId: ROOM_OF.chat2 }, 400, 'wrong_node'],
+  ['POST', '/_publish', { ...DRAFT, content: 1 }, 400, 'bad_request'],
+  ['POST', '/_publish', { ...DRAFT, userId: '' }, 400, 'bad_request'],
+  ['POST', '/_subscribe', { ...SUBSCRIPTION, server: 'chat3' }, 400, 'bad_request'],
+  ['POST', '/_subscribe', { ...SUBSCRIPTION, after: -1 }, 400, 'bad_request'],
+  ['POST', '/_subscribe', { ...SUBSCRIPTION, roomId: ROOM_OF.chat2 }, 400, 'wrong_node'],
+  ['POST', '/_deliver', { messages: [1] }, 400, 'bad_request'],
+  ['POST', '/_deliver', {}, 400, 'bad_request'],
+  ['POST', '/_presence', { server: 'chat2', version: 1, presence: [{}] }, 400, 'bad_request'],
+  ['POST', '/_presence', [], 400, 'bad_request'],
+  ['GET', `/rooms/${ROOM_OF.chat1}/messages?after=x`, undefined, 400],
+  ['GET', `/rooms/${'r'.repeat(129)}/messages`, undefined, 400],
+];
+
+async function bodyOf(trial: Trial, server: string, path: string): Promise<any> {
+  return (await trial.node(server).call('GET', path)).body;
+}
+
+/** Sends a frame that must get an error with this code, and returns that error. */
+function errorFor(client: ChatClient, frame: string | object, code: string): Promise<any> {
+  const text = typeof frame === 'string' ? frame : JSON.stringify(frame);
+  const what = text.slice(0, 80);
+  return client.expectError(code, what, () => client.socket.sendRaw(text, what));
+}
+
+/** @param server where the user's first connection is; the second one is at chat1 */
+function announcesOnce(server: string): Case {
+  return {
+    name: 'announces a user with two connections only once',
+    settings: calm,
+    async run(trial) {
+      const room = ROOM_OF.chat1;
+      const watcher = await ChatClient.enter(trial, 'chat1', 'watcher', room);
+      const first = await ChatClient.connect(trial, server, 'mia');
+      assert.partialDeepStrictEqual((await first.join(room)).presence, [{ userId: 'mia', roomId: room }]);
+      await watcher.sees('mia', room, 'online', 'she joined');
+      const second = await ChatClient.enter(trial, 'chat1', 'mia', room);
+      first.socket.close();
+      await trial.elapse(SETTLED_MS);
+      assert.deepEqual(watcher.view(room).statusesOf('mia'), ['online']);
+      second.socket.close();
+      await trial.elapse(SETTLED_MS);
+      assert.deepEqual(watcher.view(room).statusesOf('mia'), ['online', 'offline']);
+    },
+  };
+}
+
+const oneServer: Case[] = [
+  announcesOnce('chat1'),
+  {
+    name: 'lists its rooms by name, and forgets those that are empty',
+    settings: calm,
+    async run(trial) {
+      const clients = [
+        await ChatClient.enter(trial, 'chat1', 'alice', 'general'),
+        await ChatClient.enter(trial, 'chat1', 'bob', 'general'),
+        await ChatClient.enter(trial, 'chat1', 'carol', 'elsewhere'),
+      ];
+      assert.deepEqual(await bodyOf(trial, 'chat1', '/rooms'), [
+        { roomId: 'elsewhere', users: 1 },
+        { roomId: 'general', users: 2 },
+      ]);
+      for (const client of clients) client.socket.cut();
+      await trial.elapse(SETTLED_MS);
+      assert.deepEqual(await bodyOf(trial, 'chat1', '/rooms'), []);
+    },
+  },
+  {
+    name: "closes the connection of a client that doesn't read with 4002",
+    settings: calm,
+    async run(trial) {
+      const writer = await ChatClient.enter(trial, 'chat1', 'writer', 'busy');
+      const slow = await ChatClient.enter(trial, 'chat1', 'slow', 'busy');
+      slow.socket.pauseReading();
+      for (let sent = 0; !writer.view('busy').statusesOf('slow').includes('offline'); sent++) {
+        assert.ok(sent < 500, 'the server never gave up on the slow reader');
+        await writer.say('busy', 'x'.repeat(60_000));
+      }
+      slow.socket.resumeReading();
+      await slow.expectClosed(4002, 'the slow reader is told why it was dropped');
+    },
+  },
+  {
+    name: "says in a sentence what's wrong with a frame",
+    settings: calm,
+    async run(trial) {
+      const eve = await ChatClient.connect(trial, 'chat1', 'eve');
+      for (const [frame, code] of BAD_FRAMES) {
+        assert.match((await errorFor(eve, frame, code)).message, /^.{8,}\.$/);
+      }
+      const sendBinary = () => eve.socket.sendRaw(Buffer.from('{"type":"ping"}'), 'a binary ping');
+      const { message } = await eve.expectError('bad_frame', 'a binary ping', sendBinary);
+      assert.equal(message, 'A frame must be text, not binary.');
+    },
+  },
+  {
+    name: 'responds to plain HTTP, and serves its page with a strict policy',
+    settings: calm,
+    async run(trial) {
+      await expectRefused(trial, 'chat1', ['GET', '/nothing', undefined, 404]);
+      await expectRefused(trial, 'chat1', ['GET', '/ws', undefined, 426]);
+      const { headers } = await trial.node('chat1').call('GET', '/');
+      assert.equal(headers['content-type'], 'text/html; charset=utf-8');
+      assert.match(headers['content-security-policy']!, /default-src 'none'/);
+    },
+  },
+  {
+    name: 'exits with 0 while a client is connected',
+    settings: calm,
+    async run(trial) {
+      await ChatClient.enter(trial, 'chat1', 'alice', 'general');
+      assert.equal((await trial.terminate('chat1')).exitCode, 0);
+    },
+  },
+];
+
+const twoServers: Case[] = [
+  announcesOnce('chat2'),
+  {
+    name: 'describes a room in the same way at both servers',
+    settings: calm,
+    async run(trial) {
+      const roomId = ROOM_OF.chat2;
+      await ChatClient.enter(trial, 'chat1', 'alice', roomId);
+      const bob = await ChatClient.enter(trial, 'chat2', 'bob', roomId);
+      await bob.sayMany(roomId, 51);
+      await trial.elapse(SETTLED_MS);
+      for (const server of SERVERS) {
+        const listed = { roomId, users: 2, sequenceNumber: 51, sequencer: 'chat2' };
+        assert.deepEqual(await bodyOf(trial, server, '/rooms'), [listed]);
+        assert.equal((await bodyOf(trial, server, '/health')).rooms[roomId], 'chat2');
+        assert.equal((await bodyOf(trial, server, `/rooms/${roomId}/messages`)).length, 50);
+        const early = await ChatClient.connect(trial, server, 'bob');
+        assert.equal((await early.join(roomId, 99_999)).sequenceNumber, 51);
+      }
+    },
+  },
+  {
+    name: 'says that a room is unavailable while its sequencer is dead',
+    settings: brisk,
+    async run(trial) {
+      const roomId = ROOM_OF.chat1;
+      const far = await ChatClient.enter(trial, 'chat2', 'far', roomId);
+      await far.sayMany(roomId, 5);
+      await trial.faults.kill('chat1');
+      const message = { type: 'message', roomId, content: 'meanwhile', clientMessageId: 'm' };
+      const error = await errorFor(far, message, 'room_unavailable');
+      assert.deepEqual([error.roomId, typeof error.retryAfterMs], [roomId, 'number']);
+      await errorFor(far, { type: 'join', roomId, after: 3 }, 'room_unavailable');
+      const history: BadRequest = ['GET', `/rooms/${roomId}/messages`, undefined, 503, 'room_unavailable'];
+      assert.equal((await expectRefused(trial, 'chat2', history)).headers['retry-after'], '1');
+      // The join that failed didn't take the client out of the room.
+      await trial.faults.restart('chat1');
+      assert.equal((await far.say(roomId, 'meanwhile', 'm')).sequenceNumber, 6);
+      await far.upTo(roomId, 6);
+    },
+  },
+  {
+    name: 'shows a message once if the response to its delivery is lost',
+    settings: brisk,
+    async run(trial) {
+      const room = ROOM_OF.chat1;
+      const near = await ChatClient.enter(trial, 'chat1', 'near', room);
+      const far = await ChatClient.enter(trial, 'chat2', 'far', room);
+      const delivery = { from: 'chat1', to: 'chat2', path: '/_deliver' };
+      const trap = await trial.wire.trap({ ...delivery, action: 'lose-response', times: 1 });
+      await near.sayMany(room, 3);
+      await trial.elapse(SETTLED_MS);
+      assert.equal((await trap.caught()).length, 1);
+      assert.equal((await far.upTo(room, 3)).length, 3);
+    },
+  },
+  {
+    name: 'ignores a message that was cut off in the middle',
+    settings: calm,
+    async run(trial) {
+      const roomId = ROOM_OF.chat1;
+      const bob = await ChatClient.enter(trial, 'chat1', 'bob', roomId);
+      const alice = await ChatClient.enter(trial, 'chat2', 'alice', roomId);
+      await bob.sees('alice', roomId, 'online', 'she joined');
+      alice.socket.cutInMidFrame({ type: 'message', roomId, content: 'half', clientMessageId: '1' });
+      await bob.sees('alice', roomId, 'offline', 'her connection broke');
+      const back = await ChatClient.enter(trial, 'chat2', 'alice', roomId);
+      assert.equal((await back.say(roomId, 'whole')).sequenceNumber, 1);
+      await bob.upTo(roomId, 1);
+    },
+  },
+  {
+    name: 'refuses invalid requests',
+    settings: calm,
+    async run(trial) {
+      for (const request of BAD_REQUESTS) await expectRefused(trial, 'chat1', request);
+    },
+  },
+];
+
+const JOIN = { type: 'join', roomId: 'general' };
+
+const firstStarter: Case = {
+  name: "accepts clients, and says what's missing",
+  settings: calm,
+  async run(trial) {
+    const health = { id: 'chat1', status: 'ok', connections: 0 };
+    const alice = await ChatClient.connect(trial, 'chat1', 'alice', { silent: true });
+    assert.equal((await errorFor(alice, JOIN, 'internal')).message, 'not implemented: join-leave');
+    assert.equal((await errorFor(alice, { type: 'ping' }, 'internal')).message, 'not implemented: heartbeat');
+    await errorFor(alice, { type: 'dance' }, 'unknown_type');
+    alice.socket.close();
+    await trial.elapse(SETTLED_MS);
+    assert.partialDeepStrictEqual(await bodyOf(trial, 'chat1', '/health'), health);
+  },
+};
+
+const secondStarter: Case = {
+  name: "accepts clients, and says what's missing",
+  settings: calm,
+  async run(trial) {
+    const alice = await ChatClient.connect(trial, 'chat1', 'alice', { silent: true });
+    assert.equal((await errorFor(alice, JOIN, 'internal')).message, 'not implemented: catch-up');
+    const { status, body } = await trial.node('chat1').call('POST', '/_publish', DRAFT);
+    assert.deepEqual([status, body.message], [500, 'not implemented: sequence']);
+    assert.equal((await bodyOf(trial, 'chat2', '/health')).status, 'ok');
+  },
+};
+
+const six = { session: 6, services: ['chat1'] };
+const seven = { session: 7, services: SERVERS };
+
+export const chatGroups: CaseGroup[] = [
+  { ...six, kind: 'snapshot', title: 'the chat of session 6', cases: oneServer },
+  { ...six, kind: 'starter', title: 'the starter of session 6', cases: [firstStarter] },
+  { ...seven, kind: 'snapshot', title: 'the chat of session 7', cases: twoServers },
+  { ...seven, kind: 'starter', title: 'the starter of session 7', cases: [secondStarter] },
+];

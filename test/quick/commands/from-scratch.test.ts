@@ -1,0 +1,58 @@
+import { cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, onTestFinished, test } from 'vitest';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import { readTree } from '../../support/course-fixture.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const start = (cwd: string, ...words: string[]) =>
+  dsc(['start', ...words, '--yes', '--runtime', 'process', '--json'], cwd);
+
+test('from scratch has its own folder and progress, and judges only the program that is there', async () => {
+  const guided = await temporaryFolder();
+  const own = join(guided, 'from-scratch');
+  onTestFinished(async () => void (await dsc(['stop'], guided)));
+  await start(guided, '1');
+  const guidedFiles = async () => [
+    await readTree(join(guided, 'typescript')),
+    await readFile(join(guided, 'dsc-progress.jsonl'), 'utf8'),
+  ];
+  const before = await guidedFiles();
+
+  const started = json(await start(guided, '1', '--from-scratch'));
+  expect(started).toMatchObject({ workspace: own, fromScratch: true, nodes: {} });
+  expect(json(await dsc(['verify', '--json'], own)).results[0]).toMatchObject({
+    id: 'listens',
+    verdict: 'unwritten',
+  });
+
+  // The program has its own package.json, and npx looks no further than that.
+  await execa({ cwd: join(own, 'messaging') })`npx --offline dsc --version`;
+
+  await cp(packagePath('accuracy', 'controls', 'messaging'), join(own, 'messaging'), { recursive: true });
+  const verified = json(
+    await dsc(['verify', 'listens,health', '--simulated', '--json'], join(own, 'messaging')),
+  );
+  expect(verified.verdict).toBe('pass');
+  expect(await guidedFiles()).toEqual(before);
+});
+
+test('a program goes with the learner, and only --fresh replaces it, with a backup', async () => {
+  const own = await temporaryFolder();
+  await start(own, '8', '--from-scratch', '--lang', 'go');
+  expect(json(await start(own, '9')).languages).toEqual(['go']);
+  await writeFile(join(own, 'consensus', 'main.go'), 'mine');
+  const program = await readTree(join(own, 'consensus'));
+
+  expect((await start(own, '10', '--lang', 'other')).exitCode).toBe(2);
+  expect(json(await start(own, '6', '--lang', 'ts')).languages).toEqual(['typescript']);
+  expect(await readTree(join(own, 'consensus'))).toEqual(program);
+
+  // Without its dsc.json, the folder must not become a guided one.
+  await rm(join(own, 'dsc.json'));
+  const again = json(await start(own, '10', '--lang', 'other', '--fresh'));
+  expect(again).toMatchObject({ fromScratch: true, languages: ['other'] });
+  expect(Object.values(await readTree(join(own, 'backups')))).toContain('mine');
+});

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { EPOCH } from '../../../src/simulator/index.ts';
+import { formatValue } from '../../../src/verify/functions/format-value.ts';
+
+const [typescript, python] = [{ language: 'typescript' }, { language: 'python' }] as const;
+
+const logOf = (...terms: number[]) => terms.map((term, n) => ({ index: n + 1, term, command: null }));
+
+test('values that are not the same never look the same', () => {
+  expect(formatValue({ a: -0 }, typescript)).toBe('{a: -0}');
+  expect(formatValue(['Zo\u00eb', 'Zoe\u0308'], python)).toBe('["Zoë", "Zoe\\u0308"]');
+  const [text, list] = ['a'.repeat(500), Array.from({ length: 500 }, (_, n) => n)];
+  const pairs = [
+    [text, `${text.slice(0, 250)}b${text.slice(251)}`],
+    [text, `${text.slice(1)}b`],
+    [list, list.with(250, 0)],
+    [{ ...list }, { ...list.with(250, 0) }],
+    [logOf(1, 2), logOf(1, 2).with(1, { index: 2, term: 2, command: 'x' as never })],
+  ];
+  for (const [one, other] of pairs) {
+    const [first, second] = [formatValue(one, python, other), formatValue(other, python, one)];
+    expect(first).not.toBe(second);
+    expect(first.length).toBeLessThan(80);
+  }
+});
+
+test('only names from the code are spelled as in Python', () => {
+  const value = { votedFor: null, from: 'node1', rooms: new Map([['myRoom', { R1: true }]]) };
+  expect(formatValue(value, python)).toBe('{voted_for: None, from_: "node1", rooms: {myRoom: {R1: True}}}');
+});
+
+test('a log is a row of terms, unless more of its entries matters', () => {
+  const reading = (...fields: string[]) => ({ ...typescript, fields: new Set(fields) });
+  expect(formatValue(logOf(1, 1, 3), reading('term'))).toBe('[entries 1-3 with terms 1 1 3]');
+  expect(formatValue(logOf(...Array(90).fill(1), 2, 2), reading('term'))).toBe(
+    '[entries 1-90 with term 1, 91-92 with term 2]',
+  );
+  expect(formatValue(logOf(1), reading('term', 'command'))).toBe('[{term: 1, command: null, ...}]');
+});
+
+test('times are counted from the start', () => {
+  expect(formatValue([EPOCH + 110, EPOCH - 5], typescript)).toBe('[start+110ms, start-5ms]');
+});

@@ -1,0 +1,83 @@
+import { mkdir, readdir, symlink, truncate, utimes, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { cacheFolder } from '../../../src/machine/files/cache-folder.ts';
+import { markUsed, pin, pruneCache } from '../../../src/machine/files/prune-cache.ts';
+import { environmentsInUse, recordEnvironment } from '../../../src/stack/process/environments.ts';
+import { registerStack, unregisterStack } from '../../../src/stack/registry.ts';
+import { dsc } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+beforeEach(async () => {
+  vi.stubEnv('XDG_CACHE_HOME', await temporaryFolder());
+  vi.stubEnv('TMPDIR', await temporaryFolder());
+  onTestFinished(() => void vi.unstubAllEnvs());
+});
+
+async function lastUsed(path: string, daysAgo: number): Promise<string> {
+  const then = new Date(Date.now() - daysAgo * 24 * 3_600_000);
+  await utimes(path, then, then);
+  return path;
+}
+
+async function download(name: string, daysAgo: number): Promise<string> {
+  await mkdir(cacheFolder(name, 'lib'), { recursive: true });
+  return lastUsed(cacheFolder(name), daysAgo);
+}
+
+async function compiled(name: string, daysAgo: number, megabytes = 0): Promise<void> {
+  const file = cacheFolder('compiled', 'v24', name);
+  await mkdir(join(file, '..'), { recursive: true });
+  await writeFile(file, '');
+  await truncate(file, megabytes * 2 ** 20);
+  await lastUsed(file, daysAgo);
+}
+
+const downloads = async () => (await readdir(cacheFolder())).filter((name) => name.includes('-')).sort();
+
+test('a command removes downloads that have gone unused for months, and nothing else', async () => {
+  await download('python-0a', 200);
+  await download('mdbook-0.4.0', 200);
+  await download('python-0b', 60);
+  await markUsed(await download('python-0c', 200));
+  await download('someone-elses', 200);
+  expect((await dsc(['list'], await temporaryFolder())).exitCode).toBe(0);
+  expect(await downloads()).toEqual(['python-0b', 'python-0c', 'someone-elses']);
+});
+
+test('a pinned environment stays, and a link stays as long as its target does', async () => {
+  await pin(await download('python-0a', 0));
+  await symlink(await lastUsed(cacheFolder('python-0a'), 900), cacheFolder('python-0a-01'));
+  await symlink(await download('python-0b', 900), cacheFolder('python-0b-01'));
+  await pruneCache(environmentsInUse);
+  expect(await downloads()).toEqual(['python-0a', 'python-0a-01']);
+});
+
+test('an environment stays until the stack that uses it is stopped', async () => {
+  const home = await temporaryFolder();
+  await symlink(await download('python-0a', 200), cacheFolder('python-0a-01'));
+  await registerStack({ project: 'old', home, runtime: 'process' });
+  await recordEnvironment(home, cacheFolder('python-0a-01'));
+  await pruneCache(environmentsInUse);
+  expect(await downloads()).toEqual(['python-0a', 'python-0a-01']);
+
+  await unregisterStack('old');
+  await pruneCache(environmentsInUse);
+  expect(await downloads(), 'it has run within the last hour').toHaveLength(2);
+  await lastUsed(cacheFolder('pruned'), 1);
+  await pruneCache(environmentsInUse);
+  expect(await downloads()).toEqual([]);
+});
+
+test.each([
+  { limit: 'age', daysAgo: 40, megabytes: 0 },
+  { limit: 'size', daysAgo: 2, megabytes: 60 },
+])(
+  'compiled code has a limit on its $limit, and what was used last stays',
+  async ({ daysAgo, megabytes }) => {
+    await compiled('older', daysAgo, megabytes);
+    await compiled('newer', 1, megabytes);
+    await pruneCache(environmentsInUse);
+    expect(await readdir(cacheFolder('compiled', 'v24'))).toEqual(['newer']);
+  },
+);

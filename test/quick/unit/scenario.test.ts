@@ -1,0 +1,58 @@
+import { readFile } from 'node:fs/promises';
+import { expect, test } from 'vitest';
+import { loadIncident } from '../../../src/course/incidents/incidents.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import { parseScenario, withNames } from '../../../src/scenario/scenario.ts';
+
+const VENUE = { nodes: ['node1', 'node2', 'node3'], people: ['alice'], hasElections: true, isLive: false };
+
+test.for<[string, object]>([
+  ['npx dsc chaos kill-leader  # now', { fault: { kind: 'kill', node: 'leader' } }],
+  ['partition node1 "node2,node3"', { fault: { groups: [['node1'], ['node2', 'node3']] } }],
+  [
+    'dsc call node1 put k value="a b" X-Id:1 q==2',
+    { request: { method: 'PUT', path: '/k?q=2', body: '{"value":"a b"}' } },
+  ],
+  ['call node1 PUT /k value="order #1"', { request: { body: '{"value":"order #1"}' } }],
+  ['2000 call node1 PUT /k {"value": "a b"}', { request: { body: '{"value": "a b"}' } }],
+  [`call node1 PUT /k -d '{"value": 1}' &`, { request: { body: '{"value": 1}' } }],
+  ['restart node1,node2 --wipe', { names: ['node1', 'node2'], wipe: true }],
+  ['wait for a new leader', { until: 'leader' }],
+  ['call node1 PUT /k value="room # 4" # a comment', { request: { body: '{"value":"room # 4"}' } }],
+  ['call node1 PUT /k value=a&', { request: { body: '{"value":"a"}' } }],
+  ['wait 2 seconds', { ms: 2000 }],
+  ['wait 1.5 s', { ms: 1500 }],
+  ["say alice it's me, isn't it", { text: "it's me, isn't it" }],
+])('%s', ([line, step]) => {
+  expect(parseScenario(`# a comment\r\n\r\n${line}\r\n`, VENUE)).toMatchObject([{ number: 3, step }]);
+});
+
+test.for([
+  ['isloate node1', 'Did you mean "isolate"?'],
+  ['kill ndoe2', 'Did you mean node2?'],
+  ['heal node1', 'too many'],
+  ['wait', "can't wait"],
+  ['wait 5m', 'too long'],
+  ['call node1 GET', 'needs a node, a method, and a path'],
+  ['delay 1s alice', 'only for nodes'],
+  ['power-cut', 'Only virtual time'],
+])('%s gets its line, and a reason', ([line, reason]) => {
+  const parse = () => parseScenario(`heal\n${line}`, { ...VENUE, isLive: true }, 'a.txt');
+  expect(parse).toThrow('a.txt, line 2: ');
+  expect(parse).toThrow(reason);
+});
+
+test('roles stand for nodes, but not in keys or values', () => {
+  const lines = parseScenario(
+    'call leader PUT /leader value=follower\ncut leader follower\nwait for leader',
+    VENUE,
+  );
+  const named = lines.map((line) => withNames(line, (role) => (role === 'leader' ? 'A' : 'B')));
+  expect(named).toEqual(['call A PUT /leader value=follower', 'cut A B', 'wait for leader']);
+});
+
+test("the README's scenario is the one that's tested", async () => {
+  const { title, scenario } = await loadIncident('4');
+  const readme = await readFile(packagePath('README.md'), 'utf8');
+  for (const text of [title, scenario.join('\n')]) expect(readme).toContain(text);
+});

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
+import { inLanguage } from '../../../src/course/derive/stub.ts';
+import { apiOf } from '../../../src/course/derive/task-api.ts';
+import { loadTasks } from '../../../src/course/derive/tasks.ts';
+import type { Language } from '../../../src/course/lessons/languages.ts';
+import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
+import { loadLessons } from '../../../src/course/lessons/sessions.ts';
+import { namesAfter } from '../../../src/web/editor/names.ts';
+
+const tasks = await loadTasks(await loadLessons());
+const apiFor = (name: string, language: Language) =>
+  apiOf(tasks.find((task) => task.name === name)!, language);
+
+test.for(LANGUAGES)(
+  "every task has its signature, and each entry is where it's said to be (%s)",
+  async (language) => {
+    for (const task of tasks) {
+      const { signature, entries } = await apiOf(task, language);
+      expect(signature).toMatch(new RegExp(`^(async )?${inLanguage(task.name, language)}\\(.*\\)(:| ->) `));
+      const starter = await deriveTree(language, { session: task.session, kind: 'starter' });
+      for (const { name, file, line } of entries) {
+        expect(starter.get(file)?.split('\n')[line - 1]).toMatch(
+          new RegExp(`\\b${name}( ?[({<:=]| extends| implements)`),
+        );
+      }
+    }
+  },
+);
+
+test.for(LANGUAGES)('a task lists what it needs, and no more (%s)', async (language) => {
+  const { entries } = await apiFor('buildRing', language);
+  expect(entries).toMatchObject([
+    { name: 'Point', members: [{ name: 'hash' }, { name: 'node' }] },
+    { name: 'hash32' },
+  ]);
+});
+
+test.for([
+  ['onRequestVoteResponse', 'typescript', 'if (', 'hasMajority', 'votes'],
+  ['onRequestVoteResponse', 'typescript', 'node.', 'currentTerm', 'persist'],
+  ['onRequestVoteResponse', 'typescript', 'node.votes.', 'size', 'length'],
+  ['onRequestVoteResponse', 'python', 'node.votes.', 'add', 'append'],
+  ['onRequestVoteResponse', 'python', 'message.data.', 'vote_granted', 'has_majority'],
+  ['enqueue', 'typescript', 'await this.#tasks.', 'sync', 'payload'],
+  ['enqueue', 'python', 'await self._tasks.', 'sync', 'payload'],
+] as const)(
+  'in %s (%s), `%s` can go on with %s, but not with %s',
+  async ([task, language, before, right, wrong]) => {
+    const names = namesAfter(before, await apiFor(task, language)).map(({ name }) => name);
+    expect(names).toContain(right);
+    expect(names).not.toContain(wrong);
+  },
+);
