@@ -1,4 +1,4 @@
-import { walkthrough } from '../../support/walkthrough.ts';
+import { mixedCluster, walkthrough } from '../../suites/walkthrough.ts';
 
-// The other sessions, languages, and mixes are in test/slow/e2e.
-walkthrough(1, 'py', 'docker');
+walkthrough(3, 'py', 'docker');
+mixedCluster(2, 'py,ts', 'docker');

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RuntimeName } from '../../src/stack/runtime.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
-import { dsc, json, spawnDsc } from './dsc.ts';
-import { temporaryFolder } from './temporary-folder.ts';
+import { dsc, json, spawnDsc } from '../support/dsc.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** For each session, a node to break, and a quick check that shows whether it was healed. */
 const PARTS = {
@@ -21,19 +21,21 @@ const PARTS = {
   10: { system: 'consensus', node: 'node2', check: 'written-anywhere' },
 } as const;
 
-export type StorySession = keyof typeof PARTS;
+type Session = keyof typeof PARTS;
+
+export const SESSIONS = Object.keys(PARTS).map(Number) as Session[];
 
 /**
  * The checks that need live nodes. All others pass or fail in virtual time, no matter where the nodes run, and
- * `npm run accuracy -- variants` runs them on the same solutions.
+ * `there-and-back.ts` runs them on the same solutions.
  */
-async function liveChecks(session: StorySession): Promise<string> {
+async function liveChecks(session: Session): Promise<string> {
   const checks = (await loadChecks(session)).filter(({ live }) => live !== undefined);
   return checks.map(({ id }) => id).join();
 }
 
-/** Tests what a learner does in a session, on real nodes: start, fail, break, heal, solve, pass, stop. */
-export function walkthrough(session: StorySession, lang: 'ts' | 'py', runtime: RuntimeName): void {
+/** Tests what a learner does in a session, on real nodes: start, fail, break, heal, solve, pass, kill the leader, stop. */
+export function walkthrough(session: Session, lang: 'ts' | 'py', runtime: RuntimeName): void {
   describe(`session ${session} in ${lang} on ${runtime}`, () => {
     const language = lang === 'ts' ? 'typescript' : 'python';
     const { system, node, check } = PARTS[session];
@@ -104,6 +106,13 @@ export function walkthrough(session: StorySession, lang: 'ts' | 'py', runtime: R
       expect(faults).toEqual([]);
     });
 
+    test('kill-leader kills one node', async () => {
+      const killed = await dsc(['chaos', 'kill-leader'], workspace);
+      expect(killed).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('was killed') });
+      const { nodes } = json(await dsc(['status', '--json'], workspace));
+      expect(nodes.filter((node: any) => node.state.status === 'exited')).toHaveLength(1);
+    });
+
     test('stop leaves nothing running', async () => {
       expect((await dsc(['stop'], workspace)).exitCode).toBe(0);
       const after = await dsc(['status'], workspace);
@@ -124,7 +133,7 @@ export const FIVE_NODES = {
  * @param variables for the Compose file
  */
 export function mixedCluster(
-  session: StorySession,
+  session: Session,
   lang: string,
   runtime: RuntimeName,
   variables: Record<string, string> = {},

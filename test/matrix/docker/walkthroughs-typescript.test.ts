@@ -1,0 +1,3 @@
+import { SESSIONS, walkthrough } from '../../suites/walkthrough.ts';
+
+for (const session of SESSIONS) walkthrough(session, 'ts', 'docker');

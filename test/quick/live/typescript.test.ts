@@ -1,0 +1,3 @@
+import { walkthrough } from '../../suites/walkthrough.ts';
+
+walkthrough(3, 'ts', 'process');
