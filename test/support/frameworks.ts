@@ -2,8 +2,11 @@
 import { appendFile, cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { onTestFinished } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { dsc } from './dsc.ts';
+import type { VerifyResult } from '../../src/verify/result.ts';
+import { dsc, json } from './dsc.ts';
+import { temporaryFolder } from './temporary-folder.ts';
 
 /** What all of the programs pass. Those with Express and FastAPI pass the whole session. */
 export const FIRST_STAGES = 'listens,health,echoes,counts,takes-its-time';
@@ -36,7 +39,25 @@ export async function writeProgram(name: Framework, course: string, runtime = 'p
   await cp(packagePath('test/fixtures/frameworks', name), join(course, 'messaging'), { recursive: true });
 }
 
-/** Only lists them, as in a clone of a learner's repository. Installing them is up to dsc. */
+/** The same in a temporary folder, whose nodes are stopped at the end of the test. */
+export async function courseWith(name: Framework, runtime = 'process'): Promise<string> {
+  const course = await temporaryFolder();
+  onTestFinished(async () => void (await dsc(['stop'], course)));
+  await writeProgram(name, course, runtime);
+  return course;
+}
+
+/** Runs `dsc verify`. @returns its JSON */
+export async function verify(course: string, ...words: string[]) {
+  return json(await dsc(['verify', ...words, '--json'], course));
+}
+
+/** Where a run judged at least one check. */
+export function runtimesOf({ acts }: VerifyResult): string[] {
+  return acts.filter(({ checks }) => checks > 0).map(({ runtime }) => runtime);
+}
+
+/** Only lists the packages, as in a clone of a learner's repository. Installing them is up to dsc. */
 export async function listPackages(name: Framework, course: string): Promise<void> {
   const { lang, packages } = FRAMEWORKS[name];
   const cwd = join(course, 'messaging');

@@ -1,4 +1,4 @@
-import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { createTemporaryFolder, removeFolder } from '../../src/machine/files/files.ts';
@@ -64,6 +64,21 @@ export async function installWine(): Promise<Wine> {
       await removeFolder(root);
     },
   };
+}
+
+/** A course folder under Wine, and a function that runs dsc there. */
+export interface WindowsCourse {
+  course: string;
+  dsc(...words: string[]): Promise<Run>;
+}
+
+/** Starts a session in a new folder, whose name has a space. @throws Error if it doesn't start */
+export async function startCourse(wine: Wine, session: number, language: string): Promise<WindowsCourse> {
+  const course = await mkdtemp(join(wine.drive, 'My course '));
+  const dsc = (...words: string[]) => wine.dsc(words, course);
+  const { exitCode, stderr } = await dsc('start', String(session), '--lang', language, '--yes', '--no-book');
+  if (exitCode !== 0) throw new Error(stderr);
+  return { course, dsc };
 }
 
 const DSC = 'C:\\node_modules\\dsc\\bin\\dsc.js';

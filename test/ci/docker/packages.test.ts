@@ -1,22 +1,14 @@
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { dsc } from '../../support/dsc.ts';
-import { FRAMEWORKS, type Framework, writeProgram } from '../../support/frameworks.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
-
-async function courseWith(name: Framework): Promise<string> {
-  const course = await temporaryFolder();
-  onTestFinished(async () => void (await dsc(['stop'], course)));
-  await writeProgram(name, course, 'docker');
-  return course;
-}
+import { courseWith, FRAMEWORKS } from '../../support/frameworks.ts';
 
 const verify = (course: string) => dsc(['verify', 'listens,health', '--live'], course);
 
 test('in Docker, the printed fix for a missing npm package works', async () => {
-  const cwd = await courseWith('express');
+  const cwd = await courseWith('express', 'docker');
   for (const _ of FRAMEWORKS.express.packages) {
     const { stdout } = await verify(cwd);
     const [fix = ''] = /npm install .*/.exec(stdout) ?? [];
@@ -27,7 +19,7 @@ test('in Docker, the printed fix for a missing npm package works', async () => {
 });
 
 test('so does the one for a Python package', async () => {
-  const cwd = await courseWith('fastapi');
+  const cwd = await courseWith('fastapi', 'docker');
   const [, list = ''] = /add its package to (\S+),/.exec((await verify(cwd)).stdout) ?? [];
   await appendFile(join(cwd, list), FRAMEWORKS.fastapi.packages.join('\n'));
   expect(await verify(cwd)).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('runtime docker') });

@@ -1,70 +1,27 @@
-import { globSync } from 'node:fs';
-import { appendFile, readFile, stat, writeFile } from 'node:fs/promises';
+import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
-import type { VerifyResult } from '../../../src/verify/result.ts';
 import { firstToExplain } from '../../../src/verify/result.ts';
-import { dsc, json } from '../../support/dsc.ts';
-import { FIRST_STAGES, type Framework, listPackages, writeProgram } from '../../support/frameworks.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { dsc } from '../../support/dsc.ts';
+import { courseWith, FIRST_STAGES, listPackages, runtimesOf, verify } from '../../support/frameworks.ts';
 
-async function courseWith(name: Framework): Promise<string> {
-  const course = await temporaryFolder();
-  onTestFinished(async () => void (await dsc(['stop'], course)));
-  await writeProgram(name, course, 'process');
-  return course;
-}
-
-async function verify(course: string, ...words: string[]) {
-  return json(await dsc(['verify', ...words, '--json'], course));
-}
-
-const runtimesOf = ({ acts }: VerifyResult) =>
-  acts.filter(({ checks }) => checks > 0).map(({ runtime }) => runtime);
-
-test.for(['express', 'fastapi'] as const)(
-  '%s passes session 1, and never leaves the simulation',
-  async (name) => {
-    const course = await courseWith(name);
-    await listPackages(name, course);
-    const result = await verify(course);
-    expect(firstToExplain(result.results)).toBeUndefined();
-    expect([result.passed, result.notSimulated]).toEqual([true, undefined]);
-  },
-);
+test('Express passes session 1, and never leaves the simulation', async () => {
+  const course = await courseWith('express');
+  await listPackages('express', course);
+  const result = await verify(course);
+  expect(firstToExplain(result.results)).toBeUndefined();
+  expect([result.passed, result.notSimulated]).toEqual([true, undefined]);
+});
 
 test.for([
-  ['fastify', 'simulated'],
-  ['hono', 'simulated'],
+  ['fastapi', 'simulated'],
   ['flask', 'process'],
 ] as const)('%s passes its first stages (%s)', async ([name, runtime]) => {
   const course = await courseWith(name);
   await listPackages(name, course);
   const result = await verify(course, FIRST_STAGES);
   expect([result.verdict, ...runtimesOf(result)]).toEqual(['pass', runtime]);
-});
-
-test('a JVM passes its first stages, even if it takes its time after it has opened its port', async () => {
-  const course = await courseWith('java');
-  await listPackages('java', course);
-  expect(await verify(course, FIRST_STAGES)).toMatchObject({ verdict: 'pass' });
-  const main = join(course, 'messaging/src/main/java/Main.java');
-  const code = await readFile(main, 'utf8');
-  expect(code).toContain('server.start();');
-  await writeFile(main, code.replace('server.start();', 'Thread.sleep(3500); $&'));
-  expect(await verify(course, 'health')).toMatchObject({ verdict: 'pass' });
-});
-
-test("Rust passes its first stages, and an edit doesn't compile its packages again", async () => {
-  const course = await courseWith('rust');
-  await listPackages('rust', course);
-  expect(await verify(course, FIRST_STAGES)).toMatchObject({ verdict: 'pass' });
-  const [library = ''] = globSync(join(course, '.dsc/build/*/.work/target/debug/deps/libtokio-*.rlib'));
-  const { mtimeMs } = await stat(library);
-  await appendFile(join(course, 'messaging/src/main.rs'), 'fn typo() { missing }');
-  expect((await dsc(['verify', 'health'], course)).stdout).toContain('cannot find value `missing`');
-  expect((await stat(library)).mtimeMs).toBe(mtimeMs);
 });
 
 /** A program that keeps the first two promises, unless this condition holds. */

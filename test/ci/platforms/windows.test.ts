@@ -1,16 +1,13 @@
-import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
-import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
-import { firstToExplain, notJudgedIn } from '../../../src/verify/result.ts';
+import { firstToExplain } from '../../../src/verify/result.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { json } from '../../support/dsc.ts';
-import { fix, reproduce } from '../../support/incidents.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { promisesKept, promisesKeptHere, SESSION, VERIFY } from '../../support/promises-kept.ts';
-import { installWine, type Wine } from '../../support/wine.ts';
+import { installWine, startCourse, type WindowsCourse, type Wine } from '../../support/wine.ts';
 
 let wine: Wine;
 
@@ -19,21 +16,11 @@ beforeAll(async () => {
   return wine.remove;
 }, 600_000);
 
-/** Starts the session in a new folder, whose name has a space. @returns a function that runs dsc there */
-async function start(language: string, name = `My ${language} course`) {
-  const course = join(wine.drive, name);
-  await mkdir(course);
-  const dsc = (...words: string[]) => wine.dsc(words, course);
-  const started = await dsc('start', String(SESSION), '--lang', language, '--yes', '--no-book');
-  expect(started.exitCode, started.stderr).toBe(0);
-  return { course, dsc };
-}
-
 describe('on Windows, a course in TypeScript', () => {
   let course: string;
-  let dsc: Awaited<ReturnType<typeof start>>['dsc'];
+  let dsc: WindowsCourse['dsc'];
   beforeAll(async () => {
-    ({ course, dsc } = await start('ts'));
+    ({ course, dsc } = await startCourse(wine, SESSION, 'ts'));
   });
 
   test('fails before anything is written', async () => {
@@ -83,55 +70,16 @@ describe('on Windows, a course in TypeScript', () => {
   });
 });
 
-describe('on Windows, a course in Python', () => {
-  let course: string;
-  let dsc: Awaited<ReturnType<typeof start>>['dsc'];
-  beforeAll(async () => {
-    ({ course, dsc } = await start('py'));
-    await writeSolution(course, SESSION);
-  });
-
-  test('passes, in virtual time and live', async () => {
-    const { verdict, acts, results } = json(await dsc(...VERIFY)) as VerifyResult;
-    expect(results.filter(({ outcome }) => outcome.kind !== 'kept')).toEqual([]);
-    expect([verdict, acts.length]).toEqual(['pass', 2]);
-    const functions = (await loadFunctions(SESSION, 'python')).map(({ id }) => id);
-    expect(results.map(({ id }) => id)).toEqual(expect.arrayContaining([...functions, 'power-failure']));
-  });
-
-  test("is judged live, and the report says what can't be", async () => {
-    // Only a process of its own could wait in there.
-    await replaceIn(
-      join(course, 'python/main.py'),
-      'asyncio.run(',
-      'asyncio.new_event_loop().run_until_complete(',
-    );
-    const judged = ['torn-record', 'stops-politely'];
-    const result = json(await dsc(...VERIFY, '--only', [...judged, 'power-failure'].join())) as VerifyResult;
-    expect(result.results.flatMap(({ id, outcome }) => (outcome.kind === 'kept' ? id : []))).toEqual(judged);
-    expect(notJudgedIn(result)).toMatchObject([
-      { id: 'power-failure', why: expect.stringContaining('Windows') },
-    ]);
-  });
-
-  test('is shown the line of an endless loop, and leaves no process behind', async () => {
-    await replaceIn(
-      join(course, 'python/workqueue/broker.py'),
-      /( +)entry = known or/,
-      '$1while True: pass\n$&',
-    );
-    const [endless] = (json(await dsc(...VERIFY, '--only', 'enqueue')) as VerifyResult).results;
-    expect(outcomeAs('wrong-function', endless).seen).toMatch(/workqueue\/broker\.py:\d+/);
-    await dsc('stop');
-    await expect.poll(wine.programs).not.toContain('pythonw.exe');
-  });
-});
-
-test('on Windows, an incident can be reproduced and fixed', async () => {
-  const { course, dsc } = await start('ts', 'My incidents');
-  const phase = async () => json(await dsc('oncall', '1', '--json')).incident.phase;
-  expect(await phase()).toBe('reproduce');
-  await reproduce(join(course, 'on-call/session-1'), '1');
-  await fix(join(course, 'on-call/session-1'), '1');
-  expect(await phase()).toBe('solved');
+test('on Windows, a course in Python is shown the line of an endless loop, and leaves no process behind', async () => {
+  const { course, dsc } = await startCourse(wine, SESSION, 'py');
+  await writeSolution(course, SESSION);
+  await replaceIn(
+    join(course, 'python/workqueue/broker.py'),
+    /( +)entry = known or/,
+    '$1while True: pass\n$&',
+  );
+  const [endless] = (json(await dsc(...VERIFY, '--only', 'enqueue')) as VerifyResult).results;
+  expect(outcomeAs('wrong-function', endless).seen).toMatch(/workqueue\/broker\.py:\d+/);
+  await dsc('stop');
+  await expect.poll(wine.programs).not.toContain('pythonw.exe');
 });

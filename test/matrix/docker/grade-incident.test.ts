@@ -27,8 +27,4 @@ test('a scenario and a fix each earn their points', async () => {
     { name: 'reproduced', points: 3, reasons: { fixed: expect.stringContaining('alice has been gone') } },
     { name: 'untouched', points: 0 },
   ]);
-  // An incident's folder has the session's solution, which isn't the learner's work.
-  expect(json(await dsc(['grade', '6', 'both', '--json'], cwd)).submissions).toMatchObject([
-    { points: null },
-  ]);
 }, 600_000);

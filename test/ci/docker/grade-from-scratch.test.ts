@@ -1,0 +1,3 @@
+import { gradeWithPackages } from '../../suites/grade-packages.ts';
+
+gradeWithPackages('express');

@@ -1,0 +1,24 @@
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { dsc, json } from '../../support/dsc.ts';
+import { fix, reproduce } from '../../support/incidents.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+test("an incident's scenario and its fix earn their points, but not those of the session", async () => {
+  const cwd = await temporaryFolder();
+  await mkdir(join(cwd, 'ann'));
+  await dsc(['oncall', '6'], join(cwd, 'ann'));
+  const incident = join(cwd, 'ann/on-call/session-6');
+  const grade = async (...words: string[]) =>
+    json(await dsc(['grade', '6', 'ann', ...words, '--json'], cwd)).submissions;
+
+  await reproduce(incident, '6');
+  expect(await grade('--oncall')).toMatchObject([
+    { points: 3, reasons: { fixed: expect.stringContaining('alice has been gone') } },
+  ]);
+  await fix(incident, '6');
+  expect(await grade('--oncall')).toMatchObject([{ points: 6 }]);
+  // An incident's folder has the session's solution, which isn't the learner's work.
+  expect(await grade()).toMatchObject([{ points: null }]);
+}, 600_000);

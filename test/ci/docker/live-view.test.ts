@@ -1,0 +1,3 @@
+import { liveView } from '../../suites/live-view.ts';
+
+liveView(10, 'ts', 'docker');

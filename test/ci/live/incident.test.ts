@@ -1,0 +1,3 @@
+import { liveIncident } from '../../suites/live-incident.ts';
+
+liveIncident('session-4');

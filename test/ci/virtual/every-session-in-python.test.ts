@@ -1,0 +1,3 @@
+import { passesInTurn, THERE } from '../../suites/there-and-back.ts';
+
+passesInTurn(THERE, 'python');

@@ -1,0 +1,3 @@
+import { liveView, SESSIONS } from '../../suites/live-view.ts';
+
+for (const session of SESSIONS) liveView(session, 'py', 'process');

@@ -1,0 +1,4 @@
+import { editAndVerify } from '../../suites/edit-and-verify.ts';
+
+editAndVerify('Python');
+editAndVerify('Go');

@@ -1,0 +1,3 @@
+import { liveView } from '../../suites/live-view.ts';
+
+liveView(2, 'py', 'docker');

@@ -1,0 +1,3 @@
+import { passesInTurn, THERE_AND_BACK } from '../../suites/there-and-back.ts';
+
+passesInTurn(THERE_AND_BACK, 'python');

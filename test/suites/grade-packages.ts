@@ -1,0 +1,22 @@
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { dsc, json } from '../support/dsc.ts';
+import { listPackages, writeProgram } from '../support/frameworks.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+/** Tests that a program from scratch, on a framework, gets all points in Docker. */
+export function gradeWithPackages(name: 'express' | 'fastapi'): void {
+  test(`grading installs the packages for ${name}, but runs none of the submission's scripts`, async () => {
+    const cwd = await temporaryFolder();
+    const course = join(cwd, 'ann');
+    await mkdir(course);
+    await writeProgram(name, course);
+    await listPackages(name, course);
+    if (name === 'express')
+      await execa({ cwd: join(course, 'messaging') })`npm pkg set scripts.preinstall=false`;
+    const { submissions, rubric } = json(await dsc(['grade', '1', 'ann', '--from-scratch', '--json'], cwd));
+    expect(submissions).toMatchObject([{ points: rubric.length, notes: [] }]);
+  }, 600_000);
+}
