@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -23,11 +22,18 @@ const build = () =>
     env: { NO_COLOR: '1' },
   });
 
-test('the book builds without errors, and says where to clone it from', async () => {
+/** The first build installs mdBook, which takes minutes if it has to be compiled. And builds have a low priority. */
+const timeout = 30 * 60_000;
+
+test('the book builds with every directive filled in, and says where to clone it from', {
+  timeout,
+}, async () => {
   const { exitCode, stderr } = await build();
   expect(stderr).not.toMatch(/ERROR|WARN|✖/);
   expect(exitCode).toBe(0);
-  expect(existsSync(join(checkout, 'dist/book/print.html'))).toBe(true);
+  const wholeBook = await readFile(join(checkout, 'dist/book/print.html'), 'utf8');
+  expect(wholeBook.includes('cluster-still'), 'clusters have their pictures').toBe(true);
+  expect(wholeBook.match(/\{\{#\w+/g)).toBeNull();
   const landingPage = await readFile(join(checkout, 'dist/book/index.html'), 'utf8');
   expect(landingPage).toContain('git clone https://github.com/someone/dsc dsc');
 });

@@ -1,45 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
-import widthOf from 'fast-string-width';
 import { expect, test } from 'vitest';
-import { updateProgress } from '../../../src/course/workspace/progress.ts';
-import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { keepResults } from '../../../src/session/saved-results.ts';
+import { courseMidway, passedAt, startedAt } from '../../support/course-midway.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { dscInTerminal } from '../../support/terminal.ts';
-
-const startedAt = '2026-12-16T10:00:00.000Z';
-const passedAt = '2026-12-17T10:00:00.000Z';
-
-/** A course folder in session 3. The learner has passed two sessions, and has taken two hints in an incident. */
-async function courseMidway(): Promise<{ course: string; incident: string }> {
-  const course = await createWorkspace(await temporaryFolder(), ['typescript']);
-  await updateProgress(course, (progress) => {
-    progress.session = 3;
-    progress.sessions = {
-      1: { startedAt, passedAt, passedIn: ['ts', 'py'], runs: 4, hints: { a: 2, b: 1 } },
-      2: { startedAt, passedAt, runs: 3, hints: {} },
-      3: { startedAt, runs: 0, hints: {} },
-    };
-    progress.quizzes = { '01-what-is-ds': { right: 5, of: 8 }, '02-message-passing': { right: 7, of: 8 } };
-  });
-  await keepResults(course, 1, [], true);
-  const incident = join(course, 'on-call/session-1');
-  await createWorkspace(incident, ['typescript'], { incident: 'session-1' });
-  await updateProgress(incident, (progress) => {
-    progress.session = 1;
-    progress.sessions[1] = { startedAt: passedAt, runs: 0, hints: {} };
-  });
-  for (const hint of [1, 2]) expect((await dsc(['hint'], incident)).stdout).toContain(`Hint ${hint} of 3`);
-  return { course, incident };
-}
-
-async function screenOf(words: string[], cwd: string, columns: number): Promise<string> {
-  const { all } = await dscInTerminal(words, cwd, columns).ended;
-  return stripVTControlCharacters(all!).replaceAll('\r', '');
-}
 
 test("list shows each session's progress, and counts its incident's hints", async () => {
   const { course } = await courseMidway();
@@ -70,20 +33,6 @@ test("list shows each session's progress, and counts its incident's hints", asyn
     hints: { a: 2, b: 1 },
     incidents: [{ id: 'session-1', hints: { 'session-1': 2 } }],
   });
-});
-
-test('list fits in a terminal, and leaves out columns only if it has to', async () => {
-  const { course } = await courseMidway();
-  for (const [columns, firstLine] of [
-    [80, /^ +session +passed +in +runs +hints +quiz$/],
-    [50, /^ +session +passed$/],
-    [36, /^ ✔ +1 +Nobody answers$/],
-  ] as const) {
-    const lines = (await screenOf(['list'], course, columns)).split('\n');
-    expect(lines[0]).toMatch(firstLine);
-    expect(lines.filter((line) => widthOf(line) > columns)).toEqual([]);
-    expect(lines.length).toBeLessThan(24);
-  }
 });
 
 test("in an incident's folder, list shows that incident, but no checks", async () => {

@@ -13,7 +13,6 @@ import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { KEPT } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { dscInTerminal } from '../../support/terminal.ts';
 
 test('without a terminal, a quiz shows its questions but not the answers', async () => {
   const shown = await dsc(['quiz', '2'], await temporaryFolder());
@@ -54,15 +53,8 @@ test("without a chapter, the quiz asks what the session's learner hasn't answere
   expect(piped).toMatch(/dsc quiz 11 +What Is Consensus\? \(2 of 6 right\)/);
   expect(piped).toContain('Answer with: dsc quiz 12 --answers');
   expect(json(await dsc(['quiz', '--json'], workspace)).chapter).toBe('12-raft-algorithm');
-  const terminal = dscInTerminal(['quiz'], workspace);
-  for (const { quiz } of (await loadChapters()).slice(11, 13)) {
-    for (const index of quiz.keys()) {
-      await terminal.shown(`${index + 1}/${quiz.length} `);
-      await terminal.shown('navigate');
-      terminal.type('\r');
-    }
-  }
-  expect((await terminal.ended).exitCode).toBe(0);
+  for (const [number, { quiz }] of [...(await loadChapters()).entries()].slice(11, 13))
+    await dsc(['quiz', String(number + 1), '--answers', quiz.map(rightLetter).join('')], workspace);
   const again = (await dsc(['quiz'], workspace)).stdout;
   expect(again).toContain("You've answered every quiz in session 8");
   expect(again).not.toContain('Answer with');

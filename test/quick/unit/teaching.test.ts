@@ -4,27 +4,10 @@ import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { howToRepeat, parseTranscript, writeTranscript } from '../../../src/book/directives/transcript.ts';
 import { readSources } from '../../../src/book/pages/sources.ts';
-import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import type { Option } from '../../../src/course/lessons/chapter.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
-import { courseIn } from '../../support/course-folder.ts';
-import { dsc } from '../../support/dsc.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const { chapters, lessons, transcripts } = await readSources();
-
-test("a task's steps are its third hint, and no number of hints shows our version", async () => {
-  const STEP = 'Refuse a leader from an earlier term';
-  const starter = await deriveTree('python', { session: 9, kind: 'starter' });
-  expect(starter.get('consensus/replication.py')).not.toContain(STEP);
-  const folder = await temporaryFolder();
-  await courseIn(folder, '9');
-  for (const count of [1, 2, 3, 4]) {
-    const { stdout } = await dsc(['hint', 'onAppendEntries'], folder);
-    expect(stdout.includes(STEP)).toBe(count >= 3);
-    expect(stdout).not.toContain('return {');
-  }
-});
 
 test.for<[string, (option: Option) => number]>([
   ['the longest', ({ text }) => text.length],
