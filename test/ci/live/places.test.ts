@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { cp, readFile, rename, rm, stat, truncate } from 'node:fs/promises';
+import { cp, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
@@ -65,5 +65,13 @@ test("if all of dsc's records are damaged, its commands say so, and can still st
   });
   const doctor = await run(['doctor'], workspace);
   expect(doctor.stdout).toMatch(/stopped dsc-\w+-messaging, because .* damaged/);
+  expect(processesBelow(workspace)).toEqual([]);
+});
+
+test("dsc stop ends paused nodes, too, if their stack's record is damaged", async () => {
+  const { workspace } = await startedCourse();
+  await run(['chaos', 'pause', 'node2'], workspace);
+  await writeFile(join(workspace, '.dsc', 'stack.json'), '[{"format":2,"url":7}]');
+  expect((await run(['stop'], workspace)).exitCode).toBe(0);
   expect(processesBelow(workspace)).toEqual([]);
 });
