@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { shareOf } from '../../../accuracy/shard.ts';
 import { engineForPages, solutionForPages } from '../../../src/book/clusters/engine.ts';
 import { incidentIds, loadIncident } from '../../../src/course/incidents/incidents.ts';
 import { parseDuration } from '../../../src/stack/faults/duration.ts';
@@ -23,7 +22,7 @@ import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 /** The most that a page's clusters can add to it, bytes with gzip. */
 const MAX_BYTES = 61_000;
 
-const INCIDENTS = shareOf(await incidentIds(), 4);
+const INCIDENTS = await incidentIds();
 
 let book: RenderedBook;
 

@@ -1,14 +1,12 @@
-/**
- * Walks a course folder through random steps, on two laptops. For a longer search, set DSC_WALKS to the number of walks.
- * That also chooses a random seed, which DSC_WALK_SEED repeats.
- */
-import { randomInt } from 'node:crypto';
+/** Walks a course folder through random steps, on two laptops. For a longer search, set DSC_WALKS to the number of walks. */
+
 import { existsSync } from 'node:fs';
 import { appendFile, cp, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { shard } from '../../../accuracy/shard.ts';
 import { solutionOf } from '../../../src/course/derive/derive-tree.ts';
 import {
   courseLanguages,
@@ -35,9 +33,7 @@ import { Workers } from '../../../src/verify/pool/workers.ts';
 import { commit, git, solve } from '../../support/learner.ts';
 import { judgeFunctions } from '../../support/virtual-time.ts';
 
-const { DSC_WALKS, DSC_WALK_SEED } = process.env;
-const WALKS = Number(DSC_WALKS ?? 6);
-const SEED = Number(DSC_WALK_SEED ?? (DSC_WALKS ? randomInt(1_000_000) : 1));
+const WALKS = Number(process.env.DSC_WALKS ?? 2);
 const WALK_WITHIN_MS = 200_000;
 
 const lessons = await loadLessons();
@@ -290,7 +286,7 @@ test(
   () =>
     fc.assert(fc.asyncProperty(anySession, fc.constantFrom(...LANGUAGES), anySteps, walk), {
       numRuns: WALKS,
-      seed: SEED,
+      seed: shard(),
     }),
   WALKS * WALK_WITHIN_MS,
 );

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { alter, mutantsOf } from '../../../accuracy/alteration.ts';
+import { shard } from '../../../accuracy/shard.ts';
 import { deriveTree, solutionOf } from '../../../src/course/derive/derive-tree.ts';
 import { findFunction, type Sources } from '../../../src/course/derive/our-versions.ts';
 import { exerciseFile } from '../../../src/course/lessons/languages.ts';
@@ -64,6 +65,6 @@ test.for([
       }
       expect(before).toContain('whole-system');
     });
-    await fc.assert(property, { numRuns: 2, seed: 1, endOnFailure: true });
+    await fc.assert(property, { numRuns: 1, seed: shard(), endOnFailure: true });
   },
 );
