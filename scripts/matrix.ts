@@ -1,0 +1,123 @@
+/**
+ * Runs the matrix (testing/pieces.ts), and ends with a line `N passed, N failed`, which counts pieces.
+ *   npm run test:matrix -- [start of a name...] [--rig]
+ *   npm run test:matrix -- --changed-since <commit> [--rig]
+ *   npm run test:matrix -- --list [--json]
+ * It skips the pieces that have already passed with the same code, so you can interrupt it and run it again.
+ * `--changed-since` runs those that a change touches, within CI's budget. `--rig` runs the Docker tests in test/rig.
+ */
+import { createHash } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { parseArgs } from 'node:util';
+import { execa } from 'execa';
+import { renderTable } from '../src/cli/output/table.ts';
+import { atomicWrite } from '../src/machine/files/atomic-write.ts';
+import { readJson } from '../src/machine/files/files.ts';
+import { packagePath } from '../src/machine/package-root.ts';
+import { ExitCode } from '../src/machine/user-error.ts';
+import { BUDGET_MINUTES, minutesOf, PIECES, type Piece, touchedBy } from './testing/pieces.ts';
+
+/** For each piece, the version of the code with which it last passed. */
+const PASSED_FILE = packagePath('dist', 'matrix.json');
+
+const { values: args, positionals: names } = parseArgs({
+  options: {
+    'changed-since': { type: 'string' },
+    rig: { type: 'boolean', default: false },
+    list: { type: 'boolean', default: false },
+    json: { type: 'boolean', default: false },
+  },
+  allowPositionals: true,
+});
+const git = execa({ cwd: packagePath() });
+const version = await codeVersion();
+const passedWith = (await readJson<Record<string, string>>(PASSED_FILE, Boolean)) ?? {};
+const hasPassed = ({ name }: Piece) => passedWith[name] === version;
+
+if (args.list) list();
+else if (args['changed-since'] !== undefined) await runTouched(args['changed-since']);
+else await runAll(names.length > 0 ? [...new Set(names.flatMap(piecesNamed))] : PIECES);
+
+function list(): void {
+  const rows = PIECES.map((piece) => [piece.name, `${piece.minutes} min`, hasPassed(piece) ? 'passed' : '']);
+  console.log(args.json ? JSON.stringify(PIECES.map(({ name }) => name)) : renderTable(rows).join('\n'));
+}
+
+async function runTouched(commit: string): Promise<void> {
+  const diff = await git({ reject: false, lines: true })`git diff --name-only --no-renames ${commit} --`;
+  if (diff.failed)
+    return runAll([], `git can't tell what has changed since ${commit}, so no piece counts as touched`);
+  const { chosen, overBudget } = touchedBy([...diff.stdout, ...(await untrackedFiles())]);
+  const left = overBudget.map(({ name }) => name).join(' ');
+  const why = `for lack of time (${BUDGET_MINUTES} minutes), although the change touches them`;
+  await runAll(chosen, ...(left ? [`${why}: npm run test:matrix -- ${left}`] : []));
+}
+
+/** @param notes more about what isn't run */
+async function runAll(pieces: readonly Piece[], ...notes: string[]): Promise<void> {
+  const failed: Piece[] = [];
+  for (const [index, piece] of pieces.entries()) {
+    const title = `Piece ${index + 1} of ${pieces.length}, ${piece.name}`;
+    console.log(`\n${title}: ${hasPassed(piece) ? 'has already passed' : `about ${piece.minutes} min`}`);
+    if (hasPassed(piece)) continue;
+    const began = performance.now();
+    if (await passes(piece)) await rememberPass(piece);
+    else failed.push(piece);
+    const minutes = ((performance.now() - began) / 60_000).toFixed(1);
+    console.log(`${title}: ${hasPassed(piece) ? 'passed' : 'failed'} in ${minutes} min`);
+  }
+  console.log();
+  for (const { name } of failed) console.log(`FAILED npm run test:matrix -- ${name}`);
+  const left = PIECES.filter((piece) => !hasPassed(piece) && !failed.includes(piece));
+  const amount = `${left.length} of the matrix's ${PIECES.length} pieces, about ${Math.round(minutesOf(left))} minutes`;
+  if (left.length > 0) console.log(`NOT RUN ${amount}: npm run test:matrix`);
+  for (const note of notes) console.log(`NOT RUN ${note}`);
+  console.log(`${pieces.length - failed.length} passed, ${failed.length} failed`);
+  process.exitCode = failed.length > 0 ? 1 : 0;
+}
+
+async function passes({ name, command }: Piece): Promise<boolean> {
+  const npmRun = ['npm', 'run', '--silent'];
+  const inRig = args.rig && name.startsWith('docker/') ? [...npmRun, 'rig', '--'] : [];
+  const [program = '', ...words] = [...inRig, ...npmRun, ...command];
+  // A piece hasn't passed if this machine can't run all of it.
+  const env = { DSC_REQUIRE_ALL: '1' };
+  const { failed } = await execa(program, words, {
+    cwd: packagePath(),
+    env,
+    stdio: 'inherit',
+    reject: false,
+  });
+  return !failed;
+}
+
+async function rememberPass({ name }: Piece): Promise<void> {
+  passedWith[name] = version;
+  await mkdir(dirname(PASSED_FILE), { recursive: true });
+  await atomicWrite(PASSED_FILE, `${JSON.stringify(passedWith, null, 2)}\n`);
+}
+
+/** A whole name means one piece, such as `mutants-1` without `mutants-10`. If nothing matches, this process exits. */
+function piecesNamed(start: string): Piece[] {
+  const exact = PIECES.filter(({ name }) => name === start);
+  const found = exact.length > 0 ? exact : PIECES.filter(({ name }) => name.startsWith(start));
+  if (found.length > 0) return found;
+  console.error(`No piece's name starts with "${start}". To see them all: npm run test:matrix -- --list`);
+  process.exit(ExitCode.usage);
+}
+
+/** A hash of the latest commit's files, and of all changes that aren't committed. */
+async function codeVersion(): Promise<string> {
+  const tree = await git`git rev-parse ${'HEAD^{tree}'}`;
+  const edits = await git`git diff --binary HEAD`;
+  const added = await git`git hash-object -- ${await untrackedFiles()}`;
+  return createHash('sha256')
+    .update([tree, edits, added].map(({ stdout }) => stdout).join())
+    .digest('hex');
+}
+
+async function untrackedFiles(): Promise<string[]> {
+  const { stdout } = await git`git ls-files -z --others --exclude-standard`;
+  return stdout.split('\0').filter(Boolean);
+}
