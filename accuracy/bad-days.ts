@@ -5,6 +5,7 @@
  * Solutions and variants must pass with every seed. If they do, it exits with 0. For mutants, it prints which
  * ones the bad days catch on their own. `--from-scratch` takes the seeds of the deeper search.
  */
+
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
@@ -16,6 +17,7 @@ import { deepSeed } from '../src/verify/seeds.ts';
 import { type Simulation, simulate } from '../src/verify/virtual/bad-days.ts';
 import { type Alteration, mutantsOf, type Of, variantsOf } from './alteration.ts';
 import { CHOICE, choose } from './choose.ts';
+import { shard } from './shard.ts';
 import { withCode } from './solution.ts';
 
 const { values: args } = parseArgs({
@@ -23,7 +25,7 @@ const { values: args } = parseArgs({
     ...CHOICE,
     kind: { type: 'string', default: 'solutions' },
     seeds: { type: 'string', default: '100' },
-    seed: { type: 'string', default: '1' },
+    seed: { type: 'string', default: String(shard()) },
   },
 });
 const isMutants = args.kind === 'mutants';

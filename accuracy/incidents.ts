@@ -1,7 +1,7 @@
 /**
  * Shows that every incident is what it claims to be, in both languages.
- *   npm run accuracy -- incidents [session-4 finale ...] [--lang py] [--every n]
- * Our fix has to pass the whole session, too. That's slow, so `--every` limits it to a share of the incidents.
+ *   npm run accuracy -- incidents [session-4 finale ...] [--lang py]
+ * Our fix has to pass the whole session, too.
  */
 import assert from 'node:assert/strict';
 import { parseArgs } from 'node:util';
@@ -28,7 +28,6 @@ import { outcomeWords } from '../src/verify/report/wording.ts';
 import { firstToExplain } from '../src/verify/result.ts';
 import { SCENARIO_SEEDS } from '../src/verify/scenario/scenario-check.ts';
 import { showsHarm } from '../src/verify/virtual/damage.ts';
-import { shareOf } from './shard.ts';
 
 /** Nodes that are healthy, but refuse all other HTTP requests. No client can see a wrong value then. */
 const REFUSE: Edits = {
@@ -49,12 +48,11 @@ const REFUSE: Edits = {
 };
 
 const { values, positionals } = parseArgs({
-  options: { lang: { type: 'string', default: 'ts,py' }, every: { type: 'string', default: '1' } },
+  options: { lang: { type: 'string', default: 'ts,py' } },
   allowPositionals: true,
 });
 const ids = positionals.length > 0 ? positionals : await incidentIds();
 const all = parseLanguages(values.lang).flatMap((language) => ids.map((id) => ({ id, language })));
-const thorough = shareOf(all, Number(values.every));
 const { signal } = new AbortController();
 const engine = new Engine(LOCAL);
 const reproducer = reproducerOf(engine);
@@ -65,7 +63,7 @@ for (const each of all) {
   try {
     const incident = await loadIncident(each.id);
     await checkScenarios(incident, each.language);
-    await checkFixes(incident, each.language, folder, thorough.includes(each));
+    await checkFixes(incident, each.language, folder);
     console.log(`ok     ${each.id} ${each.language} (${Math.round((performance.now() - began) / 1000)} s)`);
   } catch (error) {
     console.log(`FAILED ${each.id} ${each.language}: ${(error as Error).message}`);
@@ -110,12 +108,7 @@ async function checkScenarios(incident: LoadedIncident, language: Language): Pro
   }
 }
 
-async function checkFixes(
-  incident: LoadedIncident,
-  language: Language,
-  folder: string,
-  withSession: boolean,
-): Promise<void> {
+async function checkFixes(incident: LoadedIncident, language: Language, folder: string): Promise<void> {
   // This also shows that last night's run does harm.
   const target = await findTarget(await setUpIncident(folder, incident, language, engine, signal));
   const failureOf = async (deployment: Deployment, allChecks = true) => {
@@ -127,7 +120,7 @@ async function checkFixes(
     assert.notEqual(result.incident?.phase, 'reproduce', result.incident?.text ?? '');
     return firstToExplain(result.results);
   };
-  const ours = await failureOf(await fixedDeployment(incident, language), withSession);
+  const ours = await failureOf(await fixedDeployment(incident, language));
   assert(!ours, `our fix fails ${ours?.id}: ${ours && outcomeWords(ours.outcome)}`);
   const refusing = await failureOf(await deploymentWith([...incident.changes, REFUSE], incident, language));
   assert.equal(refusing?.outcome.kind, 'broken', 'refusing all requests is a fix');

@@ -1,6 +1,6 @@
 /**
  * Looks for false failures: verifies the complete solutions over and over while every core is busy.
- *   npm run accuracy -- soak [--runs 50] [--session n] [--every n] [--runtime process|docker|both]
+ *   npm run accuracy -- soak [--runs 50] [--session n] [--runtime process|docker|both]
  *     [--idle] [--stop] [--seed n]
  * The runs of a session alternate between languages, mixes of languages, and runtimes. With --stop, dsc
  * itself is suspended again and again for 0.5 to 5 s, as if by Ctrl-Z, and checks can be inconclusive. Any
@@ -13,7 +13,7 @@ import { availableSessions } from '../src/course/lessons/sessions.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
 import { isProblem } from '../src/verify/outcome.ts';
 import { burnEveryCore } from './burn-every-core.ts';
-import { shard, shareOf } from './shard.ts';
+import { shard } from './shard.ts';
 import { verifySolution } from './verify-solution.ts';
 
 const CLUSTERS = ['ts', 'py', 'ts,py', 'py,ts', 'ts,ts,py', 'py,py,ts'];
@@ -22,7 +22,6 @@ const { values: args } = parseArgs({
   options: {
     runs: { type: 'string', default: '50' },
     session: { type: 'string' },
-    every: { type: 'string', default: '1' },
     runtime: { type: 'string', default: 'both' },
     idle: { type: 'boolean', default: false },
     stop: { type: 'boolean', default: false },
@@ -30,9 +29,7 @@ const { values: args } = parseArgs({
   },
 });
 
-const sessions = args.session
-  ? [Number(args.session)]
-  : shareOf(await availableSessions(), Number(args.every));
+const sessions = args.session ? [Number(args.session)] : await availableSessions();
 const helpers = [...(args.idle ? [] : burnEveryCore()), ...(args.stop ? [suspendAgainAndAgain()] : [])];
 const runs = sessions.flatMap((session) => {
   return Array.from({ length: Number(args.runs) }, (_, run) => ({ session, run }));

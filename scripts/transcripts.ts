@@ -1,7 +1,6 @@
 /**
  * Runs the commands in `book/transcripts/`, each file in a new cluster with the complete solution, as local processes.
- *   node scripts/transcripts.ts [--check] [--lang ts|py] [--every n] [name...]
- * `--every 2` runs half of them (accuracy/shard.ts says which).
+ *   node scripts/transcripts.ts [--check] [--lang ts|py] [name...]
  * Updates outputs that have changed. With `--check`, a changed output is an error. Ignores durations, times, ids, and ports.
  */
 import { chmod, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
@@ -10,7 +9,6 @@ import { delimiter, dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { sideBySide } from '../accuracy/batch.ts';
-import { shareOf } from '../accuracy/shard.ts';
 import { fileOf, mask, type Transcript, writeTranscript } from '../src/book/directives/transcript.ts';
 import { readTranscripts } from '../src/book/pages/sources.ts';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
@@ -25,15 +23,13 @@ const { values: args, positionals } = parseArgs({
   options: {
     check: { type: 'boolean', default: false },
     lang: { type: 'string', default: 'ts' },
-    every: { type: 'string', default: '1' },
   },
   allowPositionals: true,
 });
 const available = await availableSessions();
 // Skips sessions that aren't finished yet.
 const all = [...(await readTranscripts()).values()].filter(({ session }) => available.includes(session));
-const named = all.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
-const chosen = shareOf(named, Number(args.every));
+const chosen = all.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
 let stale = 0;
 let broken = 0;
 await sideBySide(chosen, renew);
