@@ -13,6 +13,11 @@ jobs:
       contents: read
     uses: ./.github/workflows/test.yml
 
+  matrix:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/matrix.yml
+
   # This job runs our dependencies' code, so it can neither sign nor publish.
   pack:
     runs-on: ubuntu-latest
@@ -42,7 +47,7 @@ jobs:
             notes.md
 
   github:
-    needs: [test, pack]
+    needs: [test, matrix, pack]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

@@ -17,21 +17,21 @@ concurrency:
 jobs:
   tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
-    env:
-      DSC_REQUIRE_ALL: "1"
+    timeout-minutes: 90
+    # .ci/run needs Debian and root. It starts its own Docker engines, which keep their files in /tmp.
+    container:
+      image: node:24-bookworm
+      options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends tmux zsh webkit2gtk-driver xvfb dbus-x11
-      # Some tests fill a disk or lower a limit in a user namespace of their own, which Ubuntu restricts.
-      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npm ci
-      - run: npm run lint
-      - run: npm test
-      # Without test/slow/platforms, which needs root. .ci/run has that, and the tests of the checks.
-      - run: npx node scripts/test.ts test/slow/process test/slow/browser test/slow/docker test/slow/e2e --every 4
+          fetch-depth: 0
+      - uses: mamba-org/setup-micromamba@v2
+      - run: git config --global safe.directory "$PWD"
+      - run: bash .ci/run
+        env:
+          DSC_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
 
   first-steps:
     strategy:
