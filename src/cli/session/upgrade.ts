@@ -11,14 +11,22 @@ const WHAT_CHANGES = 'An upgrade keeps a copy of every file of yours that it cha
 
 /** If the course folder is from another version of dsc, says so on stderr. */
 export async function mentionOtherVersion(context: Context): Promise<void> {
-  // Some commands work even if the current folder has been deleted.
-  const workspace = await findWorkspace('.').catch(() => undefined);
+  const workspace = await currentWorkspace(context);
   const versions = workspace && (await otherVersion(workspace));
   if (!versions) return;
   // `npx dsc` might be the old one.
   const dsc = `node ${shellWord(packagePath('bin', 'dsc.js'))}`;
   const next = versions.folderIsOlder ? `To upgrade it: ${unbroken(`${dsc} start`)}` : USE_ITS_OWN;
   context.stderr.write(`${paragraph('', `${compared(versions)} ${next}`, context.widthOfErrors)}\n`);
+}
+
+async function currentWorkspace(context: Context): Promise<string | undefined> {
+  try {
+    return await findWorkspace(context.cwd);
+  } catch {
+    // Some commands work even if the current folder has been deleted.
+    return undefined;
+  }
 }
 
 /**
