@@ -1,13 +1,14 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { packagePath } from '../../src/machine/package-root.ts';
 import { type BaseImages, ensureBaseImages } from '../../src/stack/docker/base-images.ts';
 import { type Engine, findEngine } from '../../src/stack/docker/engine.ts';
 import { DockerRuntime } from '../../src/stack/docker/runtime.ts';
 import { freePorts } from '../../src/stack/ports.ts';
 import { Stack } from '../../src/stack/stack.ts';
 
-export const REPOSITORY = join(import.meta.dirname, '../../..');
+export const REPOSITORY = packagePath();
 export const COMPOSE_FILE = join(REPOSITORY, 'compose/00-messages/docker-compose.yml');
 export const NODES = ['node1', 'node2', 'node3'];
 
