@@ -3,6 +3,7 @@
  *   node scripts/transcripts.ts [--check] [--lang ts|py] [name...]
  * Updates outputs that have changed. With `--check`, a changed output is an error. Ignores durations, times, ids, and ports.
  */
+
 import { chmod, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
@@ -12,8 +13,11 @@ import { sideBySide } from '../accuracy/batch.ts';
 import { fileOf, mask, type Transcript, writeTranscript } from '../src/book/directives/transcript.ts';
 import { readTranscripts } from '../src/book/pages/sources.ts';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
+import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions, loadLesson } from '../src/course/lessons/sessions.ts';
 import { portVariable } from '../src/course/workspace/compose-folder.ts';
+import { scaffold } from '../src/course/workspace/scaffold.ts';
+import { createWorkspace } from '../src/course/workspace/workspace.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 
 /** The time limit for a command, ms. No command in the book takes this long. */
@@ -26,6 +30,7 @@ const { values: args, positionals } = parseArgs({
   },
   allowPositionals: true,
 });
+const languages = parseLanguages(args.lang);
 const available = await availableSessions();
 // Skips sessions that aren't finished yet.
 const all = [...(await readTranscripts()).values()].filter(({ session }) => available.includes(session));
@@ -92,7 +97,8 @@ async function runTranscript({ name, session, steps }: Transcript): Promise<stri
   };
   const start = `dsc start session-${session} --lang ${args.lang} --runtime process --dir ${workspace} --yes --no-book`;
   try {
-    await must(start, folder);
+    await createWorkspace(workspace, languages);
+    await scaffold(workspace, await loadLesson(session), languages);
     await writeSolution(workspace, session);
     await must(start, folder);
     const { stdout } = await run('dsc status --json', workspace);

@@ -8,6 +8,7 @@ import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { figure } from '../../support/cluster-page.ts';
+import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { seriousViolations, visit } from '../../support/live-page.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
@@ -28,7 +29,7 @@ beforeAll(async () => {
   folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-live-')));
   workspace = join(folder, 'course');
   const start = ['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace];
-  expect((await dsc(start, folder)).exitCode).toBe(0);
+  await courseIn(workspace, '1');
   await writeSolution(join(folder, 'solution'), 1);
   await cp(join(folder, 'solution', 'typescript'), join(workspace, 'typescript'), { recursive: true });
   await sendWithNewIds(workspace);
