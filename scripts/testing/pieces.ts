@@ -32,7 +32,7 @@ export const PIECES: readonly Piece[] = [
   ...SESSIONS.map(({ number, folder, code }) =>
     accuracy(`variants-${number}`, 1, `variants --session ${number}`, ...code, `accuracy/variants/${folder}`),
   ),
-  tests('virtual/there-and-back', 2, 'src/course/workspace/', 'src/course/derive/'),
+  tests('virtual/there-and-back', 4, 'src/course/workspace/', 'src/course/derive/'),
   tests('live/walkthroughs', 4, 'src/stack/process/', 'compose/'),
   tests('live/mixed-clusters', 4, 'solutions/shared/', 'python/solutions/shared/'),
   tests('live/incidents', 3, 'src/course/incidents/', 'src/scenario/'),

@@ -11,8 +11,6 @@ const WITHIN_MS = 1_200_000;
 /** From the first session to the last. */
 export const THERE = await availableSessions();
 
-export const THERE_AND_BACK = [...THERE, ...THERE.toReversed().slice(1)];
-
 /**
  * Tests that one course folder passes one session after another, in virtual time.
  * @param sessions in the order in which the learner starts them. Each is solved the first time.

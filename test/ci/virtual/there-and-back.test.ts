@@ -1,3 +1,4 @@
-import { passesInTurn, THERE_AND_BACK } from '../../suites/there-and-back.ts';
+import { passesInTurn, THERE } from '../../suites/there-and-back.ts';
 
-passesInTurn(THERE_AND_BACK, 'typescript');
+// Afterward, back to an earlier session of the same system, and to another system.
+passesInTurn([...THERE, 8, 4], 'typescript');

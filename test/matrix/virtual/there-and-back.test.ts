@@ -1,3 +1,6 @@
-import { passesInTurn, THERE_AND_BACK } from '../../suites/there-and-back.ts';
+import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
+import { passesInTurn, THERE } from '../../suites/there-and-back.ts';
 
-passesInTurn(THERE_AND_BACK, 'python');
+const BACK = THERE.toReversed().slice(1);
+
+for (const language of LANGUAGES) passesInTurn([...THERE, ...BACK], language);
