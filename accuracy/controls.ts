@@ -1,7 +1,7 @@
 /**
  * Verifies the controls: whole systems that were written from the contract alone. If one fails a check, either the
  * check or the contract is probably wrong.
- *   npm run accuracy -- controls [--session n] [--only check] [--seed n] [--runtime simulated|process]
+ *   npm run accuracy -- controls [--session n] [--only check] [--every n] [--seed n] [--runtime simulated|process]
  * The one in Go needs Go 1.22 or later, and always runs live. Exits with 1 if a check doesn't pass.
  */
 import { existsSync } from 'node:fs';
@@ -13,17 +13,20 @@ import { verdictOf } from '../src/verify/outcome.ts';
 import { evidenceOf, outcomeWords } from '../src/verify/report/wording.ts';
 import { sideBySide } from './batch.ts';
 import { CONTROLS } from './controls/index.ts';
+import { shareOf } from './shard.ts';
 import { endSimulations, verifySolution } from './verify-solution.ts';
 
 const { values: args } = parseArgs({
   options: {
     session: { type: 'string' },
     only: { type: 'string' },
+    every: { type: 'string', default: '1' },
     seed: { type: 'string', default: '1' },
     runtime: { type: 'string', default: 'simulated' },
   },
 });
-const chosen = CONTROLS.filter(({ session }) => !args.session || session === Number(args.session));
+const wanted = CONTROLS.filter(({ session }) => !args.session || session === Number(args.session));
+const chosen = shareOf(wanted, Number(args.every));
 let failed = 0;
 await sideBySide(chosen, async ({ id, session, code }) => {
   const isCompiled = existsSync(join(code, 'go.mod'));
