@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 test('status and call name the nodes that run old code, until the command that they print restarts them', async () => {
   const course = await temporaryFolder();
   onTestFinished(async () => void (await dsc(['stop'], course)));
-  await dsc(['start', '1', '--runtime', 'process', '--yes', '--no-book'], course);
+  await dsc(['start', '1', '--runtime', 'process', '--yes', '--set', 'BACKOFF_MAX_MS=1234'], course);
   const oldCode = async () => json(await dsc(['status', '--json'], course)).oldCode;
   const call = async (node: string) => (await dsc(['call', node, 'GET', '/health'], course)).stderr;
   expect(await oldCode()).toEqual([]);
@@ -18,6 +18,7 @@ test('status and call name the nodes that run old code, until the command that t
   expect(await call('node2')).not.toContain('still running');
   const { stdout } = await dsc(['status'], course);
   expect(stdout).toContain('node1, node3 are still running');
+  expect(stdout, 'a restart keeps the settings').toContain('--set BACKOFF_MAX_MS=1234');
 
   await dsc([.../dsc (start .*)/.exec(stdout)![1]!.split(' '), '--no-book'], course);
   expect(await oldCode()).toEqual([]);

@@ -10,6 +10,7 @@ import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc } from '../../support/dsc.ts';
 import { BROKEN, outcomeAs } from '../../support/outcomes.ts';
+import { descendantsOf } from '../../support/processes-below.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
@@ -134,4 +135,16 @@ test('dsc hint follows the last run, even if another function failed before it',
   for (const id of ['backoffMs', 'receive'])
     await keepResults(workspace, 1, [{ id, outcome: BROKEN, hints: [`Why ${id}?`, 'Look.'] }], false);
   expect((await dsc(['hint'], workspace)).stdout).toContain('Why receive?');
+});
+
+test('looking for the culprit in Python leaves no process running', async () => {
+  const code = await writtenSolution(1, { languages: ['python'] });
+  await edit(code.code.python, 'python', [['messaging/retry', 'return reply, attempts', 'return reply, 1']]);
+  const functions = await loadFunctions(1, 'python');
+  const judge = async () => expect((await judgeFunctions(code, functions, workers)).verdict).toBe('fail');
+  await judge();
+  const before = descendantsOf(process.pid).length;
+  expect(before, 'the interpreter stays').toBeGreaterThan(0);
+  await judge();
+  await expect.poll(() => descendantsOf(process.pid).length).toBeLessThanOrEqual(before);
 });

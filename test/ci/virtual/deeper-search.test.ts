@@ -53,3 +53,22 @@ test('only a run from scratch searches deeply, shows its progress, and finds a n
   );
   expect(progress).toContain(`Bad day 1 of ${checks[0]!.deepSeeds}`);
 });
+
+test('Python, which is slower, gets a quarter of the deep seeds', async () => {
+  const code = await writtenSolution(1, { languages: ['python'] });
+  const checks = [{ ...(await loadChecks(1)).find(({ id }) => id === 'bad-day')!, deepSeeds: 8 }];
+  const progress: string[] = [];
+  const onEvent = (event: VerifyEvent) => event.type === 'check-started' && progress.push(event.promise);
+  const { signal } = new AbortController();
+  await verifySimulated({
+    ...code,
+    track: FROM_SCRATCH,
+    checks,
+    workers,
+    seed: 1,
+    all: false,
+    onEvent,
+    signal,
+  });
+  expect(progress).toContain('Bad day 1 of 2');
+});

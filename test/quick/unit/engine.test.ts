@@ -4,9 +4,13 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { usualEngineSockets } from '../../../src/machine/engine-sockets.ts';
 import { findEngine } from '../../../src/stack/docker/engine.ts';
 import { engineAddresses } from '../../../src/stack/docker/engine-address.ts';
+
+// This machine might have a real engine.
+vi.mock('../../../src/machine/engine-sockets.ts', { spy: true });
 
 let folder: string;
 let environment: Record<string, string>;
@@ -129,6 +133,14 @@ describe('an engine', () => {
 });
 
 describe('without an engine', () => {
+  test('a machine without any of the usual sockets is told to install Docker', async () => {
+    vi.mocked(usualEngineSockets).mockReturnValueOnce([`unix://${folder}/none.sock`]);
+    expect(await findEngine(environment)).toMatchObject({
+      found: false,
+      fix: expect.stringContaining('Install'),
+    });
+  });
+
   test('a dead DOCKER_HOST is reported, and nothing else is tried', async () => {
     const none = await findEngine({ ...environment, DOCKER_HOST: `unix://${folder}/none.sock` });
     expect(none).toMatchObject({

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
+import { HttpAsker } from '../../../src/observe/live/http-asker.ts';
 import { httpRequest } from '../../../src/stack/http.ts';
 
 /**
@@ -89,4 +90,20 @@ test.each([
   const signal = AbortSignal.timeout(50);
   await expect(httpRequest('GET', url, { ...within, signal })).rejects.toMatchObject({ kind: 'aborted' });
   await expect(httpRequest('GET', url, { ...within, signal })).rejects.toMatchObject({ kind: 'aborted' });
+});
+
+test("an observer doesn't repeat a request that a node has just refused, but sends others", async () => {
+  const { url, requests } = await server((socket) =>
+    socket.end('HTTP/1.1 500 Oops\r\nConnection: close\r\n\r\n'),
+  );
+  const asker = new HttpAsker(() => url, new AbortController().signal);
+  const countOf = (path: string) => requests.filter((request) => request.startsWith(`GET ${path} `)).length;
+  // On a busy machine, a request can time out, which isn't a refusal. A response takes at least some time.
+  const askUntilRefused = (path: string) =>
+    expect.poll(() => asker.ask('node1', path).then(() => asker.takeSpentMs())).toBeGreaterThan(0);
+  await askUntilRefused('/log');
+  const sent = countOf('/log');
+  await asker.ask('node1', '/log');
+  await askUntilRefused('/status');
+  expect(countOf('/log')).toBe(sent);
 });
