@@ -39,8 +39,7 @@ let isRunning = false;
  * @throws Error if another one is still running. Both would share `process.env`, so use `spawnDsc` for that.
  */
 export async function dsc(words: readonly string[], cwd: string, variables: Variables = {}): Promise<Run> {
-  if (isRunning)
-    throw new Error(`"dsc ${words.join(' ')}" needs spawnDsc, because another command is running.`);
+  if (isRunning) throw new Error('Another command is still running. To run two at once, use spawnDsc.');
   isRunning = true;
   // The modules below src/cli, and the programs that they start, get their variables from `process.env`.
   const before = setVariables({ ...TEST_ENVIRONMENT, ...variables });
