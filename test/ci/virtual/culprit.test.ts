@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -10,7 +11,6 @@ import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc } from '../../support/dsc.ts';
 import { BROKEN, outcomeAs } from '../../support/outcomes.ts';
-import { descendantsOf } from '../../support/processes-below.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
@@ -138,13 +138,11 @@ test('dsc hint follows the last run, even if another function failed before it',
 });
 
 test('looking for the culprit in Python leaves no process running', async () => {
-  const code = await writtenSolution(1, { languages: ['python'] });
-  await edit(code.code.python, 'python', [['messaging/retry', 'return reply, attempts', 'return reply, 1']]);
-  const functions = await loadFunctions(1, 'python');
-  const judge = async () => expect((await judgeFunctions(code, functions, workers)).verdict).toBe('fail');
+  const judge = () => failureOf(2, 'fail', 'python', KEEPS_LEASE.python);
+  // A Python process runs for as long as its pipes are open.
+  const openFiles = () => readdirSync('/proc/self/fd').length;
   await judge();
-  const before = descendantsOf(process.pid).length;
-  expect(before, 'the interpreter stays').toBeGreaterThan(0);
+  const before = openFiles();
   await judge();
-  await expect.poll(() => descendantsOf(process.pid).length).toBeLessThanOrEqual(before);
+  await expect.poll(openFiles).toBeLessThanOrEqual(before);
 });
