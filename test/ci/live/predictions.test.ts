@@ -40,6 +40,12 @@ const USED: Readonly<Record<number, RegExp>> = {
   10: /"value": "ann".*"mismatch", "value": "ann".*"value": "ann"/s,
 };
 
+/** These read a follower's own copy, which can be a moment behind. Each has a text that shows that it has caught up. */
+const CAUGHT_UP: Readonly<Record<string, string>> = {
+  'dsc call node2 GET /track?consistency=eventual': '"value"',
+  'dsc call node1 GET /log': '"movie"',
+};
+
 test.each(await availableSessions())(
   'session %d can be used as its lesson says, measures what a fault does, and undoes it',
   async (session) => {
@@ -58,7 +64,10 @@ test.each(await availableSessions())(
     if (!withoutLeader) await until(hasLeader, { withinMs: 60_000, what: 'a leader' });
     let shown = '';
     for (const command of useIt.commands) {
-      const { exitCode, stdout, stderr } = await dsc(command.split(' ').slice(1), workspace);
+      const run = () => dsc(command.split(' ').slice(1), workspace);
+      const caughtUp = CAUGHT_UP[command];
+      if (caughtUp) await expect.poll(async () => (await run()).stdout).toContain(caughtUp);
+      const { exitCode, stdout, stderr } = await run();
       expect(exitCode, command).toBe(0);
       shown += stdout + stderr;
     }
