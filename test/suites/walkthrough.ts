@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RuntimeName } from '../../src/stack/runtime.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
-import { dsc, json, spawnDsc } from '../support/dsc.ts';
+import { json, spawnDsc } from '../support/dsc.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** For each session, a node to break, and a quick check that shows whether it was healed. */
@@ -34,7 +34,10 @@ async function liveChecks(session: Session): Promise<string> {
   return checks.map(({ id }) => id).join();
 }
 
-/** Tests what a learner does in a session, on real nodes: start, fail, break, heal, solve, pass, kill the leader, stop. */
+/**
+ * Tests what a learner does in a session, on real nodes: start, fail, break, heal, solve, pass, kill the leader, stop.
+ * Each command is a process, which has to exit on its own, and leave the nodes running.
+ */
 export function walkthrough(session: Session, lang: 'ts' | 'py', runtime: RuntimeName): void {
   describe(`session ${session} in ${lang} on ${runtime}`, () => {
     const language = lang === 'ts' ? 'typescript' : 'python';
@@ -54,68 +57,68 @@ export function walkthrough(session: Session, lang: 'ts' | 'py', runtime: Runtim
         workspace,
         '--yes',
       ];
-      const started = await dsc(words, '/tmp');
+      const started = await spawnDsc(words, '/tmp');
       expect(started.stderr).not.toContain('✖');
       expect(started.exitCode).toBe(0);
     });
 
     afterAll(async () => {
-      await dsc(['stop'], workspace);
+      await spawnDsc(['stop'], workspace);
       await rm(dirname(workspace), { recursive: true });
     });
 
     test('the started nodes are running and respond', async () => {
-      const { nodes } = json(await dsc(['status', '--json'], workspace));
+      const { nodes } = json(await spawnDsc(['status', '--json'], workspace));
       expect(nodes.map((node: any) => node.state.status)).toEqual(nodes.map(() => 'running'));
       expect(nodes.every((node: any) => node.health.status === 'ok')).toBe(true);
     });
 
     test('the unchanged starter does not pass, and dsc names the function to write and its place', async () => {
-      const verified = await dsc(['verify'], workspace);
+      const verified = await spawnDsc(['verify'], workspace);
       expect(verified.exitCode).toBe(1);
       expect(verified.stdout).toMatch(new RegExp(`Where .*${language}/${system}/.*:\\d+`));
       expect(verified.stdout).not.toContain('✖');
-      expect((await dsc(['hint'], workspace)).exitCode).toBe(0);
+      expect((await spawnDsc(['hint'], workspace)).exitCode).toBe(0);
     });
 
     test('a killed node is reported as dead, and comes back', async () => {
-      expect((await dsc(['chaos', 'kill', node], workspace)).exitCode).toBe(0);
-      const dead = json(await dsc(['status', '--json'], workspace));
+      expect((await spawnDsc(['chaos', 'kill', node], workspace)).exitCode).toBe(0);
+      const dead = json(await spawnDsc(['status', '--json'], workspace));
       expect(dead.nodes.find((each: any) => each.name === node).state.status).toBe('exited');
       expect(dead.faults).toHaveLength(1);
-      expect((await dsc(['chaos', 'restart', node], workspace)).exitCode).toBe(0);
-      const back = json(await dsc(['status', '--json'], workspace));
+      expect((await spawnDsc(['chaos', 'restart', node], workspace)).exitCode).toBe(0);
+      const back = json(await spawnDsc(['status', '--json'], workspace));
       expect(back.nodes.find((each: any) => each.name === node).state.status).toBe('running');
       expect(back.faults).toEqual([]);
     });
 
     test("the solution passes when it's copied over the starter, and the nodes run again afterward", async () => {
       const out = join(await temporaryFolder(), 'solution');
-      expect((await dsc(['solution', '--out', out], workspace)).exitCode).toBe(0);
+      expect((await spawnDsc(['solution', '--out', out], workspace)).exitCode).toBe(0);
       await cp(join(out, language), join(workspace, language), { recursive: true });
       // A fault that the learner forgot to heal must not fail the checks.
-      expect((await dsc(['chaos', 'isolate', node], workspace)).exitCode).toBe(0);
+      expect((await spawnDsc(['chaos', 'isolate', node], workspace)).exitCode).toBe(0);
       const only = `${check},${await liveChecks(session)}`;
-      const verified = await dsc(['verify', '--only', only, '--json'], workspace);
+      const verified = await spawnDsc(['verify', '--only', only, '--json'], workspace);
       const result = json(verified);
       expect(result.results.filter((check: any) => check.verdict !== 'pass')).toEqual([]);
       expect(verified.exitCode).toBe(0);
       expect(result.runtime).toBe(runtime);
-      const { nodes, faults } = json(await dsc(['status', '--json'], workspace));
+      const { nodes, faults } = json(await spawnDsc(['status', '--json'], workspace));
       expect(nodes.map((node: any) => node.state.status)).toEqual(nodes.map(() => 'running'));
       expect(faults).toEqual([]);
     });
 
     test('kill-leader kills one node', async () => {
-      const killed = await dsc(['chaos', 'kill-leader'], workspace);
+      const killed = await spawnDsc(['chaos', 'kill-leader'], workspace);
       expect(killed).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('was killed') });
-      const { nodes } = json(await dsc(['status', '--json'], workspace));
+      const { nodes } = json(await spawnDsc(['status', '--json'], workspace));
       expect(nodes.filter((node: any) => node.state.status === 'exited')).toHaveLength(1);
     });
 
     test('stop leaves nothing running', async () => {
-      expect((await dsc(['stop'], workspace)).exitCode).toBe(0);
-      const after = await dsc(['status'], workspace);
+      expect((await spawnDsc(['stop'], workspace)).exitCode).toBe(0);
+      const after = await spawnDsc(['status'], workspace);
       expect(after.exitCode).toBe(3);
       expect(after.stderr).toContain('No nodes are running here');
     });
