@@ -3,29 +3,16 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { loadLesson } from '../../../src/course/lessons/sessions.ts';
-import { scaffold } from '../../../src/course/workspace/scaffold.ts';
-import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
-import { SOURCE, writeTree } from '../../support/course-fixture.ts';
+import { courseIn } from '../../support/course-folder.ts';
 import { spawnDsc } from '../../support/dsc.ts';
 import { BROKEN } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const bin = packagePath('bin', 'dsc.js');
 const HEAVY = ['dockerode', 'undici', 'execa', 'inquirer', 'ora', 'ws', 'diff'];
-
-/** A workspace where session 1 was started, but without nodes. It has the course's starter or a small fixture. */
-async function workspaceOfSession1(starter: 'course' | 'fixture' = 'fixture'): Promise<string> {
-  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
-  const fixture = await temporaryFolder();
-  await writeTree(fixture, SOURCE);
-  const options = starter === 'fixture' ? { source: fixture } : {};
-  await scaffold(workspace, await loadLesson(1), ['typescript'], options);
-  return workspace;
-}
 
 /** Runs dsc from its sources, where every package is a file of its own. The bundle runs the same modules. */
 function packagesLoadedBy(words: readonly string[], cwd: string): Promise<string[]> {
@@ -76,14 +63,14 @@ test("in CI, dsc doesn't ask questions, even in a terminal", async () => {
 test.each([[['list']], [['list', '1']], [['--help']], [['verify', '--help']]])(
   "dsc %j doesn't load heavy packages",
   async (words) => {
-    const loaded = await packagesLoadedBy(words, await workspaceOfSession1());
+    const loaded = await packagesLoadedBy(words, await courseIn(await temporaryFolder(), '1'));
     expect(loaded).toContain('chalk');
     expect(loaded.filter((name) => HEAVY.includes(name))).toEqual([]);
   },
 );
 
 test("hint doesn't load heavy packages, although it loads all checks", async () => {
-  const workspace = await workspaceOfSession1();
+  const workspace = await courseIn(await temporaryFolder(), '1');
   const [check] = await loadChecks(1);
   await keepResults(workspace, 1, [{ ...check!, outcome: BROKEN }], true);
   const loaded = await packagesLoadedBy(['hint'], workspace);

@@ -5,23 +5,14 @@ import { expect, test } from 'vitest';
 import { buildProgram } from '../../../src/cli/program/program.ts';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
-import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
-import { SOURCE, writeTree } from '../../support/course-fixture.ts';
+import { courseIn } from '../../support/course-folder.ts';
 import { dsc } from '../../support/dsc.ts';
 import { BROKEN } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-/** A workspace where session 1 was started, but without nodes. It has the course's starter or a small fixture. */
-async function workspaceOfSession1(starter: 'course' | 'fixture' = 'fixture'): Promise<string> {
-  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
-  const fixture = await temporaryFolder();
-  await writeTree(fixture, SOURCE);
-  const options = starter === 'fixture' ? { source: fixture } : {};
-  await scaffold(workspace, await loadLesson(1), ['typescript'], options);
-  return workspace;
-}
+const workspaceOfSession1 = async () => courseIn(await temporaryFolder(), '1');
 
 test('list shows all sessions, and the first thing to type', async () => {
   const { stdout, exitCode } = await dsc(['list'], await temporaryFolder());
@@ -35,7 +26,7 @@ test('list --json prints JSON', async () => {
   const { stdout } = await dsc(['list', '--json'], await workspaceOfSession1());
   const { sessions } = JSON.parse(stdout);
   expect(sessions).toHaveLength(10);
-  expect(sessions[0]).toMatchObject({ number: 1, state: 'open', current: true });
+  expect(sessions[0]).toMatchObject({ number: 1, state: 'started', current: true });
   expect(sessions[9]).toMatchObject({ number: 10, state: 'open' });
 });
 
@@ -116,7 +107,7 @@ test('hint says where to look after a failure, and gives a nudge first otherwise
 });
 
 test('reset asks first, or needs --yes without a terminal, and then says where the old files are', async () => {
-  const workspace = await workspaceOfSession1('course');
+  const workspace = await workspaceOfSession1();
   const file = join(workspace, 'typescript/messaging/retry.ts');
   const starter = await readFile(file, 'utf8');
   await writeFile(file, '// mine\n');
@@ -133,7 +124,7 @@ test('reset asks first, or needs --yes without a terminal, and then says where t
 });
 
 test("solution --diff compares the learner's files with the solution, and changes nothing", async () => {
-  const workspace = await workspaceOfSession1('course');
+  const workspace = await workspaceOfSession1();
   const file = join(workspace, 'typescript/messaging/retry.ts');
   const starter = await readFile(file, 'utf8');
   const { stdout, exitCode } = await dsc(['solution', '--diff'], workspace);
@@ -152,7 +143,7 @@ test("solution --diff compares the learner's files with the solution, and change
 });
 
 test("solution --out doesn't overwrite files", async () => {
-  const workspace = await workspaceOfSession1('course');
+  const workspace = await workspaceOfSession1();
   const refused = await dsc(['solution', '--out', '.'], workspace);
   expect(refused).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('empty') });
   await dsc(['solution', '--out', 'answers', '--lang', 'mixed'], workspace);
