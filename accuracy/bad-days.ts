@@ -5,7 +5,6 @@
  * Solutions and variants must pass with every seed. If they do, it exits with 0. For mutants, it prints which
  * ones the bad days catch on their own. `--from-scratch` takes the seeds of the deeper search.
  */
-
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';

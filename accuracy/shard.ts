@@ -1,6 +1,6 @@
 /**
- * CI has time for only a share of the mutants and variants, and for only a few seeds. The commit's hash chooses them, so the
- * same commit always gets the same ones, and the next commit gets others. DSC_SHARD overrides the hash.
+ * CI has time for only a share of the mutants and variants, and for only a few seeds. The commit's hash chooses them,
+ * so the same commit always gets the same ones, and the next commit gets others. DSC_SHARD overrides the hash.
  */
 import { spawnSync } from 'node:child_process';
 import { packagePath } from '../src/machine/package-root.ts';
