@@ -4,7 +4,6 @@ import { readFile } from 'node:fs/promises';
 import { afterAll, expect, test } from 'vitest';
 import { type Alteration, mutantsOf, nameOf, type Of } from '../../../accuracy/alteration.ts';
 import { readCatches } from '../../../accuracy/results.ts';
-import { shareOf } from '../../../accuracy/shard.ts';
 import { withCode } from '../../../accuracy/solution.ts';
 import { availableSessions } from '../../../src/course/lessons/sessions.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
@@ -25,7 +24,10 @@ const catches = await readCatches();
 const mutants = (await Promise.all((await availableSessions()).map(mutantsOf))).flat();
 const byFunction = mutants.filter((each) => catches.get(nameOf(each))?.function);
 const byCheck = mutants.filter((each) => Object.keys(catches.get(nameOf(each)) ?? {}).join() === 'check');
-const sample = [...shareOf(byFunction, 100), ...shareOf(byCheck, 100)];
+const sample = [
+  ...byFunction.filter((_, index) => index % 37 === 0),
+  ...byCheck.filter((_, index) => index % 97 === 0),
+];
 
 const edit = (session: number, id: string, file: string, ...replace: [string, string][]): Of<Alteration> => ({
   session,
