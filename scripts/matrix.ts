@@ -51,11 +51,11 @@ async function runTouched(commit: string): Promise<void> {
   const { chosen, overBudget } = touchedBy([...diff.stdout, ...(await untrackedFiles())]);
   const left = overBudget.map(({ name }) => name).join(' ');
   const why = `for lack of time (${BUDGET_MINUTES} minutes), although the change touches them`;
-  await runAll(chosen, ...(left ? [`${why}: npm run test:matrix -- ${left}`] : []));
+  await runAll(chosen, left && `${why}: npm run test:matrix -- ${left}`);
 }
 
-/** @param notes more about what isn't run */
-async function runAll(pieces: readonly Piece[], ...notes: string[]): Promise<void> {
+/** @param note more about what isn't run */
+async function runAll(pieces: readonly Piece[], note = ''): Promise<void> {
   const failed: Piece[] = [];
   for (const [index, piece] of pieces.entries()) {
     const title = `Piece ${index + 1} of ${pieces.length}, ${piece.name}`;
@@ -72,7 +72,7 @@ async function runAll(pieces: readonly Piece[], ...notes: string[]): Promise<voi
   const left = PIECES.filter((piece) => !hasPassed(piece) && !failed.includes(piece));
   const amount = `${left.length} of the matrix's ${PIECES.length} pieces, about ${Math.round(minutesOf(left))} minutes`;
   if (left.length > 0) console.log(`NOT RUN ${amount}: npm run test:matrix`);
-  for (const note of notes) console.log(`NOT RUN ${note}`);
+  if (note) console.log(`NOT RUN ${note}`);
   console.log(`${pieces.length - failed.length} passed, ${failed.length} failed`);
   process.exitCode = failed.length > 0 ? 1 : 0;
 }

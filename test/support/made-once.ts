@@ -8,8 +8,8 @@ import { withLock } from '../../src/machine/files/lock.ts';
 const MADE_WITHIN_MS = 600_000;
 
 /**
- * The folder that this process shares with those that it starts from now on, such as Vitest's workers. The process that
- * creates it also removes it.
+ * Returns a temporary folder that this process shares with its future child processes, such as Vitest's workers. It's
+ * removed when the process that created it exits.
  */
 export function sharedFolder(): string {
   if (process.env.TESTS_SHARED_FOLDER) return process.env.TESTS_SHARED_FOLDER;

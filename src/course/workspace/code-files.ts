@@ -22,12 +22,7 @@ export async function codeFiles(
   const lessons = await loadLessons();
   const related = lessons.filter(({ system }) => system === lesson.system);
   const tasks = await loadTasks(related);
-  const trees = new Map<number, ReadonlyMap<string, string>>();
-  const treeOf = async (session: number) => {
-    const tree = trees.get(session) ?? (await deriveTree(language, { session, kind: 'starter' }, source));
-    trees.set(session, tree);
-    return tree;
-  };
+  const treeOf = (session: number) => deriveTree(language, { session, kind: 'starter' }, source);
   const roleOf = async (path: string): Promise<Role> => {
     const own = tasks.filter(({ file }) => exerciseFile(file, language) === path);
     const starter = own[0] && (await treeOf(own[0].session)).get(path);
