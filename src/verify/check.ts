@@ -32,6 +32,8 @@ export interface CallOptions {
   headers?: Record<string, string>;
   /** Sent unchanged, instead of a JSON body. */
   raw?: string | Buffer;
+  /** When this aborts, the client closes its connection, as if its time were up. */
+  hangUp?: AbortSignal;
 }
 
 /** A node, as a client sees it. Requests to it never go through the wire. */
@@ -200,6 +202,8 @@ export interface Waiting {
   seen?: () => string;
   /** See `Broken`. */
   damage?: string | undefined;
+  /** See `Broken`. */
+  hints?: Hints;
   /** See `Broken`. A function is called when the time is up. */
   about?: Subject | (() => Subject);
   /** Whether the nodes might only have had bad luck so far. If so, the time limit starts over, a few times. */

@@ -87,7 +87,7 @@ export class RecordingClient implements NodeClient {
         body: options.raw ?? (body === undefined ? undefined : message.body),
         headers: { ...(body !== undefined && { 'content-type': 'application/json' }), ...options.headers },
         timeoutMs: options.timeoutMs ?? this.#timeoutMs,
-        signal: this.#signal,
+        signal: options.hangUp ? AbortSignal.any([this.#signal, options.hangUp]) : this.#signal,
       });
       const text = bytes.toString('utf8');
       const at = now();
@@ -104,9 +104,10 @@ export class RecordingClient implements NodeClient {
       };
     } catch (error) {
       if (!(error instanceof NoResponse)) throw error;
-      if (error.kind === 'aborted') throw this.#signal.reason;
-      Object.assign(message, { returnedAt: now(), outcome: OUTCOMES[error.kind] });
-      return { silence: { seq: message.seq, kind: error.kind, ms: performance.now() - began } };
+      if (error.kind === 'aborted') this.#signal.throwIfAborted();
+      const kind = error.kind === 'aborted' ? 'timeout' : error.kind;
+      Object.assign(message, { returnedAt: now(), outcome: OUTCOMES[kind] });
+      return { silence: { seq: message.seq, kind, ms: performance.now() - began } };
     }
   }
 }

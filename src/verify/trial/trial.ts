@@ -207,7 +207,8 @@ export class StackTrial implements Trial {
           options.seen?.() ??
           `it still hadn't happened after ${((this.#awakeMs() - began) / 1000).toFixed(1)} s`;
         const about = typeof options.about === 'function' ? options.about() : options.about;
-        const how = this.#withEvidence({ expected: what, seen, about, damage: options.damage });
+        const { damage, hints } = options;
+        const how = this.#withEvidence({ expected: what, seen, about, damage, ...(hints && { hints }) });
         throw isSettled ? new PromiseBroken({ ...how, conclusive: true }) : new TooLate(how);
       }
       await this.#wait(pauseMs);
