@@ -652,6 +652,48 @@ export const typescript: Mutant[] = [
       ['        clearTimeout(timer);\n        resolve(answer);', '        resolve(answer);'],
     ],
   },
+  {
+    id: 'cancels-when-the-sender-hangs-up',
+    mistake: 'stops working on a message when its sender hangs up',
+    chapter: 'fundamentals/02-message-passing.md#duplicates',
+    file: 'messaging/node.ts',
+    replace: [
+      ['  #counter = 0;\n', '  #counter = 0;\n  #clientGone = () => false;\n'],
+      [
+        '        await sleep(Math.min(ms, 2 ** 31 - 1));\n',
+        "        const gone = this.#clientGone;\n        await sleep(Math.min(ms, 2 ** 31 - 1));\n        if (gone()) throw new Error('canceled');\n",
+      ],
+      [
+        'handle: async ({ body }) => {\n          const message = parseMessage(body);',
+        'handle: async ({ body, clientGone }) => {\n          this.#clientGone = clientGone;\n          const message = parseMessage(body);',
+      ],
+    ],
+  },
+  {
+    id: 'slow-message-blocks',
+    mistake: 'blocks the whole node while it handles a slow message',
+    chapter: 'fundamentals/02-message-passing.md#timeouts',
+    file: 'messaging/node.ts',
+    replace: [
+      [
+        'await sleep(Math.min(ms, 2 ** 31 - 1));',
+        'if (ms > 10_000) await sleep(Math.min(ms, 2 ** 31 - 1));\n        else for (const end = performance.now() + ms; performance.now() < end; );',
+      ],
+    ],
+  },
+  {
+    id: 'remembered-reply-changes',
+    mistake: 'returns the same object for every add, so a remembered reply changes with the counter',
+    chapter: 'fundamentals/02-message-passing.md#duplicates',
+    file: 'messaging/node.ts',
+    replace: [
+      ['  #counter = 0;\n', '  readonly #state = { counter: 0 };\n'],
+      [
+        '        this.#counter += n;\n        return { counter: this.#counter };',
+        '        this.#state.counter += n;\n        return this.#state;',
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -1102,6 +1144,36 @@ export const python: Mutant[] = [
       [
         '            aiohttp.ClientSession(timeout=timeout) as session,\n            session.post(URL(url, encoded=True), data=data, headers=headers) as response,',
         '            _shared_session().post(URL(url, encoded=True), data=data, headers=headers, timeout=timeout) as response,',
+      ],
+    ],
+  },
+  {
+    id: 'cancels-when-the-sender-hangs-up',
+    mistake: 'stops working on a message when its sender hangs up',
+    chapter: 'fundamentals/02-message-passing.md#duplicates',
+    file: 'messaging/inbox.py',
+    replace: [['return await asyncio.shield(reply)', 'return await reply']],
+    elsewhere: {
+      'shared/http_server.py': [['access_log=None)', 'access_log=None, handler_cancellation=True)']],
+    },
+  },
+  {
+    id: 'slow-message-blocks',
+    mistake: 'blocks the whole node while it handles a slow message',
+    chapter: 'fundamentals/02-message-passing.md#timeouts',
+    file: 'messaging/node.py',
+    replace: [['await asyncio.sleep(ms / 1000)', 'time.sleep(ms / 1000)']],
+  },
+  {
+    id: 'remembered-reply-changes',
+    mistake: 'returns the same object for every add, so a remembered reply changes with the counter',
+    chapter: 'fundamentals/02-message-passing.md#duplicates',
+    file: 'messaging/node.py',
+    replace: [
+      ['self._counter: float = 0', 'self._state: dict[str, float] = {"counter": 0}'],
+      [
+        'self._counter += n\n                return {"counter": self._counter}',
+        'self._state["counter"] += n\n                return self._state',
       ],
     ],
   },

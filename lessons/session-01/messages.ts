@@ -1,5 +1,6 @@
 import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { parseJson } from '../shared/parse-json.ts';
+import { tooBusy } from '../shared/too-busy.ts';
 import { brisk } from './settings.ts';
 
 /** A message without its `to`. */
@@ -142,11 +143,18 @@ export class Messages {
       .map((message) => ({ id: String(parseJson(message.body)?.id), at: message.sentAt }));
   }
 
-  /** If a node doesn't send its requests to the URLs in PEERS, dsc can't judge anything. */
+  /**
+   * Without a request on the wire, dsc can't judge anything. Either the node doesn't use the URLs in PEERS, or its
+   * attempts ran out of time before they left. One more message shows which.
+   */
   async requireTraffic(from: string, to: string): Promise<void> {
-    const messages = await this.#trial.wire.messages({ from, to });
-    if (messages.length > 0) return;
-    this.#trial.inconclusive(
+    const trial: Trial = this.#trial;
+    const hasTraffic = async () => (await trial.wire.messages({ from, to })).length > 0;
+    if (await hasTraffic()) return;
+    await this.send(from, to, 'echo', 1);
+    if (await hasTraffic())
+      tooBusy(trial, `${from}'s attempts ran out of time before any of them had left for ${to}.`);
+    trial.inconclusive(
       `No request from ${from} to ${to} went to the address in PEERS, so dsc couldn't break the connection.`,
       'A node reaches a peer only by its URL in PEERS.',
     );

@@ -11,6 +11,9 @@ const envelope = { id: 'x', type: 'echo', from: 'node1', to: 'node2', data: 1 };
 const WRONG_FIELDS: [field: string, path: string, body: object][] = [
   ['id', '/message', { ...envelope, id: 7 }],
   ['type', '/message', { ...envelope, type: undefined }],
+  ['from', '/message', { ...envelope, from: '' }],
+  ['data', '/message', { ...envelope, data: undefined }],
+  ['n', '/message', { ...envelope, type: 'add', data: { n: '1' } }],
   ['to', '/send', { type: 'echo', data: 1 }],
   ['deadlineMs', '/send', { to: 'node1', type: 'echo', data: 1, deadlineMs: 'soon' }],
 ];

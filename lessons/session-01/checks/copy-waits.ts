@@ -1,4 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import { brief } from '../../shared/brief.ts';
+import { postAndHangUp } from '../../shared/hang-up.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -12,6 +14,7 @@ export const check: Check = {
     'Look at receive: remember the promise of the reply (in Python, the task). Every copy can await it.',
   ],
   chapter: 'fundamentals/02-message-passing.md#duplicates',
+  live: 'a real sender hangs up',
   services: NODES,
   settings: brisk,
   async run(trial: Trial) {
@@ -27,6 +30,48 @@ export const check: Check = {
     trial.expectStatus(copy, 200, 'its copy, sent while the first was being handled');
     trial.expectEqual(copy.body, original.body, 'the response to the copy');
     await messages.expectHandled('node2', mark, 1, 'a copy arrived while the first was being handled');
+    await expectWorkGoesOn(trial, messages);
     trial.fact(`the copy waited ${Math.round(copy.ms)} ms for the first one's reply`);
   },
 };
+
+/** Some frameworks cancel a handler when its client hangs up. */
+async function expectWorkGoesOn(trial: Trial, messages: Messages): Promise<void> {
+  const id = trial.unique('hung-up');
+  const ms = trial.patience(SLOW_MS);
+  const envelope = { id, type: 'slow', from: 'node1', data: { ms } };
+  await postAndHangUp(trial, 'node2', '/message', { to: 'node2', ...envelope });
+  const hints = [
+    'The first sender hung up while its message was being handled. What became of that work?',
+    'Look at receive: the work must not end with the request that started it. In Python, await the task through asyncio.shield.',
+  ] as const;
+  const count = async () => (await messages.inbox('node2')).filter((entry) => entry.id === id).length;
+  // If the copy came first, it could hide that the work was canceled, by starting it again.
+  await trial.eventually(
+    `node2 handles ${id}, although its sender has hung up`,
+    async () => (await count()) > 0,
+    {
+      seen: () => "its inbox doesn't have it",
+      about: { nodes: ['node2'], values: [id] },
+      hints,
+    },
+  );
+  const { response } = await trial
+    .node('node2')
+    .try('POST', '/message', { to: 'node2', ...envelope }, { timeoutMs: 10 * ms });
+  trial.expect(response?.status === 200 && response.body?.reply?.ms === ms, {
+    expected: `a copy of ${id} gets the reply, although the first sender has hung up`,
+    seen: response ? `${response.status} ${brief(response.body)}` : 'it got no response',
+    damage: `a sender gives up on one attempt, and then ${id} never gets a reply`,
+    hints,
+  });
+  const times = await count();
+  trial.expect(times === 1, {
+    expected: `node2 handles ${id} once: the first sender hung up, and then a copy arrived`,
+    seen: `its inbox has it ${times} times`,
+    damage: `a message is sent once, and node2 handles it ${times} times`,
+    about: { nodes: ['node2'], values: [id] },
+    conclusive: true,
+    hints,
+  });
+}

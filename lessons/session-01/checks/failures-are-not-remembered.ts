@@ -30,11 +30,34 @@ export const check: Check = {
     const fixed = await messages.message('node2', { id, type: 'echo', data: { mark } });
     trial.expectStatus(fixed, 200, 'the same id again, now with a type that exists');
     trial.expectEqual(fixed.body?.reply, { mark }, 'the reply');
-    const sent = await messages.send('node1', 'node2', 'no-such-type', { mark }, 2_000);
-    trial.expect(sent.status >= 400 && sent.status < 500, {
-      expected: 'POST /send of an unknown type gets a 4xx, because the peer said that nothing happened',
-      seen: `${sent.status} ${JSON.stringify(sent.body)}`,
-    });
+    await expectPassedOn(trial, 'no-such-type', mark, 400, 'unknown_type');
+    // Many HTTP libraries take this status for a reason to try again.
+    const limited = trial.unique('limited');
+    trial.wire.respondAs('node2', () => ({ status: 429, body: {} }));
+    await trial.wire.trap({ from: 'node1', to: 'node2', contains: limited, action: 'puppet', times: 0 });
+    await expectPassedOn(trial, 'echo', limited, 429, 'refused');
     trial.fact('an id that had failed was handled the second time, and the sender was told about a refusal');
   },
 };
+
+/** node2 refuses this message, and node1 has to tell its client. */
+async function expectPassedOn(
+  trial: Trial,
+  type: string,
+  mark: string,
+  status: number,
+  error: string,
+): Promise<void> {
+  const messages = new Messages(trial);
+  const response = await messages.send('node1', 'node2', type, { mark });
+  await messages.requireTraffic('node1', 'node2');
+  trial.expect(response.status === status && response.body?.error === error, {
+    expected: `node2 refuses a message with a ${status}, so POST /send at node1 gets a ${status} ${error}`,
+    seen: `${response.status} ${JSON.stringify(response.body)}`,
+    about: { values: [mark] },
+    hints: [
+      'The peer said no. Would the same message get another response if you sent it again?',
+      'Look at sendWithRetry: only NoAnswer leads to another attempt. Any 4xx is final, and goes on to the client.',
+    ],
+  });
+}

@@ -31,6 +31,8 @@ export const check: Check = {
       );
       for (const response of responses) trial.expectStatus(response, 200, `a copy of the message ${id}`);
       await messages.expectHandled('node2', id, 1, `${COPIES} copies arrived at the same time`);
+      // What the node remembers must not change along with its counter.
+      await messages.message('node2', { id: trial.unique('other'), type: 'add', data: { n: 1 } });
       const late = await messages.message('node2', envelope);
       for (const { body } of [...responses, late]) {
         trial.expectEqual(body, responses[0]!.body, 'the response to a copy, compared with the first one,');

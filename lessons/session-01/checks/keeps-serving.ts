@@ -3,10 +3,10 @@ import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
 /**
- * How long the slow work takes on an idle machine, ms. The check is about order, not speed: all other
- * requests must get their responses first.
+ * How long the slow work takes on an idle machine, ms. The check is about order, not speed: all other requests must get
+ * their responses first. It doesn't wait for the work after that, so this can be generous.
  */
-const BUSY_MS = 500;
+const BUSY_MS = 3_000;
 const SENDS = 6;
 /** How many messages node2 tries to send at the same time, without ever getting a response. */
 const IN_VAIN = 8;
@@ -26,35 +26,40 @@ export const check: Check = {
     // These attempts fail at once, so node2 spends the time in its pauses.
     await trial.wire.trap({ from: 'node2', to: 'node3', path: '/message', action: 'reset', times: 0 });
     const busyMs = trial.patience(BUSY_MS);
-    let ended = false;
     const slow = messages.message('node2', { id: trial.unique('slow'), type: 'slow', data: { ms: busyMs } });
     const inVain = Array.from({ length: IN_VAIN }, () =>
       messages.send('node2', 'node3', 'echo', { mark: trial.unique('in-vain') }, busyMs),
     );
-    const waiting = Promise.all([slow, ...inVain]).then((responses) => {
-      ended = true;
-      return responses;
-    });
-    // If one of these breaks a promise, that's reported when it's awaited below.
-    waiting.catch(() => {});
+    const firstToEnd = Promise.race([
+      slow.then((response) => {
+        trial.expectStatus(response, 200, 'the slow message');
+        return 'that message';
+      }),
+      Promise.race(inVain).then((response) => {
+        messages.expectTimeout(response, busyMs, 'a peer that resets the connection');
+        return 'one of those sends';
+      }),
+    ]);
     const began = performance.now();
-    for (let n = 0; n < SENDS && !ended; n++) {
-      await messages.deliver('node1', 'node2', 'echo', { n });
-      trial.expectStatus(await trial.node('node2').call('GET', '/health'), 200, 'GET /health at node2');
-      if (n % 3 === 0) await messages.deliver('node2', 'node1', 'echo', { n });
-    }
-    const tookMs = Math.round(performance.now() - began);
-    trial.expect(!ended, {
+    const ended = await Promise.race([firstToEnd, echo(trial, messages)]);
+    trial.expect(ended === undefined, {
       expected: `node2 responds to ${SENDS} echoes while one message keeps it busy for ${busyMs} ms and ${IN_VAIN} of its own sends wait for a peer`,
-      seen: 'it responded only after those had ended',
+      seen: `the echoes were still waiting when ${ended} ended`,
       damage: 'one slow message keeps all other clients of node2 waiting',
     });
-    const [response, ...given] = await waiting;
-    trial.expectStatus(response!, 200, 'the slow message');
-    for (const each of given) trial.expectStatus(each, 504, 'a send of node2 that got no response');
+    const tookMs = Math.round(performance.now() - began);
     await messages.requireTraffic('node2', 'node3');
     trial.fact(
-      `node2 responded to ${SENDS} echoes and ${SENDS} /health requests in ${tookMs} ms, during a message that took ${busyMs} ms`,
+      `node2 responded to ${SENDS} echoes and ${SENDS} /health requests in ${tookMs} ms, during a message that takes ${busyMs} ms`,
     );
   },
 };
+
+/** Lets node2 receive and send a few quick messages, one after another. */
+async function echo(trial: Trial, messages: Messages): Promise<undefined> {
+  for (let n = 0; n < SENDS; n++) {
+    await messages.deliver('node1', 'node2', 'echo', { n });
+    trial.expectStatus(await trial.node('node2').call('GET', '/health'), 200, 'GET /health at node2');
+    if (n % 3 === 0) await messages.deliver('node2', 'node1', 'echo', { n });
+  }
+}

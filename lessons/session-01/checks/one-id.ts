@@ -42,10 +42,21 @@ export const check: Check = {
         return id;
       }),
     );
-    trial.expect(sends[0] !== sends[1], {
-      expected: 'two sends have different ids',
-      seen: `both have ${sends[0]}`,
-      about: { values: sends },
+    const sendSame = async () => (await messages.deliver('node1', 'node2', 'echo', 'the same')).id;
+    sends.push(await sendSame(), await sendSame());
+    await trial.faults.restart('node1');
+    sends.push(await sendSame());
+    const repeated = sends.find((id, n) => sends.indexOf(id) < n);
+    trial.expect(repeated === undefined, {
+      expected: 'each send has a new id, even with the same content, or after a restart',
+      seen: `node1 used ${repeated} twice`,
+      damage: 'node1 gives two messages the same id, so the second one is taken for a copy',
+      about: { values: [repeated] },
+      conclusive: true,
+      hints: [
+        'Two different sends have the same id. What does the receiver do with the second one?',
+        'Give each send a random id. A counter starts over after a restart, and two messages can have the same content.',
+      ],
     });
     trial.fact(`with ${LOST} requests lost per send, every attempt had the id of its send`);
   },

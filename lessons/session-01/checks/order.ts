@@ -9,6 +9,7 @@ export const order = {
   'adds-up': 'messaging.md#send',
   'one-id': 'messaging.md#retry',
   'killed-peer': 'messaging.md#retry',
+  'any-failure': 'messaging.md#retry',
   'paused-peer': 'messaging.md#once',
   'lost-response': 'messaging.md#once',
   'handled-once': 'messaging.md#early-copy',

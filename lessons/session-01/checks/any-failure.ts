@@ -1,0 +1,30 @@
+import type { Trial } from '../../../src/verify/authoring.ts';
+import { step } from '../../shared/stages.ts';
+import { Messages } from '../messages.ts';
+import { brisk, NODES } from '../settings.ts';
+
+export const check = step({
+  id: 'any-failure',
+  promise: 'A node also tries again after a 5xx, or after half a response',
+  hints: [
+    'The peer began to respond, but no reply arrived. Does that attempt count as failed?',
+    "Try again after any status of 500 or higher. The attempt's time limit has to cover the whole body, too.",
+  ],
+  services: NODES,
+  settings: brisk,
+  async run(trial: Trial) {
+    const messages = new Messages(trial);
+    const statuses = [500, 503];
+    trial.wire.respondAs('node2', () => ({
+      status: statuses.shift() ?? 500,
+      body: { error: 'internal', message: 'Not now.' },
+    }));
+    for (const action of ['puppet', 'stall-response'] as const) {
+      const mark = trial.unique('failing');
+      await trial.wire.trap({ from: 'node1', to: 'node2', contains: mark, action, times: 2 });
+      const { reply } = await messages.deliver('node1', 'node2', 'echo', mark);
+      trial.expectEqual(reply, mark, 'the reply after two failed attempts');
+    }
+    await messages.requireTraffic('node1', 'node2');
+  },
+});
