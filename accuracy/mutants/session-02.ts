@@ -929,6 +929,13 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'leases-to-a-worker-that-hung-up',
+    mistake: 'gives a task to a waiting worker that has hung up',
+    chapter: 'fundamentals/03-queue-system.md#workers',
+    file: 'workqueue/broker.ts',
+    replace: [['while (!gone()) {', 'while (true) {']],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -1523,5 +1530,12 @@ export const python: Mutant[] = [
     mistake: "doesn't percent-encode a slash in a task's id",
     file: 'workqueue/worker.py',
     replace: [["quote(task.id, safe='')", 'quote(task.id)']],
+  },
+  {
+    id: 'leases-to-a-worker-that-hung-up',
+    mistake: 'gives a task to a waiting worker that has hung up',
+    chapter: 'fundamentals/03-queue-system.md#workers',
+    file: 'workqueue/broker.py',
+    replace: [['while not gone():', 'while True:']],
   },
 ];

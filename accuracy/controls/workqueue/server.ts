@@ -9,17 +9,18 @@ export type Route = [method: string, pattern: RegExp, handler: (call: Call) => A
 
 const MALFORMED =
   'HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n{"error":"bad_request","message":"The request is malformed."}';
-const MAX_BODY_BYTES = 1024 * 1024;
+const MIB = 1024 * 1024;
+const REPORT = /\/(complete|fail|extend)$/;
 
 /** Reads even an oversized body to its end, so that the client is still there for the 413. */
-async function readBody(request: IncomingMessage): Promise<Buffer> {
+async function readBody(request: IncomingMessage, limit: number): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size <= MAX_BODY_BYTES) chunks.push(chunk);
+    if (size <= limit) chunks.push(chunk);
   }
-  if (size > MAX_BODY_BYTES) throw new Refusal(413, 'too_large', 'The body is over 1 MiB.');
+  if (size > limit) throw new Refusal(413, 'too_large', `The body is over ${limit / MIB} MiB.`);
   return Buffer.concat(chunks);
 }
 
@@ -53,7 +54,7 @@ async function dispatch(
   // The URL class would normalize a task named ".." out of the path.
   const [path = '', ...search] = (request.url ?? '').split('?');
   const [, pattern, handler] = select(routes, path, request.method, response);
-  const raw = await readBody(request);
+  const raw = await readBody(request, REPORT.test(path) ? 8 * MIB : MIB);
   const query = new URLSearchParams(search.join('?'));
   return handler({ id: decodeId(pattern.exec(path)?.[1]), query, raw, gone: connection.signal });
 }

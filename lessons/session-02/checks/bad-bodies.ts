@@ -17,5 +17,9 @@ export const check = step({
       'bad_json',
     ]);
     await expectTooLarge(trial, 'broker', '/task');
+    // A result can be longer than any payload. This task doesn't exist, so the report changes nothing.
+    const report = { leaseId: 'unknown:1', result: 'x'.repeat(2 * 1024 * 1024) };
+    const response = await trial.node('broker').call('POST', '/task/unknown/complete', report);
+    trial.expectStatus(response, 404, 'a report of 2 MiB about an unknown task');
   },
 });

@@ -11,6 +11,8 @@ const BAD_REQUESTS: BadRequest[] = [
   ['POST', '/task', { id: 7, data: 1 }, 400, 'bad_request'],
   ['POST', '/lease', {}, 400, 'bad_request'],
   ['POST', '/lease', { worker: 'w', waitMs: 'long' }, 400, 'bad_request'],
+  ['GET', '/tasks?status=sleeping', undefined, 400, 'bad_request'],
+  ['GET', '/tasks?limit=all', undefined, 400, 'bad_request'],
   ['GET', '/task/unknown', undefined, 404, 'not_found'],
 ];
 

@@ -2,6 +2,9 @@ import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
 
+/** A pause after a failure outlasts the check. */
+const settings = { ...calm, BACKOFF_BASE_MS: '600000', BACKOFF_MAX_MS: '600000' } as const;
+
 export const check: Check = {
   id: 'crash-recovery',
   promise:
@@ -12,9 +15,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
   services: ['broker'],
-  settings: calm,
+  settings,
   async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+    const queue = new Queue(trial, settings);
     const done = await queue.add('done');
     const doing = await queue.expectLease('w1', `${done.id} is waiting`);
     const failed = await queue.add('failed once');
@@ -37,9 +40,9 @@ export const check: Check = {
       `the retries of ${failed.id}, which had failed once before,`,
     );
     await voidLease(trial, queue, before);
-    const second = await leaseAgain(queue, before);
+    const second = await leaseAgain(trial, queue, before);
     await crash(trial, queue);
-    const third = await leaseAgain(queue, second);
+    const third = await leaseAgain(trial, queue, second);
     await refused(queue, second);
     trial.expectEqual(
       (await queue.task(running.id)).retries,
@@ -47,6 +50,12 @@ export const check: Check = {
       `the retries of ${running.id} after two crashes of the broker`,
     );
     trial.expectStatus(await queue.complete(third), 200, `completing ${running.id} under its newest lease`);
+    const early = await queue.lease('w3');
+    trial.expect(early === undefined, {
+      expected: `${failed.id} has failed and waits for at least five minutes, even if the broker restarts`,
+      seen: `w3 got ${early?.task.id}`,
+      about: { values: [failed.id] },
+    });
     trial.fact(
       `${running.id} was given out with the lease numbers ${[before, second, third].map(({ number }) => number).join(', ')}; retries 0`,
     );
@@ -77,10 +86,12 @@ async function refused(queue: Queue, old: Grant): Promise<void> {
 }
 
 /** `Queue` checks that the new lease has a higher number than the old one. */
-async function leaseAgain(queue: Queue, old: Grant): Promise<Grant> {
-  for (;;) {
-    const grant = await queue.expectLease('w2', `${old.task.id} is given out again after the restart`);
-    if (grant.task.id === old.task.id) return grant;
-    await queue.complete(grant);
-  }
+async function leaseAgain(trial: Trial, queue: Queue, { task }: Grant): Promise<Grant> {
+  const grant = await queue.expectLease('w2', `${task.id} is given out again after the restart`);
+  trial.expect(grant.task.id === task.id, {
+    expected: `w2 gets ${task.id}, because the other tasks are completed, or still in the pause after a failure`,
+    seen: `it got ${grant.task.id}`,
+    about: { values: [task.id, grant.task.id] },
+  });
+  return grant;
 }

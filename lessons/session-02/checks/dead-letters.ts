@@ -93,17 +93,21 @@ async function expectAlive(trial: Trial, queue: Queue, id: string): Promise<void
 }
 
 async function revive(trial: Trial, queue: Queue, ids: string[]): Promise<void> {
+  const retry = (id: string) => queue.broker.call('POST', `/task/${id}/retry`);
   for (const id of ids) {
-    trial.expectStatus(
-      await queue.broker.call('POST', `/task/${id}/retry`, {}),
-      200,
-      `POST /task/${id}/retry`,
-    );
+    trial.expectStatus(await retry(id), 200, `POST /task/${id}/retry`);
+    const { status, retries } = await queue.task(id);
     trial.expectEqual(
-      (await queue.task(id)).status,
-      'pending',
-      `the status of ${id} after the retry by hand`,
+      { status, retries },
+      { status: 'pending', retries: 0 },
+      `${id} after the retry by hand`,
     );
   }
   await queue.finish(ids);
+  for (const id of ids) {
+    const what = `POST /task/${id}/retry, now that it's completed,`;
+    const response = await retry(id);
+    trial.expectStatus(response, 409, what, `${id} is done twice`);
+    trial.expectEqual(response.body?.error, 'not_failed', `the error of ${what}`);
+  }
 }

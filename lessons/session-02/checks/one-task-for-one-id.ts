@@ -29,6 +29,16 @@ async function oneAfterTheOther(trial: Trial, queue: Queue): Promise<void> {
   const again = await queue.broker.call('POST', '/task', { id: first.id, data });
   trial.expectStatus(again, 200, `POST /task of ${first.id} for the second time`);
   trial.expectEqual(again.body?.createdAt, first.createdAt, `"createdAt" of ${first.id}, posted again`);
+  const raw = `{"data": {"items": [1.0, 2], "order": "${data.order}"}, "id": "${first.id}"}`;
+  const reordered = await queue.broker.call('POST', '/task', undefined, {
+    raw,
+    headers: { 'content-type': 'application/json' },
+  });
+  trial.expectStatus(
+    reordered,
+    200,
+    `POST /task of ${first.id} with its fields in another order, and 1.0 for 1,`,
+  );
   await expectOne(trial, queue, first.id);
 }
 
@@ -57,6 +67,10 @@ async function otherData(trial: Trial, queue: Queue): Promise<void> {
     [1, true],
     [1, '1'],
     [null, 0],
+    [
+      [1, 2],
+      [2, 1],
+    ],
     [{ a: { b: [1, 2] } }, { a: { b: [1, 3] } }],
   ];
   for (const [data, other] of pairs) {

@@ -68,6 +68,10 @@ async function takenBack(trial: Trial, queue: Queue, id: string): Promise<void> 
     { withinMs: 3_000, seen: () => seen },
   );
   trial.expectEqual(task.retries, 1, `the retries of ${id} after one lease ran out`);
+  trial.expect(typeof task.error === 'string' && task.error !== '', {
+    expected: `the "error" of ${id} says that its lease ran out`,
+    seen: JSON.stringify(task),
+  });
 }
 
 async function expectReportsRefused(trial: Trial, queue: Queue, { task, leaseId }: Grant): Promise<void> {

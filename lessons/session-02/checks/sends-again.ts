@@ -1,0 +1,39 @@
+import type { Trial } from '../../../src/verify/authoring.ts';
+import { step } from '../../shared/stages.ts';
+import { Queue } from '../queue.ts';
+import { calm } from '../settings.ts';
+
+/** No lease runs out, so a report that's dropped is never made up for. */
+const settings = { ...calm, PRODUCER_TASKS: '2', TASK_INTERVAL_MS: '10' } as const;
+
+export const check = step({
+  id: 'sends-again',
+  promise: 'After a 5xx, a worker and the producer send the same request again',
+  services: ['broker', 'worker1', 'producer'],
+  settings,
+  async run(trial: Trial) {
+    const queue = new Queue(trial, settings);
+    // The producer that started with the others has begun already, so dsc starts over.
+    await trial.faults.kill('producer');
+    await trial.faults.kill('worker1');
+    await trial.faults.restart('broker', { wipe: true });
+    trial.wire.respondAs('broker', () => ({ status: 500, body: { error: 'internal', message: 'Not now.' } }));
+    for (const from of ['producer', 'worker1'])
+      await trial.wire.trap({ from, to: 'broker', path: '/task', action: 'puppet', times: 1 });
+
+    const { id } = await queue.add('soup');
+    await trial.faults.restart('worker1');
+    await queue.expectCompleted(`worker1 completes ${id}, although its first report gets a 500`, [id]);
+
+    await trial.faults.restart('producer');
+    let added = 0;
+    await trial.eventually(
+      `the producer adds its ${settings.PRODUCER_TASKS} tasks, although its first request gets a 500`,
+      async () => {
+        added = (await queue.tasks()).filter((task) => task.id !== id).length;
+        return added >= Number(settings.PRODUCER_TASKS);
+      },
+      { seen: () => `the broker has ${added} of them`, about: { nodes: ['producer'] } },
+    );
+  },
+});

@@ -1,0 +1,36 @@
+import type { Trial } from '../../../src/verify/authoring.ts';
+import { postAndHangUp } from '../../shared/hang-up.ts';
+import { step } from '../../shared/stages.ts';
+import { Queue } from '../queue.ts';
+import { calm } from '../settings.ts';
+
+/** How long the broker gets to notice that a connection is closed, ms. If the first time isn't enough, it gets the second. */
+const NOTICED_MS = [100, 1_000];
+
+export const check = step({
+  id: 'worker-hangs-up',
+  promise: 'A worker that has hung up gets no task',
+  hints: [
+    'A worker was waiting for a task, and then it died. Who gets the next task?',
+    'Right before you lease a task to a waiting worker, make sure that its connection is still open.',
+  ],
+  services: ['broker'],
+  settings: calm,
+  async run(trial: Trial) {
+    const queue = new Queue(trial, calm);
+    let lost = '';
+    for (const ms of NOTICED_MS) {
+      await postAndHangUp(trial, 'broker', '/lease', { worker: 'gone', waitMs: 30_000 });
+      await trial.elapse(trial.patience(ms));
+      const { id } = await queue.add('for a worker that is still there');
+      if (await queue.lease('w1', trial.patience(ms))) return;
+      const { status } = await queue.task(id);
+      lost = `w1 got a 204, and ${id} is ${status}`;
+    }
+    trial.broken({
+      expected: 'w1 gets a new task, because the only other worker has hung up',
+      seen: lost,
+      damage: 'a task waits for a whole lease, because the broker gave it to a worker that was gone',
+    });
+  },
+});
