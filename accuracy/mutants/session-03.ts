@@ -587,6 +587,25 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'dead-owner-is-an-error',
+    mistake: 'goes on without an owner that is silent, but not without one that refuses the connection',
+    chapter: 'data-store/05-cap-theorem.md#refuse',
+    file: 'store/partitioned/node.ts',
+    replace: [
+      [
+        'await this.#client.post(to, path, message.data, timeoutMs);',
+        "await this.#client.post(to, path, message.data, timeoutMs).catch((error) => {\n      throw error.message.startsWith('no response') ? error : new Error(error.message);\n    });",
+      ],
+    ],
+  },
+  {
+    id: 'failed-copy-counts-as-done',
+    mistake: "finishes the first round of a ring change even if a new owner didn't get its keys",
+    chapter: 'data-store/04-data-partitioning.md#a-node-joins',
+    file: 'store/partitioned/ring-change.ts',
+    replace: [['if (!(error instanceof NoAnswer)) throw error;', 'if (error instanceof NoAnswer) return;']],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -1012,5 +1031,21 @@ export const python: Mutant[] = [
         '            case {"entry": {"deleted": True, "key": key}}:\n                remembered.entries.pop(key, None)\n            case {"entry": entry}:\n',
       ],
     ],
+  },
+  {
+    id: 'dead-owner-is-an-error',
+    mistake: 'goes on without an owner that is silent, but not without one that refuses the connection',
+    chapter: 'data-store/05-cap-theorem.md#refuse',
+    file: 'shared/rpc_client.py',
+    replace: [
+      ['    except aiohttp.ClientError as error:\n        raise NoAnswer(str(error)) from error\n', ''],
+    ],
+  },
+  {
+    id: 'failed-copy-counts-as-done',
+    mistake: "finishes the first round of a ring change even if a new owner didn't get its keys",
+    chapter: 'data-store/04-data-partitioning.md#a-node-joins',
+    file: 'store/partitioned/ring_change.py',
+    replace: [['raise unavailable(f"{owner} didn\'t accept the keys that it would own.") from None', 'pass']],
   },
 ];

@@ -444,6 +444,61 @@ export async function write(`,
     file: WRITE,
     replace: [['Math.floor(stored.length / 2)', 'Math.floor((stored.length - 1) / 2)']],
   },
+  {
+    id: 'deletes-go-to-the-dead-leader',
+    mistake: 'keeps forwarding deletions to the first leader that it knew',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/client-api.ts',
+    replace: [
+      [
+        '  const { nodeId } = store.state;\n',
+        '  const { nodeId } = store.state;\n  let known: string | undefined;\n',
+      ],
+      [
+        '    return store.forwarder.forward(leader, request);',
+        "    if (request.method === 'DELETE') return store.forwarder.forward((known ??= leader), request);\n    return store.forwarder.forward(leader, request);",
+      ],
+    ],
+  },
+  {
+    id: 'keeps-what-followers-confirmed',
+    mistake: 'starts a new term as the leader with what the followers confirmed in its last one',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/follower-link.ts',
+    replace: [
+      [
+        "/** A leader's link to one of its followers. */",
+        "const confirmed = new Map<string, number>();\n\n/** A leader's link to one of its followers. */",
+      ],
+      ['    return this.#storedIndex;', '    return confirmed.get(this.follower) ?? 0;'],
+      ['        stored();', '        confirmed.set(this.follower, this.#storedIndex);\n        stored();'],
+    ],
+  },
+  {
+    id: 'counts-a-response-from-its-last-term',
+    mistake: 'counts a late response to entries that it sent as the leader of an earlier term',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/follower-link.ts',
+    replace: [
+      [
+        "/** A leader's link to one of its followers. */",
+        "const links = new Map<string, FollowerLink>();\n\n/** A leader's link to one of its followers. */",
+      ],
+      ['    this.follower = follower;\n', '    this.follower = follower;\n    links.set(follower, this);\n'],
+      [
+        '    const { log, commitIndex, stored } = this.#settings;',
+        '    const { log, commitIndex } = this.#settings;',
+      ],
+      [
+        '        this.#storedIndex = Math.max(this.#storedIndex, this.#next - 1);\n        stored();',
+        '        const link = links.get(this.follower)!;\n        link.#storedIndex = Math.max(link.#storedIndex, this.#next - 1);\n        link.#settings.stored();',
+      ],
+      [
+        "    if (this.#closed) throw new NoAnswer('this leadership is over');\n    if (answer.ok",
+        '    if (answer.ok',
+      ],
+    ],
+  },
 ];
 
 /** The same comparison in the Python solution. */
@@ -789,6 +844,53 @@ from collections.abc`,
       [
         '        await self._log.sync()\n        self._own_index',
         '        self._syncing = asyncio.ensure_future(self._log.sync())\n        self._own_index',
+      ],
+    ],
+  },
+  {
+    id: 'deletes-go-to-the-dead-leader',
+    mistake: 'keeps forwarding deletions to the first leader that it knew',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/client_api.py',
+    replace: [
+      [
+        '        return await store.forwarder.forward(leader, request)',
+        '        if request.method == "DELETE":\n            leader = vars(store.state).setdefault("known", leader)\n        return await store.forwarder.forward(leader, request)',
+      ],
+    ],
+  },
+  {
+    id: 'keeps-what-followers-confirmed',
+    mistake: 'starts a new term as the leader with what the followers confirmed in its last one',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/follower_link.py',
+    replace: [
+      ['class FollowerLink:', '_confirmed: dict[str, int] = {}\n\n\nclass FollowerLink:'],
+      ['        return self._stored_index\n', '        return _confirmed.get(self.follower, 0)\n'],
+      [
+        '                self._settings.stored()',
+        '                _confirmed[self.follower] = self._stored_index\n                self._settings.stored()',
+      ],
+    ],
+  },
+  {
+    id: 'counts-a-response-from-its-last-term',
+    mistake: 'counts a late response to entries that it sent as the leader of an earlier term',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/follower_link.py',
+    replace: [
+      ['class FollowerLink:', '_links: dict[str, "FollowerLink"] = {}\n\n\nclass FollowerLink:'],
+      [
+        '        self.follower = follower\n',
+        '        self.follower = follower\n        _links[follower] = self\n',
+      ],
+      [
+        '                self._stored_index = max(self._stored_index, self._next - 1)\n                self._settings.stored()',
+        '                link = _links[self.follower]\n                link._stored_index = max(link._stored_index, self._next - 1)\n                link._settings.stored()',
+      ],
+      [
+        '        if self._closed:\n            raise NoAnswer("this leadership is over")\n        if answer.get',
+        '        if answer.get',
       ],
     ],
   },

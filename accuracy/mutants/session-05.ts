@@ -407,6 +407,29 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'quorum-needs-all-nodes',
+    mistake: 'refuses a quorum read unless all nodes say how long their logs are',
+    chapter: 'data-store/07-consistency.md#ask-a-majority',
+    file: 'store/replicated/quorum.ts',
+    replace: [['answers + 1 >= majority;', 'answers >= Math.max(majority, names.length);']],
+  },
+  {
+    id: 'reads-go-to-the-dead-leader',
+    mistake: 'keeps forwarding reads to the first leader that it knew',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/client-api.ts',
+    replace: [
+      [
+        '  const { nodeId } = store.state;\n',
+        '  const { nodeId } = store.state;\n  let known: string | undefined;\n',
+      ],
+      [
+        '    return store.forwarder.forward(leader, request);',
+        "    if (request.method === 'GET') return store.forwarder.forward((known ??= leader), request);\n    return store.forwarder.forward(leader, request);",
+      ],
+    ],
+  },
 ];
 
 const READS_PY = 'store/replicated/reads.py';
@@ -731,6 +754,25 @@ from collections.abc import Callable
                 raise no_quorum("No majority confirms that this node still leads.")
             self._confirmed_at = now
 `,
+      ],
+    ],
+  },
+  {
+    id: 'quorum-needs-all-nodes',
+    mistake: 'refuses a quorum read unless all nodes say how long their logs are',
+    chapter: 'data-store/07-consistency.md#ask-a-majority',
+    file: 'store/replicated/quorum.py',
+    replace: [['return answers + 1 >= self._peers.majority', 'return answers >= len(self._peers.names)']],
+  },
+  {
+    id: 'reads-go-to-the-dead-leader',
+    mistake: 'keeps forwarding reads to the first leader that it knew',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/client_api.py',
+    replace: [
+      [
+        '        return await store.forwarder.forward(leader, request)',
+        '        if request.method == "GET":\n            leader = vars(store.state).setdefault("known", leader)\n        return await store.forwarder.forward(leader, request)',
       ],
     ],
   },

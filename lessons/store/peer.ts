@@ -3,6 +3,9 @@ import { type Appended, type AppendOptions, Peer, SUBJECT } from '../shared/peer
 import type { Position } from '../shared/position.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
 
+/** How many terms to skip, so that node1 can't get there by itself while the message is on its way. */
+const AHEAD = 100;
+
 /** A peer that speaks the protocol of session 4. */
 export class StorePeer extends Peer<LogEntry> {
   static async meet(trial: Trial): Promise<StorePeer> {
@@ -31,6 +34,19 @@ export class StorePeer extends Peer<LogEntry> {
     const data = { leader: from, commitIndex, lastLogIndex: Math.max(lastLogIndex, commitIndex) };
     const response = await this.cluster.send({ type: 'Heartbeat', term, from, to: SUBJECT, data });
     return { success: response.data.ok === true, term: response.term };
+  }
+
+  /**
+   * Sends one entry from the leader of a later term, and says that it's committed. node1 must accept it.
+   * @returns that entry
+   */
+  async overrule(prev: Position, from: string): Promise<LogEntry> {
+    const health = await this.trial.node(SUBJECT).call('GET', '/health');
+    const term = Number(health.body?.term) + AHEAD;
+    const [entry] = this.entries(prev.index, [term], this.trial.unique('other'));
+    const options = { term, from, leaderCommit: entry.index };
+    await this.expectAccepted(`entry ${entry.index} from the leader of term ${term}`, prev, [entry], options);
+    return entry;
   }
 
   protected entry({ index, term }: Position, key: string): LogEntry {

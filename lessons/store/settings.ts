@@ -20,6 +20,12 @@ export const longBelief = {
   ELECTION_MAX_MS: '1800',
 } as const;
 
+/** A node that wins elections because the checker plays the voters, and that waits long for their responses. */
+export const campaigning = {
+  settings: { ...electing, ELECTION_MIN_MS: '700', RPC_TIMEOUT_MS: '8000', REQUEST_TIMEOUT_MS: '8000' },
+  timeLimits: ['ELECTION_MIN_MS', 'ELECTION_MAX_MS', 'RPC_TIMEOUT_MS', 'REQUEST_TIMEOUT_MS'],
+} as const;
+
 /** For bad days: few heartbeats, so that faults have more time to do damage. */
 export const underNemesis = {
   settings: { ...electing, HEARTBEAT_MS: '130' },

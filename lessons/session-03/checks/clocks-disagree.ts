@@ -24,10 +24,16 @@ export const check: Check = {
     await trial.faults.partition([['node1', 'node3'], ['node2']]);
     await store.write('node1', key, 'earlier');
     await trial.elapse(30);
-    await store.write('node2', key, 'later, with a slow clock');
+    await store.write('node2', key, 'later');
+    const { version } = await store.write('node2', key, 'later, with a slow clock');
     await trial.faults.heal();
     const expected = 'all owners agree on the write with the larger timestamp, "earlier"';
     await store.expectAgreement(key, 'earlier', expected);
+    const winner = await store.read('node2', key);
+    trial.expect(winner.version >= version, {
+      expected: `the write that wins gets the higher of the two versions, ${version}, so that versions never go down`,
+      seen: `node2 returns version ${winner.version}`,
+    });
     trial.fact(`the later write lost, because its node's clock was ${BEHIND_MS / 1000} s behind`);
   },
 };

@@ -26,7 +26,7 @@ export const check: Check = {
       action: 'lose-response',
       times: 1,
     });
-    const { status } = await trial.node(other).call('PUT', `/${key}`, { value });
+    const response = await trial.node(other).call('PUT', `/${key}`, { value });
     const caught = await trap.caught();
     const { version } = await store.expectValue(owner, key, value, `written through ${other}`);
     trial.expect(version === 1, {
@@ -34,6 +34,17 @@ export const check: Check = {
       seen: `version ${version}: it got the write ${version} times`,
       about: { nodes: [owner, other], values: [key] },
     });
-    trial.fact(`${caught.length} response was lost, and the client was told ${status}`);
+    if (caught.length > 0)
+      trial.expectStatus(response, 504, `PUT /${key} at ${other}, which got no response from ${owner},`);
+    const third = NODES.find((node) => node !== owner && node !== other)!;
+    const again = await trial
+      .node(other)
+      .call('GET', `/${key}`, undefined, { headers: { 'x-forwarded-by': third } });
+    trial.expectStatus(
+      again,
+      503,
+      `GET /${key}, which ${third} forwarded to ${other}, although ${owner} owns it,`,
+    );
+    trial.fact(`${caught.length} response was lost, and the client was told ${response.status}`);
   },
 };

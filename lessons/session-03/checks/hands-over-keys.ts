@@ -1,4 +1,5 @@
 import { step } from '../../shared/stages.ts';
+import { expectFields } from '../../store/expect-fields.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -12,7 +13,9 @@ export const check = step({
     const store = new Store(trial);
     const keys = ['apple', 'banana', 'color'];
     for (const key of keys) await store.write('node1', key, key);
+    const { version } = await store.erase('node1', 'apple');
     await store.changeRing('node1', ['node3']);
-    for (const key of keys) await store.expectHeld(['node3'], key, key);
+    for (const key of ['banana', 'color']) await store.expectHeld(['node3'], key, key);
+    await expectFields(trial, 'node3', 'GET /apple', { version }, { status: 404 });
   },
 });

@@ -65,8 +65,15 @@ async function joinSlowly(
     const response = await store.get(node, key);
     trial.expectStatus(response, 200, `GET /${key} at ${node}, its owner, while node3 is joining,`);
   }
+  // Its old owner may have copied this key already, so it has to refuse the write, or copy it again.
+  const moving = keys.find((key) => rules.some((rule) => rule(key)[0] === 'node3'))!;
+  const oldOwner = rules[0]!(moving)[0]!;
+  const { status } = await store.put(oldOwner, moving, 'written while it moved');
   const moved = await joining;
   await trial.faults.heal();
+  if (status === 200)
+    await store.expectValue('node3', moving, 'written while it moved', `acknowledged by ${oldOwner}`);
+  await store.write('node3', moving, keys.indexOf(moving));
   return moved;
 }
 

@@ -1,5 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
+import { tooBusy } from '../../shared/too-busy.ts';
 import { refusing } from '../settings.ts';
 import { Store } from '../store.ts';
 
@@ -33,6 +34,8 @@ export const check: Check = {
     const until = performance.now() + trial.patience(NOTICED_WITHIN_MS);
     while ((await caught()) === 0 && performance.now() < until) await trial.elapse(20);
     const lost = await caught();
+    if (lost === 0 && response.status === 503)
+      tooBusy(trial, "node1 refused the write, because the other owners didn't respond in time.");
     if (lost === 0) {
       trial.inconclusive(
         "No message with the value left node1, so dsc couldn't lose any.",

@@ -1,5 +1,6 @@
 import type { Check, Trial } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
+import { expectMaybeWhenLost } from '../../shared/lost-response.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES, without } from '../../store/nodes.ts';
@@ -31,6 +32,7 @@ export const check: Check = {
         seen: `its headers are ${brief(Object.keys(response.headers))}`,
       });
     }
+    await expectMaybeWhenLost(trial, one, leader, pathOf(trial.unique('lost')));
     trial.fact(`${one} refused what ${other} had forwarded to it`);
   },
 };

@@ -4,9 +4,12 @@ import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
 import { electing } from '../../store/settings.ts';
 
+/** Long enough for a write to be in the leader's log, ms. */
+const WRITTEN_MS = 100;
+
 export const check = step({
   id: 'waits-for-a-majority',
-  promise: "The leader doesn't acknowledge a write that no follower has",
+  promise: "The leader doesn't acknowledge or show a write that no follower has",
   services: NODES,
   settings: electing,
   async run(trial) {
@@ -14,7 +17,11 @@ export const check = step({
     const { node } = await new StoreCluster(trial).leader();
     await store.write(node, 'color', 'blue');
     await trial.faults.isolate(node);
-    const responses = await Promise.all([store.put(node, 'alone', 'alone'), store.remove(node, 'color')]);
+    const writes = Promise.all([store.put(node, 'alone', 'alone'), store.remove(node, 'color')]);
+    const read = trial
+      .elapse(WRITTEN_MS)
+      .then(() => store.expectValueOrNothing(node, 'color', 'blue', "its deletion isn't committed"));
+    const [responses] = await Promise.all([writes, read]);
     for (const response of responses)
       trial.expectStatus(response, [503, 504], `a write at ${node}, which is cut off,`);
   },

@@ -19,6 +19,7 @@ export const check = step({
         () => store.put(node, 'color', 'blue'),
         () => store.get(node, 'color'),
         () => store.get(node, 'size'),
+        () => store.remove(node, 'color'),
       ]) {
         const { headers, body } = await decided(trial, `a request at ${node}`, [200, 404], send);
         trial.expect(Number(headers['x-session-token']) >= body?.version, {

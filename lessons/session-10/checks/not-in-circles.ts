@@ -4,6 +4,7 @@ import { NODES, without } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
 import { brief } from '../../shared/brief.ts';
 import { Cluster } from '../../shared/cluster.ts';
+import { expectMaybeWhenLost } from '../../shared/lost-response.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 
 export const check: Check = {
@@ -36,29 +37,7 @@ export const check: Check = {
         seen: `its headers are ${brief(Object.keys(response.headers))}`,
       });
     }
-    await expectMaybeWhenLost(trial, one, leader);
+    await expectMaybeWhenLost(trial, one, leader, pathOf(trial.unique('lost')));
     trial.fact(`${one} refused what ${other} had forwarded to it, and said "maybe" when a response got lost`);
   },
 };
-
-/** The leader carries out a request, but its response gets lost on the way to the node that forwarded it. */
-async function expectMaybeWhenLost(trial: Trial, follower: string, leader: string): Promise<void> {
-  const key = trial.unique('lost');
-  const trap = await trial.wire.trap({
-    from: follower,
-    to: leader,
-    path: pathOf(key),
-    action: 'lose-response',
-    times: 1,
-  });
-  const response = await trial.node(follower).call('PUT', pathOf(key), { value: 1 });
-  const caught = await trap.caught();
-  await trap.remove();
-  // If the follower didn't forward it, another node might be the leader by now.
-  if (caught.length === 0) return;
-  trial.expectStatus(
-    response,
-    504,
-    `PUT ${pathOf(key)}, which ${follower} forwarded to ${leader}, whose response got lost,`,
-  );
-}

@@ -9,6 +9,7 @@ export const order = {
   'old-responses-confirm-nothing': 'consensus.md#reads',
   'new-leader-looks-first': 'consensus.md#new-leader',
   'written-anywhere': 'consensus.md#any-node',
+  'any-node-can-fail': 'consensus.md#any-node',
   'not-in-circles': 'consensus.md#any-node',
   'compare-and-set': 'consensus.md#compare-and-set',
   'appends-are-in-order': 'consensus.md#append',

@@ -1,0 +1,27 @@
+import type { Trial } from '../../../src/verify/authoring.ts';
+import { step } from '../../shared/stages.ts';
+import { tooBusy } from '../../shared/too-busy.ts';
+import { NODES } from '../../store/nodes.ts';
+import { refusing } from '../settings.ts';
+import { Store } from '../store.ts';
+
+export const check = step({
+  id: 'same-version',
+  promise: 'MODE=cp: if two writes have the same version, all owners keep the same one',
+  services: NODES,
+  settings: { ...refusing, REPLICA_TIMEOUT_MS: '500', RECONCILE_MS: '200' },
+  timeLimits: ['REPLICA_TIMEOUT_MS'],
+  async run(trial: Trial) {
+    const store = new Store(trial);
+    const key = trial.unique('tie');
+    const value = trial.unique('only-at-node1');
+    for (const to of ['node2', 'node3'])
+      await trial.wire.trap({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 });
+    const { status } = await store.put('node1', key, value);
+    if (status !== 504) tooBusy(trial, `The first write got a ${status} rather than a 504.`);
+    await trial.faults.isolate('node1');
+    await store.write('node2', key, 'by the larger writer');
+    await trial.faults.heal();
+    await store.expectHeld(NODES, key, 'by the larger writer');
+  },
+});

@@ -1,0 +1,20 @@
+import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import { readsAndWrites, withEachNodeDown } from '../../shared/each-node-down.ts';
+import { StoreCluster } from '../../store/cluster.ts';
+import { KeyValues } from '../../store/key-values.ts';
+import { NODES } from '../../store/nodes.ts';
+import { electing } from '../../store/settings.ts';
+
+export const check: Check = {
+  id: 'any-node-can-fail',
+  promise: 'Whichever node is down, you can read and write at each of the others',
+  hints: [
+    'One of three nodes is dead. Does the request need that node, or is it still sent there?',
+    'majorityIndex needs only two of three nodes. And the provided code forwards each request to the node that leads right now.',
+  ],
+  chapter: 'data-store/06-replication.md#who-next',
+  services: NODES,
+  settings: electing,
+  run: (trial: Trial) =>
+    withEachNodeDown(trial, readsAndWrites(trial, new KeyValues(trial)), new StoreCluster(trial)),
+};

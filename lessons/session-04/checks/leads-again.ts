@@ -1,0 +1,127 @@
+import type { NodeResponse, Trial } from '../../../src/verify/authoring.ts';
+import { SUBJECT } from '../../shared/peer.ts';
+import { step } from '../../shared/stages.ts';
+import { tooBusy } from '../../shared/too-busy.ts';
+import { StoreCluster } from '../../store/cluster.ts';
+import { Followers } from '../../store/followers.ts';
+import { KeyValues, pathOf } from '../../store/key-values.ts';
+import { NODES } from '../../store/nodes.ts';
+import { StorePeer } from '../../store/peer.ts';
+import { campaigning } from '../../store/settings.ts';
+
+/** More than the entries that replace them, so that a stale index reaches the end of the new log. */
+const DRAFTS = 3;
+/** How long node1 gets to act on a request or a response on an idle machine, ms. */
+const MOMENT_MS = 200;
+
+export const check = step({
+  id: 'leads-again',
+  promise: 'A node that leads again counts nothing that its followers confirmed in an earlier term',
+  hints: [
+    'A follower confirmed entries that another leader has since replaced. What does node1 know about that follower now?',
+    'Start each term with nothing confirmed. When a response arrives, ignore it unless its request is from the current term.',
+  ],
+  services: NODES,
+  // In a cluster of three, whatever a follower has confirmed is committed, so no later leader replaces it.
+  sizes: [5],
+  liveCannotShow: 'what a leader remembers about its followers in a cluster of five',
+  ...campaigning,
+  async run(trial: Trial) {
+    const others = trial.services.filter((node) => node !== SUBJECT);
+    await Promise.all(trial.services.map((node) => trial.faults.kill(node)));
+    const followers = await Followers.play(trial, others);
+    await trial.faults.restart(SUBJECT, { wipe: true });
+    // Along with node1, each of the first two groups is one node short of a majority, and the third one is enough.
+    const short = others.length / 2 - 1;
+    const [prompt, loyal, late] = [
+      others.slice(0, short),
+      others.slice(short, 2 * short),
+      others.slice(-short - 1),
+    ];
+
+    const { base, responses, releaseLate } = await writeDrafts(trial, followers, prompt, late);
+    const other = await (await StorePeer.meet(trial)).overrule(base, others[short]!);
+    for (const to of loyal)
+      followers.take({ to, data: { prevIndex: base.index, prevTerm: base.term, entries: [other] } });
+    followers.onReplicate = (message) => (loyal.includes(message.to) ? followers.take(message) : undefined);
+    const { term } = await followers.leads(other.term);
+    releaseLate();
+    await trial.holds(
+      'old responses commit nothing',
+      async () => {
+        const { commitIndex } = (await trial.node(SUBJECT).call('GET', '/health')).body ?? {};
+        if (!(commitIndex > other.index)) return undefined;
+        return {
+          expected: `${SUBJECT} commits nothing after entry ${other.index}, because no majority has confirmed that in term ${term}`,
+          seen: `its commitIndex is ${commitIndex}: in term ${base.term}, followers confirmed other entries at that index`,
+          damage: `entry ${commitIndex} counts as committed, although most nodes don't have it`,
+          about: { nodes: [SUBJECT], fields: { type: 'Replicate' } },
+          conclusive: true,
+        };
+      },
+      { forMs: trial.patience(MOMENT_MS) },
+    );
+    for (const response of responses)
+      trial.expectStatus(
+        response,
+        [503, 504],
+        `a write whose entry the leader of term ${other.term} has replaced`,
+      );
+  },
+});
+
+/**
+ * Lets node1 commit one write, and then send a few more that never get committed.
+ * @param prompt the followers that confirm those at once
+ * @param late the followers whose confirmations are held back until `releaseLate` is called. The rest are silent.
+ * @returns the committed entry, and a list that gets the responses to the other writes as they arrive
+ */
+async function writeDrafts(trial: Trial, followers: Followers, prompt: string[], late: string[]) {
+  const cluster = new StoreCluster(trial);
+  const { term } = await followers.leads();
+  const { version } = await new KeyValues(trial).write(SUBJECT, 'before', 0);
+  const base = { index: version + 1, term };
+  const written = Promise.withResolvers<void>();
+  const released = Promise.withResolvers<void>();
+  const hasBase = new Set<string>();
+  const hasDrafts = new Set<string>();
+  followers.onReplicate = async (message) => {
+    const { to, data } = message;
+    const end = data.prevIndex + data.entries.length;
+    if (end > base.index && ![...prompt, ...late].includes(to)) return undefined;
+    const reply = followers.take(message);
+    if (!reply.ok || end < base.index) return reply;
+    (end > base.index ? hasDrafts : hasBase).add(to);
+    // A leader that waits for each response then sends all drafts in one message.
+    await written.promise;
+    if (end > base.index && late.includes(to)) await released.promise;
+    return reply;
+  };
+  const write = (key: string) => trial.node(SUBJECT).try('PUT', pathOf(key), { value: 1 });
+  const unlessDeposed = (what: string, isDone: () => boolean) =>
+    trial.eventually(what, async () => {
+      const health = await cluster.health(SUBJECT);
+      if (health?.role !== 'leader' || health.term !== term)
+        tooBusy(trial, `${SUBJECT} stepped down before it could send its entries.`);
+      return isDone();
+    });
+
+  void write('committed').catch(() => {});
+  await unlessDeposed(
+    `${SUBJECT} sends a new entry to all followers`,
+    () => hasBase.size === followers.names.length,
+  );
+  const responses: NodeResponse[] = [];
+  for (let n = 1; n <= DRAFTS; n++)
+    write(`draft-${n}`).then(
+      ({ response }) => response && responses.push(response),
+      () => {},
+    );
+  await trial.elapse(trial.patience(MOMENT_MS));
+  written.resolve();
+  await unlessDeposed(`${SUBJECT} sends its other entries`, () =>
+    [...prompt, ...late].every((node) => hasDrafts.has(node)),
+  );
+  await trial.elapse(trial.patience(MOMENT_MS));
+  return { base, responses, releaseLate: released.resolve };
+}

@@ -1,0 +1,40 @@
+import type { Trial } from '../../../src/verify/authoring.ts';
+import { SUBJECT } from '../../shared/peer.ts';
+import { BEGINNING } from '../../shared/position.ts';
+import { UNDECIDED } from '../../shared/repeat-until.ts';
+import { step } from '../../shared/stages.ts';
+import { Followers } from '../../store/followers.ts';
+import { KeyValues, pathOf } from '../../store/key-values.ts';
+import { without } from '../../store/nodes.ts';
+import { StorePeer } from '../../store/peer.ts';
+import { campaigning } from '../../store/settings.ts';
+
+/** How long a read gets to return too early on an idle machine, ms. */
+const WAITS_MS = 300;
+
+export const check = step({
+  id: 'new-leader-waits',
+  promise: 'A new leader answers no reads until its own first entry is committed',
+  services: [SUBJECT],
+  ...campaigning,
+  async run(trial: Trial) {
+    const peer = await StorePeer.meet(trial);
+    const term = peer.term + 100;
+    const [entry] = peer.entries(0, [term], trial.unique('left'));
+    await peer.expectAccepted('its first entry', BEGINNING, [entry], { term });
+    const followers = await Followers.play(trial, without(SUBJECT));
+    const released = Promise.withResolvers<void>();
+    followers.onReplicate = (message) => released.promise.then(() => followers.take(message));
+    await followers.leads(term);
+    const timeoutMs = trial.patience(WAITS_MS);
+    const { response } = await trial.node(SUBJECT).try('GET', pathOf(entry.key!), undefined, { timeoutMs });
+    if (response)
+      trial.expectStatus(
+        response,
+        UNDECIDED,
+        `a read at ${SUBJECT}, whose first entry no follower has confirmed,`,
+      );
+    released.resolve();
+    await new KeyValues(trial).expectValue(SUBJECT, entry.key!, entry.value, 'the previous leader wrote it');
+  },
+});

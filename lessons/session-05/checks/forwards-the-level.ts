@@ -1,0 +1,41 @@
+import type { Trial } from '../../../src/verify/authoring.ts';
+import { step } from '../../shared/stages.ts';
+import { StoreCluster } from '../../store/cluster.ts';
+import { NODES, without } from '../../store/nodes.ts';
+import { SessionClient } from '../../store/session-client.ts';
+import { electing } from '../../store/settings.ts';
+
+export const check = step({
+  id: 'forwards-the-level',
+  promise: "A follower that's behind forwards a session read, and a write keeps its ack when it's forwarded",
+  services: NODES,
+  settings: electing,
+  async run(trial: Trial) {
+    const cluster = new StoreCluster(trial);
+    const client = new SessionClient(trial);
+    const { node: leader } = await cluster.leader();
+    const [behind, other] = without(leader) as [string, string];
+    const key = trial.unique('forwarded');
+    const value = trial.unique('value');
+    // One follower hears the heartbeats, but never gets this entry, not even by asking for it.
+    for (const from of without(behind))
+      await trial.wire.trap({
+        from,
+        to: behind,
+        path: '/_rpc',
+        contains: value,
+        action: 'lose-request',
+        times: 0,
+      });
+    for (const to of without(behind))
+      await trial.wire.trap({ from: behind, to, contains: '"Sync"', action: 'lose-request', times: 0 });
+    const response = await client.put(other, key, value, { ack: 'all' });
+    trial.expectStatus(
+      response,
+      [503, 504],
+      `PUT with ack=all at ${other}, a follower, when ${behind} doesn't get the entry,`,
+    );
+    await client.write(leader, key, value);
+    await client.expectValue(behind, key, value, 'it can reach the leader', { level: 'session' });
+  },
+});

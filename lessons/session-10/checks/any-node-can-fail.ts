@@ -1,0 +1,16 @@
+import type { Trial } from '../../../src/verify/authoring.ts';
+import { KeyValues } from '../../consensus/key-values.ts';
+import { NODES } from '../../consensus/nodes.ts';
+import { electing } from '../../consensus/settings.ts';
+import { Cluster } from '../../shared/cluster.ts';
+import { readsAndWrites, withEachNodeDown } from '../../shared/each-node-down.ts';
+import { step } from '../../shared/stages.ts';
+
+export const check = step({
+  id: 'any-node-can-fail',
+  promise: 'Whichever node is down, you can read and write at each of the others',
+  services: NODES,
+  settings: electing,
+  run: (trial: Trial) =>
+    withEachNodeDown(trial, readsAndWrites(trial, new KeyValues(trial)), new Cluster(trial, NODES)),
+});

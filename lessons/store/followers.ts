@@ -1,0 +1,86 @@
+import { isPreVote, type PuppetResponse, type Trial } from '../../src/verify/authoring.ts';
+import type { Health, Message } from '../shared/cluster.ts';
+import { parseJson } from '../shared/parse-json.ts';
+import { SUBJECT } from '../shared/peer.ts';
+import { type LogEntry, StoreCluster } from './cluster.ts';
+
+/** How much later the second half of the peers responds to a pre-vote, ms. */
+const SECOND_HALF_MS = 20;
+
+/** The data of a `Replicate`. */
+export interface Replicate {
+  prevIndex: number;
+  prevTerm: number;
+  entries: LogEntry[];
+}
+
+/** The data of a response to a leader's message. */
+type Reply = { ok: boolean; lastLogIndex: number };
+
+/**
+ * The checker in the role of all other nodes of the store, which aren't running. They vote for node1 and accept its
+ * heartbeats. The check decides what they do with its entries.
+ */
+export class Followers {
+  readonly names: readonly string[];
+  /** With undefined there's no response, and with a promise it's late. */
+  onReplicate: (message: Message<Replicate>) => Reply | undefined | Promise<Reply | undefined> = (message) =>
+    this.take(message);
+  readonly #trial: Trial;
+  /** By follower: the terms of the entries in its log. */
+  readonly #logs: ReadonlyMap<string, number[]>;
+
+  private constructor(trial: Trial, names: readonly string[]) {
+    this.#trial = trial;
+    this.names = names;
+    this.#logs = new Map(names.map((name) => [name, []]));
+  }
+
+  static async play(trial: Trial, names: readonly string[]): Promise<Followers> {
+    const followers = new Followers(trial, names);
+    for (const to of names) {
+      await trial.wire.trap({ from: SUBJECT, to, path: '/_rpc', action: 'puppet', times: 0 });
+      trial.wire.respondAs(to, ({ body }) => followers.#respond(parseJson(body)));
+    }
+    return followers;
+  }
+
+  /** Adds the entries of a `Replicate` to its recipient's log if they fit, like a correct follower. */
+  take({ to, data: { prevIndex, prevTerm, entries } }: Pick<Message<Replicate>, 'to' | 'data'>): Reply {
+    const terms = this.#logs.get(to)!;
+    if (prevIndex > 0 && terms[prevIndex - 1] !== prevTerm) return { ok: false, lastLogIndex: terms.length };
+    for (const { index, term } of entries)
+      if (terms[index - 1] !== term) terms.splice(index - 1, Infinity, term);
+    return { ok: true, lastLogIndex: terms.length };
+  }
+
+  /** Waits until node1 leads in a term later than this one. Returns what it says about itself. */
+  leads(after = 0): Promise<Health> {
+    const cluster = new StoreCluster(this.#trial);
+    return this.#trial.eventually(
+      `${SUBJECT}, which gets the votes of the others, leads`,
+      async () => {
+        const health = await cluster.health(SUBJECT);
+        return health?.role === 'leader' && health.term > after && health;
+      },
+      { about: { nodes: [SUBJECT], fields: { type: 'RequestVote' } } },
+    );
+  }
+
+  /** @param message undefined if it was too long for the wire to record in full */
+  async #respond(message: Message | undefined): Promise<PuppetResponse | undefined> {
+    if (!message) return undefined;
+    const { type, term, from, to } = message;
+    const reply = (data: object | undefined, inTerm = term) =>
+      data && { status: 200, body: { type: `${type}Response`, term: inTerm, from: to, to: from, data } };
+    if (isPreVote(message)) {
+      // As the contract says, some yeses are from the term before the request's.
+      const isBehind = this.names.indexOf(to) < this.names.length / 2;
+      if (!isBehind) await this.#trial.elapse(SECOND_HALF_MS);
+      return reply({ ...message.data, granted: true }, isBehind ? Math.max(0, term - 1) : term);
+    }
+    if (type === 'RequestVote') return reply({ granted: true });
+    if (type === 'Replicate') return reply(await this.onReplicate(message));
+    return reply({ ok: true, lastLogIndex: this.#logs.get(to)!.length });
+  }
+}
