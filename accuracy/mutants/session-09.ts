@@ -501,6 +501,18 @@ export const typescript: Mutant[] = [
     file: 'consensus/node.ts',
     replace: [['256 * 1024 * 1024', '8 * 1024 * 1024']],
   },
+  {
+    id: 'keeps-match-index',
+    mistake: 'starts a new term as the leader with the matchIndex of its last one',
+    chapter: 'consensus/14-log-replication.md#old-responses',
+    file: 'consensus/leader.ts',
+    replace: [
+      [
+        'node.matchIndex = new Map(node.peers.map((peer) => [peer, 0]));',
+        'node.matchIndex = new Map(node.peers.map((peer) => [peer, node.matchIndex.get(peer) ?? 0]));',
+      ],
+    ],
+  },
 ];
 
 const PY_REPLICATION = 'consensus/replication.py';
@@ -748,6 +760,31 @@ export const python: Mutant[] = [
       [
         '    node.commit_index = max(node.commit_index, min(data.leader_commit, match_index))',
         '    if data.leader_commit > node.commit_index:\n        node.commit_index = min(data.leader_commit, match_index)',
+      ],
+    ],
+  },
+  {
+    id: 'keeps-match-index',
+    mistake: 'starts a new term as the leader with the matchIndex of its last one',
+    chapter: 'consensus/14-log-replication.md#old-responses',
+    file: 'consensus/leader.py',
+    replace: [
+      [
+        'node.match_index = {peer: 0 for peer in node.peers}',
+        'node.match_index = {peer: node.match_index.get(peer, 0) for peer in node.peers}',
+      ],
+    ],
+  },
+  {
+    id: 'counts-itself-before-its-sync',
+    mistake:
+      'as the leader, sends entries while it writes them, and counts itself before its own disk has them',
+    chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
+    file: 'consensus/shell.py',
+    replace: [
+      [
+        '            await self._storage.sync()\n            for',
+        '            if self.node.state == "leader":\n                self._in_background(self._storage.sync())\n            else:\n                await self._storage.sync()\n            for',
       ],
     ],
   },

@@ -705,6 +705,18 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'remembered-outcome-changes',
+    mistake: "changes a key's record in place, although a client's last outcome refers to it",
+    chapter: 'consensus/15-consensus-system.md#did-it-count',
+    file: 'consensus/state-machine.ts',
+    replace: [
+      [
+        '    if (held.exists) this.#held.set(key, held);',
+        '    if (held.exists) held = Object.assign(this.#held.get(key) ?? held, held);\n    if (held.exists) this.#held.set(key, held);',
+      ],
+    ],
+  },
 ];
 
 const PY_MACHINE = 'consensus/state_machine.py';
@@ -1029,6 +1041,18 @@ export const python: Mutant[] = [
       [
         '        last_id, last_outcome =',
         '        client_id = f"{date.today()} {client_id}"\n        last_id, last_outcome =',
+      ],
+    ],
+  },
+  {
+    id: 'remembered-outcome-changes',
+    mistake: "changes a key's record in place, although a client's last outcome refers to it",
+    chapter: 'consensus/15-consensus-system.md#did-it-count',
+    file: 'consensus/state_machine.py',
+    replace: [
+      [
+        '        if held.exists:\n            self._held[key] = held',
+        '        if held.exists:\n            known = self._held.setdefault(key, held)\n            known.value, known.version = held.value, held.version\n            held = known',
       ],
     ],
   },

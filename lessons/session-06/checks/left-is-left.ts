@@ -49,6 +49,8 @@ export const check: Check = {
     await bob.expectError('not_joined', `a message from bob to ${room}, which he left,`, () =>
       bob.post(room, 'psst'),
     );
+    const leaveAgain = () => bob.socket.send({ type: 'leave', roomId: room });
+    await bob.expectError('not_joined', `a second leave of ${room} by bob`, leaveAgain);
     const { presence } = await alice.join(room);
     trial.expect(!presence.some((each) => each?.userId === 'bob' && each.status === 'online'), {
       expected: `the presence in ${room} doesn't show bob, who left, as online`,

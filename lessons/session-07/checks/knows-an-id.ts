@@ -18,5 +18,13 @@ export const check = step({
     const { sequenceNumber } = await bob.say(room, 'Hello!', 'm-1');
     trial.expectEqual(sequenceNumber, 2, "the number of bob's message with the same id");
     await bob.upTo(room, 2);
+    // chat1 numbers this room, too.
+    await alice.join('library');
+    const elsewhere = await alice.say('library', 'Hello!', 'm-1');
+    trial.expectEqual(
+      elsewhere.roomId,
+      'library',
+      "the room of alice's message with the same id to another room",
+    );
   },
 });

@@ -15,6 +15,7 @@ export const order = {
   'takes-a-command': 'consensus.md#command',
   'nothing-without-a-majority': 'consensus.md#command',
   'old-responses-count-for-nothing': 'consensus.md#late-responses',
+  'leads-again': 'consensus.md#late-responses',
   'deposed-leader-says-maybe': 'consensus.md#maybe',
   'command-is-an-entry': 'consensus.md#not-leader',
   'one-order': 'consensus.md#one-log',

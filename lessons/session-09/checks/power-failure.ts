@@ -4,7 +4,7 @@ import { tryCommand } from '../../consensus/commands.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
 import { type Acknowledged, expectConfirmedOnDisks, expectOnDisks } from '../../shared/acknowledged.ts';
-import { failAfterEachMessage, type Operation } from '../../shared/power-failure.ts';
+import { failAfterEachMessage, failWithSlowDisks, type Operation } from '../../shared/power-failure.ts';
 
 export const check: Check = {
   id: 'power-failure',
@@ -22,7 +22,9 @@ export const check: Check = {
   liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const cluster = new RaftCluster(trial);
-    const count = await failAfterEachMessage(trial, NODES, () => commandTheLeader(trial, cluster));
+    const begin = () => commandTheLeader(trial, cluster);
+    const count =
+      (await failAfterEachMessage(trial, NODES, begin)) + (await failWithSlowDisks(trial, NODES, begin));
     trial.fact(`the power failed at ${count} different moments`);
   },
 };

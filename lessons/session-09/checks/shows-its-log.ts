@@ -13,5 +13,7 @@ export const check = step({
     await peer.expectAccepted('two entries', peer.end, entries);
     await peer.expectLog(entries, 'after it accepted two entries');
     trial.expectEqual(await peer.logAfter(1), entries.slice(1), 'the response to GET /log?from=2');
+    const { body } = await trial.node(SUBJECT).call('GET', '/log?limit=1');
+    trial.expectEqual(body, entries.slice(0, 1), 'the response to GET /log?limit=1');
   },
 });

@@ -4,6 +4,7 @@ import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
 import { startClients } from '../../shared/clients.ts';
 import { Cluster } from '../../shared/cluster.ts';
+import { decided } from '../../shared/repeat-until.ts';
 
 const CLIENTS = 8;
 const APPENDS = 60;
@@ -39,6 +40,9 @@ export const check: Check = {
     const list = await store.readWords('node2', key);
     expectOnceEach(trial, list, acknowledged, maybe);
     for (let client = 1; client <= CLIENTS; client++) expectInOrder(trial, list, acknowledged, client);
+    await store.write('node1', key, 7);
+    const what = `an append to ${key}, which holds a number,`;
+    await decided(trial, what, 409, () => store.append('node1', key, 'text'));
     trial.fact(`${acknowledged.size} appends from ${CLIENTS} clients, each once and in order`);
   },
 };

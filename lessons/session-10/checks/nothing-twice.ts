@@ -28,7 +28,8 @@ export const check: Check = {
     await lockRepeatedly(trial, store, client, key);
     await writeRepeatedly(trial, store, client);
     await appendAsOthers(trial, store, client, key);
-    trial.fact(`seven requests were sent ${NODES.length + COPIES + 14} times, and took effect once each`);
+    await repeatLate(trial, store, client);
+    trial.fact(`nine requests were sent ${NODES.length + COPIES + 17} times, and took effect once each`);
   },
 };
 
@@ -168,4 +169,21 @@ async function appendAsOthers(
   });
   const why = 'two other clients appended to it, one of them with a request 0 that was sent twice';
   await store.expectValue('node1', key, 'abcd', why);
+}
+
+/** A late copy gets the first response, whatever other clients have done to the key since. */
+async function repeatLate(trial: Trial, store: KeyValues, client: RepeatingClient): Promise<void> {
+  const list = trial.unique('list');
+  const append = (sender: RepeatingClient, what: string) =>
+    sender.send(7, 200, what, (options) => store.append('node1', list, 'e', options));
+  const first = await append(client, 'an append');
+  await append(new RepeatingClient(trial, `${client.name}-3`), 'an append to the same key');
+  const late = await append(client, 'sent again');
+  trial.expectEqual(
+    { value: late.body?.value, version: late.body?.version },
+    { value: first.body?.value, version: first.body?.version },
+    'the value and version in the response to request 7, sent again after another client appended to the key,',
+    { values: [list] },
+    'a client sends the same request again, and gets a different response',
+  );
 }

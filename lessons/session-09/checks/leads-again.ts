@@ -1,0 +1,84 @@
+import type { Trial } from '../../../src/verify/authoring.ts';
+import { divided } from '../../consensus/nodes.ts';
+import { RaftPeer } from '../../consensus/peer.ts';
+import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
+import { Voters } from '../../consensus/voters.ts';
+import { SUBJECT } from '../../shared/peer.ts';
+import { BEGINNING } from '../../shared/position.ts';
+import { step } from '../../shared/stages.ts';
+
+const HOLDS_MS = 200;
+
+/** Figure 8 of the Raft paper: entries from an earlier term can be replaced, even after a majority has confirmed them. */
+export const check = step({
+  id: 'leads-again',
+  promise: 'A node that leads again has forgotten what its followers confirmed in an earlier term',
+  hints: [
+    'A follower confirmed entries that another leader has since replaced. What does node1 know about that follower now?',
+    'Whenever a node becomes the leader, set matchIndex to 0 and nextIndex to the end of its log, for every follower.',
+  ],
+  services: [SUBJECT],
+  settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },
+  timeLimits: TIME_LIMITS,
+  async run(trial: Trial) {
+    const peer = await RaftPeer.meet(trial);
+    const first = peer.entries(0, [1, 1, 1, 1], trial.unique('first'));
+    const before = await peer.overrule('its first four entries', BEGINNING, () => first);
+    const voters = await Voters.play(trial);
+    await replicateOldEntries(trial, voters, first.length, before);
+
+    voters.fallSilent();
+    const second = peer.entries(0, [2], trial.unique('second'));
+    const between = await peer.overrule('another entry 1', BEGINNING, () => second, {
+      from: voters.names.at(-1)!,
+    });
+    await replicateOldEntries(trial, voters, second.length, between);
+    await trial.holds('nothing is committed', () => expectNothingCommitted(trial, voters), {
+      forMs: HOLDS_MS,
+    });
+  },
+});
+
+/**
+ * Elects node1, and lets just enough followers for a majority confirm the entries that it found in its log, but none of
+ * its own.
+ * @param count how many entries it found
+ * @param after the term before this election
+ */
+async function replicateOldEntries(
+  trial: Trial,
+  voters: Voters,
+  count: number,
+  after: number,
+): Promise<void> {
+  const { needed } = divided(SUBJECT);
+  const done = new Set<string>();
+  voters.onVote = ({ message }) => ({ data: { voteGranted: message.term > after } });
+  voters.onAppend = ({ message }) => {
+    const { term, to, data } = message;
+    if (term <= after || !needed.includes(to)) return undefined;
+    const fits = voters.logs.get(to)!.termAt(data.prevLogIndex) === data.prevLogTerm;
+    if (!fits || data.prevLogIndex + data.entries.length <= count) return { data: voters.take(message) };
+    done.add(to);
+    return undefined;
+  };
+  await voters.leads(after);
+  await trial.eventually(
+    `${SUBJECT} goes back to where the log of ${needed.join(' and ')} agrees with its own, and sends the rest`,
+    async () => {
+      await expectNothingCommitted(trial, voters);
+      return done.size === needed.length;
+    },
+    { about: { nodes: [SUBJECT, ...needed] } },
+  );
+}
+
+async function expectNothingCommitted(trial: Trial, voters: Voters): Promise<undefined> {
+  const { commitIndex, currentTerm } = await voters.status();
+  trial.expect(commitIndex === 0, {
+    expected: `${SUBJECT} commits nothing, because no follower has confirmed an entry from term ${currentTerm}`,
+    seen: `its commitIndex is ${commitIndex}`,
+    about: { nodes: [SUBJECT], fields: { index: commitIndex } },
+    conclusive: true,
+  });
+}
