@@ -1,0 +1,48 @@
+/**
+ * Programs that can't be simulated get few bad days, so these mistakes mustn't depend on a random search. Each has a check
+ * that's aimed at it, and fails on every seed.
+ */
+import { afterAll, expect, test } from 'vitest';
+import { mutantsOf } from '../../../accuracy/alteration.ts';
+import { shard } from '../../../accuracy/shard.ts';
+import { withCode } from '../../../accuracy/solution.ts';
+import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
+import { LOCAL } from '../../../src/verify/local/platform.ts';
+import { prepare } from '../../../src/verify/pool/prepare.ts';
+import { Workers } from '../../../src/verify/pool/workers.ts';
+
+const AIMED = [
+  [1, 'cancels-when-the-sender-hangs-up', 'copy-waits'],
+  [1, 'slow-message-blocks', 'keeps-serving'],
+  [1, 'remembered-reply-changes', 'handled-once'],
+  [2, 'leases-to-a-worker-that-hung-up', 'worker-hangs-up'],
+  [3, 'dead-owner-is-an-error', 'any-node-can-fail'],
+  [3, 'failed-copy-counts-as-done', 'copy-fails'],
+  [4, 'deletes-go-to-the-dead-leader', 'any-node-can-fail'],
+  [4, 'keeps-what-followers-confirmed', 'leads-again'],
+  [4, 'counts-a-response-from-its-last-term', 'leads-again'],
+  [4, 'counts-itself-before-its-disk', 'power-failure'],
+  [5, 'quorum-needs-all-nodes', 'any-node-can-fail'],
+  [5, 'reads-go-to-the-dead-leader', 'any-node-can-fail'],
+  [9, 'keeps-match-index', 'leads-again'],
+  [9, 'counts-old-responses', 'old-responses-count-for-nothing'],
+  [9, 'counts-itself-before-its-sync', 'power-failure'],
+  [10, 'remembered-outcome-changes', 'nothing-twice'],
+] as const;
+const SEEDS = [1, 2, 3, 4, 5].map((n) => (shard() % 100_000) + n);
+
+const workers = new Workers(LOCAL, 1);
+afterAll(() => workers.close());
+
+for (const language of LANGUAGES) {
+  test.each(AIMED)(`session %i in ${language}: %s fails %s on five seeds`, async (session, mutant, id) => {
+    const alteration = (await mutantsOf(session)).find(
+      (each) => each.id === mutant && each.language === language,
+    );
+    const kinds = await withCode({ session, languages: [language], alteration }, async (code) => {
+      workers.setUp(await prepare(code, LOCAL));
+      return Promise.all(SEEDS.map(async (seed) => (await workers.judge({ id, seed })).outcome.kind));
+    });
+    expect(kinds).toEqual(SEEDS.map(() => 'broken'));
+  });
+}
