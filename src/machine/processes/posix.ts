@@ -1,28 +1,29 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { isLinux } from '../system.ts';
-import type { ProcessControl, ProcessIdentity, ProcessState } from './process-control.ts';
+import type { ProcessControl, ProcessState } from './process-control.ts';
 
-/** Linux and macOS: each background process leads a process group, which gets the signals. */
+/** Linux and macOS: each background process leads a process group, which stands in for a container. */
 export const posix: ProcessControl = {
   inspect: isLinux ? inspectProc : inspectPs,
   ...(!isLinux && { exists }),
   stoppable: (environment) => environment,
-  kill: (leader) => signalGroup(leader, 'SIGKILL'),
-  pause: (leader) => signalGroup(leader, 'SIGSTOP'),
-  resume: (leader) => signalGroup(leader, 'SIGCONT'),
-  askToStop(leader) {
-    signalGroup(leader, 'SIGTERM');
+  kill: ({ pid }) => signal(-pid, 'SIGKILL'),
+  pause: ({ pid }) => signal(-pid, 'SIGSTOP'),
+  resume: ({ pid }) => signal(-pid, 'SIGCONT'),
+  askToStop({ pid }) {
+    signal(pid, 'SIGTERM');
     return true;
   },
   ending: (reported) => reported,
 };
 
-function signalGroup({ pid }: ProcessIdentity, name: NodeJS.Signals): void {
+/** @param target a process's id, or for its whole group, the negative of that */
+function signal(target: number, name: NodeJS.Signals): void {
   try {
-    process.kill(-pid, name);
+    process.kill(target, name);
   } catch (error) {
-    // The group is empty. On macOS, EPERM means that only zombies are left.
+    // They're gone. On macOS, EPERM means that only zombies are left.
     if (!['ESRCH', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
   }
 }

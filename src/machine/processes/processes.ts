@@ -78,7 +78,7 @@ export function resume(identity: ProcessIdentity): void {
 }
 
 /**
- * Sends SIGTERM, even to a paused process.
+ * Sends SIGTERM, even to a paused process. As in Docker, its children get none, because stopping them is its own job.
  * @returns false if this system can't deliver it to this program
  */
 export function askToStop(identity: ProcessIdentity): boolean {

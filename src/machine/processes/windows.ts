@@ -51,9 +51,10 @@ export const windows: ProcessControl = {
   pause: (leader) => forEach(familyOf(leader), Access.suspendResume, (member) => member.suspend()),
   resume: (leader) => forEach(familyOf(leader), Access.suspendResume, (member) => member.resume()),
   askToStop(leader) {
-    const files = sigtermFiles(familyOf(leader)).filter(existsSync);
-    for (const file of files) rmSync(file, { force: true });
-    return files.length > 0;
+    // The leader can be a launcher, such as a virtual environment's python.exe. Then its child is the main process.
+    const main = sigtermFiles(familyOf(leader)).find(existsSync);
+    if (main) rmSync(main, { force: true });
+    return main !== undefined;
   },
   ending(reported) {
     const signal = SIGNALS[reported.exitCode ?? 0];
