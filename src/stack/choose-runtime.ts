@@ -1,8 +1,9 @@
-import { type BuildStage, buildStageOf, readBuildStages } from './compose/dockerfile.ts';
 import type { Build } from './compose/model.ts';
 import type { Engine } from './docker/engine.ts';
 import { DockerProblem } from './docker/errors.ts';
 import type { BaseLanguage } from './docker/names.ts';
+import { readRecipe } from './dockerfile/recipe.ts';
+import { readStages, type Stage } from './dockerfile/stages.ts';
 import type { Guest } from './process/runtime.ts';
 import type { Report, Runtime, RuntimeName } from './runtime.ts';
 
@@ -50,18 +51,23 @@ export async function withRuntime<T>(
       new DockerProblem('No Docker engine is responding.', { code: 'docker-missing', why, fix }),
     );
   }
-  const dockerfiles = await Promise.all(builds.map(readBuildStages));
+  const stages = (await Promise.all(builds.map(readStages))).flat();
   try {
-    return await create(await docker(engine, options, languagesOf(dockerfiles.flat())));
+    return await create(await docker(engine, options, languagesOf(stages)));
   } catch (error) {
     signal?.throwIfAborted();
     if (!(error instanceof DockerProblem)) throw error;
     // With Docker running, nobody expects a Dockerfile's lines to run on their own machine.
-    if (requested === 'docker' || dockerfiles.some(buildStageOf)) throw offeringProcesses(error);
+    if (requested === 'docker' || (await haveBuildSteps(builds))) throw offeringProcesses(error);
     const warning = [error.message, error.why, error.fix, 'For now, your nodes run as local processes.'];
     const choice = await processes(options, 'Docker has a problem');
     return create({ ...choice, warnings: [warning.filter(Boolean).join('\n')] });
   }
+}
+
+async function haveBuildSteps(builds: readonly Build[]): Promise<boolean> {
+  const recipes = await Promise.all(builds.map(readRecipe));
+  return recipes.some(({ difference }) => difference === 'built');
 }
 
 function offeringProcesses(cause: DockerProblem): DockerProblem {
@@ -120,7 +126,7 @@ async function processes({ home, guest }: RuntimeOptions, because: string): Prom
 }
 
 /** The languages whose base images these stages start from. The wire always runs on Node. */
-function languagesOf(stages: readonly BuildStage[]): BaseLanguage[] {
+function languagesOf(stages: readonly Stage[]): BaseLanguage[] {
   const isUsed = (language: string) =>
     stages.some(({ image }) => image.includes(`${language.toUpperCase()}_IMAGE`));
   return ['node', ...(['python', 'go'] as const).filter(isUsed)];

@@ -4,14 +4,15 @@ import { join, sep } from 'node:path';
 
 /** Installed packages, caches, editors' settings, and version control. */
 const LEFT_OUT =
-  /^(node_modules|__pycache__|\.git|\.?venv|\.dsc|\.idea|\.vscode|\.DS_Store|\.(mypy|ruff|pytest)_cache)$/;
+  /^(node_modules|__pycache__|\.git|\.?venv|\.dsc|\.idea|\.vscode|\.DS_Store|\.(mypy|ruff|pytest)_cache|.*\.tsbuildinfo)$/;
 
 /**
- * Whether a file or folder isn't part of the code, so that it goes into no build. Cargo and Maven write to `target`.
+ * Whether a file or folder isn't part of the code, so that it goes into no build. Cargo and Maven write to `target`,
+ * and TypeScript's compilers to `dist`.
  * @param path relative to the code's folder
  */
 export function isLeftOut(name: string, path: string): boolean {
-  return LEFT_OUT.test(name) || path === 'target';
+  return LEFT_OUT.test(name) || path === 'target' || path === 'dist';
 }
 
 /** Editors' backups and swap files, logs, and what compilers write. */
@@ -30,14 +31,22 @@ export async function codeVersion(folder: string): Promise<string> {
 }
 
 /** The relative path and the content of each of those files. Empty if the folder can't be read. */
-export function readSourceFiles(folder: string, encoding: BufferEncoding): Promise<[string, string][]> {
-  const read = async (path: string): Promise<[string, string][]> => {
-    const full = join(folder, path);
-    const found = await stat(full);
-    if (!found.isDirectory()) return found.isFile() ? [[path, await readFile(full, encoding)]] : [];
-    const paths = (await readdir(full)).sort().map((name) => join(path, name));
-    // An editor can remove a file for a moment while it saves it.
-    return (await Promise.all(paths.filter(isSource).map((each) => read(each).catch(() => [])))).flat();
+export async function readSourceFiles(folder: string, encoding: BufferEncoding): Promise<[string, string][]> {
+  const read = async (path: string): Promise<[string, string][]> => [
+    [path, await readFile(join(folder, path), encoding)],
+  ];
+  // An editor can remove a file for a moment while it saves it.
+  const files = (await listSourceFiles(folder)).map((path) => read(path).catch(() => []));
+  return (await Promise.all(files)).flat();
+}
+
+/** The relative paths of those files, in a stable order. */
+export function listSourceFiles(folder: string): Promise<string[]> {
+  const list = async (path: string): Promise<string[]> => {
+    const found = await stat(join(folder, path));
+    if (!found.isDirectory()) return found.isFile() ? [path] : [];
+    const paths = (await readdir(join(folder, path))).sort().map((name) => join(path, name));
+    return (await Promise.all(paths.filter(isSource).map((each) => list(each).catch(() => [])))).flat();
   };
-  return read('').catch(() => []);
+  return list('').catch(() => []);
 }

@@ -51,12 +51,13 @@ export function emptyProgram(system: SystemName, language: AnyLanguage): Record<
     typescript: () => ({
       'main.ts': begin('//', `You can use node:http, fetch, and node:fs, and the ws package for WebSockets.`),
       'package.json': ours('solutions', 'package.json'),
-      Dockerfile: `${base('solutions')}
+      Dockerfile: `${base('solutions').replace(/^FROM.*/m, '$& AS build')}
 COPY package*.json ./
 # Installs your packages, unless the image already has them all.
-RUN ["node", "-e", "Object.keys(require('./package.json').dependencies ?? {}).every((name) => fs.existsSync('/node_modules/' + name)) || child_process.execSync('${NPM_INSTALL.join(' ')} --omit=dev', { stdio: 'inherit' })"]
+RUN ["node", "-e", "const { dependencies, devDependencies, scripts } = require('./package.json'); Object.keys({ ...(scripts?.build && devDependencies), ...dependencies }).every((name) => fs.existsSync('/node_modules/' + name)) || child_process.execSync('${NPM_INSTALL.join(' ')}', { stdio: 'inherit' })"]
 ${DATA_DIR}
 COPY --chown=10001:10001 . .
+# If your program has to be compiled, add this here: RUN npm run build
 USER 10001:10001
 ENTRYPOINT ["node", "main.ts"]
 `,
@@ -148,8 +149,8 @@ ENTRYPOINT ["./server"]
     other: () => ({
       Dockerfile: `${begin('#')}#
 # Put your code in this folder, and change the three numbered lines. The example is for C.
-# Without Docker, dsc runs 2 and 3 on your machine, in a copy of this folder. So keep their
-# paths relative, and write each as a JSON list on one line.
+# Without Docker, dsc runs 2 and 3 on your machine, in a copy of this folder. So use plain
+# commands there, without pipes or wildcards.
 
 # 1. An image with your language's tools. Keep "AS build".
 FROM gcc:14 AS build

@@ -2,7 +2,7 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, chown, mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import type { Named } from '../../course/derive/our-versions.ts';
 import { findFunction } from '../../course/derive/our-versions.ts';
 import { loadIncident } from '../../course/incidents/incidents.ts';
@@ -17,11 +17,13 @@ import { writeTree } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { type SessionTarget, sessionTarget } from '../../session/session-target.ts';
+import { DockerfileRefused } from '../../stack/dockerfile/refusal.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Property } from '../../verify/check.ts';
 import { Engine } from '../../verify/engine.ts';
 import { formatName } from '../../verify/functions/names.ts';
+import { readLaunch } from '../../verify/local/launch.ts';
 import { LOCAL } from '../../verify/local/platform.ts';
 import { checksOfFix, REPRODUCED } from '../../verify/on-call/incident-checks.ts';
 import { readScenario } from '../../verify/on-call/read-work.ts';
@@ -66,6 +68,8 @@ export async function judgeAct(request: ActRequest, box: Box, explain: Explain):
   if (target.track.isEmpty(box.workspace, target.lesson)) {
     return allAre('broken', ids, 'Your program is still empty.');
   }
+  const refusal = await readLaunch(target).catch((error: unknown) => error);
+  if (refusal instanceof DockerfileRefused) return allAre('broken', ids, describeRefusal(refusal, box));
   if (!request.incident)
     return judgeSuite(await loadSuite(target.track, session, language), request, target, box, explain);
 
@@ -96,6 +100,10 @@ export async function judgeAct(request: ActRequest, box: Box, explain: Explain):
     unfinished: 'no-verdict',
   } as const;
   return allAre(credits[found.kind], ids, describeReproduction(found, incident));
+}
+
+function describeRefusal({ message, why, fix }: DockerfileRefused, { workspace }: Box): string {
+  return [message.replace(workspace + sep, ''), why, fix].join(' ');
 }
 
 function allAre(credit: Credit, ids: readonly string[], feedback: string): ActReport {
@@ -198,6 +206,8 @@ async function unpack(request: ActRequest, { workspace }: Box): Promise<SessionT
   await writeTree(folder, new Map(files.map(([path, content]) => [path, Buffer.from(content, 'base64')])));
   // Any of them could be a script, and uploads lose their permissions.
   if (track.work === 'program') await Promise.all(files.map(([path]) => chmod(join(folder, path), 0o755)));
+  // Uploads often lose hidden files, and the provided Dockerfiles copy this one.
+  if (track.work === 'program') await writeFile(join(folder, '.keep'), '');
   await writeFile(join(workspace, 'package.json'), '{ "type": "module" }');
   await installNodePackages(workspace);
   if (process.env.DSC_READY_NODE_MODULES) await installDependencies(folder, () => {});
@@ -213,7 +223,7 @@ async function onLiveNodes(
 ): Promise<VerifyResult> {
   const { createSessionStack } = await import('../../stack/session-stack.ts');
   await mkdir(target.home);
-  const guest = user === undefined ? undefined : { user, folder: await buildAs(user, target) };
+  const guest = user === undefined ? undefined : { user, root: await buildAs(user, target) };
   const stack = await createSessionStack({
     ...target,
     runtime: 'process',
@@ -224,17 +234,17 @@ async function onLiveNodes(
   return judge(stack).finally(() => stack.remove());
 }
 
-/** @returns the folder that nodes run in @throws NodeDidNotStart with what the compiler printed */
-async function buildAs(user: number, target: SessionTarget): Promise<string> {
+/** @returns what `buildCode` returns @throws NodeDidNotStart with what the compiler printed */
+async function buildAs(user: number, target: SessionTarget): Promise<string | undefined> {
   const source = folderOfNode(target, 0);
-  if (target.track.work === 'functions') return source;
+  if (target.track.work === 'functions') return undefined;
   const home = join(target.workspace, 'built');
   await mkdir(home);
   await chown(home, user, user);
   const program = programFile('build-submission');
   const builder = fork(program, [source, home, String(user)], { stdio: 'ignore' });
   const [built] = await Promise.race([once(builder, 'message'), once(builder, 'close')]);
-  if (built?.folder) return built.folder;
+  if (built?.isBuilt) return built.root;
   throw built?.failures
     ? new NodeDidNotStart(built.failures)
     : new Error(built?.message ?? 'The build crashed.');

@@ -4,8 +4,8 @@ import { basename, join } from 'node:path';
 import { providedVersions } from '../../course/workspace/empty-programs.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
-import { readBuildStages } from '../compose/dockerfile.ts';
 import type { Build } from '../compose/model.ts';
+import { readRecipe } from '../dockerfile/recipe.ts';
 import { didNotBuild } from '../startup/node-did-not-start.ts';
 import { BuildFailed } from './build.ts';
 import type { PullFailed } from './pull.ts';
@@ -31,14 +31,16 @@ export async function blameBuild(error: BuildFailed | PullFailed, build: Build):
 
 /** The command in an instruction, if that's one of the RUN lines that work on the code. */
 async function compilerCommand(instruction: string, build: Build): Promise<string | undefined> {
-  const steps = (await readBuildStages(build)).flatMap((stage) => stage.steps);
+  const steps = [...(await readRecipe(build)).stages.values()].flat();
   const shown = withoutLayout(instruction.replace(/^RUN(\s+--\S+)*/i, 'RUN'));
-  const step = steps.find((each) => {
-    // BuildKit shows variables with their values, and here-documents with their first line.
-    const [start = '', ...variable] = withoutLayout(`RUN ${each}`).split(/\$|(?<=<<)/);
-    return variable.length > 0 ? shown.startsWith(start) : shown === start;
-  });
-  return step?.replace(/^\["|"\]$/g, '').replace(/",\s*"/g, ' ');
+  const failed = steps
+    .filter((step) => step.kind === 'run')
+    .filter((step) => {
+      // BuildKit shows variables with their values, and here-documents with their first line.
+      const [start = '', ...variable] = withoutLayout(`RUN ${step.instruction}`).split(/\$|(?<=<<)/);
+      return variable.length > 0 ? shown.startsWith(start) : shown === start;
+    });
+  return failed.map(({ command }) => command.words.join(' ')).join(' && ') || undefined;
 }
 
 async function changedFiles({ context, dockerfile }: Build): Promise<string[]> {

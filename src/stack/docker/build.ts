@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import type Dockerode from 'dockerode';
-import { neededImages } from '../compose/dockerfile.ts';
+import { neededImages } from '../dockerfile/stages.ts';
 import type { Report } from '../runtime.ts';
 import { buildNetwork } from './build-network.ts';
 import type { Engine } from './engine.ts';

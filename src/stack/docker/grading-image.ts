@@ -102,7 +102,8 @@ ENV ESBUILD_BINARY_PATH=/opt/esbuild DSC_READY_PYTHON=/usr/local/bin/python3
 
 /** Reads the files right away, because the image's name depends on their content. */
 async function readFolder(folder: string, into: string) {
-  const files = await filesBelow(folder, `${into}/`, isLeftOut);
+  // Unlike a learner's code, a package needs its `dist`.
+  const files = await filesBelow(folder, `${into}/`, (name) => isLeftOut(name, ''));
   return files.flatMap((file) => ('from' in file ? { path: file.path, text: readFileSync(file.from) } : []));
 }
 

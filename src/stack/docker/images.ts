@@ -1,6 +1,7 @@
 /** The images of a project's services. */
-import { readBuildStages, readDockerfile } from '../compose/dockerfile.ts';
+
 import type { Build, ComposeModel, Service } from '../compose/model.ts';
+import { readDockerfile, readStages } from '../dockerfile/stages.ts';
 import type { Report } from '../runtime.ts';
 import { blameBuild } from './blame.ts';
 import { BuildFailed, type BuildOptions, buildImage } from './build.ts';
@@ -75,7 +76,7 @@ async function keepStages(
   files: ImageFile[],
   options: BuildOptions,
 ): Promise<void> {
-  const earlier = (await readBuildStages(build)).slice(0, -1).flatMap(({ name }) => name ?? []);
+  const earlier = (await readStages(build)).slice(0, -1).flatMap(({ name }) => name ?? []);
   const common = { ...options, labels: { 'dsc.build': project } };
   const tag = `dsc-build:${options.tags[0]}`;
   for (const target of earlier)

@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, extname, join } from 'node:path';
 import { readJson, removeFolder } from '../../machine/files/files.ts';
-import { readSourceFiles } from '../code-version.ts';
 
 /** What a copy was last made from. */
 interface Receipt {
@@ -12,29 +11,43 @@ interface Receipt {
 
 const RECEIPT = '.dsc-sources.json';
 
-/** Cargo, Maven, and npm know when these are stale. With other output, such as a Makefile's, old code might be judged. */
-const KEPT = ['target', 'Cargo.lock', 'node_modules'];
+/** The subfolder that has the code. */
+export const SOURCES = 'sources';
+
+interface CopyOptions {
+  /** The files to copy, as absolute paths for which the code's folder is `/`. */
+  paths: readonly string[];
+  /** Describes the build. If it has changed, or a file is gone, nothing stays, because it could be stale. */
+  recipe: string;
+  /** The output of earlier builds that stays, relative to the copy. */
+  kept: readonly string[];
+}
 
 /** How a compiled program begins on Linux (ELF) and macOS (Mach-O). Its name doesn't show what it is. */
 const PROGRAM_HEADERS = ['\x7fELF', '\xcf\xfa\xed\xfe'];
 
 /**
  * Brings a copy of the code up to date for the next build. Only changed files are written, so their times tell a
- * compiler what to do, even after an undo. Of earlier builds' output, only `KEPT` stays.
- * @param recipe describes the build. If it has changed, or a file is gone, nothing stays, because it could be stale.
+ * compiler what to do, even after an undo.
  */
-export async function updateCopy(source: string, copy: string, recipe: string): Promise<void> {
-  const files = new Map(
-    (await readSourceFiles(source, 'latin1')).filter((file) => !isCompiledByHand(...file)),
-  );
+export async function updateCopy(
+  source: string,
+  copy: string,
+  { paths, recipe, kept }: CopyOptions,
+): Promise<void> {
+  const files = new Map<string, { content: string; mode: number }>();
+  for (const path of paths) {
+    const content = await readFile(join(source, path), 'latin1');
+    const { mode } = await stat(join(source, path));
+    if (!isCompiledByHand(path, content)) files.set(SOURCES + path, { content, mode });
+  }
   const before = await readJson<Receipt>(join(copy, RECEIPT), ({ paths }) => Array.isArray(paths));
   const isReusable = before?.recipe === recipe && before.paths.every((path) => files.has(path));
   if (!isReusable) await removeFolder(copy);
   await mkdir(copy, { recursive: true });
-  await removeOutput(copy, [...files.keys()]);
-  for (const [path, content] of files) {
+  await removeOutput(copy, [...files.keys(), ...kept]);
+  for (const [path, { content, mode }] of files) {
     const target = join(copy, path);
-    const { mode } = await stat(join(source, path));
     const isSame =
       existsSync(target) &&
       (await readFile(target, 'latin1')) === content &&
@@ -51,12 +64,11 @@ export async function updateCopy(source: string, copy: string, recipe: string): 
 }
 
 /** @param below a folder in the copy, with a slash at its end */
-async function removeOutput(copy: string, sources: readonly string[], below = ''): Promise<void> {
+async function removeOutput(copy: string, staying: readonly string[], below = ''): Promise<void> {
   for (const name of await readdir(join(copy, below))) {
     const path = below + name;
-    if (KEPT.includes(path) || sources.includes(path)) continue;
-    if (sources.some((source) => source.startsWith(`${path}/`)))
-      await removeOutput(copy, sources, `${path}/`);
+    if (staying.includes(path)) continue;
+    if (staying.some((each) => each.startsWith(`${path}/`))) await removeOutput(copy, staying, `${path}/`);
     else await rm(join(copy, path), { recursive: true, force: true });
   }
 }

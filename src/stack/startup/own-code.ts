@@ -2,7 +2,7 @@ import { readdir, readFile, realpath } from 'node:fs/promises';
 import { basename, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { withSlashes } from '../../machine/system.ts';
-import { readBuildStages } from '../compose/dockerfile.ts';
+import { readFinalStage } from '../dockerfile/stages.ts';
 
 /** A place in a node's code, as its author would refer to it. */
 export interface CodePlace {
@@ -23,6 +23,15 @@ export interface CodePlace {
 /** Installed packages are someone else's code. */
 const INSTALLED = /(^|[\\/])(node_modules|site-packages|\.venv)[\\/]/;
 
+/** A path or URL in the folder that `buildCode` has made, which stands in for an image's root. */
+const IN_LOCAL_IMAGE =
+  /(file:\/\/)?(?:\w:)?[\\/][^'"\n]*?[\\/]build[\\/]\w+[\\/][0-9a-f]{12}([\\/][^\s'"]*)/g;
+
+/** Writes such paths as a node in a container would have printed them. */
+function asInContainer(text: string): string {
+  return text.replace(IN_LOCAL_IMAGE, (_, scheme = '', path) => scheme + withSlashes(path));
+}
+
 /** The folder with a node's code, and the paths under which the node sees it. */
 export class OwnCode {
   readonly folder: string;
@@ -36,8 +45,8 @@ export class OwnCode {
 
   /** The code in a build context. In a container, it's in the Dockerfile's WORKDIR. */
   static async of({ context, dockerfile }: { context: string; dockerfile: string }): Promise<OwnCode> {
-    const inContainer =
-      (await readBuildStages({ context, dockerfile }).catch(() => [])).at(-1)?.workdir ?? '/';
+    const final = await readFinalStage({ context, dockerfile, args: {} }).catch(() => undefined);
+    const inContainer = final?.workdir ?? '/';
     const here = [context, await realpath(context).catch(() => context)];
     const urls = [...here.map((path) => pathToFileURL(path).href), `file://${inContainer}`];
     const paths = [...here.map((path) => path + sep), `${inContainer}/`];
@@ -49,16 +58,17 @@ export class OwnCode {
    * @returns the file's path on this machine, or undefined if it isn't part of this code
    */
   find(printed: string): string | undefined {
-    const prefix = this.#prefixes.find((each) => printed.startsWith(each));
+    const path = asInContainer(printed);
+    const prefix = this.#prefixes.find((each) => path.startsWith(each));
     if (prefix === undefined) return undefined;
-    const rest = printed.slice(prefix.length);
+    const rest = path.slice(prefix.length);
     const within = prefix.startsWith('file:') ? decodeURIComponent(rest) : rest;
     return INSTALLED.test(within) ? undefined : join(this.folder, within);
   }
 
   /** Shortens the paths in a message to what the author would write. */
   shorten(message: string): string {
-    return this.#prefixes.reduce((text, prefix) => text.replaceAll(prefix, ''), message);
+    return this.#prefixes.reduce((text, prefix) => text.replaceAll(prefix, ''), asInContainer(message));
   }
 
   readonly isOwn = (path: string): boolean => this.find(path) !== undefined;

@@ -5,8 +5,9 @@ import { folderOfNode, isCourseLanguage, type Language, languageOf } from '../..
 import { codeVariable, composeFile, serviceNames } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { buildStageOf, readBuildStages, readCommandLine } from '../../stack/compose/dockerfile.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
+import { readLaunches } from '../../stack/dockerfile/command-line.ts';
+import type { Stage } from '../../stack/dockerfile/stages.ts';
 import { LIVE_ONLY, type NodeProgram } from '../pool/jobs.ts';
 import type { AnyCode } from '../pool/platform.ts';
 
@@ -20,7 +21,8 @@ const SIMULATED: Record<Language, RegExp> = {
 /**
  * Reads the Dockerfiles and the Compose file.
  * @returns the course's cluster, in which each node's `command` has only the arguments for the learner's program
- * @throws UserError `live-only` if a node starts something that can't be simulated; others if a file can't be read
+ * @throws UserError `live-only` if a node starts something that can't be simulated; DockerfileRefused;
+ *   others if a file can't be read
  */
 export async function readLaunch(source: AnyCode): Promise<Omit<NodeProgram, 'program'>> {
   const { lesson, languages } = source;
@@ -32,18 +34,22 @@ export async function readLaunch(source: AnyCode): Promise<Omit<NodeProgram, 'pr
   // A Compose file that's missing is restored before any node starts.
   const isOurs = source.composeFile === ours || !existsSync(source.composeFile);
   const theirs = isOurs ? model : await readCompose(source.composeFile, { environment });
+  const ownServices = model.services.map(
+    (service) => theirs.services.find(({ name }) => name === service.name) ?? service,
+  );
+  const launches = await readLaunches(ownServices);
   const mains: NodeProgram['mains'] = {};
   for (const service of model.services) {
     const index = services.indexOf(service.name);
     const language = languageOf(languages, index);
-    const own = theirs.services.find(({ name }) => name === service.name) ?? service;
+    const own = ownServices.find(({ name }) => name === service.name) ?? service;
     const { build, name } = own;
-    if (!build || relative(build.context, folderOfNode(source, index)) !== '')
+    const launch = launches.get(name);
+    if (!build || !launch || relative(build.context, folderOfNode(source, index)) !== '')
       throw liveOnly(`${name} comes from ${build?.context ?? own.image}`);
-    if (buildStageOf(await readBuildStages(build))) throw liveOnly('Your program is compiled');
-    const line = await readCommandLine(own, build).catch(() => {
-      throw liveOnly("The ENTRYPOINT isn't in JSON form");
-    });
+    const { recipe, commandLine: line } = launch;
+    if (recipe.difference === 'built') throw liveOnly('Your program is compiled');
+    if (recipe.difference === 'moved-files') throw liveOnly('Your Dockerfile puts files in other places');
     const otherCommand = `${name} runs "${line.join(' ')}"`;
     if (!isCourseLanguage(language)) throw liveOnly(otherCommand);
     const [start, ...names] = SIMULATED[language].exec(line.join(' ')) ?? [];
@@ -53,8 +59,19 @@ export async function readLaunch(source: AnyCode): Promise<Omit<NodeProgram, 'pr
     if (main !== mains[language])
       throw liveOnly(`The nodes start different files (${mains[language]}, ${main})`);
     service.command = line.slice(start.split(' ').length);
+    service.environment = { ...simulatedVariables(recipe.final), ...service.environment };
   }
   return { model, mains };
+}
+
+/** @throws UserError `live-only` if one of the image's variables changes what's loaded, or names one of its files */
+function simulatedVariables({ env: { PATH, ...env }, workdir }: Stage): Record<string, string> {
+  for (const [name, value] of Object.entries(env)) {
+    const isDefault = name === 'PYTHONPATH' && [workdir, '.'].includes(value);
+    const changesLoading = ['NODE_OPTIONS', 'NODE_PATH', 'PYTHONPATH'].includes(name) && !isDefault;
+    if (changesLoading || value.startsWith(`${workdir}/`)) throw liveOnly(`Your Dockerfile sets ${name}`);
+  }
+  return env;
 }
 
 function liveOnly(fact: string): UserError {

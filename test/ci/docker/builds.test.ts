@@ -76,7 +76,7 @@ test("neither a compiler's error nor a broken Dockerfile removes the running nod
   await expect(stack.prepare(() => {})).rejects.toMatchObject(COMPILER_ERROR);
   await expect(project.stack()).rejects.toMatchObject(COMPILER_ERROR);
   await writeFile(join(folder, 'source.txt'), 'two');
-  await appendFile(join(folder, 'Dockerfile'), 'FETCH x\n');
+  await appendFile(join(folder, 'Dockerfile'), 'EXPOSE x\n');
   await expect(project.stack()).rejects.toMatchObject({
     code: 'build-failed',
     fix: expect.stringContaining('Dockerfile'),

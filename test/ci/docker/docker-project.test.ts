@@ -135,8 +135,8 @@ describe('a project', () => {
   });
 
   test.each([
-    ['a missing file', 'FROM scratch\nCOPY nowhere.ts /\n', 'nowhere.ts'],
-    ['an unknown instruction', 'FROM scratch\nFETCH x\n', 'FETCH'],
+    ['a port that is no number', 'FROM scratch\nEXPOSE nowhere\nENTRYPOINT ["a"]\n', 'nowhere'],
+    ['an unknown flag', 'FROM scratch\nENTRYPOINT --fetch ["a"]\n', 'fetch'],
   ])('whose Dockerfile has %s is explained', async (_, dockerfile, word) => {
     const folder = await mkdtemp(join(tmpdir(), 'dsc-code-'));
     await writeFile(join(folder, 'Dockerfile'), dockerfile);

@@ -45,8 +45,8 @@ test('code is built once for each change, in a copy, and old builds are removed'
   expect(await stack.health('node2', 20_000)).toMatchObject({ source: 'three' });
   expect([await builds(), existsSync(join(code, 'server.cjs'))]).toEqual([3, false]);
   const kept = await readdir(join(home, 'build'), { recursive: true });
-  // Two builds, and the folder in which they were made.
-  expect(kept.filter((path) => path.endsWith('server.cjs'))).toHaveLength(3);
+  // Two builds, and the two stages in which they were made.
+  expect(kept.filter((path) => path.endsWith('server.cjs'))).toHaveLength(4);
 });
 
 test('as in Docker, a build can count on not finding its earlier output', async () => {
@@ -70,13 +70,6 @@ test("a missing compiler is the machine's fault", async () => {
     message: expect.stringContaining('no-such-compiler'),
   };
   await expect((await compiled({ Dockerfile })).create()).rejects.toMatchObject(error);
-});
-
-test("the final stage's RUN lines never run on the learner's machine, and what they would build isn't taken as it is", async () => {
-  const Dockerfile = 'FROM a\nCOPY . .\nRUN ["node", "compile.cjs"]\nENTRYPOINT ["./server"]';
-  const { create, builds } = await compiled({ Dockerfile, server: 'built by hand' });
-  await expect(create()).rejects.toMatchObject({ code: 'dockerfile-stage' });
-  expect(await builds()).toBe(0);
 });
 
 test('a build stage can have any name, and the final stage can move what it made', async () => {

@@ -2,11 +2,11 @@ import { writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { neededImages, replaceImages } from '../../../src/stack/compose/dockerfile.ts';
 import { forgetFailures, recentFailure, rememberFailure } from '../../../src/stack/docker/failed-pulls.ts';
 import { findLogin } from '../../../src/stack/docker/login.ts';
 import { readMessages } from '../../../src/stack/docker/messages.ts';
 import { PullFailed } from '../../../src/stack/docker/pull.ts';
+import { neededImages, replaceImages } from '../../../src/stack/dockerfile/stages.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test.each(['{"errorDetail":{"message":"no luck"}}', '{"error":"no luck"}\r\n'])(

@@ -14,7 +14,7 @@ import { writtenSolution } from '../../support/virtual-time.ts';
 
 /** Our solution for session 1, with another end of its Dockerfile, and other lines for node2 in its Compose file. */
 async function starting(lines: string, node2 = 'command: ["messaging"]', language: Language = 'typescript') {
-  const by = (text: string) => text.replace(/^ENTRYPOINT.*/ms, lines);
+  const by = (text: string) => text.replace(/^ENTRYPOINT.*/ms, `COPY . .\n${lines}`);
   const source = await writtenSolution(1, { languages: [language], change: { file: 'Dockerfile', by } });
   const composeFile = join(source.code[language], '..', 'docker-compose.yml');
   const ours = await readFile(source.composeFile, 'utf8');
@@ -36,8 +36,14 @@ const NODE = 'ENTRYPOINT ["node", "main.ts"]';
 test.each([
   ['another program', 'ENTRYPOINT ["./server"]', undefined, 'node1 runs "./server messaging"'],
   ['a flag that loads other code', 'ENTRYPOINT ["node", "--import=./a.ts", "main.ts"]', undefined, 'a.ts'],
-  ['a shell', 'ENTRYPOINT node main.ts', undefined, 'JSON form'],
-  ['a build step', `FROM a AS build\nCOPY . .\nRUN ["make"]\n${NODE}`, undefined, 'compiled'],
+  ['a file under another name', `COPY shared/ messaging/\n${NODE}`, undefined, 'other places'],
+  [
+    'a variable that loads other code',
+    `ENV NODE_OPTIONS=--import=./a.ts\n${NODE}`,
+    undefined,
+    'NODE_OPTIONS',
+  ],
+  ['a build step', `FROM node AS build\nCOPY . .\nRUN ["make"]\n${NODE}`, undefined, 'compiled'],
   ["the Compose file's entrypoint", NODE, 'entrypoint: ["./server"]', 'node2 runs "./server'],
   ['another file for one node', NODE, 'entrypoint: node other.ts', 'main.ts, other.ts'],
 ])('with %s, the TypeScript beside it is not judged', async (_, lines, node2, why) => {
@@ -57,6 +63,16 @@ test("the program gets the arguments of the Dockerfile and of the learner's Comp
     '-v mine',
     '-v messaging',
   ]);
+});
+
+test('a Dockerfile that live nodes refuse is refused in virtual time, too', async () => {
+  const source = await starting('ENTRYPOINT ["node", "dist/main.js"]');
+  await expect(simulate(source)).rejects.toMatchObject({ code: 'dockerfile-not-built' });
+});
+
+test("simulated nodes get the image's variables, unless the Compose file sets them", async () => {
+  const { model } = await readLaunch(await starting(`ENV MODE=fast PORT=3000\n${NODE}`));
+  expect(model.services[0]?.environment).toMatchObject({ MODE: 'fast', PORT: '8080' });
 });
 
 test.each<[Language, string, string]>([

@@ -1,0 +1,4 @@
+import { dockerfiles } from '../../suites/dockerfiles.ts';
+
+// The matrix runs the others.
+dockerfiles('docker', 1);

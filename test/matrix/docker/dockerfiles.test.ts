@@ -1,0 +1,3 @@
+import { dockerfiles } from '../../suites/dockerfiles.ts';
+
+dockerfiles('docker');
