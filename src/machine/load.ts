@@ -31,10 +31,13 @@ function contention(ms: number): number | undefined {
   return usedMs > 0.5 ? (performance.now() - began) / usedMs : undefined;
 }
 
-/** A start gets at most this many times as long on a busy machine. */
-const MAX_START_SLOWNESS = 6;
+/** Waiting times are extended by at most this factor. */
+export const MAX_PATIENCE = 12;
 
-/** How many times longer than usual a program gets to start, as a whole number. */
-export function startSlowness(): number {
-  return Math.min(MAX_START_SLOWNESS, Math.floor(measureSlowness(MAX_START_SLOWNESS)));
+/**
+ * How many times longer than usual to wait, from 1 to `MAX_PATIENCE`. The environment variable DSC_PATIENCE sets a
+ * lower bound.
+ */
+export function patienceFactor(slowness = measureSlowness(MAX_PATIENCE)): number {
+  return Math.min(MAX_PATIENCE, Math.max(1, Number(process.env.DSC_PATIENCE) || 1, slowness));
 }

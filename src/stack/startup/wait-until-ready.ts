@@ -8,8 +8,11 @@ import type { StartFailure } from './start-failure.ts';
 /** How long to wait for a node's first response on an idle machine, ms. */
 export const READY_WITHIN_MS = 20_000;
 
-/** How long to keep trying when a node responds incorrectly or listens elsewhere, ms. */
+/** How long to keep trying when a node responds incorrectly or listens elsewhere, on an idle machine, ms. */
 const TROUBLE_FOR_MS = 2_000;
+
+/** How long to wait for each response on an idle machine, ms. */
+const RESPONSE_WITHIN_MS = 1_000;
 
 /** How often to inspect a node that isn't responding, ms. */
 const INSPECT_EVERY_MS = 1_000;
@@ -39,12 +42,14 @@ export async function waitUntilReady(
   const { runtime, service } = node;
   const began = performance.now();
   let inspectAt = began + INSPECT_EVERY_MS;
-  let limitMs = READY_WITHIN_MS;
+  /** How slow the machine was at each inspection. All limits grow with the average. */
+  const samples: number[] = [];
+  let slowness = 1;
   let trouble: Trouble | undefined;
   /** When the trouble started. */
   let since = 0;
   for (let requests = 1; !enough.aborted; requests++) {
-    const health = await ask(node);
+    const health = await ask(node, Math.round(RESPONSE_WITHIN_MS * slowness));
     if (health.ok) return undefined;
     signal?.throwIfAborted();
     const state = requests % REQUESTS_PER_POLL === 0 && (await runtime.state(service.name));
@@ -54,12 +59,13 @@ export async function waitUntilReady(
     if (health.responded) trouble ??= { what: WRONG_RESPONSE };
     if (now > inspectAt) {
       trouble = await inspect(node, health.responded, now - began);
+      samples.push(runtime.slowness?.() ?? 1);
+      slowness = samples.reduce((sum, sample) => sum + sample) / samples.length;
       inspectAt = performance.now() + INSPECT_EVERY_MS;
     }
     if (!before) since = now;
-    const isHopeless = trouble && now - since > TROUBLE_FOR_MS;
-    if (now - began > limitMs) limitMs = READY_WITHIN_MS * (runtime.slowness?.() ?? 1);
-    if (isHopeless || now - began > limitMs) {
+    const isHopeless = trouble && now - since > TROUBLE_FOR_MS * slowness;
+    if (isHopeless || now - began > READY_WITHIN_MS * slowness) {
       return explainTrouble(
         node,
         health,
@@ -72,8 +78,8 @@ export async function waitUntilReady(
 }
 
 /** Requests /health, and makes sure that the response isn't from a program that took the node's port. */
-async function ask({ runtime, service, url }: StartingNode): Promise<Health> {
-  const health = await askHealth(url, 1_000, service.environment.CLUSTER_ID);
+async function ask({ runtime, service, url }: StartingNode, withinMs: number): Promise<Health> {
+  const health = await askHealth(url, withinMs, service.environment.CLUSTER_ID);
   // The engine itself holds a container's port.
   if (!health.ok || runtime.name === 'docker') return health;
   const addresses = await runtime.listening(service.name);

@@ -1,5 +1,5 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import { measureSlowness } from '../../machine/load.ts';
+import { MAX_PATIENCE, measureSlowness, patienceFactor } from '../../machine/load.ts';
 import type { Check } from '../check.ts';
 
 /**
@@ -7,8 +7,6 @@ import type { Check } from '../check.ts';
  * collection.
  */
 const IDLE_SLACK_MS = 250;
-/** Waiting times are extended by at most this factor. */
-const MAX_PATIENCE = 12;
 
 /** How long to wait for things, relative to an idle machine. */
 export interface Patience {
@@ -44,11 +42,10 @@ export function patientSettings(
 
 /**
  * How slow this machine is right now, so that waiting can be scaled, and no correct solution fails for lack
- * of CPU time. The environment variable DSC_PATIENCE (a number >= 1) sets a lower bound.
+ * of CPU time.
  */
 export class MeasuredPatience implements Patience {
   readonly #delay = monitorEventLoopDelay({ resolution: 10 });
-  readonly #least = Math.max(1, Number(process.env.DSC_PATIENCE) || 1);
   #slowness = 1;
 
   constructor() {
@@ -57,7 +54,7 @@ export class MeasuredPatience implements Patience {
   }
 
   get factor(): number {
-    return Math.min(MAX_PATIENCE, Math.max(this.#least, this.#slowness));
+    return patienceFactor(this.#slowness);
   }
 
   get isAtItsEnd(): boolean {
