@@ -5,7 +5,9 @@ import { packagePath } from '../../machine/package-root.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { chosenRuntime } from '../../session/chosen-runtime.ts';
 import { findTarget, type SessionTarget } from '../../session/session-target.ts';
+import { requireCgroups } from '../../stack/docker/cgroups.ts';
 import type { Engine } from '../../stack/docker/engine.ts';
+import { onEngine } from '../../stack/docker/errors.ts';
 import { forgetFailures } from '../../stack/docker/failed-pulls.ts';
 import type { Report } from '../../stack/runtime.ts';
 import { createSessionStack } from '../../stack/session-stack.ts';
@@ -35,6 +37,7 @@ export async function tryDocker(
   try {
     await forgetFailures();
     const warnings = await createAndRemove(target, report, signal);
+    await onEngine('asking what it can do', () => requireCgroups(engine));
     if (warnings.length === 0) return [finding('good', '; it builds and runs images')];
     return warnings.map((warning) => finding('note', `. ${warning}`));
   } catch (error) {

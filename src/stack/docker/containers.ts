@@ -2,6 +2,7 @@ import type Dockerode from 'dockerode';
 import { UserError } from '../../machine/user-error.ts';
 import { freePorts } from '../ports.ts';
 import type { NodeState } from '../runtime.ts';
+import { requireCgroups } from './cgroups.ts';
 import type { Engine } from './engine.ts';
 import { isPortTaken, unless } from './errors.ts';
 import { listContainers } from './listing.ts';
@@ -152,19 +153,24 @@ export class DockerContainers {
     return performance.now() - (agoMs || 0);
   }
 
+  /** @throws DockerProblem if the engine can't pause any container */
   async pause(id: string): Promise<void> {
     for (let left = PAUSE_ATTEMPTS; ; left--) {
       try {
         await unless([304, 404, 409], this.get(id).pause());
         return;
       } catch (error) {
-        if (left === 1 || !/unable to freeze/.test(String(error))) throw error;
+        if (left > 1 && /unable to freeze/.test(String(error))) continue;
+        await requireCgroups(this.#engine);
+        throw error;
       }
     }
   }
 
   /** Limits a container to this share of one CPU. 1 removes the limit. */
   async limit(id: string, share: number): Promise<void> {
+    // Without cgroups, an engine can accept a limit, and then ignore it.
+    if (share < 1) await requireCgroups(this.#engine);
     const quota = share >= 1 ? -1 : Math.round(Math.max(share, SMALLEST_SHARE) * CPU_PERIOD);
     if (this.#engine.product === 'Docker') {
       await this.get(id).update({ CpuPeriod: CPU_PERIOD, CpuQuota: quota });
