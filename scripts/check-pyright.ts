@@ -1,6 +1,6 @@
 /**
  * Runs Pyright on every session's starter and solution, in its default mode, as an editor would. It uses
- * the Python that a course folder's `.venv` links to.
+ * the packages that a course folder's `.venv` has.
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

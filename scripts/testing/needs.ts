@@ -47,6 +47,7 @@ const NEEDS: readonly Need[] = [
   ),
   programs(/\/matrix\/live\/frameworks\./, 'mvn', 'cargo'),
   programs(/\/docker\/grade-class\./, 'zip'),
+  programs(/\/live\/python-tools\./, 'uv'),
   programs(/\/terminal\/top\./, 'tmux'),
 ];
 

@@ -1,24 +1,22 @@
 import { execFile } from 'node:child_process';
 import { createHash, hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { readdir, readFile, rm, symlink } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { readdir, readFile, symlink } from 'node:fs/promises';
+import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { atomicWrite } from './files/atomic-write.ts';
 import { cacheFolder, cacheFolders } from './files/cache-folder.ts';
 import { createTemporaryFolder, removeFolder } from './files/files.ts';
+import { matchesInventory, writeInventory } from './files/inventory.ts';
 import { withLock } from './files/lock.ts';
-import { markUsed } from './files/prune-cache.ts';
+import { isPinned, markNeededBy, markUsed, pin } from './files/prune-cache.ts';
 import { runInstaller } from './installer.ts';
 import { packagePath } from './package-root.ts';
 import { isWindows } from './system.ts';
+import { asUserError } from './system-error.ts';
 import { UserError } from './user-error.ts';
 
 /** How long to wait for another dsc command to install the packages, ms. */
 const INSTALL_WITHIN_MS = 300_000;
-
-/** This file marks an environment as complete. */
-const COMPLETE = 'complete';
 
 /** `py` is the launcher that Python's installer for Windows puts on PATH. By default, it adds nothing else. */
 const CANDIDATES = isWindows
@@ -36,26 +34,49 @@ export const PYTHON_SETTINGS = {
   PYTHONUTF8: '1',
 };
 
-/** Turns off the user's settings that would make pip install packages somewhere else. */
-const INTO_THE_ENVIRONMENT = {
+/** What tells a Python where its library and its packages are, or which Python to start. */
+const PYTHON_VARIABLE = /^(PYTHON.*|VIRTUAL_ENV|__PYVENV_LAUNCHER__)$/i;
+
+/** Turns off the user's settings that change what pip installs, or where. Those for registries and proxies stay. */
+const PIP_SETTINGS = {
   PIP_USER: '0',
+  PIP_NO_DEPS: '0',
+  PIP_DRY_RUN: '0',
+  PIP_REQUIRE_HASHES: '0',
+  PIP_REQUIRE_VIRTUALENV: '0',
   PIP_TARGET: undefined,
   PIP_PREFIX: undefined,
   PIP_ROOT: undefined,
+  PIP_PYTHON: undefined,
+  PIP_CONSTRAINT: undefined,
+  PIP_REQUIREMENT: undefined,
 };
 
+/** Python ignores the current folder and the user's own packages, and prints UTF-8. */
+const ISOLATED = ['-I', '-X', 'utf8'];
+
 export const PIP_INSTALL = ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check'];
+
+/** If pip's own configuration file names a target, only a flag can undo that. */
+const NO_TARGET = '--target=';
 
 /** What pip prints if it can't reach a registry. */
 const NO_NETWORK = /connection|timed out|name resolution|getaddrinfo|proxy|certificate/i;
 
-const PRINT_PATH_AND_VERSION = 'import sys; print(sys.executable); print("%d.%d.%d" % sys.version_info[:3])';
+/** The path is the same under each of a Python's names, and in each virtual environment that was made from it. */
+const PRINT_PATH_AND_VERSION = [
+  'import os, sys',
+  'base = getattr(sys, "_base_executable", "")',
+  'print(os.path.realpath(base) if os.path.exists(base) else sys.executable)',
+  'print("%d.%d.%d" % sys.version_info[:3])',
+].join('; ');
 
 /** The machine's Python. Finding it takes a tenth of a second if a version manager is in between. */
 let found: Awaited<ReturnType<typeof findPython>> | undefined;
 
 /**
- * Finds or creates a virtual environment with the course's Python packages, in the user's cache.
+ * Finds or creates a virtual environment with the course's Python packages, in the user's cache. If any of its files
+ * is missing or has changed, creates it again.
  * @param code a folder whose `requirements.txt` can list more packages. As in Docker, they're installed second.
  * @returns absolute path of the environment's Python
  * @throws UserError if there's no Python >= 3.11, or the packages can't be installed; the signal's reason
@@ -69,85 +90,120 @@ export async function pythonEnvironment(
   if (process.env.DSC_READY_PYTHON) return process.env.DSC_READY_PYTHON;
   const list = code && join(code, 'requirements.txt');
   const added = list ? addedRequirements(await readFile(list).catch(() => Buffer.alloc(0))) : [];
-  const { name, base, requirements } = await wantedEnvironment(added);
-  const complete = findComplete(name);
-  if (complete) {
-    await markUsed(complete);
-    return interpreter(complete);
-  }
-  const directory = cacheFolder(name);
-  const prepare = async () => {
-    if (findComplete(name)) return;
-    report(
-      added.length > 0
-        ? 'installing the packages in requirements.txt'
-        : "creating a Python environment with the course's packages (only once)",
-    );
-    await removeFolder(directory);
-    const sufficient = list && added.length > 0 && (await findSufficient(list));
-    if (sufficient) {
-      await markUsed(sufficient);
-      return symlink(sufficient, directory, 'junction');
-    }
-    await createEnvironment(base.path, directory, ['-r', requirements], signal);
-    if (list && added.length > 0) {
-      const pip = [interpreter(directory), ...PIP_INSTALL, '-r', list];
-      await runInstaller(pip, list, { env: INTO_THE_ENVIRONMENT, signal }).catch(async (error) => {
-        await removeFolder(directory);
-        throw error;
-      });
-    }
-    await atomicWrite(join(directory, COMPLETE), '');
-  };
+  const wanted = await wantedEnvironment(added);
+  const ownList = added.length > 0 ? list : undefined;
   // Another dsc command might already be creating it. If so, this one waits and uses the result.
-  await withLock(cacheFolder(), 'preparing Python', prepare, {
-    waitMs: INSTALL_WITHIN_MS,
-    ...(signal && { signal }),
-  });
-  return interpreter(findComplete(name) ?? directory);
+  const prepare = async () => (await findIntact(wanted.name)) ?? install(wanted, ownList, report, signal);
+  const waiting = { waitMs: INSTALL_WITHIN_MS, ...(signal && { signal }) };
+  const directory =
+    (await findIntact(wanted.name)) ?? (await withLock(cacheFolder(), 'preparing Python', prepare, waiting));
+  await markUsed(directory);
+  if (list) await markNeededBy(list, ownList && directory);
+  return interpreter(directory);
 }
 
 /**
- * Whether the environment exists, and its packages can be imported. Downloads nothing. If they can't be imported,
- * `pythonEnvironment` will create it again.
+ * Creates an environment, in place of what's left of it.
+ * @param list a `requirements.txt` with more packages than the course's
+ * @returns its folder
+ */
+async function install(
+  { name, base, requirements }: Awaited<ReturnType<typeof wantedEnvironment>>,
+  list: string | undefined,
+  report: (step: string) => void,
+  signal: AbortSignal | undefined,
+): Promise<string> {
+  const directory = cacheFolder(name);
+  const wasPinned = isPinned(directory);
+  if (list) report('installing the packages in requirements.txt');
+  else if (existsSync(directory)) report("repairing the Python environment with the course's packages");
+  else report("creating a Python environment with the course's packages (only once)");
+  await removeFolder(directory);
+  const sufficient = list && (await findSufficient(list));
+  if (sufficient) {
+    await symlink(sufficient, directory, 'junction');
+    return directory;
+  }
+  try {
+    await createEnvironment(base.path, directory, ['-r', requirements], signal);
+    await requireImports(directory);
+    if (list) {
+      const pip = [interpreter(directory), ...ISOLATED, ...PIP_INSTALL, NO_TARGET, '-r', list];
+      await runInstaller(pip, list, { env: isolatingVariables(), signal });
+    }
+  } catch (error) {
+    await removeFolder(directory);
+    throw error;
+  }
+  await writeInventory(directory);
+  if (wasPinned) await pin(directory);
+  return directory;
+}
+
+/** @throws UserError `python-setup` if pip has succeeded, but nodes couldn't import the packages */
+async function requireImports(directory: string): Promise<void> {
+  const { failed, all } = await runPython(interpreter(directory), ['-c', 'import aiohttp, websockets']);
+  if (failed) throw notInstalled(all, CHECK_PIP);
+}
+
+/**
+ * Whether the environment with the course's packages exists, and is intact. Downloads nothing.
  * @throws UserError if there's no Python >= 3.11
  */
 export async function hasPackages(): Promise<boolean> {
-  const directory = findComplete((await wantedEnvironment()).name);
-  if (!directory) return false;
-  try {
-    await promisify(execFile)(interpreter(directory), ['-I', '-c', 'import aiohttp, websockets'], {
-      windowsHide: true,
-    });
-    return true;
-  } catch (error) {
-    const isDamaged = /ModuleNotFoundError|ImportError/.test(String(error));
-    if (isDamaged) await rm(join(directory, COMPLETE)).catch(() => {});
-    return false;
-  }
+  return (await findIntact((await wantedEnvironment()).name)) !== undefined;
+}
+
+/** Variables that keep the learner's shell from affecting Python and pip. `undefined` removes one. */
+export function isolatingVariables(): NodeJS.ProcessEnv {
+  const names = Object.keys(process.env).filter((name) => PYTHON_VARIABLE.test(name));
+  return { ...Object.fromEntries(names.map((name) => [name, undefined])), ...PIP_SETTINGS };
+}
+
+/**
+ * Runs Python for dsc's own purposes, isolated from the learner's shell and from the current folder.
+ * @returns what it printed (`all` includes stderr), and whether it `failed`
+ * @throws the signal's reason
+ */
+export async function runPython(python: string, args: readonly string[], signal?: AbortSignal) {
+  const { execa } = await import('execa');
+  const { failed, stdout, all } = await execa(python, [...ISOLATED, ...args], {
+    env: isolatingVariables(),
+    stdin: 'ignore',
+    all: true,
+    reject: false,
+    ...(signal && { cancelSignal: signal }),
+  });
+  signal?.throwIfAborted();
+  return { failed, stdout, all };
+}
+
+/** The course's own packages, as in a `requirements.txt`: `aiohttp==3.14.5`. */
+export function courseRequirements(): string[] {
+  return requirementsIn(readFileSync(packagePath('python/solutions/requirements.txt'), 'utf8'));
+}
+
+function requirementsIn(text: string): string[] {
+  const lines = text.split('\n').map((line) => line.replace(/(^|\s)#.*/, '').trim());
+  return lines.filter((line) => line !== '');
 }
 
 /** The lines of a `requirements.txt` that the course's own doesn't have, without comments. */
 export function addedRequirements(content: Buffer): string[] {
-  const linesOf = (text: string) => text.split('\n').map((line) => line.replace(/(^|\s)#.*/, '').trim());
-  const ours = linesOf(readFileSync(packagePath('python/solutions/requirements.txt'), 'utf8'));
+  const ours = courseRequirements();
   // In Windows PowerShell, `pip freeze > requirements.txt` writes UTF-16.
   const text = content.toString(content[0] === 0xff ? 'utf16le' : 'utf8');
-  return linesOf(text).filter((line) => line !== '' && !ours.includes(line));
+  return requirementsIn(text).filter((line) => !ours.includes(line));
 }
 
 /** Finds an environment that already has all these packages, so that removing or pinning one needs no network. */
 async function findSufficient(list: string): Promise<string | undefined> {
-  const { execa } = await import('execa');
   const { name } = await wantedEnvironment();
   for (const entry of await readdir(cacheFolder(), { withFileTypes: true })) {
-    const directory = entry.isDirectory() && entry.name.startsWith(name) && findComplete(entry.name);
+    const directory = entry.isDirectory() && entry.name.startsWith(name) && (await findIntact(entry.name));
     if (!directory) continue;
-    const dryRun = [...PIP_INSTALL, '--no-index', '--dry-run', '--report=-', '-r', list];
-    const { failed, stdout } = await execa(interpreter(directory), dryRun, {
-      reject: false,
-      env: INTO_THE_ENVIRONMENT,
-    });
+    const dryRun = [...PIP_INSTALL, NO_TARGET, '--no-index', '--dry-run', '--report=-', '-r', list];
+    const { failed, stdout } = await runPython(interpreter(directory), dryRun);
     if (!failed && stdout.includes('"install": []')) return directory;
   }
   return undefined;
@@ -178,30 +234,32 @@ export async function createEnvironment(
   packages: readonly string[],
   signal?: AbortSignal,
 ): Promise<void> {
-  const { execa } = await import('execa');
-  const options = {
-    reject: false,
-    all: true,
-    env: INTO_THE_ENVIRONMENT,
-    ...(signal && { cancelSignal: signal }),
-  } as const;
-  const refuse = (what: string, output: string, fix: string) =>
-    new UserError(what, { code: 'python-setup', why: output.trim().split(/\r?\n/).at(-1) ?? '', fix });
-  const created = await execa(python, ['-m', 'venv', directory], options);
-  signal?.throwIfAborted();
+  const created = await runPython(python, ['-m', 'venv', directory], signal);
   if (created.failed) {
-    const fix =
-      'Install the venv module (Debian and Ubuntu: apt install python3-venv), then run the command again.';
-    throw refuse("Python can't create a virtual environment.", created.all, fix);
+    throw new UserError("Python can't create a virtual environment.", {
+      code: 'python-setup',
+      why: lastLine(created.all),
+      fix: 'Install the venv module (Debian and Ubuntu: apt install python3-venv), then run the command again.',
+    });
   }
-  const pip = [...PIP_INSTALL, ...packages];
-  const { failed, all } = await execa(interpreter(directory), pip, options);
-  signal?.throwIfAborted();
-  if (!failed) return;
-  const fix = NO_NETWORK.test(all)
-    ? 'Check your network, then run the command again. The download is needed only once.'
-    : "Check pip's settings (pip config list), then run the command again.";
-  throw refuse("The course's Python packages couldn't be installed.", all, `${fix} Or use --lang ts.`);
+  const pip = [...PIP_INSTALL, NO_TARGET, ...packages];
+  const { failed, all } = await runPython(interpreter(directory), pip, signal);
+  if (failed) throw notInstalled(all, NO_NETWORK.test(all) ? CHECK_NETWORK : CHECK_PIP);
+}
+
+const CHECK_NETWORK = 'Check your network, then run the command again. The download is needed only once.';
+const CHECK_PIP = "Check pip's settings (pip config list), then run the command again.";
+
+function notInstalled(output: string, fix: string): UserError {
+  return new UserError("The course's Python packages couldn't be installed.", {
+    code: 'python-setup',
+    why: lastLine(output),
+    fix: `${fix} Or use --lang ts.`,
+  });
+}
+
+function lastLine(output: string): string {
+  return output.trim().split(/\r?\n/).at(-1) ?? '';
 }
 
 /**
@@ -214,7 +272,6 @@ export async function downloadWheels(
   target: { version: string; architecture: string },
   signal?: AbortSignal,
 ): Promise<Map<string, Buffer>> {
-  const { execa } = await import('execa');
   const processor = { amd64: 'x86_64', arm64: 'aarch64' }[target.architecture] ?? target.architecture;
   const platforms = ['manylinux2014', 'manylinux_2_28'].map((name) => `--platform=${name}_${processor}`);
   const folder = createTemporaryFolder('wheels');
@@ -222,7 +279,7 @@ export async function downloadWheels(
   try {
     const { name, base, requirements } = await wantedEnvironment();
     // On Debian and Ubuntu, often only a virtual environment has pip.
-    const environment = findComplete(name);
+    const environment = await findIntact(name);
     const python = environment ? interpreter(environment) : base.path;
     const options = [
       '--only-binary=:all:',
@@ -231,10 +288,10 @@ export async function downloadWheels(
       ...platforms,
     ];
     const download = ['-m', 'pip', 'download', ...options, '--dest', folder, '-r', requirements];
-    await execa(python, download, { stdin: 'ignore', ...(signal && { cancelSignal: signal }) });
+    if ((await runPython(python, download, signal)).failed) return wheels;
     for (const file of await readdir(folder)) wheels.set(file, await readFile(join(folder, file)));
-  } catch {
-    signal?.throwIfAborted();
+  } catch (error) {
+    if (!asUserError(error)) throw error;
   } finally {
     await removeFolder(folder);
   }
@@ -251,7 +308,8 @@ export function environmentOf(python: string): string {
   return dirname(dirname(python));
 }
 
-function interpreter(directory: string): string {
+/** The path of a virtual environment's Python. */
+export function interpreter(directory: string): string {
   return inEnvironment(directory, isWindows ? 'python' : 'python3');
 }
 
@@ -260,29 +318,41 @@ export function backgroundPython(python: string): string {
   return isWindows ? join(dirname(python), 'pythonw.exe') : python;
 }
 
-/** Finds an environment that's complete, and whose Python is still installed. */
-function findComplete(name: string): string | undefined {
-  return cacheFolders(name).find(
-    (directory) => existsSync(join(directory, COMPLETE)) && existsSync(interpreter(directory)),
-  );
+/** Finds an environment that still has all its files, and whose Python is still installed. */
+async function findIntact(name: string): Promise<string | undefined> {
+  for (const directory of cacheFolders(name)) {
+    if (existsSync(interpreter(directory)) && (await matchesInventory(directory))) return directory;
+  }
+  return undefined;
+}
+
+/** The values of PATH to search, in order. An activated virtual environment counts only if there's no other Python. */
+function pathsToSearch(): string[] {
+  const { PATH = '' } = process.env;
+  const isInVenv = (folder: string) => existsSync(join(folder, '..', 'pyvenv.cfg'));
+  const others = PATH.split(delimiter).filter((folder) => !isInVenv(folder));
+  return [...new Set([others.join(delimiter), PATH])];
 }
 
 /**
- * Finds the machine's Python.
+ * Finds the machine's Python. It's the same one in every folder, and whichever virtual environment is activated.
  * @param leastMinor 9 accepts Python 3.9 and newer
  * @throws UserError if there's none that's new enough
  */
 export async function findPython(leastMinor = LEAST_MINOR): Promise<{ path: string; version: string }> {
   const wanted = process.env.DSC_PYTHON;
-  for (const candidate of wanted ? [wanted] : CANDIDATES) {
-    // Every `dsc verify` gets here, and loading execa would take longer than asking.
-    const options = { env: { ...process.env, PYTHONIOENCODING: 'utf-8' }, windowsHide: true };
-    const result = await promisify(execFile)(candidate, ['-c', PRINT_PATH_AND_VERSION], options).catch(
-      () => undefined,
-    );
-    const [path, version] = result?.stdout.split(/\r?\n/) ?? [];
-    const [major = 0, minor = 0] = version?.split('.').map(Number) ?? [];
-    if (path && version && (major > 3 || (major === 3 && minor >= leastMinor))) return { path, version };
+  // Version managers look for `.python-version` in the current folder, and uv writes that file, too.
+  const cwd = wanted ? undefined : packagePath();
+  for (const PATH of wanted ? [process.env.PATH] : pathsToSearch()) {
+    const options = { cwd, env: { ...process.env, ...isolatingVariables(), PATH }, windowsHide: true };
+    for (const candidate of wanted ? [wanted] : CANDIDATES) {
+      // Every `dsc verify` gets here, and loading execa would take longer than asking.
+      const asking = promisify(execFile)(candidate, [...ISOLATED, '-c', PRINT_PATH_AND_VERSION], options);
+      const result = await asking.catch(() => undefined);
+      const [path, version] = result?.stdout.split(/\r?\n/) ?? [];
+      const [major = 0, minor = 0] = version?.split('.').map(Number) ?? [];
+      if (path && version && (major > 3 || (major === 3 && minor >= leastMinor))) return { path, version };
+    }
   }
   throw new UserError(`dsc found no Python 3.${leastMinor} or newer.`, {
     code: 'python-missing',

@@ -43,7 +43,7 @@ lambda path, text: header + marshal.dumps(compile(text.to_bytes(), path, "exec")
 export async function pythonFiles(): Promise<Map<string, Uint8Array>> {
   const python = await pythonEnvironment(() => {});
   const findPackages = 'import sysconfig; print(sysconfig.get_path("purelib"))';
-  const installed = (await execa(python, ['-X', 'utf8', '-c', findPackages])).stdout;
+  const installed = (await execa(python, ['-I', '-X', 'utf8', '-c', findPackages])).stdout;
   const packages = { ...read(installed, '**/*.py'), ...read(packagePath('python'), 'simulation/**/*.py') };
   const large = { 'pyodide.asm.wasm': ofPyodide('pyodide.asm.wasm'), ...(await cachedArchives(packages)) };
   const sizes = Object.entries(large).map(([name, { length }]) => [name, length]);

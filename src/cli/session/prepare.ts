@@ -5,7 +5,7 @@ import { buildMissingBook, renderedBook } from '../../book/mdbook/mdbook.ts';
 import { LANGUAGE_NAMES, type Language } from '../../course/lessons/languages.ts';
 import { pin } from '../../machine/files/prune-cache.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { environmentOf, findPython, hasPackages, pythonEnvironment } from '../../machine/python.ts';
+import { environmentOf, findPython, pythonEnvironment } from '../../machine/python.ts';
 import { hasSignals } from '../../machine/system.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { UserError } from '../../machine/user-error.ts';
@@ -69,8 +69,6 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
 
 /** Pins the environment, because the class might be months away. */
 async function preparePython(report: Report): Promise<void> {
-  // If the packages are damaged, this makes the next line install them again.
-  await hasPackages();
   await pin(environmentOf(await pythonEnvironment(report)));
 }
 

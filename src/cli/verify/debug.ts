@@ -9,7 +9,7 @@ import { programFile } from '../../machine/bundle/programs.ts';
 import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { printable } from '../../machine/printable.ts';
-import { pythonEnvironment } from '../../machine/python.ts';
+import { isolatingVariables, pythonEnvironment } from '../../machine/python.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { planVerify } from '../../session/plan.ts';
 import { readResults } from '../../session/saved-results.ts';
@@ -162,7 +162,7 @@ async function runCall(
           program: await pythonEnvironment(() => {}, call.folder),
           args: ['-u', '-m', 'simulation.debugging'],
           cwd: dsc,
-          env: ENVIRONMENT,
+          env: { ...isolatingVariables(), ...ENVIRONMENT },
         }
       : { program: process.execPath, args: [programFile('debugged-call')], cwd: call.folder };
   const file = join(createTemporaryFolder('debug'), 'call');

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { courseRequirements } from '../../machine/python.ts';
 import { installNodePackages, installTypes, nodePackagePath } from './node-packages.ts';
 import { LOG_FILE } from './progress-log.ts';
 import type { Track } from './track.ts';
@@ -24,16 +25,16 @@ export async function editorFiles({ work }: Track): Promise<GivenFile[]> {
   const optional = {
     functions: {
       'tsconfig.json': json({ ...TSCONFIG, include: ['typescript'] }),
-      'pyproject.toml': PYPROJECT,
+      'pyproject.toml': pyproject(),
       'README.md': README,
       // These let VS Code debug `dsc verify --debug`, in either language.
       '.vscode/launch.json': json(LAUNCH),
       '.vscode/debug_dsc.py': DEBUG_DSC,
     },
-    fix: { 'tsconfig.json': json({ ...TSCONFIG, include: ['typescript'] }), 'pyproject.toml': PYPROJECT },
+    fix: { 'tsconfig.json': json({ ...TSCONFIG, include: ['typescript'] }), 'pyproject.toml': pyproject() },
     program: {
       'tsconfig.json': json({ ...TSCONFIG, exclude: ['backups'] }),
-      'pyproject.toml': PYPROJECT.replace(/^.*"python"\]\n/gm, ''),
+      'pyproject.toml': pyproject().replace(/^.*"python"\]\n/gm, ''),
       'README.md': README_FROM_SCRATCH,
     },
   };
@@ -127,10 +128,12 @@ with tempfile.TemporaryDirectory() as folder:
         importlib.import_module("simulation.debugging")
 `;
 
-const PYPROJECT = `[project]
+const pyproject = () => `[project]
 name = "dsc-course"
 version = "0.1.0"
 requires-python = ">=3.11"
+# These are for editors and uv. Your nodes get the packages in their requirements.txt.
+dependencies = ["${courseRequirements().join('", "')}"]
 
 [tool.pyright]
 include = ["python"]
@@ -147,7 +150,6 @@ line-length = 110
 unfixable = ["F401"]
 `;
 
-/** `.venv` is a link, which a pattern that ends in a slash wouldn't match. */
 const GITIGNORE = `node_modules/
 .venv
 __pycache__/

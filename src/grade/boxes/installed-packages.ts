@@ -4,7 +4,7 @@ import { chmod, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createTemporaryFolder, removeFolder, writeTree } from '../../machine/files/files.ts';
 import { runInstaller } from '../../machine/installer.ts';
-import { inEnvironment } from '../../machine/python.ts';
+import { inEnvironment, isolatingVariables } from '../../machine/python.ts';
 import { buildSharedImage } from '../../stack/docker/build.ts';
 import type { Engine } from '../../stack/docker/engine.ts';
 import { hasImage } from '../../stack/docker/listing.ts';
@@ -98,12 +98,12 @@ export class PackageFolders {
     if (this.#complete.has(folder)) return variables;
     // Acts can run as other users, who have to read all of this.
     await chmod(this.#parent, 0o755);
+    const env = { ...isolatingVariables(), ...variables };
     const umask = process.umask(0o022);
     try {
       await removeFolder(folder);
       await writeTree(folder, new Map(Object.entries(files)));
-      for (const command of commands)
-        await runInstaller(command, join(folder, manifest), { env: variables, signal });
+      for (const command of commands) await runInstaller(command, join(folder, manifest), { env, signal });
     } finally {
       process.umask(umask);
     }

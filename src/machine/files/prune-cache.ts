@@ -1,10 +1,11 @@
 /** Keeps dsc's cache from growing forever. Whatever is removed here is made again when it's needed. */
+import { hash } from 'node:crypto';
 import { existsSync, lstatSync, readdirSync, rmSync } from 'node:fs';
-import { mkdir, readdir, realpath, stat, utimes, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { mkdir, readdir, realpath, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { temporaryName } from './atomic-write.ts';
 import { cacheFolders } from './cache-folder.ts';
-import { move, removeFolder } from './files.ts';
+import { move, readJson, removeFolder } from './files.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
@@ -12,11 +13,27 @@ const DAY_MS = 24 * HOUR_MS;
 /** Downloading again needs a network, so an unused download is kept for the length of a school term, ms. */
 const DOWNLOAD_KEPT_MS = 120 * DAY_MS;
 
+/** After a `requirements.txt` has changed, its old environment is kept for this long, in case the change is undone, ms. */
+const UNNEEDED_KEPT_MS = DAY_MS;
+
 /** These are tighter, because compiling a file again takes only a few ms. */
 const COMPILED_LIMITS = { unusedMs: 30 * DAY_MS, bytes: 100 * 2 ** 20, files: 5_000 };
 
 /** Python environments, mdBook, and the archives for Python in pages. */
 const DOWNLOAD = /^(python-[\da-f-]+|mdbook-[\d.]+|pyodide)$/;
+
+/** The Python environments for learners' own lists of packages. */
+const FOR_A_LIST = /^python-[\da-f]+-[\da-f]+$/;
+
+/** A folder with a `Need` for each such list. */
+const NEEDS = 'needs';
+
+interface Need {
+  /** The path of a `requirements.txt`. */
+  list: string;
+  /** The name of its environment. */
+  download: string;
+}
 
 /** A file that's written each time the cache is pruned. */
 const PRUNED = 'pruned';
@@ -31,6 +48,26 @@ const TRASH = 'trash';
 export async function markUsed(folder: string): Promise<void> {
   const now = new Date();
   await utimes(folder, now, now).catch(() => {});
+}
+
+/**
+ * Notes which environment a list of packages needs now, in place of the one before. A read-only cache isn't an error.
+ * @param list the path of a `requirements.txt`
+ * @param folder the environment; undefined if the list needs none of its own
+ */
+export async function markNeededBy(list: string, folder: string | undefined): Promise<void> {
+  const name = hash('sha256', list).slice(0, 16);
+  for (const file of cacheFolders(NEEDS, name)) await rm(file, { force: true }).catch(() => {});
+  if (folder === undefined) return;
+  const need: Need = { list, download: basename(await realpath(folder)) };
+  const needs = join(dirname(folder), NEEDS);
+  await mkdir(needs, { recursive: true }).catch(() => {});
+  await writeFile(join(needs, name), JSON.stringify(need)).catch(() => {});
+}
+
+/** Whether `pin` was called for this download. */
+export function isPinned(folder: string): boolean {
+  return existsSync(join(folder, PINNED));
 }
 
 /** Keeps a download in the cache, no matter how long it goes unused. A read-only cache isn't an error. */
@@ -84,20 +121,39 @@ function pruneCompiled(folder: string): void {
 
 async function pruneDownloads(cache: string, findInUse: () => Promise<readonly string[]>): Promise<void> {
   const downloads = (await readdir(cache)).filter((name) => DOWNLOAD.test(name));
+  const needed = await findNeeded(cache);
   for (const folder of downloads.map((name) => join(cache, name))) {
-    if (!(await isUnused(folder, findInUse))) continue;
+    if (!(await isUnused(folder, needed, findInUse))) continue;
     await mkdir(join(cache, TRASH), { recursive: true });
     await move(folder, join(cache, TRASH, temporaryName(basename(folder))));
   }
   await removeFolder(join(cache, TRASH));
 }
 
+/** The names of the environments that lists of packages need. Forgets the lists that no longer exist. */
+async function findNeeded(cache: string): Promise<string[]> {
+  const needed: string[] = [];
+  for (const name of await readdir(join(cache, NEEDS)).catch(() => [])) {
+    const file = join(cache, NEEDS, name);
+    const need = await readJson<Need>(file, ({ list }) => existsSync(list));
+    if (need) needed.push(need.download);
+    else await rm(file, { force: true });
+  }
+  return needed;
+}
+
 /** @param folder can be a link to another download, and is then kept as long as that one is */
-async function isUnused(folder: string, findInUse: () => Promise<readonly string[]>): Promise<boolean> {
+async function isUnused(
+  folder: string,
+  needed: readonly string[],
+  findInUse: () => Promise<readonly string[]>,
+): Promise<boolean> {
   if (!existsSync(folder)) return true;
-  const isOld = async () => Date.now() - (await stat(folder)).mtimeMs > DOWNLOAD_KEPT_MS;
-  if (existsSync(join(folder, PINNED)) || !(await isOld())) return false;
+  const name = basename(await realpath(folder));
+  const keptMs = FOR_A_LIST.test(name) && !needed.includes(name) ? UNNEEDED_KEPT_MS : DOWNLOAD_KEPT_MS;
+  const isOld = async () => Date.now() - (await stat(folder)).mtimeMs > keptMs;
+  if (isPinned(folder) || !(await isOld())) return false;
   const inUse = await findInUse();
   // Another command might have begun to use it in the meantime.
-  return !inUse.includes(basename(await realpath(folder))) && isOld();
+  return !inUse.includes(name) && isOld();
 }

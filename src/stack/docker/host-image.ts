@@ -165,7 +165,7 @@ const PIP_FOLDER = 'usr/local/lib/pip';
 
 /** Contains this machine's Python, its standard library, and pip. */
 async function hostPythonImage(report: Report): Promise<HostImage> {
-  const { stdout } = await execa(await pythonEnvironment(report), ['-c', ASK_PYTHON]);
+  const { stdout } = await execa(await pythonEnvironment(report), ['-I', '-c', ASK_PYTHON]);
   const python = JSON.parse(stdout) as PythonPaths;
   return {
     name: `dsc-base-python:${python.version}-${await fingerprint(python.executable)}`,

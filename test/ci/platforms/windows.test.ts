@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
@@ -72,6 +73,7 @@ describe('on Windows, a course in TypeScript', () => {
 
 test('on Windows, a course in Python is shown the line of an endless loop, and leaves no process behind', async () => {
   const { course, dsc } = await startCourse(wine, SESSION, 'py');
+  expect(existsSync(join(course, '.venv/Lib/site-packages/dsc.pth'))).toBe(true);
   await writeSolution(course, SESSION);
   await replaceIn(
     join(course, 'python/workqueue/broker.py'),

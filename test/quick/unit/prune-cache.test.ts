@@ -1,8 +1,8 @@
-import { mkdir, readdir, symlink, truncate, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rm, symlink, truncate, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { cacheFolder } from '../../../src/machine/files/cache-folder.ts';
-import { markUsed, pin, pruneCache } from '../../../src/machine/files/prune-cache.ts';
+import { markNeededBy, markUsed, pin, pruneCache } from '../../../src/machine/files/prune-cache.ts';
 import { environmentsInUse, recordEnvironment } from '../../../src/stack/process/environments.ts';
 import { registerStack, unregisterStack } from '../../../src/stack/registry.ts';
 import { dsc } from '../../support/dsc.ts';
@@ -43,6 +43,25 @@ test('a command removes downloads that have gone unused for months, and nothing 
   await download('someone-elses', 200);
   expect((await dsc(['list'], await temporaryFolder())).exitCode).toBe(0);
   expect(await downloads()).toEqual(['python-0b', 'python-0c', 'someone-elses']);
+});
+
+test('the environment for a requirements.txt goes a day after no such file needs it', async () => {
+  const folder = await temporaryFolder();
+  const need = async (list: string, name: string | undefined, daysAgo = 2) => {
+    await writeFile(join(folder, list), '');
+    await markNeededBy(join(folder, list), name && (await download(name, daysAgo)));
+  };
+  await need('changed', 'python-0a-01');
+  await need('changed', 'python-0a-02', 0);
+  await need('changed', 'python-0a-03', 60);
+  await need('shared', 'python-0a-04');
+  await need('emptied', 'python-0a-04');
+  await need('emptied', 'python-0a-05');
+  await need('emptied', undefined);
+  await need('deleted', 'python-0a-06');
+  await rm(join(folder, 'deleted'));
+  await pruneCache(environmentsInUse);
+  expect(await downloads()).toEqual(['python-0a-02', 'python-0a-03', 'python-0a-04']);
 });
 
 test('a pinned environment stays, and a link stays as long as its target does', async () => {
