@@ -15,11 +15,12 @@ export async function git(cwd: string, ...words: string[]): Promise<string> {
   return (await execa('git', [...IDENTITY, ...words], { cwd })).stdout;
 }
 
-/** Commits everything, in a new repository if there's none. */
+/** Commits everything to `main`, in a new repository if there's none. */
 export async function commit(folder: string): Promise<void> {
-  await git(folder, 'init', '--initial-branch=main');
+  await git(folder, 'init');
   await git(folder, 'add', '--all');
   await git(folder, 'commit', '--allow-empty', '--message=Work');
+  await git(folder, 'branch', '-M', 'main');
 }
 
 /**

@@ -21,9 +21,10 @@ import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { writeEmptyProgram } from './empty-programs.ts';
 import { incidentFiles } from './incident-files.ts';
+import { makeOwnRepository } from './own-repository.ts';
 import { FORMAT, type Progress, readProgress, updateProgress } from './progress.ts';
 import { exercisePaths, trackOf } from './track.ts';
-import { stateFolder } from './workspace.ts';
+import { courseFolderOf, stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
 
 export interface ScaffoldOptions {
@@ -101,6 +102,7 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
   if (!existsSync(composeFile(workspace, lesson))) {
     await cp(composeFile(packagePath(), lesson), composeFile(workspace, lesson));
   }
+  await makeOwnRepository(courseFolderOf(workspace), 'existing');
   await fillNodeModules(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
   if (!(await otherVersion(workspace))) await rememberInstallation(workspace);

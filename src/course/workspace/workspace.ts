@@ -2,11 +2,12 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, realpath } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { folderIdentity, readJson } from '../../machine/files/files.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Language } from '../lessons/languages.ts';
+import { makeOwnRepository } from './own-repository.ts';
 import { inferIncident, MANIFEST_FILE, type Progress, readProgress, updateProgress } from './progress.ts';
 import { LOG_FILE } from './progress-log.ts';
 
@@ -73,7 +74,8 @@ export async function requireWorkspace(from: string): Promise<string> {
 }
 
 /**
- * Creates a workspace that has no files of any session yet, unless there already is one.
+ * Creates a workspace that has no files of any session yet, unless there already is one. Usually, that's also
+ * a git repository (see `makeOwnRepository`).
  * @returns its absolute path without symbolic links
  * @throws UserError `folder-in-use` if the folder contains another project
  */
@@ -89,12 +91,25 @@ export async function createWorkspace(
   }
   await mkdir(directory, { recursive: true });
   const workspace = await realpath(directory);
+  await makeOwnRepository(courseFolderOf(workspace), isNew ? 'new' : 'existing');
   await updateProgress(workspace, (progress) => {
     if (isNew) progress.languages = [...languages];
     if (isNew && fromScratch) progress.fromScratch = true;
     if (incident) progress.incident = incident;
   });
   return workspace;
+}
+
+/**
+ * The folder with all of a learner's work: the workspace itself, unless it's in the usual place for building from
+ * scratch, or for an incident. The guided course doesn't have to be there yet.
+ */
+export function courseFolderOf(workspace: string): string {
+  const parent = dirname(workspace);
+  if (basename(parent) === ON_CALL_FOLDER && isWorkspace(dirname(parent)))
+    return courseFolderOf(dirname(parent));
+  const isInCourse = isWorkspace(parent) || basename(parent) === DEFAULT_FOLDER;
+  return basename(workspace) === FROM_SCRATCH_FOLDER && isInCourse ? parent : workspace;
 }
 
 /** The folder with the learner's code in one language. */
