@@ -52,7 +52,7 @@ import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
-import { describeChangedFiles } from '../session/changed-files.ts';
+import { describeChangedFiles, withEdits } from '../session/changed-files.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
 import { type BookBeside, nextSteps, welcome } from '../session/welcome.ts';
 
@@ -208,7 +208,7 @@ async function startInWorkspace(
         context,
       )),
     );
-  if (written.replaced.length > 0 && context.isTTY && !options.json) {
+  if (withEdits(written, 'replaced').length > 0 && context.isTTY && !options.json) {
     // On a small screen, the details have scrolled away by now.
     context.say(
       context.paint.yellow('dsc replaced files that you had changed (see above). Yours are in backups/.'),

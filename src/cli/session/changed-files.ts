@@ -2,14 +2,17 @@ import { join } from 'node:path';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
 import { unbroken } from '../output/paragraph.ts';
 
-/** After a formatter, there can be dozens. */
+/** How many files a sentence names. It counts the rest. */
 const MOST_NAMED = 4;
 
 /**
  * Sentences about what became of the files that the learner had changed. None if they're all as they were.
  * @param here the course folder's path, as a person would type it
  */
-export function describeChangedFiles({ merged, replaced, backup }: Scaffolded, here: string): string[] {
+export function describeChangedFiles(written: Scaffolded, here: string): string[] {
+  const { reformatted, backup } = written;
+  const merged = withEdits(written, 'merged');
+  const replaced = withEdits(written, 'replaced');
   const sentences: string[] = [];
   if (merged.length > 0) sentences.push(`dsc updated ${someOf(merged)}, and kept your changes.`);
   if (replaced.length > 0) {
@@ -17,8 +20,17 @@ export function describeChangedFiles({ merged, replaced, backup }: Scaffolded, h
       `dsc replaced ${someOf(replaced)}. The course needs different code there, and your changes couldn't be merged into it.`,
     );
   }
+  if (reformatted.length > 0) {
+    const files = reformatted.length === 1 ? '1 file' : `${reformatted.length} files`;
+    sentences.push(`dsc updated ${files} in which only the formatting had changed.`);
+  }
   if (backup) sentences.push(`Your earlier files are in ${unbroken(join(here, backup))}`);
   return sentences;
+}
+
+/** The files with this outcome that the learner had edited, rather than only formatted. */
+export function withEdits(written: Scaffolded, outcome: 'merged' | 'replaced'): string[] {
+  return written[outcome].filter((path) => !written.reformatted.includes(path));
 }
 
 /** `a, b, c, d, and 3 more` */

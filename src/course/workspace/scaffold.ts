@@ -20,6 +20,7 @@ import { rememberInstallation, withDscCommand } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { writeEmptyProgram } from './empty-programs.ts';
+import { isOnlyReformatted } from './formatting.ts';
 import { incidentFiles } from './incident-files.ts';
 import { makeOwnRepository } from './own-repository.ts';
 import { FORMAT, type Progress, readProgress, updateProgress } from './progress.ts';
@@ -124,14 +125,15 @@ export async function reset(
   return scaffold(workspace, lesson, languages, { ...options, fresh: true });
 }
 
-/** The provided files that a session uses and the learner has changed, by their paths in the workspace. */
+/** The provided files that a session uses and the learner has edited, by their paths in the workspace. */
 export async function editedProvidedFiles(workspace: string, lesson: Lesson): Promise<string[]> {
   const progress = await readProgress(workspace);
   const parts = progress.languages.map((language) => ({ lesson, language }));
   const edited: string[] = [];
   for (const { path, content, role } of await filesOf(parts, progress, packagePath())) {
     if (role.kind !== 'provided') continue;
-    if ((await readText(join(workspace, path))) !== content) edited.push(path);
+    const present = (await readText(join(workspace, path))) ?? '';
+    if (!isOnlyReformatted(present, content)) edited.push(path);
   }
   return edited;
 }

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { readJson, readText } from '../../machine/files/files.ts';
 import type { Backup } from './backup.ts';
+import { isOnlyReformatted } from './formatting.ts';
 import { readProgress, updateProgress } from './progress.ts';
 import { install, type Reconciled, type Role, reconcile } from './reconcile.ts';
 import { stateFolder } from './workspace.ts';
@@ -31,6 +32,8 @@ export interface WrittenFiles {
   merged: string[];
   /** Now without the learner's changes. The backup has their version. */
   replaced: string[];
+  /** Those of `merged` and `replaced` in which only the formatting had changed. */
+  reformatted: string[];
 }
 
 /**
@@ -47,14 +50,26 @@ export async function writeFiles(
   const originalsFile = stateFolder(workspace, 'originals.json');
   const areTexts = (value: object) => Object.values(value).every((text) => typeof text === 'string');
   const originals = { ...(await readJson<Record<string, string>>(originalsFile, areTexts)) };
-  const written: WrittenFiles = { created: [], updated: [], kept: [], merged: [], replaced: [] };
+  const written: WrittenFiles = {
+    created: [],
+    updated: [],
+    kept: [],
+    merged: [],
+    replaced: [],
+    reformatted: [],
+  };
   for (const file of files) {
     const { path } = file;
     const target = join(workspace, path);
     await mkdir(dirname(target), { recursive: true });
     await removeLeftovers(target);
-    const outcome = await decide(file, await readText(target), shipped[path], originals[path]);
-    if (outcome.action === 'merged' || outcome.action === 'replaced') await backup.copy(path);
+    const present = await readText(target);
+    const outcome = await decide(file, present, shipped[path], originals[path]);
+    if (present !== undefined && (outcome.action === 'merged' || outcome.action === 'replaced')) {
+      await backup.copy(path);
+      const ours = [originals[path] ?? file.content, ...((await file.versions?.()) ?? [])];
+      if (ours.some((text) => isOnlyReformatted(present, text))) written.reformatted.push(path);
+    }
     if (outcome.action !== 'kept') await atomicWrite(target, outcome.text, file.mode);
     written[outcome.action].push(path);
     if (outcome.base === undefined) continue;

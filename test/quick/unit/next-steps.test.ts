@@ -202,6 +202,7 @@ test.each<[string, number, Language[], string[], string]>([
     kept,
     merged: [],
     replaced: [],
+    reformatted: [],
     backup: undefined,
     ignored: [],
   };
