@@ -1,8 +1,11 @@
-import { closeSync, openSync, readSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 
 /** Files that no node writes. Others can be code, too. */
 const CODE =
   /(\.([cm]?[jt]s|py|go|rs|java|kt|scala|cs|[ch](pp)?|cc|rb|php|exs?|erl|hs|ml|swift|zig|sh|toml|ya?ml)|Dockerfile|Makefile)$/;
+
+/** The name under which a tool writes a source file before it renames it: `retry.ts.new`, `retry.py___jb_tmp___`. */
+const TEMPORARY = /\.([cm]?[jt]s|py|go|rs|java)[._][^\\/]+$/;
 
 /**
  * Tells a learner's saves from what nodes write next to their code, which would start one run after another. A name
@@ -18,10 +21,10 @@ export class Saves {
     this.#isRunning = true;
   }
 
-  /** @returns the files whose changes don't count until the next run */
+  /** @returns the files whose changes don't count until the next run. A tool's temporary files are gone by now. */
   endRun(): string[] {
     this.#isRunning = false;
-    return [...this.#data];
+    return [...this.#data].filter((file) => existsSync(file));
   }
 
   /**
@@ -29,10 +32,11 @@ export class Saves {
    * @param changed absolute paths of files that have just changed
    */
   among(changed: readonly string[]): string[] {
-    for (const file of changed) {
+    const lasting = changed.filter((file) => CODE.test(file) || !TEMPORARY.test(file));
+    for (const file of lasting) {
       if (this.#isRunning && !CODE.test(file) && !isScript(file)) this.#data.add(file);
     }
-    return changed.filter((file) => !this.#data.has(file));
+    return lasting.filter((file) => !this.#data.has(file));
   }
 }
 

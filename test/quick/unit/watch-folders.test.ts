@@ -162,14 +162,25 @@ test('from scratch, a folder that comes later is watched for sources in any lang
 });
 
 test("any change is a save, unless it isn't clearly code and also came during the latest run", async () => {
-  const script = join(await temporaryFolder(), 'server');
+  const folder = await temporaryFolder();
+  const [script, state] = [join(folder, 'server'), join(folder, 'state.json')];
   await writeFile(script, '#!/bin/sh\n');
+  await writeFile(state, '{}');
   const saves = new Saves();
   saves.beginRun();
-  expect(saves.among(['state.json', 'wal', 'main.go', script])).toEqual(['main.go', script]);
-  expect(saves.endRun()).toEqual(['state.json', 'wal']);
-  expect(saves.among(['state.json', 'config.json'])).toEqual(['config.json']);
+  expect(saves.among([state, 'main.go', script])).toEqual(['main.go', script]);
+  expect(saves.endRun()).toEqual([state]);
+  expect(saves.among([state, 'config.json'])).toEqual(['config.json']);
   saves.beginRun();
   saves.endRun();
-  expect(saves.among(['state.json'])).toEqual(['state.json']);
+  expect(saves.among([state])).toEqual([state]);
+});
+
+test("a tool's temporary file is neither a save nor a node's data", async () => {
+  const saves = new Saves();
+  const changed = ['retry.ts.new', 'retry.py___jb_tmp___', 'retry.ts.tmp.41', 'retry.js.ts'];
+  expect(saves.among(changed)).toEqual(['retry.js.ts']);
+  saves.beginRun();
+  saves.among([join(await temporaryFolder(), 'sedvxHVKm')]);
+  expect(saves.endRun()).toEqual([]);
 });
