@@ -15,7 +15,7 @@ import tempfile
 import traceback
 import warnings
 from collections.abc import Callable, Sequence
-from types import FrameType
+from types import FrameType, ModuleType
 from typing import IO, Any, NoReturn
 
 from simulation.alone import Alone
@@ -30,6 +30,7 @@ from simulation.identity import number_objects
 from simulation.loading import find_shadowing, load_in_advance
 from simulation.other_loops import replace_other_loops
 from simulation.output import Output
+from simulation.packages import direct_package, package_of
 from simulation.sources import use_sources
 from simulation.unsimulated import Guard
 from simulation.values import NotCallable, read_floats
@@ -264,18 +265,20 @@ class Node:
         """Starts the watchdog and the guard.
 
         Args:
-            leave: Called with what isn't simulated, and the file and line that use it. `True` follows if
-                it took the watchdog to find that out.
+            leave: Called with what isn't simulated, and the file and line that use it. Details can follow:
+                `hasBlocked` if it took the watchdog to find that out, and `package` if it happened inside one.
         """
 
-        def report(what: str, *has_blocked: bool) -> NoReturn:
-            leave(what, *self._learners_place(sys._getframe()), *has_blocked)
+        def report(what: str, **details: object) -> NoReturn:
+            if package := self._running_package(sys._getframe()):
+                details["package"] = package
+            leave(what, *self._learners_place(sys._getframe()), *([details] if details else []))
 
         def on_busy(frame: FrameType | None) -> None:
             # A real thread wouldn't hold up the others.
             report("a thread that keeps running") if self._blocking.is_in_thread else on_endless(frame)
 
-        watchdog = self._start_watchdog(outbox, on_busy, lambda _: report(BLOCKS, True))
+        watchdog = self._start_watchdog(outbox, on_busy, lambda _: report(BLOCKS, hasBlocked=True))
         self._guard.report = report
         return watchdog
 
@@ -325,6 +328,28 @@ class Node:
                 return file.removeprefix(self._folder + os.sep).replace(os.sep, "/"), frame.f_lineno
             frame = frame.f_back
         return None, None
+
+    def _running_package(self, frame: FrameType | None) -> str | None:
+        """The learner's package that led to this frame, unless their own code is nearer to it."""
+        running = []
+        while frame is not None and not self._is_learners(frame.f_code.co_filename):
+            if package := package_of(frame.f_code.co_filename):
+                running.append(package)
+            frame = frame.f_back
+        if not running:
+            return None
+        files = [
+            vars(module).get("__file__")
+            for module in list(sys.modules.values())
+            if type(module) is ModuleType
+        ]
+        own_files = [file for file in files if file and self._is_learners(file)]
+        # The guard would take the search for something that the program does.
+        report, self._guard.report = self._guard.report, None
+        try:
+            return direct_package(running, own_files)
+        finally:
+            self._guard.report = report
 
     def _is_learners(self, file: str) -> bool:
         is_inside = self._folder != "" and file.startswith(self._folder + os.sep)

@@ -227,7 +227,7 @@ class EverydayCode(unittest.TestCase):
 
 
 class Leaving(unittest.TestCase):
-    def assert_leaves(self, what: str, line: int, file: str = "learner.py", *more: bool) -> None:
+    def assert_leaves(self, what: str, line: int, file: str = "learner.py", *more: object) -> None:
         self.assertEqual(in_a_node()[0], ["unsimulated", what, file, line, *more])
         self.assertEqual(host.call("learner", "work").get("unsimulated"), [what, file, line, *more])
 
@@ -274,7 +274,9 @@ class Leaving(unittest.TestCase):
 
         def test_follows_a_call_that_blocks_and_dsc_hears_from_it_until_then(self) -> None:
             write("import simulation.watchdog as w; w.MAX_IDLE_CHECKS = 2", "os.read(os.pipe()[0], 1)")
-            self.assert_leaves("a call that blocks outside the simulation", BODY, "learner.py", True)
+            self.assert_leaves(
+                "a call that blocks outside the simulation", BODY, "learner.py", {"hasBlocked": True}
+            )
             node = host.start()
             node.turn()
             self.assertTrue(node.line.startswith(b" "), node.line)

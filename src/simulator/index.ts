@@ -69,4 +69,4 @@ export type { Callable, Caller, PythonHost, PythonProgram } from './python/progr
 export type { MakeNode, Recording, StateChange } from './runtime.ts';
 export { EPOCH } from './world/clock.ts';
 export { type CompiledProgram, PARAMETERS } from './world/program-process.ts';
-export { LeftSimulation, type Place, type Unsimulated, World } from './world/world.ts';
+export { type LeavingDetails, LeftSimulation, type Place, type Unsimulated, World } from './world/world.ts';

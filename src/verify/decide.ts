@@ -104,7 +104,7 @@ export function conclude(
     const result = decidingResult(resultIn(virtual, promise), resultIn(live, promise), track);
     if (!result) return resultOf(promise, virtual ? NOT_REACHED : LEFT_OUT, languages);
     const isExcused = live && track.simulation === 'optional' && isNotJudged(result.outcome, 'not-simulated');
-    if (!isExcused) return result;
+    if (!isExcused) return track.simulation === 'optional' ? withPackagesAllowed(result) : result;
     // While the learner is stuck at a stage, the limits of later stages would only distract.
     const isStuck = hasProblem(live) && !wanted.all;
     return { ...result, outcome: isStuck ? NOT_REACHED : notShownLive(promise) };
@@ -123,6 +123,15 @@ export function conclude(
     notSimulated: virtual && notJudgedIn(virtual).find(({ reason }) => reason === 'not-simulated')?.why,
     ...(virtual?.comparison && { comparison: virtual.comparison }),
   };
+}
+
+/** If the track doesn't require a simulation, a package that can't be simulated is no reason to change anything. */
+function withPackagesAllowed(result: CheckResult): CheckResult {
+  const { outcome } = result;
+  if (outcome.kind !== 'not-judged' || outcome.package === undefined) return result;
+  const next =
+    "That's fine, and you can keep it: dsc verify judges your program on live nodes, and you can pass there.";
+  return { ...result, outcome: { ...outcome, next } };
 }
 
 /** The outcome of a promise that only a simulation could confirm. */

@@ -109,6 +109,8 @@ export interface NotJudged {
   why: string;
   /** What to do, if the learner's code is the reason. */
   next?: string | undefined;
+  /** Set if one of the learner's packages is the reason. */
+  package?: string;
 }
 
 export const NOT_REACHED: NotJudged = {

@@ -106,6 +106,8 @@ export class Checklist {
         this.#hasLeftSimulation = true;
         this.#printLine(result);
         print(paint.dim(paragraph('    ', outcome.why, width)));
+        if (this.#plan.acts === 'both' && this.#plan.target.track.simulation === 'optional')
+          print(paint.dim(paragraph('    ', "That's fine: you can pass on live nodes alone.", width)));
         break;
       default:
         this.#printLine(result);

@@ -19,6 +19,7 @@ import { Socket } from '../world/socket.ts';
 import type { Place, Unsimulated, World } from '../world/world.ts';
 import { completeClass, HARMLESS_MODULES, withinBounds } from './boundary.ts';
 import { nodeBuiltInsOf } from './built-ins.ts';
+import { directPackage, packageOf } from './direct-package.ts';
 import {
   atomicsOf,
   consoleOf,
@@ -30,7 +31,7 @@ import {
 } from './everyday.ts';
 import { runningNode } from './host.ts';
 import type { Program } from './program.ts';
-import { currentPlace, mapStackTraces } from './stack-traces.ts';
+import { currentPlaces, mapStackTraces } from './stack-traces.ts';
 
 const require = createRequire(import.meta.url);
 
@@ -116,9 +117,21 @@ export class NodeProcess extends ProgramProcess {
     this.after(IDLE_POLL_MS, exitIfIdle);
   }
 
-  override leave(what: string, place: Place | undefined = currentPlace()): never {
-    if (!this.world.unsimulated) tellLeaving({ node: this.name, what, ...(place && { place }) });
-    return super.leave(what, place);
+  override leave(what: string, place?: Place): never {
+    if (!this.world.unsimulated) {
+      this.world.unsimulated = { node: this.name, what, ...this.#causeOf(place ? [place] : currentPlaces()) };
+      tellLeaving(this.world.unsimulated);
+    }
+    return super.leave(what);
+  }
+
+  /** The learner's innermost line, and the package that's running inside of it, if any. @param calls innermost first */
+  #causeOf(calls: readonly Place[]): Pick<Unsimulated, 'place' | 'package'> {
+    const place = calls.find(({ file }) => !packageOf(file));
+    const inside = place ? calls.slice(0, calls.indexOf(place)) : calls;
+    const running = inside.flatMap(({ file }) => packageOf(file) ?? []);
+    const name = directPackage(this.folder, running);
+    return { ...(place && { place }), ...(name && { package: name }) };
   }
 
   protected surroundings(common: Record<string, unknown>): Surroundings {

@@ -22,17 +22,16 @@ export function placeIn(program: Program, line: number): Place | undefined {
   return origin && { file: origin.file, line: origin.line };
 }
 
-/** The place in the learner's own code that's running now. Undefined if other code is running. */
-export function currentPlace(): Place | undefined {
-  const { prepareStackTrace } = Error;
+/** The program's calls that are running now, innermost first. They include those in its packages. */
+export function currentPlaces(): Place[] {
+  const { prepareStackTrace, stackTraceLimit } = Error;
   Error.prepareStackTrace = (_error, calls) => calls;
+  Error.stackTraceLimit = Number.POSITIVE_INFINITY;
   const calls = new Error().stack as unknown as NodeJS.CallSite[];
-  Error.prepareStackTrace = prepareStackTrace;
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
   // WebKit never calls that function.
-  if (!Array.isArray(calls)) return undefined;
-  const places = calls.flatMap((call) => originOf(call) ?? []);
-  const { file, line } = places.find((place) => !place.file.includes('node_modules/')) ?? places[0] ?? {};
-  return file && line ? { file, line } : undefined;
+  if (!Array.isArray(calls)) return [];
+  return calls.flatMap((call) => originOf(call) ?? []).map(({ file, line }) => ({ file, line }));
 }
 
 /** The innermost place in the learner's own code that an error came from. Undefined if its stack has none. */

@@ -3,7 +3,7 @@ import type { ArrivedRequest, Listener } from '../world/network.ts';
 import { SimulatedProcess } from '../world/process.ts';
 import type { Scheduled } from '../world/scheduler.ts';
 import type { Socket } from '../world/socket.ts';
-import type { Unsimulated, World } from '../world/world.ts';
+import type { LeavingDetails, Unsimulated, World } from '../world/world.ts';
 import {
   ClientConnection,
   type Connection,
@@ -158,8 +158,8 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
       if (code === -SIGTERM) this.end(null, 'SIGTERM');
       else this.end(code);
     },
-    unsimulated: (what: string, file: string | null, line: number | null, hasBlocked?: true) =>
-      this.#leave({ what, ...(hasBlocked && { hasBlocked }) }, file, line),
+    unsimulated: (what: string, file: string | null, line: number | null, details?: LeavingDetails) =>
+      this.#leave({ what, ...details }, file, line),
     unsupported: (what: string, file: string | null, line: number | null) =>
       this.#leave({ what: `Python on Windows with ${what}`, isPlatformLimit: true }, file, line),
   };

@@ -9,7 +9,7 @@ export interface Driver {
 }
 
 /** Nobody knows whose fault a crash is, so it's never a failure. The last value keeps other jobs from trying again. */
-const CRASH = ['an operation that crashes or freezes Python', null, null, true];
+const CRASH = ['an operation that crashes or freezes Python', null, null, { hasBlocked: true }];
 
 let started = 0;
 

@@ -20,7 +20,12 @@ export interface Unsimulated {
   /** Set if it took seconds of real waiting to find this out. */
   hasBlocked?: true;
   place?: Place;
+  /** Set if it happened inside a package: the one that the learner knows, rather than one that it depends on. */
+  package?: string;
 }
+
+/** What Python reports about that, besides what it was and where. */
+export type LeavingDetails = Pick<Unsimulated, 'hasBlocked' | 'package'>;
 
 /** A program did something that isn't simulated, so it can only be judged on live nodes. */
 export class LeftSimulation extends Error {

@@ -1,5 +1,11 @@
 import type { Sources } from '../../course/derive/our-versions.ts';
-import { type Callable, type Caller, LeftSimulation, type Place } from '../../simulator/index.ts';
+import {
+  type Callable,
+  type Caller,
+  type LeavingDetails,
+  LeftSimulation,
+  type Place,
+} from '../../simulator/index.ts';
 import { type CallResults, type Library, mapFields, NotCallable, type TestCase } from './test-case.ts';
 
 interface Response {
@@ -7,7 +13,7 @@ interface Response {
   /** Where the last test case hangs. */
   endless?: [file: string, line: number] | [null, null];
   /** What the last test case used that isn't simulated, and where. */
-  unsimulated?: [what: string, file: string | null, line: number | null, hasBlocked?: true];
+  unsimulated?: [what: string, file: string | null, line: number | null, details?: LeavingDetails];
   notCallable?: string;
 }
 
@@ -30,9 +36,9 @@ export class PythonLibrary implements Library {
     if (!response) throw new NotCallable('Python exited');
     const { outcomes, endless, unsimulated, notCallable } = response;
     if (unsimulated) {
-      const [what, file, line, hasBlocked] = unsimulated;
+      const [what, file, line, details] = unsimulated;
       const place = file && line && { place: { file, line } };
-      throw new LeftSimulation({ node: 'node1', what, ...place, ...(hasBlocked && { hasBlocked }) });
+      throw new LeftSimulation({ node: 'node1', what, ...place, ...details });
     }
     if (notCallable !== undefined) throw new NotCallable(notCallable);
     if (endless) outcomes.at(-1)!.calls[0]!.endless = placeOf(endless);

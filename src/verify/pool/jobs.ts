@@ -89,17 +89,24 @@ export const LIVE_ONLY = 'live-only';
  * @param isFunction whether the promise is about a function, which live nodes can't judge
  */
 export function leftSimulation(
-  { node, what, place, isPlatformLimit }: Unsimulated,
+  { node, what, place, isPlatformLimit, package: name }: Unsimulated,
   isFunction = false,
 ): NotJudged {
   const line = place && `${place.file}:${place.line}`;
-  const uses = line ? `uses ${what} (${line})` : `uses ${what}`;
+  const cause = name ? `the package ${name}` : what;
+  const detail = name ? `it needs ${what}` : line;
+  const uses = detail ? `uses ${cause} (${detail})` : `uses ${cause}`;
   const why = isFunction
     ? `Your code ${uses}, so dsc can't call your functions on their own.`
     : `${node} ${uses}, which can only be judged live.`;
   if (isPlatformLimit) return { kind: 'not-judged', reason: 'platform', why };
+  const reason = isFunction ? 'not-callable' : 'not-simulated';
+  if (name) {
+    const next = `A guided session needs virtual time, so do without ${name} here. From scratch, you can use any package.`;
+    return { kind: 'not-judged', reason, why, next, package: name };
+  }
   const next = `Change ${line ?? 'your code'} to do without ${what}, so that dsc can judge every promise.`;
-  return { kind: 'not-judged', reason: isFunction ? 'not-callable' : 'not-simulated', why, next };
+  return { kind: 'not-judged', reason, why, next };
 }
 
 /** The result of a job. */

@@ -1,5 +1,5 @@
 /** Says in words what goes wrong with the reader's code in a figure. */
-import { currentPlace } from '../../simulator/node/stack-traces.ts';
+import { currentPlaces } from '../../simulator/node/stack-traces.ts';
 import type { SimulatedProcess } from '../../simulator/world/process.ts';
 import type { Place, World } from '../../simulator/world/world.ts';
 import { findError } from '../../stack/startup/printed-error.ts';
@@ -57,7 +57,7 @@ export function watchOutput(node: SimulatedProcess): void {
     size += text.length + 1;
     if (size > MAX_OUTPUT)
       stop(
-        `${node.name} prints more than this figure can take${at(currentPlace())}. Does it print in a loop?`,
+        `${node.name} prints more than this figure can take${at(currentPlaces()[0])}. Does it print in a loop?`,
       );
     lines().push(text);
     print(text);
