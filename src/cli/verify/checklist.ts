@@ -26,6 +26,8 @@ export class Checklist {
   #functions: CheckResult[] = [];
   #kept: CheckResult[] = [];
   #hasLeftSimulation = false;
+  /** When the act began, or the latest line was printed, ms. Checks run in parallel, so their own times don't add up. */
+  #lineBeganAt = 0;
 
   constructor(plan: Plan, spinner: ProgressLine, context: Context) {
     this.#plan = plan;
@@ -38,6 +40,7 @@ export class Checklist {
     switch (event.type) {
       case 'started':
         this.#printHeading(event.runtime);
+        this.#lineBeganAt = performance.now();
         this.#ids = event.checks.map(({ id }) => id);
         break;
       case 'check-started': {
@@ -62,13 +65,20 @@ export class Checklist {
   flush(): void {
     const context = this.#context;
     this.#spinner.stop();
-    if (this.#functions.length > 0) context.print(functionsLine(this.#functions, context));
+    if (this.#functions.length > 0) context.print(functionsLine(this.#functions, this.#endLine(), context));
     if (this.#kept.length > 0) {
       const lead = context.isTTY ? `  ${markOf('pass', context)}` : '';
-      context.print(`${lead} ${keptText(this.#kept, context)}`);
+      context.print(`${lead} ${keptText(this.#kept, this.#endLine(), context)}`);
     }
     this.#functions = [];
     this.#kept = [];
+  }
+
+  /** @returns how long the learner has waited for this line, ms */
+  #endLine(): number {
+    const began = this.#lineBeganAt;
+    this.#lineBeganAt = performance.now();
+    return this.#lineBeganAt - began;
   }
 
   #spin(text: string): void {
@@ -132,6 +142,7 @@ export class Checklist {
 
   #printLine(result: CheckResult): void {
     this.flush();
+    this.#endLine();
     this.#context.print(checkLine(result, this.#context));
   }
 }
@@ -149,17 +160,13 @@ function checkLine(result: CheckResult, { paint, width }: Page): string {
   );
 }
 
-function keptText(results: readonly CheckResult[], { paint }: Page): string {
-  return `${results.length} ${results.length === 1 ? 'promise' : 'promises'} kept ${paint.dim(timeOf(results))}`;
-}
-
-function timeOf(results: readonly CheckResult[]): string {
-  return seconds(results.reduce((sum, { ms }) => sum + ms, 0));
+function keptText(results: readonly CheckResult[], ms: number, { paint }: Page): string {
+  return `${results.length} ${results.length === 1 ? 'promise' : 'promises'} kept ${paint.dim(seconds(ms))}`;
 }
 
 /** A single line for all functions that work. */
-function functionsLine(results: readonly CheckResult[], { paint, width }: Page): string {
+function functionsLine(results: readonly CheckResult[], ms: number, { paint, width }: Page): string {
   const names = results.map(({ id }) => id).join(', ');
-  const text = `Your functions do what they should: ${names} ${paint.dim(unbroken(timeOf(results)))}`;
+  const text = `Your functions do what they should: ${names} ${paint.dim(unbroken(seconds(ms)))}`;
   return paragraph(`  ${markOf('pass', { paint })} `, text, width);
 }
