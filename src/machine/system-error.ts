@@ -1,3 +1,4 @@
+import { howToReinstall } from './installation.ts';
 import { UserError } from './user-error.ts';
 
 /**
@@ -62,6 +63,14 @@ export function asUserError(error: unknown): UserError | undefined {
     return new UserError('The current folder no longer exists.', {
       code: 'folder-gone',
       fix: 'cd into another folder, and then run the command again.',
+      cause: error,
+    });
+  }
+  if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') {
+    return new UserError("dsc isn't completely installed.", {
+      code: 'incomplete-installation',
+      why: error.message.split('\n')[0] ?? '',
+      fix: howToReinstall(),
       cause: error,
     });
   }

@@ -3,6 +3,7 @@ import { freemem, machine, release, type } from 'node:os';
 import { relative } from 'node:path';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
+import { howToReinstall, missingPackages } from '../../machine/installation.ts';
 import { isBundled, packagePath } from '../../machine/package-root.ts';
 import { findPython, hasPackages } from '../../machine/python.ts';
 import { shellWord } from '../../machine/shell-word.ts';
@@ -40,6 +41,7 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
   const findings = [
     good('Version', `${version} on ${type()} ${release()} (${machine()})`),
     good('Node', `${process.version} at ${process.execPath}`),
+    ...installation(),
     ...(isBundled ? [] : [UNBUNDLED]),
     ...(await docker(options, context)),
     await python(),
@@ -63,6 +65,13 @@ async function prepare({ json }: OptionsOf<'doctor'>, context: Context): Promise
   const { prepareMachine } = await import('../session/prepare.ts');
   const progress = await ProgressLine.create(context, json);
   return prepareMachine(progress.step, context.signal).finally(() => progress.stop());
+}
+
+function installation(): Finding[] {
+  const missing = missingPackages();
+  if (missing.length === 0) return [];
+  const text = `dsc needs packages that aren't installed: ${missing.join(', ')}`;
+  return [{ subject: 'Packages', state: 'bad', text, fix: howToReinstall() }];
 }
 
 async function docker({ json }: OptionsOf<'doctor'>, context: Context): Promise<Finding[]> {

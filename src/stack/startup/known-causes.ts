@@ -1,6 +1,9 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { readProgress } from '../../course/workspace/progress.ts';
+import { findWorkspace } from '../../course/workspace/workspace.ts';
+import { withSlashes } from '../../machine/system.ts';
 import type { CodePlace, OwnCode } from './own-code.ts';
 
 /** What dsc knows about an error beyond what the runtime prints. */
@@ -45,6 +48,7 @@ const CAUSES: readonly [RegExp, Explain][] = [
   [/(?:address already in use|only one usage of each socket address)\D*(?:[\d.]*:)?(\d+)?/i, portInUse],
   [READ_ONLY.says, () => ({ fix: READ_ONLY.fix })],
   [/^No module named '(.+)'$/, missingModule],
+  [/^cannot import name '(.+?)' from '(.+?)'/, missingName],
   [/^'?([A-Z][A-Z0-9_]{2,})'?(?: is missing| is not .*| has an entry .*| names .*)?$/, wrongSetting],
 ];
 
@@ -90,7 +94,8 @@ async function missingFile({ groups: [target = '', importer], code }: Found): Pr
   const message = `Cannot find module '${specifier}'`;
   const stem = wanted.replace(/\.m?js$/, '');
   if (!existsSync(`${stem}.ts`)) {
-    return { message, place, fix: await whatIsThere(dirname(wanted), '.ts', code) };
+    const fix = (await howToRestore(wanted, code)) ?? (await whatIsThere(dirname(wanted), '.ts', code));
+    return { message, place, fix };
   }
   return { message, place, fix: `Write the whole file name: '${specifier.replace(/\.m?js$/, '')}.ts'` };
 }
@@ -162,12 +167,34 @@ async function portInUse({ groups: [port], code, place }: Found): Promise<Cause>
 
 async function missingModule({ groups: [name = ''], code }: Found): Promise<Cause> {
   const [first = '', ...rest] = name.split('.');
+  const restore = await howToRestore(join(code.folder, first, ...rest), code);
+  if (restore) return { fix: restore };
   if (rest.length > 0 && existsSync(join(code.folder, first))) {
     return { fix: await whatIsThere(join(code.folder, first, ...rest.slice(0, -1)), '.py', code) };
   }
   const requirements = `${basename(code.folder)}/requirements.txt`;
   const fix = `If the name is right, add its package to ${requirements}, and dsc will install it.`;
   return { fix: fix + (await dockerfileNote(code, 'requirements.txt')) };
+}
+
+/** In `from messaging import retry`, the name can be a module. */
+async function missingName({ groups: [name = '', from = ''], code }: Found): Promise<Cause> {
+  return { fix: await howToRestore(join(code.folder, ...from.split('.'), name), code) };
+}
+
+/**
+ * @param path a file or a folder that's missing. A Python file's extension can be left out.
+ * @returns undefined unless dsc had put it there
+ */
+async function howToRestore(path: string, code: OwnCode): Promise<string | undefined> {
+  const workspace = await findWorkspace(code.folder);
+  if (!workspace) return undefined;
+  const { shipped } = await readProgress(workspace);
+  const wanted = withSlashes(relative(workspace, path));
+  const isWanted = (file: string) =>
+    file === wanted || file === `${wanted}.py` || file.startsWith(`${wanted}/`);
+  const missing = Object.keys(shipped).find((file) => isWanted(file) && !existsSync(join(workspace, file)));
+  return missing && `${missing} is missing. If you have no copy, dsc start brings back the course's version.`;
 }
 
 /** A Dockerfile of the learner's own, or one from dsc 1.0.0, might never read the list of packages. */
