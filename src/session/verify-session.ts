@@ -7,6 +7,7 @@ import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { composeFile, serviceNames } from '../course/workspace/compose-folder.ts';
 import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
+import { rethrowIfBug } from '../machine/bugs.ts';
 import { removeFolder } from '../machine/files/files.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
@@ -91,7 +92,7 @@ export async function recordVirtual(
   // A bad day can have more nodes than the Compose file.
   const services = [...new Set([...usual, ...recording.states.map(({ node }) => node)])];
   const happened = eventsOf({ ...target, services, events: failed?.events ?? [], recording });
-  return keepRun(target.workspace, happened, result).catch(() => undefined);
+  return keepRun(target.workspace, happened, result).catch(rethrowIfBug);
 }
 
 async function prepareFolder(target: SessionTarget, { signal, onEvent }: SessionClient): Promise<void> {
@@ -179,9 +180,7 @@ class SessionRun {
       const healed = [...new Set(faults.map(({ what }) => what))];
       if (!solution) {
         // A full disk prevents the recording, but not the verdict.
-        this.#recorder = await RunRecorder.begin(target.workspace, { ...target, stack }).catch(
-          () => undefined,
-        );
+        this.#recorder = await RunRecorder.begin(target.workspace, { ...target, stack }).catch(rethrowIfBug);
       }
       result = await judge(stack).finally(() => this.#recorder?.end());
       await this.#deliver({ result, run: this.#recorder?.id, nodesRun: afterward === 'restart', healed });

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { uptime } from 'node:os';
 import { basename, join } from 'node:path';
+import { rethrowIfBug } from '../machine/bugs.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
 import { cacheFolder, cacheFolders } from '../machine/files/cache-folder.ts';
 import { folderIdentity, readJson } from '../machine/files/files.ts';
@@ -48,7 +49,7 @@ export async function registeredStacks(): Promise<RegisteredStack[]> {
     // For a stack of processes, the keeper corrects a damaged entry. dsc finds containers by their labels.
     const corrected = { withinMs: CORRECTED_WITHIN_MS, what: file };
     const read = async () => (await readEntry(file)) ?? !existsSync(file);
-    const stack = await until(read, corrected).catch(() => undefined);
+    const stack = await until(read, corrected).catch(rethrowIfBug);
     if (stack === true) continue;
     if (stack && (stack.runtime === 'docker' || isInPlace(stack))) stacks.push(stack);
     else await rm(file, { force: true }).catch(() => {});

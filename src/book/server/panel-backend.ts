@@ -3,6 +3,7 @@ import { loadLesson } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { codeFolder } from '../../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { interrupt, stoppable } from '../../machine/processes/processes.ts';
 import { Queue } from '../../machine/queue.ts';
@@ -89,7 +90,7 @@ export class WorkspaceBackend implements PanelBackend {
 
   async language(): Promise<string | undefined> {
     // The book must open even if dsc.json is damaged.
-    return (await readProgress(this.#workspace).catch(() => undefined))?.languages[0];
+    return (await readProgress(this.#workspace).catch(rethrowIfBug))?.languages[0];
   }
 
   async code(): Promise<LearnersCode | undefined> {
@@ -158,7 +159,10 @@ export class WorkspaceBackend implements PanelBackend {
     };
     const find = () => findObserved(this.#workspace);
     const options = { workspace: this.#workspace, find, maxMessages: MAX_MESSAGES, lastRun: true };
-    void this.#finish(observe(options, tell, this.#observing.signal));
+    this.#finish(observe(options, tell, this.#observing.signal)).catch((bug: unknown) => {
+      const text = `This view has stopped because of a bug in dsc: ${bug}. For details, run npx dsc top --verbose.`;
+      tell({ type: 'note', kind: 'note', at: Date.now(), text });
+    });
   }
 
   /** Stops observing, and forgets everything. */

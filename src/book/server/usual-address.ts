@@ -1,5 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { atomicWrite, PRIVATE } from '../../machine/files/atomic-write.ts';
 import { folderIdentity, readJson } from '../../machine/files/files.ts';
 import { UserError } from '../../machine/user-error.ts';
@@ -50,9 +51,9 @@ async function atAddress(home: string, wanted: number | undefined, serve: Serve)
   const last = await readJson<Address>(file, isOwn);
   let isInUse = false;
   if (last && (wanted ?? last.port) === last.port) {
-    const again = () => serve(last.port, last.secret).catch(() => undefined);
+    const again = () => serve(last.port, last.secret).catch(rethrowIfBug);
     const options = { withinMs: GIVEN_BACK_WITHIN_MS, everyMs: 100, what: "the book's port" };
-    const server = await until(again, options).catch(() => undefined);
+    const server = await until(again, options).catch(rethrowIfBug);
     if (server) return server;
     isInUse = await isServed(bookUrl(last.port, last.secret));
   }
@@ -65,6 +66,6 @@ async function atAddress(home: string, wanted: number | undefined, serve: Serve)
     await atomicWrite(file, `${JSON.stringify(address)}\n`, PRIVATE);
   };
   // A second server leaves the first one's address alone. And the book is served even if the disk is full.
-  if (!isInUse) await keep().catch(() => {});
+  if (!isInUse) await keep().catch(rethrowIfBug);
   return server;
 }

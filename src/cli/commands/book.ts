@@ -12,6 +12,7 @@ import { chapterNumbers, loadLesson } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
@@ -92,7 +93,7 @@ async function placeToRead(workspace: string, lesson: Lesson, progress: Progress
   if (hasBegun && results?.latest && results.session === lesson.number) {
     const { findCheck } = await import('../../session/find-check.ts');
     // The results might be from a dsc that had other checks.
-    const found = await findCheck(results.latest, lesson.number).catch(() => undefined);
+    const found = await findCheck(results.latest, lesson.number).catch(rethrowIfBug);
     if (found) return found.check.chapter;
   }
   return lesson.chapters.find((page) => !quizzes[basename(page, '.md')]) ?? lesson.chapters[0];
@@ -187,7 +188,7 @@ async function serveWorkspace(
     await recordServer(workspace, { url, pid: process.pid });
   };
   // Serve the book even if the disk is full.
-  await record().catch(() => {});
+  await record().catch(rethrowIfBug);
   try {
     if (!options.untilStop) return await interrupted(context.signal);
     while (!context.signal.aborted && (await isRecorded())) {
@@ -208,7 +209,7 @@ async function openBrowser(
   if (!options.open || !context.isTTY) return;
   const { openInBrowser } = await import('../../machine/open-browser.ts');
   // Without a browser, the reader still has the printed address.
-  await openInBrowser(url, workspace && stateFolder(workspace)).catch(() => {});
+  await openInBrowser(url, workspace && stateFolder(workspace)).catch(rethrowIfBug);
 }
 
 function interrupted(signal: AbortSignal): Promise<void> {

@@ -6,7 +6,7 @@ import { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import { injectFault } from '../../session/faults/inject-fault.ts';
 import { findObserved, requireStack } from '../../session/session-target.ts';
-import type { Context } from '../context.ts';
+import { type Context, changed } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { renderFrame } from '../top/frame.ts';
 import { validKeys } from '../top/node-keys.ts';
@@ -27,8 +27,10 @@ export async function run(options: OptionsOf<'top'>, context: Context): Promise<
   if (options.json) {
     await follow((event) => context.print(JSON.stringify(event)));
   } else if (context.isTTY) {
-    const view = new TopScreen(context);
+    const view = new TopScreen(changed(context, { signal: AbortSignal.any([signal, ended.signal]) }));
     const following = follow((event) => view.take(event));
+    // The error is shown once the screen is closed.
+    following.catch(() => ended.abort());
     try {
       await view.run();
     } finally {

@@ -9,6 +9,7 @@ import { SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
 import { MANIFEST_FILE, readProgress } from '../../course/workspace/progress.ts';
 import { LOG_FILE } from '../../course/workspace/progress-log.ts';
 import { findIncident, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { Queue } from '../../machine/queue.ts';
 import { asUserError } from '../../machine/system-error.ts';
@@ -318,7 +319,7 @@ class Loop {
     const { recordDamage } = await import('../../session/record-damage.ts');
     // The verdict stands, whatever happens to this search.
     const damage = await recordDamage(this.#state.target, { name, seed, signal, onProgress }).catch(
-      () => undefined,
+      rethrowIfBug,
     );
     if (typeof damage === 'object') report({ state: 'found', ...damage });
     else report({ state: damage === 'not-found' ? 'nothing-found' : 'impossible' });
@@ -332,7 +333,7 @@ class Loop {
     const url = pageAddress(server.url, path, anchor);
     this.#send({ type: 'browser-opened', url });
     const { openInBrowser } = await import('../../machine/open-browser.ts');
-    await openInBrowser(url, stateFolder(workspace)).catch(() => {});
+    await openInBrowser(url, stateFolder(workspace)).catch(rethrowIfBug);
   }
 
   /** Removes the nodes that a run started, unless another command has replaced them with its own. */

@@ -1,8 +1,10 @@
 /** What the loop shows, as lines. */
+
 import { join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
 import { courseLanguages, folderOfNode, languageOf } from '../../course/lessons/languages.ts';
 import { FIRST_FILES } from '../../course/workspace/empty-programs.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { openStack, type SessionTarget } from '../../session/session-target.ts';
 import { worksWords } from '../../verify/report/wording.ts';
@@ -113,7 +115,7 @@ export async function farewell(
   { home, workspace, track }: SessionTarget,
   { cwd }: Context,
 ): Promise<string[]> {
-  const [nodes, book] = await Promise.all([openStack(home).catch(() => undefined), findServer(workspace)]);
+  const [nodes, book] = await Promise.all([openStack(home).catch(rethrowIfBug), findServer(workspace)]);
   const running = [...(nodes ? ['your nodes'] : []), ...(book ? ['the book'] : [])].join(' and ');
   if (track.incident) {
     const stop = running ? [`Still running: ${running}. To stop, in the incident's folder: dsc stop`] : [];

@@ -7,6 +7,7 @@ import type { NodeCode } from '../../course/lessons/languages.ts';
 import { courseLanguages, exerciseFile, foldersOfNodes } from '../../course/lessons/languages.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { readJson } from '../../machine/files/files.ts';
 import type { SessionPlan } from '../../session/plan.ts';
@@ -44,7 +45,7 @@ export async function takeSnapshot(plan: SessionPlan): Promise<Snapshot> {
     ownFunctions: await ownFunctions(plan.target),
     files: readSavedFiles(plan.functions, plan.target),
     isEmpty: track.isEmpty(workspace, lesson),
-    version: await versionOf(plan.target).catch(() => undefined),
+    version: await versionOf(plan.target).catch(rethrowIfBug),
     lastRun: await readJson(lastRunFile(workspace), isReadable),
   };
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { buildMissingBook, renderedBook } from '../../book/mdbook/mdbook.ts';
 import { LANGUAGE_NAMES, type Language } from '../../course/lessons/languages.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { pin } from '../../machine/files/prune-cache.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { environmentOf, findPython, pythonEnvironment } from '../../machine/python.ts';
@@ -45,7 +46,7 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
     if (!existsSync(join(renderedBook(), 'index.html'))) await buildMissingBook(signal, report);
   });
   const engine = await findEngine(process.env);
-  const python = await findPython().catch(() => undefined);
+  const python = await findPython().catch(rethrowIfBug);
   const languages: Language[] = python ? ['typescript', 'python'] : ['typescript'];
   for (const lang of languages) {
     await attempt(`${LANGUAGE_NAMES[lang]}, in virtual time and as processes`, async () => {

@@ -1,5 +1,6 @@
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { projectName } from '../../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { asUserError } from '../../machine/system-error.ts';
@@ -30,7 +31,7 @@ export async function tryDocker(
     text: `${engine.description}${text}`,
   });
   // Another finding says if there's no course folder, or a damaged one.
-  const target = await findTarget(cwd).catch(() => undefined);
+  const target = await findTarget(cwd).catch(rethrowIfBug);
   if (target && (await chosenRuntime(target.workspace))) {
     return [finding('good', '; not tried, because this course folder uses processes')];
   }

@@ -1,6 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stateFolder } from '../../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { ClusterEvent } from '../model/events.ts';
@@ -29,27 +30,38 @@ export interface ObserveWorkspaceOptions {
 /**
  * Reports what happens to a workspace's nodes and in a running `dsc verify`, until the signal aborts. Nodes
  * can restart in the meantime, and it doesn't matter which dsc process started them.
+ * @throws a bug in dsc, as soon as it happens
  */
 export async function observe(
   options: ObserveWorkspaceOptions,
   tell: (event: ClusterEvent) => void,
   signal: AbortSignal,
 ): Promise<void> {
+  const crash = new AbortController();
+  const ended = AbortSignal.any([signal, crash.signal]);
+  const onBug = (error: unknown) => crash.abort(error);
   const runs = new RunWatch(options, tell);
-  const stacks = new StackWatch(options, () => runs.goesOn(), tell, signal);
-  while (!signal.aborted) {
+  const stacks = new StackWatch(options, { verifying: () => runs.goesOn(), tell, onBug }, ended);
+  while (!ended.aborted) {
     // If a file is being written, or the engine is busy, the next poll will succeed.
-    await Promise.all([stacks.poll().catch(() => {}), runs.poll().catch(() => {})]);
-    await sleep(POLL_EVERY_MS, signal);
+    await Promise.all([stacks.poll().catch(rethrowIfBug), runs.poll().catch(rethrowIfBug)]).catch(onBug);
+    await sleep(POLL_EVERY_MS, ended);
   }
   await stacks.end();
+  crash.signal.throwIfAborted();
+}
+
+interface StackListener {
+  /** Whether `dsc verify` is running right now. */
+  verifying(): Promise<boolean>;
+  tell(event: ClusterEvent): void;
+  onBug(error: unknown): void;
 }
 
 /** Notices when a stack starts, stops, or is replaced. */
 class StackWatch {
   readonly #options: ObserveWorkspaceOptions;
-  readonly #verifying: () => Promise<boolean>;
-  readonly #tell: (event: ClusterEvent) => void;
+  readonly #listener: StackListener;
   readonly #signal: AbortSignal;
   #record: string | undefined;
   #askedEngineAt = Number.NEGATIVE_INFINITY;
@@ -57,15 +69,9 @@ class StackWatch {
   #identity: string | undefined;
   #observing: { stop: AbortController; ended: Promise<void> } | undefined;
 
-  constructor(
-    options: ObserveWorkspaceOptions,
-    verifying: () => Promise<boolean>,
-    tell: (event: ClusterEvent) => void,
-    signal: AbortSignal,
-  ) {
+  constructor(options: ObserveWorkspaceOptions, listener: StackListener, signal: AbortSignal) {
     this.#options = options;
-    this.#verifying = verifying;
-    this.#tell = tell;
+    this.#listener = listener;
     this.#signal = signal;
   }
 
@@ -76,15 +82,16 @@ class StackWatch {
     if (identity === this.#identity) return;
     await this.end();
     this.#identity = identity;
-    if (!found) return this.#tell({ type: 'cluster', at: Date.now(), cluster: null });
+    const { verifying, tell, onBug } = this.#listener;
+    if (!found) return tell({ type: 'cluster', at: Date.now(), cluster: null });
     const stop = new AbortController();
     const signal = AbortSignal.any([stop.signal, this.#signal]);
     const { maxMessages } = this.#options;
-    const observer = new StackObserver(found, this.#tell, signal, {
+    const observer = new StackObserver(found, tell, signal, {
       ...(maxMessages !== undefined && { maxMessages }),
-      verifying: this.#verifying,
+      verifying,
     });
-    this.#observing = { stop, ended: observer.run() };
+    this.#observing = { stop, ended: observer.run().catch(onBug) };
   }
 
   async end(): Promise<void> {
@@ -138,7 +145,7 @@ class RunWatch {
 
   /** Whether `dsc verify` is running right now. */
   async goesOn(): Promise<boolean> {
-    await this.poll().catch(() => {});
+    await this.poll().catch(rethrowIfBug);
     return this.#run !== undefined;
   }
 

@@ -2,6 +2,7 @@ import { type AnyLanguage, languageOf } from '../../course/lessons/languages.ts'
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Track } from '../../course/workspace/track.ts';
 import { titleOf } from '../../course/workspace/track.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
@@ -116,7 +117,10 @@ export class StackObserver {
     this.#protocol = new Protocol(system, number);
   }
 
-  /** Reports events until the signal aborts. */
+  /**
+   * Reports events until the signal aborts.
+   * @throws a bug in dsc, as soon as it happens. The caller still has to abort the signal.
+   */
   async run(): Promise<void> {
     this.#tell({ type: 'cluster', at: Date.now(), cluster: clusterOf(this.#observed) });
     await Promise.all([
@@ -134,12 +138,12 @@ export class StackObserver {
   }
 
   /**
-   * Keeps polling until the signal aborts, even if a poll fails.
+   * Keeps polling until the signal aborts, even if a poll fails, unless that's a bug in dsc.
    * @param poll returns how long to leave the nodes alone, ms, or nothing
    */
   async #repeat(poll: () => Promise<unknown>): Promise<void> {
     while (!this.#signal.aborted) {
-      const pauseMs = await poll().catch(() => undefined);
+      const pauseMs = await poll().catch(rethrowIfBug);
       await sleep(Math.max(POLL_EVERY_MS, Number(pauseMs ?? 0)), this.#signal);
     }
   }

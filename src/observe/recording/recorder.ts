@@ -1,4 +1,5 @@
 import { type FileHandle, mkdir, open, rm } from 'node:fs/promises';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { dateStamp } from '../../machine/files/date-stamp.ts';
 import { isProblem } from '../../verify/outcome.ts';
 import type { VerifyResult } from '../../verify/result.ts';
@@ -42,6 +43,8 @@ export class RunRecorder {
     const see = (event: ClusterEvent) => this.#see(event);
     this.#observer = new StackObserver(observed, see, this.#ended.signal, { verifying: async () => true });
     this.#watching = this.#observer.run();
+    // `end` throws it.
+    this.#watching.catch(() => {});
   }
 
   /** Starts a recording. */
@@ -66,14 +69,16 @@ export class RunRecorder {
     else this.#write([runEvent]);
   };
 
-  /** Writes what's left, and ends the recording. */
+  /** Writes what's left, and ends the recording. @throws a bug in dsc that happened while it observed the nodes */
   async end(): Promise<void> {
     if (!this.#finished)
       this.#write([{ type: 'verify', at: Date.now(), run: this.id, event: { type: 'ended' } }]);
-    await this.#writing;
-    this.#ended.abort();
-    await this.#watching;
-    await this.#file.close();
+    try {
+      await this.#writing.finally(() => this.#ended.abort());
+      await this.#watching;
+    } finally {
+      await this.#file.close();
+    }
   }
 
   #see(event: ClusterEvent): void {
@@ -99,7 +104,7 @@ export class RunRecorder {
   /** Writes what the nodes did, and then the verdict. */
   #writeRecent(verdict: RunEvent): void {
     this.#writing = this.#writing.then(async () => {
-      await this.#observer.pollMessages().catch(() => {});
+      await this.#observer.pollMessages().catch(rethrowIfBug);
       const seen = [...this.#before.values(), ...lastWords(this.#recent).slice(-MAX_EVENTS)];
       seen.sort((a, b) => a.at - b.at);
       await this.#append(this.#bytes > MAX_BYTES ? [verdict] : [...seen, verdict]);

@@ -1,10 +1,12 @@
 /** How far the learner has gotten with the incidents. Each keeps its progress in its own folder. */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { incidentIds } from '../../course/incidents/incidents.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import type { SessionProgress } from '../../course/workspace/progress-log.ts';
 import { findWorkspace, ON_CALL_FOLDER } from '../../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { readProgressWithRuns } from '../saved-results.ts';
 
 /** An incident that the learner has started. Its `hints` have one entry, under its id. */
@@ -27,7 +29,7 @@ export async function startedIncidents(cwd: string): Promise<IncidentProgress[]>
   const parent = await onCallFolder(cwd);
   if (!existsSync(parent)) return [];
   const ids = await incidentIds();
-  const found = await Promise.all(ids.map((id) => readIncident(join(parent, id), id).catch(() => undefined)));
+  const found = await Promise.all(ids.map((id) => readIncident(join(parent, id), id).catch(rethrowIfBug)));
   return found.filter((incident) => incident !== undefined);
 }
 

@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import type Dockerode from 'dockerode';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { neededImages } from '../dockerfile/stages.ts';
 import type { Report } from '../runtime.ts';
 import { buildNetwork } from './build-network.ts';
@@ -97,7 +98,7 @@ async function requestBuild(engine: Engine, files: ImageFile[], options: BuildOp
     const response = await engine.docker.buildImage(tarOf(context), request);
     for await (const message of readMessages(response)) messages.push(message);
   } catch (error) {
-    await removeUnfinished(engine, messages).catch(() => {});
+    await removeUnfinished(engine, messages).catch(rethrowIfBug);
     signal?.throwIfAborted();
     // 400: the engine can't parse the Dockerfile.
     if (!(error instanceof OperationFailed) && statusOf(error) !== 400) throw error;

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { Queue } from '../../machine/queue.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { ByHand, Runtime } from '../runtime.ts';
@@ -60,7 +61,7 @@ export class Faults {
           await wire?.setRule({ ...rule, fault: id });
       return injected;
     } catch (error) {
-      await this.undo(injected).catch(() => {});
+      await this.undo(injected).catch(rethrowIfBug);
       throw error;
     }
   }
@@ -116,7 +117,7 @@ export class Faults {
   async forgetReplaced(nodes: Readonly<Record<string, ByHand>>): Promise<void> {
     const isOnLinks = (fault: Fault) => nodeOf(fault) === undefined;
     // The wire is still running, and would apply its rules to nodes that dsc starts later.
-    if ((await this.ledger()).some(isOnLinks)) await this.#wire?.heal().catch(() => {});
+    if ((await this.ledger()).some(isOnLinks)) await this.#wire?.heal().catch(rethrowIfBug);
     await this.#strike((fault) => isOnLinks(fault) || fault.at < (nodes[nodeOf(fault)!]?.since ?? 0));
   }
 

@@ -4,6 +4,7 @@ import * as fc from 'fast-check';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { nameIn, type Sources } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { lessonsPath } from '../../machine/package-root.ts';
 import type { Blame } from '../outcome.ts';
 import type { Setup } from '../pool/jobs.ts';
@@ -170,8 +171,8 @@ async function tryAgain(
     const found = await judgeFunction({ ...check, testCases: fc.constant(testCase) }, judging);
     if (!found) return 'pass';
     return found.unwritten ? undefined : found;
-  } catch {
-    return undefined;
+  } catch (error) {
+    return rethrowIfBug(error);
   } finally {
     library?.reset();
   }

@@ -2,6 +2,7 @@
 
 import { nameIn } from '../../course/derive/our-versions.ts';
 import { GUIDED } from '../../course/workspace/track.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
@@ -126,7 +127,7 @@ async function damageOf(
   const fixed = await copyWithOurVersions(theirs, [...others, own], copies);
   if (!buggy || !fixed) return 'unclear';
   const setups = [buggy, fixed].map((code) => prepare(code, workers.platform, signal));
-  const [withBug, without] = await Promise.all(setups).catch(() => []);
+  const [withBug, without] = (await Promise.all(setups).catch(rethrowIfBug)) ?? [];
   signal.throwIfAborted();
   if (!withBug || !without) return 'unclear';
   workers.setUp(withBug);

@@ -1,3 +1,4 @@
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { Job, JobResult } from '../pool/jobs.ts';
 import type { Copies, Platform, Swap } from '../pool/platform.ts';
 import { type Code, prepare } from '../pool/prepare.ts';
@@ -37,7 +38,7 @@ export class Reference {
   async passesWith(swap: Swap, job: Job, theirs: Code): Promise<boolean> {
     this.#session = undefined;
     const code = await (await this.#openCopies()).of(theirs, [swap]);
-    const setup = await prepare(code, this.#platform).catch(() => undefined);
+    const setup = await prepare(code, this.#platform).catch(rethrowIfBug);
     if (!setup) return false;
     this.#open().setUp(setup);
     return (await this.#open().judge(job)).outcome.kind === 'kept';
