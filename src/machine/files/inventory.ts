@@ -11,13 +11,18 @@ type Inventory = [path: string, size: number][];
 
 /** Lists a folder's files in a file of its own. Python's bytecode is left out, because it comes and goes. */
 export async function writeInventory(folder: string): Promise<void> {
-  const inventory: Inventory = [];
-  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
-    const file = join(entry.parentPath, entry.name);
-    if (entry.isFile() && !file.endsWith('.pyc'))
-      inventory.push([relative(folder, file), statSync(file).size]);
-  }
+  const files = filesIn(folder).filter((file) => !file.endsWith('.pyc'));
+  const inventory: Inventory = files.map((file) => [relative(folder, file), statSync(file).size]);
   await atomicWrite(join(folder, INVENTORY), JSON.stringify(inventory));
+}
+
+/** Node's own `recursive` would follow links, and list everything in `lib` again under `lib64`. */
+function filesIn(folder: string): string[] {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) return filesIn(path);
+    return entry.isFile() ? [path] : [];
+  });
 }
 
 /** Whether the folder has an inventory, and each file in it still has its size. New files don't matter. */
