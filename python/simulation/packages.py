@@ -10,7 +10,9 @@ from pathlib import Path
 def package_of(file: str) -> str | None:
     """The name under which an installed file's package is imported. None for any other file."""
     _, found, inside = file.rpartition(f"{os.sep}site-packages{os.sep}")
-    return inside.split(os.sep)[0].removesuffix(".py") if found else None
+    name = inside.split(os.sep)[0].removesuffix(".py")
+    # In a web page, the simulation itself is installed as a package.
+    return name if found and name != __package__ else None
 
 
 def direct_package(running: Sequence[str], own_files: Iterable[str]) -> str:

@@ -58,7 +58,7 @@ test('a loop that eats memory is stopped', async () => {
 
 test("a child process isn't a failure", async () => {
   const result = await verifyWith('__import__("subprocess").run(["ls"])');
-  expect(outcomeAs('not-judged', result).why).toContain('a child process');
+  expect(outcomeAs('not-judged', result).why).toContain(`uses a child process (${FILE}:${LINE})`);
 });
 
 test("a fatal error isn't a failure, and the next run passes, even with deeply nested JSON", async () => {
