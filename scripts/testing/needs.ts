@@ -46,7 +46,8 @@ const NEEDS: readonly Need[] = [
     'xvfb-run',
   ),
   programs(/\/matrix\/live\/frameworks\./, 'mvn', 'cargo'),
-  programs(/\/docker\/grade-class\./, 'zip'),
+  programs(/\/(docker\/grade-class|virtual\/grade-roster)\./, 'zip', 'tar'),
+  programs(/\/virtual\/(formatters|steady-blame)\./, 'ruff'),
   programs(/\/live\/python-tools\./, 'uv'),
   programs(/\/terminal\/top\./, 'tmux'),
 ];

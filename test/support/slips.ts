@@ -6,7 +6,7 @@ export type Slip = [session: number, id: string, text: string, by: string, hint:
 export const SLIPS: Record<Language, Slip[]> = {
   python: [
     [1, 'backoff_ms', '2**failures', 'backoff_ms(failures, timing)', 'recursion'],
-    [1, 'send_with_retry', 'await attempt(', '(attempt)(', 'never-awaited'],
+    [1, 'send_with_retry', 'await attempt(', '(attempt or None)(', 'never-awaited'],
     [4, 'majority_index', '// 2', '/ 2', 'whole-number'],
     [10, 'apply', 'command.get("clientId")', 'command.client_id', 'dict-field'],
     [1, 'backoff_ms', '2**failures', '(2 ^ failures)', 'power'],

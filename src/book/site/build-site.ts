@@ -96,7 +96,7 @@ function withEditors(html: string, page: string, starters: ReadonlyMap<string, S
     const panes = LANGUAGES.map((language) => {
       const path = exerciseFile(file, language);
       const text = starters.get(`${session}-${language}`)!.files[path]!;
-      const { from, to } = functionRange(text, text, inLanguage(name, language))!;
+      const { from, to } = functionRange(text, text, inLanguage(name, language), language)!;
       return `<div class="language-pane task-preview" data-language="${language}">
         <div class="work-head"><span>${language}/${path}</span></div>${codeBlock(language, text.slice(from, to))}
         <div class="work-bar"><button type="button" class="work-main">Write it here</button>

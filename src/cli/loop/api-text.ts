@@ -1,6 +1,5 @@
-import type { Declaration } from '../../course/derive/declarations.ts';
 import type { Named } from '../../course/derive/our-versions.ts';
-import { apiOf } from '../../course/derive/task-api.ts';
+import { apiOf, type Described } from '../../course/derive/task-api.ts';
 import { courseLanguages } from '../../course/lessons/languages.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import { inline } from '../output/inline.ts';
@@ -15,7 +14,7 @@ export async function apiLines(
 ): Promise<string[]> {
   const [language] = courseLanguages(languages);
   const { signature, entries } = await apiOf({ session: lesson.number, name: id, file }, language);
-  const describe = ({ signature, doc }: Declaration, indent: string, place = '') => [
+  const describe = ({ signature, doc }: Described, indent: string, place = '') => [
     paragraph(indent, paint.cyan(signature) + paint.dim(place), width),
     ...(doc ? [paragraph(`${indent}    `, inline(doc, paint), width)] : []),
   ];

@@ -1,11 +1,13 @@
 /** Finds out which function a learner is working on, so that it can be judged first. */
 
-import { definitionLine } from '../../course/derive/our-versions.ts';
+import { findDefinition } from '../../course/derive/our-versions.ts';
+import type { Language } from '../../course/lessons/languages.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 
 /** A file with some of the session's functions. */
 export interface SavedFile {
-  lines: readonly string[];
+  text: string;
+  language: Language;
   /** Epoch ms. */
   savedAt: number;
 }
@@ -26,20 +28,24 @@ export function editedFirst(
   const byFile = [...Map.groupBy(functions, ({ file }) => file)];
   byFile.sort(([one], [other]) => savedAt(other) - savedAt(one));
   return byFile.flatMap(([file, inFile]) => {
-    const lines = now.get(file)?.lines ?? [];
-    const edited = findEdited(inFile, before.get(file)?.lines ?? lines, lines);
+    const edited = findEdited(inFile, before.get(file), now.get(file));
     return edited ? [edited, ...inFile.filter((each) => each !== edited)] : inFile;
   });
 }
 
-/** The last function that begins before the first line that has changed. */
+/** The last function that begins before the first character that has changed. */
 function findEdited(
   functions: readonly FunctionCheck[],
-  before: readonly string[],
-  lines: readonly string[],
+  before: SavedFile | undefined,
+  now: SavedFile | undefined,
 ): FunctionCheck | undefined {
-  const changed = lines.findIndex((line, index) => line !== before[index]) + 1;
-  const lineOf = ({ id }: FunctionCheck) => definitionLine(lines, id);
-  const earlier = functions.filter((each) => lineOf(each) > 0 && lineOf(each) <= changed);
-  return earlier.sort((one, other) => lineOf(one) - lineOf(other)).at(-1);
+  if (functions.length < 2 || !before || !now || before.text === now.text) return undefined;
+  let changed = 0;
+  while (before.text[changed] === now.text[changed]) changed++;
+  const starts = functions.map((check) => ({
+    check,
+    from: findDefinition(now.text, check.id, now.language)?.from ?? Infinity,
+  }));
+  const earlier = starts.filter(({ from }) => from <= changed);
+  return earlier.sort((one, other) => one.from - other.from).at(-1)?.check;
 }

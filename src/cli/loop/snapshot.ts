@@ -77,7 +77,7 @@ export function readSavedFiles(functions: readonly FunctionCheck[], target: Node
   for (const { file } of functions) {
     const path = join(target.code[language], exerciseFile(file, language));
     const status = statSync(path, { throwIfNoEntry: false });
-    if (status) files.set(file, { lines: readFileSync(path, 'utf8').split('\n'), savedAt: status.mtimeMs });
+    if (status) files.set(file, { text: readFileSync(path, 'utf8'), language, savedAt: status.mtimeMs });
   }
   return files;
 }

@@ -5,6 +5,7 @@ import { serialize } from 'node:v8';
 import { execa } from 'execa';
 import { findFunction } from '../../course/derive/our-versions.ts';
 import { courseLanguages, exerciseFile, type Language, languageOf } from '../../course/lessons/languages.ts';
+import { readStatements } from '../../course/source/statements.ts';
 import { programFile } from '../../machine/bundle/programs.ts';
 import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
@@ -35,8 +36,8 @@ import { typedCommand } from './typed-command.ts';
 import { plainPage, verifySummary } from './verdict-text.ts';
 import { wrongFunction } from './wrong-function.ts';
 
-/** A breakpoint in either language, unless it's in a comment. */
-const BREAKPOINT = /^(?:(?!#|\/[/*]| \* ).)*\b(debugger\b|breakpoint\(|set_trace\()/m;
+/** A breakpoint in the code of a statement, in either language. */
+const BREAKPOINT = /\b(debugger\b|breakpoint\(|set_trace\()/;
 
 const COMMANDS = 'n: next line, s: step in, c: continue, p x: print x, l: list, q: quit';
 
@@ -139,7 +140,8 @@ async function firstLine(
     sources.set(path, await readFile(join(folder, path), 'utf8').catch(() => ''));
   const named = functions.find((each) => each.id === id)!;
   const found = findFunction(sources, named, language);
-  if (!found || [...sources.values()].some((text) => BREAKPOINT.test(text))) return undefined;
+  const statements = [...sources.values()].flatMap((text) => readStatements(text, language));
+  if (!found || statements.some(({ code }) => BREAKPOINT.test(code))) return undefined;
   return { name: found.name, line: found.line, path: join(folder, exerciseFile(named.file, language)) };
 }
 

@@ -1,10 +1,11 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join, posix, sep } from 'node:path';
 import { packagePath } from '../../machine/package-root.ts';
-import type { Language } from '../lessons/languages.ts';
+import { type Language, languageOfFile } from '../lessons/languages.ts';
 import { loadLesson } from '../lessons/sessions.ts';
 import { anchorNames, derive, isExercise, snippet, type View } from './derive.ts';
 import { loadExerciseTexts } from './exercise-texts.ts';
+import { fileOfImport, importsAtTop } from './imports.ts';
 
 /** Folders that every session includes, no matter which system it's about. */
 const ALWAYS = new Set(['shared', 'data']);
@@ -49,7 +50,7 @@ async function deriveFrom(source: string, language: Language, view: View): Promi
     tree.set(path, content);
   }
   const extension = language === 'python' ? 'py' : 'ts';
-  const needed = importedFrom(`${system}/main.${extension}`, tree);
+  const needed = importedFrom(`${system}/main.${extension}`, tree, language);
   for (const path of [...tree.keys()].filter((path) => path.startsWith(`${system}/`))) {
     const isNeeded = path.endsWith('/__init__.py') ? needsPackage(needed, path) : needed.has(path);
     if (isCode(path) && !isNeeded) tree.delete(path);
@@ -73,17 +74,14 @@ function filesOf(session: number, files: ReadonlyMap<string, string>): Map<strin
 function importedFrom(
   path: string,
   tree: ReadonlyMap<string, string>,
+  language: Language,
   found = new Set<string>(),
 ): Set<string> {
   const source = tree.get(path);
   if (source === undefined || found.has(path)) return found;
   found.add(path);
-  for (const [, specifier] of source.matchAll(/^(?:import .*|} )from '(\..*)';$/gm)) {
-    importedFrom(posix.join(posix.dirname(path), specifier!), tree, found);
-  }
-  for (const [, module] of source.matchAll(/^from (\S+) import /gm)) {
-    importedFrom(`${module!.replaceAll('.', '/')}.py`, tree, found);
-  }
+  for (const statement of importsAtTop(source, language))
+    importedFrom(fileOfImport(statement, path, language), tree, language, found);
   return found;
 }
 
@@ -142,5 +140,5 @@ export async function solutionFiles(
 }
 
 function isCode(path: string): boolean {
-  return path.endsWith('.ts') || path.endsWith('.py');
+  return languageOfFile(path) !== undefined;
 }

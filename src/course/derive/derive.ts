@@ -52,7 +52,9 @@ export function derive(source: string, view: View, file: string, texts: Exercise
   if (view.kind === 'starter' && source.includes(`@exercise ${view.session} `) && derived === solved) {
     throw new Error(`${file}: the starter has no stub. Do the solution's lines end in CRLF?`);
   }
-  return closeGaps(dropUnusedImports(derived, solved, language), language);
+  // Only a file that grows from session to session can have imports that aren't needed yet.
+  const grows = source.includes('@since ');
+  return closeGaps(grows ? dropUnusedImports(derived, solved, language) : derived, language);
 }
 
 /**

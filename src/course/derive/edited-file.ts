@@ -1,6 +1,7 @@
 /** A reader's code from the course's site, as the browser stores it, and as `dsc start` gets it. */
 import { structuredPatch } from 'diff';
 import { LANGUAGES, type Language } from '../lessons/languages.ts';
+import { wordsOf } from '../source/words.ts';
 
 export interface EditedFile {
   text: string;
@@ -59,12 +60,17 @@ export function upToDate({ text, starter }: EditedFile, current: string): string
 
 /**
  * Like `upToDate`, but with all the changes of both sides.
+ * @param language undefined if it isn't code
  * @returns undefined if the result might not work: if two changes touch each other, if one side uses a name that the
  * other has removed, or if both introduce the same name
  */
-export function mergeIfSafe(edited: EditedFile, current: string): string | undefined {
-  const theirs = sideOf(edited.starter, edited.text);
-  const ours = sideOf(edited.starter, current);
+export function mergeIfSafe(
+  edited: EditedFile,
+  current: string,
+  language: Language | undefined,
+): string | undefined {
+  const theirs = sideOf(edited.starter, edited.text, language);
+  const ours = sideOf(edited.starter, current, language);
   const touch = (one: Change, other: Change) => one.from <= other.to && other.from <= one.to;
   if (ours.changes.some((our) => theirs.changes.some((their) => touch(our, their)))) return undefined;
   if (ours.addedOrRemoved.some((word) => theirs.used.has(word))) return undefined;
@@ -72,21 +78,14 @@ export function mergeIfSafe(edited: EditedFile, current: string): string | undef
   return upToDate(edited, current);
 }
 
-/** The names, keywords, and numbers in code, in order, without comments and docstrings. */
-export function wordsOf(code: string): string[] {
-  return code.replace(COMMENT, '').match(/\w+/g) ?? [];
-}
-
-const COMMENT = /(?<=^|\s)(\/\/.*|# .*|\/\*[\s\S]*?\*\/|"""[\s\S]*?""")/g;
-
 /** One side of a merge: its changes, the words in them, and the words that only one of the two texts has. */
-function sideOf(before: string, after: string) {
+function sideOf(before: string, after: string, language: Language | undefined) {
   const all = changes(before, after);
-  const old = new Set(wordsOf(before));
-  const present = new Set(wordsOf(after));
+  const old = new Set(wordsOf(before, language));
+  const present = new Set(wordsOf(after, language));
   return {
     changes: all,
-    used: new Set(all.flatMap(({ added }) => wordsOf(added.join('\n')))),
+    used: new Set(all.flatMap(({ added }) => wordsOf(added.join('\n'), language))),
     addedOrRemoved: [...old, ...present].filter((word) => old.has(word) !== present.has(word)),
   };
 }

@@ -1,6 +1,8 @@
 /** Finds the course's functions in anybody's code, and puts our versions in their place. */
 import { exerciseFile, type Language } from '../lessons/languages.ts';
-import { missingImports } from './imports.ts';
+import type { Declaration, Span } from '../source/declaration.ts';
+import { indentAt, lineAt, readOutline, type Scope, scopesOf } from '../source/outline.ts';
+import { withMissingImports } from './imports.ts';
 import { inLanguage } from './stub.ts';
 
 /** The texts of files, by their path (with `/`) in a language's folder. */
@@ -14,27 +16,16 @@ export interface Named {
   file: string;
 }
 
-/** A function's text, from its name to its end. */
-export interface Definition {
+/** A function in a file. Its span includes its decorators and `export`. */
+export interface Definition extends Span {
   /** As it's spelled there. */
   name: string;
-  /** Its first and last line, from 1. */
+  /** The line of its name, from 1. */
   line: number;
-  lastLine: number;
+  /** With its first line's indentation, and LF line endings. */
   text: string;
-}
-
-/** The line on which a function or method begins, from 1. It's 0 if there's no such function. */
-export function definitionLine(lines: readonly string[], name: string): number {
-  const plain = new RegExp(
-    `^(\\s*(async )?def|(export )?((async )?function|const)) +${name}\\b(?!.*\\.\\.\\.$)`,
-  );
-  // A call can look like the beginning of a method, so that's the second choice.
-  const method = new RegExp(
-    `^\\s+(public )?(async )?${name}( = (async )?|<.*>| )?\\(.*(?<=[({,])\\s*(//.*)?$`,
-  );
-  const definition = lines.some((line) => plain.test(line)) ? plain : method;
-  return lines.findIndex((line) => definition.test(line)) + 1;
+  /** The name of its class, if it's a method. */
+  owner: string | undefined;
 }
 
 /** A function's name in this language. @param id its name in either language */
@@ -43,50 +34,89 @@ export function nameIn(id: string, language: Language): string {
   return inLanguage(camelCase, language);
 }
 
-/** @returns undefined if the file has no such function. Its end is only as reliable as the file's indentation. */
+/** @returns undefined if the file has no such function */
 export function findFunction(
   sources: Sources,
   { id, file }: Named,
   language: Language,
 ): Definition | undefined {
-  const name = nameIn(id, language);
-  const lines = sources.get(exerciseFile(file, language))?.split(/\r?\n/) ?? [];
-  const start = definitionLine(lines, name) - 1;
-  if (start < 0) return undefined;
-  const depth = lines[start]!.search(/\S/);
-  const isOutside = (line: string) => /^\s*(?!\)|#|\/\/|\}.*\{$)\S/.test(line) && line.search(/\S/) <= depth;
-  const next = lines.findIndex((line, index) => index > start && isOutside(line));
-  const end = next < 0 ? lines.length : next + Number(lines[next]!.trim().startsWith('}'));
-  const text = lines.slice(start, end).join('\n').trimEnd();
-  return { name, line: start + 1, lastLine: start + text.split('\n').length, text };
+  return findDefinition(sources.get(exerciseFile(file, language)) ?? '', nameIn(id, language), language);
 }
+
+/**
+ * Finds a function in the text of its file.
+ * @param like our version, which tells it apart from a helper of the same name
+ */
+export function findDefinition(
+  source: string,
+  name: string,
+  language: Language,
+  like?: Definition,
+): Definition | undefined {
+  const found = locate(source, name, language, like);
+  if (!found) return undefined;
+  const { from, to, nameAt } = found.definition;
+  const text = indentAt(source, from) + source.slice(from, to).replaceAll('\r\n', '\n');
+  return { name, from, to, line: lineAt(source, nameAt), text, owner: found.scope.owner?.name };
+}
+
+/** @returns all declarations of that name in the likeliest scope, such as overloads, and the one that's called */
+function locate(source: string, name: string, language: Language, like: Definition | undefined) {
+  const fits = ({ owner }: Scope) => !like || Boolean(owner) === Boolean(like.owner);
+  const isSame = ({ owner }: Scope) => like !== undefined && owner?.name === like.owner;
+  const scopes = scopesOf(readOutline(source, language)).filter(fits);
+  // A variable can get its function from elsewhere: `const receive = logged(handle)`.
+  for (const kind of ['function', 'value']) {
+    for (const scope of [...scopes.filter(isSame), ...scopes]) {
+      const all = scope.declarations.filter((each) => each.name === name && each.kind !== 'attribute');
+      const definition = all.findLast((each) => each.kind === kind);
+      if (definition) return { scope, all, definition };
+    }
+  }
+  return undefined;
+}
+
+/** The changed files, or the first function that isn't in its file. */
+export type Swapped = { ok: true; changed: Sources } | { ok: false; missing: Named };
 
 /**
  * The learner's code, with our versions of some functions. Everything else stays, including their helpers and fields,
  * but it can move to other lines. Their own versions only get another name.
  * @param ours a snapshot from `deriveTree`
- * @returns only the files that change; undefined if the learner has moved or renamed one of the functions
  */
 export function withOurVersions(
   theirs: Sources,
   ours: Sources,
   functions: readonly Named[],
   language: Language,
-): Sources | undefined {
+): Swapped {
   const changed = new Map<string, string>();
   for (const named of functions) {
     const path = exerciseFile(named.file, language);
-    const sources = changed.has(path) ? changed : theirs;
-    const their = findFunction(sources, named, language);
-    if (!their) return undefined;
-    const source = sources.get(path)!;
-    const lines = source.split(/\r?\n/);
-    const first = lines[their.line - 1]!;
-    const our = dedent(findFunction(ours, named, language)!.text).replace(/^(?=.)/gm, /^\s*/.exec(first)![0]);
-    lines[their.line - 1] = `${our}\n${first.replace(new RegExp(`\\b${their.name}\\b`), 'replaced_$&')}`;
-    changed.set(path, missingImports(source, ours.get(path)!, language) + lines.join('\n'));
+    const our = findFunction(ours, named, language)!;
+    const source = changed.get(path) ?? theirs.get(path) ?? '';
+    const their = locate(source, our.name, language, our);
+    if (!their) return { ok: false, missing: named };
+    changed.set(path, replaced(source, their.all, our));
   }
-  return changed;
+  for (const [path, text] of changed) changed.set(path, withMissingImports(text, ours.get(path)!, language));
+  return { ok: true, changed };
+}
+
+/** Renames these declarations, and puts our function before the first one. */
+function replaced(source: string, theirs: readonly Declaration[], our: Definition): string {
+  let text = source;
+  for (const { nameAt } of theirs.toReversed())
+    text = `${text.slice(0, nameAt)}replaced_${text.slice(nameAt)}`;
+  const { from, isExported } = theirs[0]!;
+  // If theirs is exported elsewhere in the file, that statement now exports ours.
+  const code = isExported ? our.text : our.text.replace(/^export /, '');
+  return text.slice(0, from) + placedAt(source, from, `${code}\n`) + text.slice(from);
+}
+
+/** Indents a function's text so that it can begin at this offset of a file. */
+export function placedAt(source: string, offset: number, text: string): string {
+  return dedent(text).replace(/\n(?!\n)/g, `\n${indentAt(source, offset)}`);
 }
 
 /** Removes the first line's indentation from every line. */

@@ -1,28 +1,33 @@
 /** Our functions stand in for those that a reader of the book hasn't begun, even in a file where they've written another. */
-import { exerciseFile, type Language } from '../lessons/languages.ts';
-import { wordsOf } from './edited-file.ts';
+import type { Language } from '../lessons/languages.ts';
+import { readStatements } from '../source/statements.ts';
 import { missingImports } from './imports.ts';
-import { type Definition, findFunction, type Named } from './our-versions.ts';
+import { type Definition, findDefinition, type Named, nameIn } from './our-versions.ts';
 
 /** Our version of a function, in a form that doesn't move any of the reader's lines. */
 export interface StandIn {
-  /** Takes the place of the stub, and is no longer than it. */
-  lines: string[];
+  /** Takes the place of the stub. It's a single line, because the stub might be one. */
+  line: string;
   /** Goes at the end of the file. */
   appendix: string;
 }
 
-/** A function in the text of its file. @returns undefined unless it's still as it is in the starter, apart from comments */
+/** A function in the text of its file. @returns undefined unless it's still as it is in the starter, apart from layout and comments */
 export function findStub(
   text: string,
   starter: string,
   named: Named,
   language: Language,
 ): Definition | undefined {
-  const findIn = (source: string) =>
-    findFunction(new Map([[exerciseFile(named.file, language), source]]), named, language);
-  const theirs = findIn(text);
-  const isUntouched = theirs && wordsOf(theirs.text).join() === wordsOf(findIn(starter)?.text ?? '').join();
+  const name = nameIn(named.id, language);
+  const given = findDefinition(starter, name, language);
+  const theirs = findDefinition(text, name, language, given);
+  const keyOf = (source: string, { from, to }: Definition) =>
+    readStatements(source, language)
+      .filter(({ offset }) => from <= offset && offset < to)
+      .map(({ key }) => key)
+      .join();
+  const isUntouched = given && theirs && keyOf(text, theirs) === keyOf(starter, given);
   return isUntouched ? theirs : undefined;
 }
 
@@ -31,11 +36,10 @@ export function withStandIn(
   text: string,
   starter: string,
   stub: Definition,
-  { lines, appendix }: StandIn,
+  { line, appendix }: StandIn,
   language: Language,
 ): string {
-  const length = stub.lastLine - stub.line + 1;
-  const padded = Array.from({ length }, (_, n) => lines[n] ?? '');
-  const replaced = text.split('\n').toSpliced(stub.line - 1, length, ...padded);
-  return [...replaced, missingImports(text, starter, language) + appendix].join('\n');
+  const padding = '\n'.repeat(stub.text.split('\n').length - 1);
+  const replaced = text.slice(0, stub.from) + line + padding + text.slice(stub.to);
+  return `${replaced}\n${missingImports(text, starter, language)}${appendix}`;
 }

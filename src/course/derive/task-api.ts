@@ -1,24 +1,36 @@
 /** What a learner writes a function against: the types and helpers that our version uses, without that version. */
-import { posix } from 'node:path';
 import { exerciseFile, type Language } from '../lessons/languages.ts';
-import { type Declaration, declarationsIn } from './declarations.ts';
+import type { Declaration, Parameter } from '../source/declaration.ts';
+import { lineAt, readOutline } from '../source/outline.ts';
+import { wordsOf } from '../source/words.ts';
 import { deriveTree, solutionOf } from './derive-tree.ts';
-import { wordsOf } from './edited-file.ts';
+import { fileOfImport } from './imports.ts';
 import { findFunction, type Sources } from './our-versions.ts';
 import type { Task } from './tasks.ts';
 
 export interface TaskApi {
   /** The function's own. */
   signature: string;
+  parameters: Parameter[];
   /** The name of its class, if it's a method. */
   owner: string | undefined;
   /** Those that the function names come first, and then the types that those lead to. */
   entries: ApiEntry[];
 }
 
-/** A type has all its public fields, including inherited ones, but only the methods that the task needs. */
-export interface ApiEntry extends Declaration {
+/** What a reader is told about a declaration. */
+export type Described = Pick<Declaration, 'name' | 'signature' | 'doc'>;
+
+export interface ApiEntry extends Described {
   /** In the starter: `store/ring.ts`. */
+  file: string;
+  /** In the starter, from 1. */
+  line: number;
+  /** A type has all its public fields, including inherited ones, but only the methods that the task needs. */
+  members: Described[];
+}
+
+interface InFile extends Declaration {
   file: string;
 }
 
@@ -31,24 +43,25 @@ export async function apiOf(
   if (!ours) throw new Error(`${file} has no function ${name}`);
   const starter = await deriveTree(language, { session, kind: 'starter' });
   const path = exerciseFile(file, language);
-  const used = new Set(wordsOf(ours.text));
+  const used = new Set(wordsOf(ours.text, language));
   const isUsed = (member: Declaration) => used.has(member.name.replace('#', ''));
   const ownMembers: string[] = ours.text.match(/(?<=\b(this|self)\.)#?\w+/g) ?? [];
+  const visibleByFile = new Map<string, InFile[]>();
   const namedIn = (text: string, from: string) => {
-    const visible = visibleIn(from, starter, language);
-    return wordsOf(text.replace(/(?<!\.)\.#?\w+/g, '')).flatMap(
+    const visible = visibleByFile.get(from) ?? visibleIn(from, starter, language);
+    visibleByFile.set(from, visible);
+    return wordsOf(text.replace(/(?<!\.)\.#?\w+/g, ''), language).flatMap(
       (word) => visible.find((each) => each.name === word) ?? [],
     );
   };
-  const membersOf = (type: ApiEntry): ApiEntry[] => {
-    const bases = /^(?:class|interface) .*?(?:extends |\()(.*)/.exec(type.signature)?.[1] ?? '';
+  const membersOf = (type: InFile): InFile[] => {
     const own = type.members.map((member) => ({ ...member, file: type.file }));
-    return [...namedIn(bases, type.file).flatMap(membersOf), ...own];
+    return [...namedIn(type.bases.join(), type.file).flatMap(membersOf), ...own];
   };
 
   const inFile = entriesOf(path, starter, language);
   const isItself = (each: Declaration) => each.name === ours.name;
-  const owner = inFile.some(isItself) ? undefined : inFile.findLast(({ members }) => members.some(isItself));
+  const owner = inFile.find((each) => each.name === ours.owner);
   const entries: ApiEntry[] = [];
   const queue = [owner ?? [], namedIn(ours.text, path).filter((each) => !isItself(each))].flat();
   for (const entry of queue) {
@@ -59,33 +72,32 @@ export async function apiOf(
       return !/^[#_]/.test(member.name) && (isUsed(member) || !/^(async )?\w+[(<]/.test(member.signature));
     };
     const members = membersOf(entry).filter(isShown);
-    entries.push({ ...entry, members });
+    const line = lineAt(starter.get(entry.file) ?? '', entry.nameAt);
+    entries.push({ ...described(entry), file: entry.file, line, members: members.map(described) });
     const leads = entry.members.length > 0 ? members.filter(isUsed) : [entry];
     // A type that the function only passes on needs no explanation.
-    const isNeeded = (type: ApiEntry) =>
+    const isNeeded = (type: InFile) =>
       /^[A-Z][a-z]/.test(type.name) && (type.members.length === 0 || membersOf(type).some(isUsed));
     for (const lead of leads) queue.push(...namedIn(lead.signature, lead.file).filter(isNeeded));
   }
-  const signature = (owner?.members ?? inFile).find(isItself)?.signature ?? '';
-  return { signature, owner: owner?.name, entries };
+  const { signature = '', parameters = [] } = (owner?.members ?? inFile).find(isItself) ?? {};
+  return { signature, parameters, owner: owner?.name, entries };
 }
 
-function entriesOf(file: string, sources: Sources, language: Language): ApiEntry[] {
-  return declarationsIn(sources.get(file) ?? '', language).map((each) => ({ ...each, file }));
+function described({ name, signature, doc }: Declaration): Described {
+  return { name, signature, doc };
 }
 
-const IMPORTS = {
-  typescript: /^import (?:type )?\{(?<names>[^}]*)\} from '(?<from>.*)'/gm,
-  python: /^ *from (?<from>\S+) import (?<names>\([^)]*\)|.*)/gm,
-};
+function entriesOf(file: string, sources: Sources, language: Language): InFile[] {
+  return readOutline(sources.get(file) ?? '', language).declarations.map((each) => ({ ...each, file }));
+}
 
 /** What a file declares, and what it imports from the course's other files. */
-function visibleIn(file: string, sources: Sources, language: Language): ApiEntry[] {
-  const imported = [...(sources.get(file) ?? '').matchAll(IMPORTS[language])].flatMap(({ groups }) => {
-    const { from = '', names = '' } = groups ?? {};
-    const other =
-      language === 'python' ? `${from.replaceAll('.', '/')}.py` : posix.join(posix.dirname(file), from);
-    return entriesOf(other, sources, language).filter(({ name }) => wordsOf(names).includes(name));
+function visibleIn(file: string, sources: Sources, language: Language): InFile[] {
+  const imported = readOutline(sources.get(file) ?? '', language).imports.flatMap((statement) => {
+    const names = statement.bindings.map(({ imported }) => imported);
+    const declared = entriesOf(fileOfImport(statement, file, language), sources, language);
+    return declared.filter(({ name }) => names.includes(name));
   });
   return [...entriesOf(file, sources, language), ...imported];
 }

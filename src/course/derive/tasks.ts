@@ -1,5 +1,6 @@
 import { exerciseFile } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
+import { readOutline, scopesOf } from '../source/outline.ts';
 import { solutionFiles } from './derive-tree.ts';
 import { loadExerciseTexts } from './exercise-texts.ts';
 import { splitSteps } from './stub.ts';
@@ -23,10 +24,12 @@ export async function loadTasks(lessons: readonly Lesson[]): Promise<Task[]> {
   return lessons.flatMap(({ number: session, exercises }) =>
     exercises.flatMap(({ id, file }) => {
       const source = files.get(exerciseFile(file, 'typescript')) ?? '';
-      const gaps = [...source.matchAll(new RegExp(`^( *)  // @exercise ${session} ${id}$`, 'gm'))];
-      return gaps.map(({ 1: indent, index }, gap) => {
-        const definition = new RegExp(`^${indent}(?:export |async |function )*(\\w+)[<(]`, 'gm');
-        const name = [...source.slice(0, index).matchAll(definition)].at(-1)?.[1] ?? '';
+      const gaps = [...source.matchAll(new RegExp(`// @exercise ${session} ${id}$`, 'gm'))];
+      const functions = scopesOf(readOutline(source, 'typescript'))
+        .flatMap(({ declarations }) => declarations)
+        .filter(({ kind }) => kind === 'function');
+      return gaps.map(({ index }, gap) => {
+        const name = functions.find(({ from, to }) => from < index && index < to)?.name ?? '';
         return { session, name, file, ...splitSteps(texts.get(id)?.[gap] ?? '') };
       });
     }),

@@ -119,3 +119,8 @@ export function formatLanguages(pattern: readonly AnyLanguage[]): string {
 export function exerciseFile(file: string, language: Language): string {
   return language === 'python' ? `${file.replaceAll('-', '_')}.py` : `${file}.ts`;
 }
+
+/** @returns undefined unless the file is code in one of the course's languages */
+export function languageOfFile(path: string): Language | undefined {
+  return LANGUAGES.find((language) => path.endsWith(exerciseFile('', language)));
+}

@@ -8,8 +8,8 @@ import { readText } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { deriveTree, solutionOf } from '../derive/derive-tree.ts';
 import { MAX_WORK_BYTES, type PageWork, parsePageWork, upToDate } from '../derive/edited-file.ts';
-import { missingImports } from '../derive/imports.ts';
-import { findFunction } from '../derive/our-versions.ts';
+import { withMissingImports } from '../derive/imports.ts';
+import { findFunction, placedAt } from '../derive/our-versions.ts';
 import { findStub } from '../derive/stand-ins.ts';
 import { loadTasks } from '../derive/tasks.ts';
 import { exerciseFile, LANGUAGES, type Language } from '../lessons/languages.ts';
@@ -76,9 +76,10 @@ export async function fillEarlierSessions({ files }: BroughtWork, session: numbe
       const stub =
         exerciseFile(task.file, language) === name && findStub(file.text, starter, named, language);
       const ours = findFunction(solution, named, language);
-      if (stub && ours)
-        file.text =
-          missingImports(file.text, starter, language) + file.text.replace(stub.text, () => ours.text);
+      if (!stub || !ours) continue;
+      const filled =
+        file.text.slice(0, stub.from) + placedAt(file.text, stub.from, ours.text) + file.text.slice(stub.to);
+      file.text = withMissingImports(filled, starter, language);
     }
   }
 }

@@ -1,5 +1,7 @@
 /** Decides what becomes of a file that isn't the way dsc left it. */
-import { mergeIfSafe, wordsOf } from '../derive/edited-file.ts';
+import { mergeIfSafe } from '../derive/edited-file.ts';
+import type { Language } from '../lessons/languages.ts';
+import { wordsOf } from '../source/words.ts';
 
 /** What a file is for. It's the same in every session. */
 export type Role =
@@ -14,6 +16,8 @@ export type Role =
 
 /** Versions of one file, all with LF line endings. */
 export interface Texts {
+  /** Undefined if it isn't code. */
+  language: Language | undefined;
   /** What's in the workspace. */
   present: string;
   /** What the session comes with. */
@@ -31,28 +35,31 @@ export type Reconciled =
 
 /** @returns `merged` or `replaced` if the learner's version has to go to a backup; `updated` if they wrote none of it */
 export function reconcile(role: Role, texts: Texts): Reconciled {
-  const { present, wanted, original } = texts;
+  const { present, wanted, original, language } = texts;
   if (role.kind === 'exercise') return reconcileExercise(role, texts);
   if (role.kind === 'provided') return reconcileProvided(texts);
   if (original === wanted) return { action: 'kept', base: original };
-  if (role.kind === 'optional') return merged(original, present, wanted) ?? { action: 'kept' };
+  if (role.kind === 'optional') return merged(original, present, wanted, language) ?? { action: 'kept' };
   const lines = present.trimEnd().split('\n');
   const missing = wanted.split('\n').filter((line) => line !== '' && !lines.includes(line));
   if (missing.length === 0) return { action: 'kept', base: wanted };
   return { action: 'merged', text: [...lines, ...missing, ''].join('\n'), base: wanted };
 }
 
-function reconcileProvided({ present, wanted, original, versions }: Texts): Reconciled {
+function reconcileProvided({ present, wanted, original, versions, language }: Texts): Reconciled {
   if (versions.includes(present)) return install('updated', wanted);
   if (original === undefined) return install('replaced', wanted);
   // Git, or an editor that still had the file open, can bring back another session's version.
-  const base = nearest(present, [original, ...versions]);
+  const base = nearest(present, [original, ...versions], language);
   if (base === wanted) return { action: 'kept', base };
-  return merged(base, present, wanted) ?? install('replaced', wanted);
+  return merged(base, present, wanted, language) ?? install('replaced', wanted);
 }
 
 function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, texts: Texts): Reconciled {
-  const { present, wanted, original, versions } = texts;
+  const { present, wanted, original, versions, language } = texts;
+  // A formatter or a comment makes no difference.
+  const isSameCode = (one: string, other: string) =>
+    distance(wordsOf(one, language), wordsOf(other, language)) === 0;
   if (present === starter) return install('updated', wanted);
   const untouched = [starter, original].find((text) => text !== undefined && isSameCode(text, present));
   if (untouched === wanted) return { action: 'kept', base: wanted };
@@ -60,14 +67,14 @@ function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, 
 
   // It's the learner's work. Only a new version of the course can be a reason to change it.
   if (original === undefined) {
-    const words = wordsOf(present);
+    const words = wordsOf(present, language);
     return functions.every((name) => words.includes(name)) ? { action: 'kept' } : install('replaced', wanted);
   }
-  const current = nearest(original, versions);
+  const current = nearest(original, versions, language);
   const kept: Reconciled = { action: 'kept', base: original };
   if (current === original) return kept;
   const otherwise = isSameCode(original, current) ? kept : install('replaced', wanted);
-  return merged(original, present, current) ?? otherwise;
+  return merged(original, present, current, language) ?? otherwise;
 }
 
 /** The outcome in which the file is exactly the course's text. */
@@ -75,26 +82,31 @@ export function install(action: 'created' | 'updated' | 'replaced', text: string
   return { action, text, base: text };
 }
 
-function merged(base: string | undefined, present: string, wanted: string): Reconciled | undefined {
+function merged(
+  base: string | undefined,
+  present: string,
+  wanted: string,
+  language: Texts['language'],
+): Reconciled | undefined {
   if (base === undefined) return undefined;
-  const text = mergeIfSafe({ text: present, starter: base }, wanted);
+  const text = mergeIfSafe({ text: present, starter: base }, wanted, language);
   return text === undefined ? undefined : { action: 'merged', text, base: wanted };
 }
 
-/** Whether they have the same words, so that a formatter or a comment makes no difference. */
-function isSameCode(one: string, other: string): boolean {
-  return distance(one, other) === 0;
-}
-
 /** The first of the candidates that are most like the text. */
-function nearest(text: string, candidates: readonly string[]): string {
-  return candidates.reduce((best, each) => (distance(text, each) < distance(text, best) ? each : best));
+function nearest(text: string, candidates: readonly string[], language: Texts['language']): string {
+  const words = wordsOf(text, language);
+  const measured = [...new Set(candidates)].map((each) => ({
+    each,
+    distance: distance(words, wordsOf(each, language)),
+  }));
+  return measured.sort((one, other) => one.distance - other.distance)[0]!.each;
 }
 
 /** How many words only one of them has. Their order doesn't count, because tools sort imports. */
-function distance(one: string, other: string): number {
+function distance(one: readonly string[], other: readonly string[]): number {
   const surplus = new Map<string, number>();
-  for (const word of wordsOf(one)) surplus.set(word, (surplus.get(word) ?? 0) + 1);
-  for (const word of wordsOf(other)) surplus.set(word, (surplus.get(word) ?? 0) - 1);
+  for (const word of one) surplus.set(word, (surplus.get(word) ?? 0) + 1);
+  for (const word of other) surplus.set(word, (surplus.get(word) ?? 0) - 1);
   return [...surplus.values()].reduce((sum, count) => sum + Math.abs(count), 0);
 }

@@ -3,6 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { readJson, readText } from '../../machine/files/files.ts';
+import { languageOfFile } from '../lessons/languages.ts';
 import type { Backup } from './backup.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { readProgress, updateProgress } from './progress.ts';
@@ -108,5 +109,5 @@ async function decide(
   if (sha256(present) === shipped) return install('updated', wanted);
   const versions = [wanted, ...((await file.versions?.()) ?? [])];
   const original = [remembered, ...versions].find((text) => text !== undefined && sha256(text) === shipped);
-  return reconcile(role, { present, wanted, original, versions });
+  return reconcile(role, { present, wanted, original, versions, language: languageOfFile(file.path) });
 }

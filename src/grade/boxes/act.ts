@@ -4,10 +4,9 @@ import { once } from 'node:events';
 import { chmod, chown, mkdir, writeFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import type { Named } from '../../course/derive/our-versions.ts';
-import { findFunction } from '../../course/derive/our-versions.ts';
 import { loadIncident } from '../../course/incidents/incidents.ts';
 import type { Language } from '../../course/lessons/languages.ts';
-import { folderOfNode } from '../../course/lessons/languages.ts';
+import { exerciseFile, folderOfNode } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
@@ -32,7 +31,6 @@ import type { Outcome } from '../../verify/outcome.ts';
 import { causeOf, standingOf } from '../../verify/outcome.ts';
 import { prepareCode } from '../../verify/pool/prepare.ts';
 import type { CheckResult, VerifyResult } from '../../verify/result.ts';
-import { withoutComments } from '../../verify/source/statements.ts';
 import type { Suite } from '../../verify/suite.ts';
 import { loadSuite } from '../../verify/suite.ts';
 import { copyWithOurVersions } from '../../verify/virtual/patched-copy.ts';
@@ -135,8 +133,15 @@ async function judgeSuite(
       { signal: new AbortController().signal, withNodes: (judge) => onLiveNodes(target, box, judge) },
     )
     .finally(() => engine.close());
-  const result = patched?.asLearners(verified.result) ?? verified.result;
+  const result = patched?.ok ? patched.copy.asLearners(verified.result) : verified.result;
   const outcomes = result.results.map(({ outcome }) => outcome);
+  // A syntax error can hide a function from the parser. Such a file costs its points, whichever functions are in it.
+  const failsToLoad = outcomes.some(({ kind }) => kind === 'not-started');
+  if (patched?.ok === false && !failsToLoad) {
+    const { id, file } = patched.missing;
+    const notSwapped = `${id} in ${exerciseFile(file, language!)}`;
+    return { ...allAre('no-verdict', ids, ''), notSwapped };
+  }
   for (const outcome of outcomes) {
     if (act === 'virtual' && outcome.kind === 'undecided' && outcome.cause === 'machine')
       throw new Error(outcome.why);
@@ -154,13 +159,11 @@ async function judgeSuite(
   };
 }
 
-/** Changes the files in the box. A function that the learner has moved to another file stays theirs. */
+/** Changes the files in the box, unless one of the functions isn't in its file. */
 async function putInOurVersions(functions: readonly Named[], target: SessionTarget, language: Language) {
   const theirs = { ...target, languages: [language] };
   const { texts } = await prepareCode(theirs, LOCAL);
-  const code = new Map([...texts[language]].map(([path, text]) => [path, withoutComments(text, language)]));
-  const present = functions.filter((each) => findFunction(code, each, language));
-  return copyWithOurVersions({ ...theirs, texts }, present, {
+  return copyWithOurVersions({ ...theirs, texts }, functions, {
     async of(_original, swaps) {
       await writeTree(theirs.code[language], new Map(swaps.map(({ file, text }) => [file, text])));
       return theirs;

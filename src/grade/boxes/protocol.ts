@@ -64,6 +64,8 @@ export interface ActReport {
   feedback: string;
   /** The runtime's error, if the code imports a package, a file, or a name that doesn't exist. */
   missingImport?: string | undefined;
+  /** Set if a function of `ours` isn't in its file, so that nothing was judged: `lease in workqueue/broker.ts`. */
+  notSwapped?: string;
   /** Whether the code didn't load, or used a name that doesn't exist. */
   hasCrashed?: boolean;
   /** Whether the judge found its machine overloaded. With Docker Desktop, that isn't the grader's machine. */
@@ -82,7 +84,7 @@ const MAX_ERROR = 200;
  */
 export function parseReport(output: string, ids: readonly string[]): ActReport | undefined {
   try {
-    const { outcomes, feedback, missingImport, hasCrashed, wasBusy, unconfirmed } = JSON.parse(
+    const { outcomes, feedback, missingImport, notSwapped, hasCrashed, wasBusy, unconfirmed } = JSON.parse(
       output.trimEnd().split('\n').at(-1)!,
     );
     if (typeof feedback !== 'string' || !ids.every((id) => CREDITS.includes(outcomes[id]))) return undefined;
@@ -93,6 +95,7 @@ export function parseReport(output: string, ids: readonly string[]): ActReport |
       ...(wasBusy === true && { wasBusy }),
       ...(ids.includes(unconfirmed) && { unconfirmed }),
       ...(typeof missingImport === 'string' && { missingImport: missingImport.slice(0, MAX_ERROR) }),
+      ...(typeof notSwapped === 'string' && { notSwapped: notSwapped.slice(0, MAX_ERROR) }),
     };
   } catch {
     return undefined;

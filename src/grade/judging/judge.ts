@@ -29,7 +29,7 @@ export class Judge {
     };
   }
 
-  /** Runs an act, and repeats it only if its box crashes. @throws NoVerdict after the second crash */
+  /** Runs an act, and repeats it only if its box crashes. @throws NoVerdict after the second crash, or if a function can't be replaced */
   async once(
     act: ActRequest['act'],
     program: Program,
@@ -41,6 +41,11 @@ export class Judge {
     const first = await this.#run(request);
     const report = typeof first === 'string' ? await this.#run(request) : first;
     if (typeof report === 'string') throw new NoVerdict(report);
+    if (report.notSwapped) {
+      throw new NoVerdict(
+        `dsc didn't find ${report.notSwapped}, so it can't judge the other functions with our version of it. Put it back there, under that name.`,
+      );
+    }
     return report;
   }
 

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { deriveTree, solutionFiles } from '../../course/derive/derive-tree.ts';
 import type { PageWork } from '../../course/derive/edited-file.ts';
-import { definitionLine, nameIn } from '../../course/derive/our-versions.ts';
+import { nameIn } from '../../course/derive/our-versions.ts';
 import { exerciseFile, LANGUAGES, type Language } from '../../course/lessons/languages.ts';
 import { withDscCommand } from '../../course/workspace/dsc-command.ts';
 import { FROM_SCRATCH_FOLDER, ON_CALL_FOLDER } from '../../course/workspace/workspace.ts';
@@ -18,13 +18,11 @@ import {
   tooManyCopies,
   toProgram,
 } from './copy.ts';
+import { FunctionFinder } from './function-finder.ts';
 import type { Files, Unpacked } from './unpack.ts';
 
 /** Code in these folders of a course folder isn't the learner's current work on the guided track. */
 const OTHER_WORK = [FROM_SCRATCH_FOLDER, ON_CALL_FOLDER, 'backups'];
-
-/** Only this many characters of a line are searched for a definition, because that takes quadratic time. */
-const LINE_LENGTH = 300;
 
 /** Even a damaged download from the book's editor has this text. */
 const PAGE_FORMAT: PageWork['format'] = 'dsc-work-1';
@@ -45,6 +43,7 @@ interface Search extends Assignment, Unpacked {
   starter: ReadonlyMap<string, string>;
   /** The paths of all sessions' files. */
   courseFiles: readonly string[];
+  finder: FunctionFinder;
 }
 
 /** A session's exercises are all in one folder, so each folder that has any of them is a copy. */
@@ -56,7 +55,15 @@ export async function findExercises(unpacked: Unpacked, assignment: Assignment):
   for (const language of LANGUAGES) {
     const starter = await starterAsWritten(language, assignment.lesson.number);
     const courseFiles = [...(await solutionFiles(language)).keys()];
-    const search = { ...assignment, files, skipped, language, starter, courseFiles };
+    const search = {
+      ...assignment,
+      files,
+      skipped,
+      language,
+      starter,
+      courseFiles,
+      finder: new FunctionFinder(language),
+    };
     const versions = findVersions(search);
     for (const folder of new Set(versions.map(({ path }) => folderOf(path)))) {
       copies.push(copyIn(folder, versions, search));
@@ -81,7 +88,7 @@ function sessionFiles({ tasks, language }: Search): string[] {
 }
 
 /** @returns the likeliest first: edited files, then those with the right name, and then `retry-2.ts` before `retry-1.ts` */
-function findVersions({ files, courseFiles, language, starter, tasks }: Search): Version[] {
+function findVersions({ files, courseFiles, language, starter, tasks, finder }: Search): Version[] {
   const courseNames = courseFiles.map((path) => posix.basename(path));
   const byFile = Map.groupBy(tasks, ({ file }) => exerciseFile(file, language));
   const versions: Version[] = [];
@@ -94,7 +101,7 @@ function findVersions({ files, courseFiles, language, starter, tasks }: Search):
         if (known) return known === exercise;
         if (courseNames.includes(name)) return name === posix.basename(exercise);
         const isInLanguage = name.replace(/\.txt$/, '').endsWith(posix.extname(exercise));
-        return isInLanguage && written.every((task) => defines(content, nameIn(task.name, language)));
+        return isInLanguage && written.every((task) => finder.defines(content, nameIn(task.name, language)));
       };
       if (isVersion())
         versions.push({ path, exercise, content, isEdited: !hasSameWords(content, starter.get(exercise)!) });
@@ -105,16 +112,6 @@ function findVersions({ files, courseFiles, language, starter, tasks }: Search):
       Number(other.isEdited) - Number(one.isEdited) ||
       Number(isRenamed(one)) - Number(isRenamed(other)) ||
       other.path.localeCompare(one.path, 'en', { numeric: true }),
-  );
-}
-
-function defines(code: Buffer, name: string): boolean {
-  const lines = String(code).split(/\r?\n/);
-  return (
-    definitionLine(
-      lines.map((line) => line.slice(0, LINE_LENGTH)),
-      name,
-    ) > 0
   );
 }
 
@@ -176,7 +173,7 @@ function copyIn(folder: string, versions: readonly Version[], search: Search): C
 /** Says where else the work on these exercises might be. @param unwritten files that are missing or untouched */
 function doubtsAbout(unwritten: readonly string[], versions: readonly Version[], search: Search): string[] {
   if (unwritten.length === 0) return [];
-  const { files, skipped, tasks, language, courseFiles } = search;
+  const { files, skipped, tasks, language, courseFiles, finder } = search;
   const names = tasks
     .filter(({ file }) => unwritten.includes(exerciseFile(file, language)))
     .map(({ name }) => nameIn(name, language));
@@ -185,7 +182,7 @@ function doubtsAbout(unwritten: readonly string[], versions: readonly Version[],
     courseFiles.some((each) => posix.basename(each) === posix.basename(path));
   const isOtherLanguage = (path: string) => path.endsWith(language === 'python' ? '.ts' : '.py');
   const mightBeWork = (content: Buffer) =>
-    content.includes(PAGE_FORMAT) || names.some((name) => defines(content, name));
+    content.includes(PAGE_FORMAT) || names.some((name) => finder.defines(content, name));
   const unclear = [...files]
     .filter(([path, content]) => !isKnown(path) && !isOtherLanguage(path) && mightBeWork(content))
     .map(([path]) => ({ path, why: 'not in a form that dsc understands' }));

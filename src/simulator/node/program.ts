@@ -3,6 +3,7 @@ import { isBuiltin } from 'node:module';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Location, Message, Plugin } from 'esbuild';
+import { readStatements } from '../../course/source/statements.ts';
 import { withoutTypes } from '../../machine/without-types.ts';
 
 /** A learner's program as one piece of JavaScript that any number of processes can run. */
@@ -238,7 +239,9 @@ function withMeta(text: string, path: string): string {
   return `const import_meta = { ${meta} }; ${text.replace(/^#!/, '//').replaceAll('import.meta', 'import_meta')}`;
 }
 
-const OWN_REQUIRE = /\bconst require = (\w+\.)?createRequire\(import\.meta\.\w+\)/;
+/** These patterns match the `code` of a statement, which has no layout, comments, or strings. */
+const OWN_REQUIRE = /^const require = (\w+\.)?createRequire\(import\.meta\.\w+\)$/;
+const KNOWS_REQUIRE = /\b(const|let|var|function|typeof) require\b/;
 
 const NO_REQUIRE = `
 function require() {
@@ -249,7 +252,15 @@ function require() {
 
 /** esbuild bundles whatever `require` names, but in an ES module, Node has no such function unless the code makes one. */
 function withRequire(text: string): string {
-  if (OWN_REQUIRE.test(text) && !/\brequire\.\w/.test(text)) return text.replace(OWN_REQUIRE, '');
-  const isMissing = /\brequire\(/.test(text) && !/\b(const|let|var|function|typeof) require\b/.test(text);
-  return isMissing && /^(import|export) /m.test(text) ? text + NO_REQUIRE : text;
+  // Parsing takes a while, and few modules need it.
+  if (!/\brequire\s*[(=]/.test(text) || !/\b(import|export)\b/.test(text)) return text;
+  const statements = readStatements(text, 'typescript');
+  const has = (pattern: RegExp) => statements.some(({ code }) => pattern.test(code));
+  const own = statements.find(({ code }) => OWN_REQUIRE.test(code));
+  if (own && !has(/\brequire\.\w/)) {
+    const lineBreaks = own.text.replace(/[^\n]/g, '');
+    return `${text.slice(0, own.offset)};${lineBreaks}${text.slice(own.offset + own.text.length)}`;
+  }
+  const isMissing = has(/\brequire\(/) && !has(KNOWS_REQUIRE);
+  return isMissing && has(/^(import|export)\b(?! ?\()/) ? text + NO_REQUIRE : text;
 }

@@ -4,7 +4,7 @@ import type { Health } from '../health.ts';
 import type { ListenAddress, NodeState, Output, Runtime } from '../runtime.ts';
 import { findCodeError } from './code-error.ts';
 import { knownCause } from './known-causes.ts';
-import { type CodePlace, OwnCode } from './own-code.ts';
+import { type CodePlace, firstMatchOf, OwnCode } from './own-code.ts';
 import type { StartFailure } from './start-failure.ts';
 
 /** How many of the last lines to search for an error, and how many to show if there's none. */
@@ -102,5 +102,5 @@ async function exitIn(code: OwnCode): Promise<CodePlace | undefined> {
   const isMain = (file: string) => /^main\.\w+$/.test(code.within(file));
   const isMentioned = (file: string) => lines.some((line) => line.includes(parse(file).name));
   const modules = files.filter((file) => !isMain(file) && isMentioned(file));
-  return code.search(modules, (line) => /\b(process\.exit|sys\.exit|os\._exit)\(.*?\)/.exec(line)?.[0]);
+  return code.search(modules, firstMatchOf(/\b(process\.exit|sys\.exit|os\._exit)\((.*?\))?/));
 }

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { moduleSpecifiers, typeScriptOutline } from '../../course/source/typescript-outline.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { withSlashes } from '../../machine/system.ts';
-import type { CodePlace, OwnCode } from './own-code.ts';
+import { type CodePlace, firstMatchOf, type OwnCode } from './own-code.ts';
 
 /** What dsc knows about an error beyond what the runtime prints. */
 export interface Cause {
@@ -65,8 +66,6 @@ export async function knownCause(
   return {};
 }
 
-const IMPORT = /\b(?:from|import)\s*\(?\s*(['"])(.+?)\1/;
-
 /**
  * Finds the import that failed.
  * @param target a file on this machine, or a package
@@ -74,12 +73,13 @@ const IMPORT = /\b(?:from|import)\s*\(?\s*(['"])(.+?)\1/;
  */
 async function importOf(target: string, code: OwnCode, importer?: string): Promise<CodePlace | undefined> {
   const files = importer === undefined ? await code.files('.ts') : [code.find(importer) ?? []].flat();
-  return code.search(files, (line, file) => {
-    const specifier = IMPORT.exec(line)?.[2];
-    if (specifier === undefined) return undefined;
-    const wanted = specifier.startsWith('.') ? resolve(dirname(file), specifier) : specifier;
-    return wanted === target || wanted.startsWith(`${target}/`) ? specifier : undefined;
-  });
+  return code.search(files, (source, file) =>
+    moduleSpecifiers(source).find(({ from, to }) => {
+      const specifier = source.slice(from, to);
+      const wanted = specifier.startsWith('.') ? resolve(dirname(file), specifier) : specifier;
+      return wanted === target || wanted.startsWith(`${target}/`);
+    }),
+  );
 }
 
 function specifierAt({ source, column, width }: CodePlace): string {
@@ -131,8 +131,11 @@ async function importedJson({ groups: [target = ''], code }: Found): Promise<Cau
 
 async function missingExport({ groups: [module = '', name = ''], code, place }: Found): Promise<Cause> {
   if (!place || !module.startsWith('.')) return {};
-  const type = new RegExp(`\\b(?:interface|type)\\s+(${name})\\b`);
-  const declared = await code.search([join(dirname(place.file), module)], (line) => type.exec(line)?.[1]);
+  const declared = await code.search([join(dirname(place.file), module)], (source) =>
+    typeScriptOutline(source).declarations.find(
+      (each) => each.name === name && each.kind === 'type' && !each.signature.startsWith('class'),
+    ),
+  );
   return declared
     ? { fix: `${name} is a type, and Node.js removes types. Write: import { type ${name} }` }
     : {};
@@ -156,9 +159,8 @@ function notInPairs(): Cause {
 /** Node.js prints the port, but not the line. */
 async function portInUse({ groups: [port], code, place }: Found): Promise<Cause> {
   const files = place ? [] : await code.files('.ts');
-  const literal = port && new RegExp(`\\b${port}\\b`);
-  const named = literal && (await code.search(files, (line) => literal.exec(line)?.[0]));
-  const listens = named || (await code.search(files, (line) => /\.listen\(/.exec(line)?.[0]));
+  const named = port && (await code.search(files, firstMatchOf(new RegExp(`\\b${port}\\b`))));
+  const listens = named || (await code.search(files, firstMatchOf(/\.listen\(/)));
   return {
     ...(listens && { place: listens }),
     fix: 'Listen only once, on the port in the environment variable PORT. Each node has its own.',

@@ -1,6 +1,9 @@
 import { readdir, readFile, realpath } from 'node:fs/promises';
 import { basename, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { languageOfFile } from '../../course/lessons/languages.ts';
+import type { Span } from '../../course/source/declaration.ts';
+import { withoutComments } from '../../course/source/statements.ts';
 import { withSlashes } from '../../machine/system.ts';
 import { readFinalStage } from '../dockerfile/stages.ts';
 
@@ -30,6 +33,15 @@ const IN_LOCAL_IMAGE =
 /** Writes such paths as a node in a container would have printed them. */
 function asInContainer(text: string): string {
   return text.replace(IN_LOCAL_IMAGE, (_, scheme = '', path) => scheme + withSlashes(path));
+}
+
+/** For `OwnCode.search`: finds a pattern anywhere but in comments. */
+export function firstMatchOf(pattern: RegExp): (text: string, file: string) => Span | undefined {
+  return (text, file) => {
+    if (!pattern.test(text)) return undefined;
+    const found = pattern.exec(withoutComments(text, languageOfFile(file) ?? 'typescript'));
+    return found ? { from: found.index, to: found.index + found[0].length } : undefined;
+  };
 }
 
 /** The folder with a node's code, and the paths under which the node sees it. */
@@ -97,18 +109,20 @@ export class OwnCode {
 
   /**
    * Finds the first match in these files.
-   * @param textIn returns the matching part of a line, or undefined
+   * @param findIn returns the matching part of a file's text, or undefined
    */
   async search(
     files: readonly string[],
-    textIn: (line: string, file: string) => string | undefined,
+    findIn: (text: string, file: string) => Span | undefined,
   ): Promise<CodePlace | undefined> {
     for (const file of files) {
-      for (const [index, source] of (await this.lines(file)).entries()) {
-        const text = textIn(source, file);
-        if (text === undefined) continue;
-        return this.place(file, index + 1, { column: source.indexOf(text) + 1, width: text.length, source });
-      }
+      const lines = await this.lines(file);
+      const text = lines.join('\n');
+      const found = findIn(text, file);
+      if (!found) continue;
+      const before = text.slice(0, found.from).split('\n');
+      const part = { column: before.at(-1)!.length + 1, width: found.to - found.from };
+      return this.place(file, before.length, { ...part, source: lines[before.length - 1]! });
     }
     return undefined;
   }

@@ -10,10 +10,9 @@ import type { Blame } from '../outcome.ts';
 import type { Setup } from '../pool/jobs.ts';
 import { INPUTS } from '../pool/jobs.ts';
 import type { Swap } from '../pool/platform.ts';
-import { blameProvidedCode } from '../report/blame.ts';
+import { blameProvidedCode, hasChangedProvidedCode } from '../report/blame.ts';
 import { helpWith } from '../report/help.ts';
 import { violationWords } from '../report/wording.ts';
-import { isPartOf, TwoVersions } from '../source/versions.ts';
 import { findCulprit } from './culprit.ts';
 import type { Explained } from './explain-counterexample.ts';
 import { explainCounterexample } from './explain-counterexample.ts';
@@ -22,6 +21,7 @@ import { lookUpHint, parseHints } from './hints.ts';
 import { type Counterexample, ignoreIfNotCallable, type Judging, judgeFunction } from './judge-function.ts';
 import { findSlip } from './slips.ts';
 import type { Library } from './test-case.ts';
+import { isPartOf, TwoVersions } from './two-versions.ts';
 
 export interface Diagnosing extends Judging {
   /** All functions of the session. */
@@ -40,20 +40,21 @@ export async function diagnose(
   diagnosing: Diagnosing,
   setup: Setup,
 ): Promise<Explained> {
-  const { functions, language, library } = diagnosing;
+  const { functions, language } = diagnosing;
   const ours = await solutionOf(language, setup.lesson.number);
   const versions = new TwoVersions(setup.texts[language], ours, functions, language);
   const inquiry = { ...diagnosing, versions, setup };
   const other = await findCulprit(check, versions, (changed) => verdictWith(changed, check, found, inquiry));
   const culprit = functions.find((each) => each === other);
-  if (!culprit) return explainOwnMistake(check, found, inquiry);
+  if (!culprit) {
+    const isElsewhere = other === 'others' || (await failsWithOurVersion(check, found, inquiry));
+    const first = isElsewhere ? await firstToFail(check, found, inquiry) : undefined;
+    return explainOwnMistake(first?.check ?? check, first?.found ?? found, inquiry);
+  }
 
   const proof = `The mistake is in \`${nameIn(culprit.id, language)}\`. With our version of it, \`${check.id}\` works.`;
-  const own = await judgeFunction(culprit, { ...diagnosing, inputs: INPUTS, half: undefined })
-    .catch(ignoreIfNotCallable)
-    .finally(() => library.reset());
-  const isUsable = own && !own.unwritten && !own.outcome.leftover;
-  const explained = isUsable
+  const own = await ownFailure(culprit, inquiry);
+  const explained = own
     ? await explainOwnMistake(culprit, own, inquiry)
     : await explainThroughCaller(culprit, check, found, inquiry);
   explained.outcome.blame.proof ??= proof;
@@ -63,6 +64,39 @@ export async function diagnose(
 interface Inquiry extends Diagnosing {
   versions: TwoVersions;
   setup: Setup;
+}
+
+/** Judges a function with all inputs. @returns undefined unless it's written, and wrong */
+async function ownFailure(check: FunctionCheck, inquiry: Inquiry): Promise<Counterexample | undefined> {
+  const found = await judgeFunction(check, { ...inquiry, inputs: INPUTS, half: undefined })
+    .catch(ignoreIfNotCallable)
+    .finally(() => inquiry.library.reset());
+  return found && !found.unwritten && !found.outcome.leftover ? found : undefined;
+}
+
+/** Only a change to the provided code can make it fail both with our other functions, and with our version of itself. */
+async function failsWithOurVersion(
+  check: FunctionCheck,
+  found: Counterexample,
+  inquiry: Inquiry,
+): Promise<boolean> {
+  const { functions, language, setup, versions } = inquiry;
+  if (!(await hasChangedProvidedCode({ ...setup, languages: [language] }, functions))) return false;
+  const swapped = versions.withOurs([check]);
+  return swapped.ok && (await verdictWith(swapped.changed, check, found, inquiry)) === 'fail';
+}
+
+/**
+ * For a mistake that's spread over several places, so that no single swap repairs it. Of the functions that differ
+ * from ours, finds the first one that fails, in the session's order.
+ */
+async function firstToFail(failed: FunctionCheck, found: Counterexample, inquiry: Inquiry) {
+  const differing = inquiry.versions.differing();
+  for (const check of inquiry.functions.filter((each) => differing.includes(each))) {
+    const own = check === failed ? found : await ownFailure(check, inquiry);
+    if (own) return { check, found: own };
+  }
+  return undefined;
 }
 
 /** The mistake is in this function, or in provided code that it uses. */
@@ -111,9 +145,11 @@ function blameFunction(
   { versions, language, setup }: Inquiry,
 ): Blame {
   const { id, chapter, file } = culprit;
-  const [signature] = versions.statementsOf(culprit, 'theirs');
   const path = join(setup.code[language], exerciseFile(file, language));
-  return { place: `${path}:${line ?? signature?.line ?? 1}`, culprit: { id, chapter } };
+  return {
+    place: `${path}:${line ?? versions.definitionOf(culprit, 'theirs')?.line ?? 1}`,
+    culprit: { id, chapter },
+  };
 }
 
 /**

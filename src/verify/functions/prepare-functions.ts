@@ -1,5 +1,5 @@
-import { posix } from 'node:path';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
+import { fileOfImport, importsAtTop } from '../../course/derive/imports.ts';
 import type { Sources } from '../../course/derive/our-versions.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { Program } from '../../simulator/node/program.ts';
@@ -49,15 +49,14 @@ async function buildReference(session: number, { buildLibrary }: Tools): Promise
   return { program: await buildLibrary(packagePath('solutions'), modules, tree), modules };
 }
 
-/** Matches any import except those of types and of Node's own modules. */
-const IMPORT = /^import (?!type )[^;]*from '(?!node:)(.+)';$/gm;
-
 /**
  * Whether a module imports a package, directly or through other modules. Such modules handle real sockets, so dsc never
  * calls their functions, and bundling them would only delay the verdict.
  */
 function needsPackage(path: string, tree: ReadonlyMap<string, string>): boolean {
-  return [...tree.get(path)!.matchAll(IMPORT)].some(
-    ([, name]) => !name!.startsWith('.') || needsPackage(posix.join(path, '..', name!), tree),
-  );
+  return importsAtTop(tree.get(path)!, 'typescript')
+    .filter(({ isTypeOnly, module }) => !isTypeOnly && !module.startsWith('node:'))
+    .some(
+      (each) => !each.module.startsWith('.') || needsPackage(fileOfImport(each, path, 'typescript'), tree),
+    );
 }

@@ -1,11 +1,12 @@
 /** Recognizes the mistakes that have nothing to do with a lesson. Their hints are in `lessons/shared/slips.md`. */
-import { findFunction, type Named } from '../../course/derive/our-versions.ts';
-import { exerciseFile } from '../../course/lessons/languages.ts';
-import type { Statement } from '../source/statement.ts';
-import { isPartOf, type TwoVersions } from '../source/versions.ts';
+import type { Named } from '../../course/derive/our-versions.ts';
+import { exerciseFile, languageOfFile } from '../../course/lessons/languages.ts';
+import type { Statement } from '../../course/source/statement.ts';
+import { readStatements } from '../../course/source/statements.ts';
 import type { Hint } from './function-check.ts';
 import { sameName } from './names.ts';
 import type { CallResults, TestCase } from './test-case.ts';
+import { isPartOf, type TwoVersions } from './two-versions.ts';
 
 export interface Slip {
   hint: Hint;
@@ -120,7 +121,7 @@ async function inSource(
         statement.kind !== 'print' && !others.some((each) => isPartOf(statement, each, language)),
     );
   const given = new Set(versions.fileOf(named, 'ours').map(({ key }) => key));
-  const signs = signsInSource(statements.map(({ code }) => code).join('\n'), named, versions, testCase);
+  const signs = signsInSource(codeOf(statements), named, versions, testCase);
   const found = statements.flatMap((statement) => {
     const hint = given.has(statement.key) ? undefined : recognize(signs, statement.code);
     return hint ? { ...statement, hint } : [];
@@ -140,31 +141,35 @@ async function inSource(
   return undefined;
 }
 
-/** Comments and plain strings in our own code, whose style is known. */
-const TEXT = { python: /"[^"]*"|'[^']*'|#.*/g, typescript: /"[^"]*"|'[^']*'|\/[/*].*|^\s*\*.*/g };
+function codeOf(statements: readonly Statement[]): string {
+  return statements.map(({ code }) => code).join('\n');
+}
 
 /** A call without `await` that's a whole statement, is part of a condition, or whose result is `kept` in a variable. */
 const BARE_CALL =
   /(?<=^((const |let )?((?<kept>\w+)|\{.*\}) = |(if|elif|while) (?!.*await).*|void )?(?!time\.|\.)[\w.#]*)\b(?<name>\w+)\((?!.*\.(then|catch)\()/;
 
 /** The slips that a line can show. They depend on what the rest of the learner's code does, and on what ours does. */
-function signsInSource(
-  their: string,
-  named: Named,
-  { ours, language }: TwoVersions,
-  testCase: TestCase,
-): Sign[] {
-  const our = findFunction(ours, named, language)!.text;
-  const all = [...ours.values()].join('\n').replace(new RegExp(TEXT[language], 'gm'), '');
+function signsInSource(their: string, named: Named, versions: TwoVersions, testCase: TestCase): Sign[] {
+  const { ours, language } = versions;
+  const our = codeOf(versions.statementsOf(named, 'ours'));
+  let ourCode: string | undefined;
+  // Few statements raise a suspicion, and only then is it worth parsing all of our files.
+  const all = () => {
+    ourCode ??= codeOf(
+      [...ours].flatMap(([path, text]) => (languageOfFile(path) ? readStatements(text, language) : [])),
+    );
+    return ourCode;
+  };
   const has = (text: string, pattern: string) => new RegExp(pattern, 'm').test(text);
-  const words = new Set(all.match(/\w+/g));
+  const words = (): string[] => all().match(/\w+/g) ?? [];
   const respelled = ({ name }: Record<string, string>) =>
-    !words.has(name!) &&
+    !words().includes(name!) &&
     !has(their, `(def|function|const|let) ${name}\\b|^\\s*${name} = `) &&
-    [...words].find((word) => sameName(word, name!));
+    words().find((word) => sameName(word, name!));
   const isCollection = (name = '') =>
-    has(all, `\\b${name}(: (Readonly)?| = new )(Map|Set)<`) &&
-    !has(all + their, `\\b${name}(: .*\\[\\]|: Record| = [{[])`);
+    has(all(), `\\b${name}(: (Readonly)?| = new )(Map|Set)<`) &&
+    !has(all() + their, `\\b${name}(: [^:\\n]*\\[\\]|: Record| = [{[])`);
   const isInMs = (name: string) =>
     name.endsWith('_ms') || (has(their, `\\b${name} = .*_ms\\b`) && !has(their, `\\b${name} (/=|= .*[/*])`));
   const needsAwait = (name = '') => name === 'sleep' || has(our, `await [\\w.#]*\\b${name}\\(`);

@@ -4,12 +4,12 @@ import { diffArrays } from 'diff';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
 import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
+import type { Statement } from '../../course/source/statement.ts';
+import { readStatements, writeStatements } from '../../course/source/statements.ts';
+import { isPartOf } from '../functions/two-versions.ts';
 import type { Blame } from '../outcome.ts';
 import type { Setup } from '../pool/jobs.ts';
 import type { Swap } from '../pool/platform.ts';
-import type { Statement } from '../source/statement.ts';
-import { readStatements, writeStatements } from '../source/statements.ts';
-import { isPartOf } from '../source/versions.ts';
 
 /** A statement with more characters than this is easier to read in the editor than in a report. */
 const LONGEST_QUOTE = 140;
@@ -67,19 +67,29 @@ export async function blameProvidedCode(
 ): Promise<Blame | undefined> {
   const helps = limited(passesWith);
   for (const file of await differingFiles(code)) {
-    const judged = functions.filter((each) => exerciseFile(each.file, file.language) === file.file);
-    const isJudged = (statement: Statement) =>
-      judged.some((each) => isPartOf(statement, each, file.language));
-    const isProvided = ({ yours, ours }: Change) => {
-      const both = [...yours, ...ours];
-      // Imports and new helpers belong to the function that uses them.
-      const isNewHelper = ours.length === 0 && yours[0]?.depth === 0;
-      return !isNewHelper && !both.every(({ kind }) => kind === 'import') && !both.some(isJudged);
-    };
-    const blame = await blameChange(file, file.changes.filter(isProvided), helps);
+    const blame = await blameChange(file, changesToProvidedCode(file, functions), helps);
     if (blame) return blame;
   }
   return undefined;
+}
+
+/** @param functions those that are judged on their own */
+export async function hasChangedProvidedCode(code: Judged, functions: readonly Named[]): Promise<boolean> {
+  return (await differingFiles(code)).some((file) => changesToProvidedCode(file, functions).length > 0);
+}
+
+function changesToProvidedCode(
+  { file, language, changes }: Differing,
+  functions: readonly Named[],
+): Change[] {
+  const judged = functions.filter((each) => exerciseFile(each.file, language) === file);
+  const isJudged = (statement: Statement) => judged.some((each) => isPartOf(statement, each, language));
+  return changes.filter(({ yours, ours }) => {
+    const both = [...yours, ...ours];
+    // Imports and new helpers belong to the function that uses them.
+    const isNewHelper = ours.length === 0 && yours[0]?.depth === 0;
+    return !isNewHelper && !both.every(({ kind }) => kind === 'import') && !both.some(isJudged);
+  });
 }
 
 /** Finds neighboring changes that fix the run together, and then the smallest part of them that's enough. */

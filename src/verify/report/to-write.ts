@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { definitionLine } from '../../course/derive/our-versions.ts';
 import type { NodeCode } from '../../course/lessons/languages.ts';
 import { courseLanguages, exerciseFile } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { taskPlace } from '../../course/lessons/task-place.ts';
+import { readStatements } from '../../course/source/statements.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import type { ToWrite } from '../outcome.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
@@ -28,20 +28,19 @@ export async function findToWrite(
   const { id, title, file, number } = exercise;
   for (const language of new Set(courseLanguages(languages))) {
     const path = join(code[language], exerciseFile(file, language));
-    const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n');
-    const line = lines.findIndex((text) => NOT_IMPLEMENTED.exec(text)?.[1] === id) + 1;
-    if (line === 0) continue;
-    const above = lines.slice(0, line);
-    const [nearest] = (await loadFunctions(number, language))
-      .filter(({ exercise }) => exercise === id)
-      .sort((one, other) => definitionLine(above, other.id) - definitionLine(above, one.id));
-    if (!nearest) continue;
+    const statements = readStatements(await readFile(path, 'utf8').catch(() => ''), language);
+    const stub = statements.find(({ text }) => NOT_IMPLEMENTED.exec(text)?.[1] === id);
+    if (!stub) continue;
+    const functions = (await loadFunctions(number, language)).filter(({ exercise }) => exercise === id);
+    // The learner might have moved the stub into a helper.
+    const around = functions.find((each) => stub.within.includes(each.id)) ?? functions[0];
+    if (!around) continue;
     return {
       kind: 'to-write',
-      name: nearest.id,
+      name: around.id,
       title,
-      place: `${path}:${line}`,
-      chapter: taskPlace(nearest),
+      place: `${path}:${stub.line}`,
+      chapter: taskPlace(around),
       order,
     };
   }

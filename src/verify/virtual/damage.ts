@@ -123,9 +123,11 @@ async function damageOf(
 ): Promise<Damage | NoDamage> {
   const { lesson, workers, control, copies, seed, signal } = search;
   const theirs = { ...search, ...(await prepareCode(search, workers.platform)) };
-  const buggy = await copyWithOurVersions(theirs, others, copies);
-  const fixed = await copyWithOurVersions(theirs, [...others, own], copies);
-  if (!buggy || !fixed) return 'unclear';
+  const withTheirs = await copyWithOurVersions(theirs, others, copies);
+  const withOurs = await copyWithOurVersions(theirs, [...others, own], copies);
+  if (!withTheirs.ok || !withOurs.ok) return 'unclear';
+  const buggy = withTheirs.copy;
+  const fixed = withOurs.copy;
   const setups = [buggy, fixed].map((code) => prepare(code, workers.platform, signal));
   const [withBug, without] = (await Promise.all(setups).catch(rethrowIfBug)) ?? [];
   signal.throwIfAborted();

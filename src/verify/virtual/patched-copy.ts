@@ -5,11 +5,10 @@ import { solutionOf } from '../../course/derive/derive-tree.ts';
 import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile, languageOf } from '../../course/lessons/languages.ts';
 import type { CodePlace } from '../../stack/startup/own-code.ts';
+import { TwoVersions } from '../functions/two-versions.ts';
 import type { Setup } from '../pool/jobs.ts';
 import type { Copies } from '../pool/platform.ts';
 import type { Code } from '../pool/prepare.ts';
-import { withoutComments } from '../source/statements.ts';
-import { TwoVersions } from '../source/versions.ts';
 
 /** A file and a line, as Node and Python print them: `ring.ts:12`, `ring.py", line 12`. */
 const PLACE = /(\w+[\\/][\w-]+\.(?:ts|py))(:|", line )(\d+)/g;
@@ -23,19 +22,20 @@ export interface PatchedCopy extends Code {
 
 /**
  * Copies the code in the first of its languages, with our versions of these functions.
- * @returns undefined if the learner has moved or renamed one of them
+ * @returns the copy, or the first of them that the learner has moved or renamed
  */
 export async function copyWithOurVersions(
   theirs: Code & Pick<Setup, 'texts'>,
   functions: readonly Named[],
   copies: Pick<Copies, 'of'>,
-): Promise<PatchedCopy | undefined> {
+): Promise<{ ok: true; copy: PatchedCopy } | { ok: false; missing: Named }> {
   const language = languageOf(theirs.languages, 0);
   const sources = theirs.texts[language];
   const ours = await solutionOf(language, theirs.lesson.number);
   const versions = new TwoVersions(sources, ours, functions, language);
-  const changed = versions.withOurs(functions);
-  if (!changed) return undefined;
+  const swapped = versions.withOurs(functions);
+  if (!swapped.ok) return swapped;
+  const { changed } = swapped;
   const swaps = [...changed].map(([file, text]) => ({ language, file, text }));
   const home = theirs.code[language];
   const copy = (await copies.of(theirs, swaps)).code[language];
@@ -44,7 +44,7 @@ export async function copyWithOurVersions(
   const lines = new Map<string, number[]>();
   for (const [file, text] of changed) {
     let line = 0;
-    const parts = diffLines(withoutComments(sources.get(file) ?? '', language), text, {
+    const parts = diffLines(sources.get(file) ?? '', text, {
       stripTrailingCr: true,
     });
     const numbers = parts.flatMap(({ added, removed, count }) => {
@@ -69,11 +69,12 @@ export async function copyWithOurVersions(
     if (typeof name !== 'string' || typeof line !== 'number') return value;
     return { ...(value as CodePlace), line: learnersLine(name, line) };
   };
-  return {
+  const patched: PatchedCopy = {
     ...theirs,
     code: { ...theirs.code, [language]: copy },
     placeOf: (named) =>
-      `${join(home, exerciseFile(named.file, language))}:${versions.statementsOf(named, 'theirs')[0]?.line ?? 1}`,
+      `${join(home, exerciseFile(named.file, language))}:${versions.definitionOf(named, 'theirs')?.line ?? 1}`,
     asLearners: (data) => JSON.parse(JSON.stringify(data), (_, value) => translateValue(value)),
   };
+  return { ok: true, copy: patched };
 }

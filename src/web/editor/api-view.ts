@@ -9,11 +9,11 @@ import { localCompletionSource as localsInTypeScript } from '@codemirror/lang-ja
 import { localCompletionSource as localsInPython } from '@codemirror/lang-python';
 import type { Extension } from '@codemirror/state';
 import { hoverTooltip } from '@codemirror/view';
-import type { ApiEntry, TaskApi } from '../../course/derive/task-api.ts';
+import type { ApiEntry, Described, TaskApi } from '../../course/derive/task-api.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import { withCode } from '../verdict/parts.ts';
 import { button, element } from '../widgets/dom.ts';
-import { type Name, namesAfter } from './names.ts';
+import { namesAfter } from './names.ts';
 
 /** The nodes of both grammars in which words aren't code. */
 const PROSE = ['Comment', 'LineComment', 'BlockComment', 'String'];
@@ -84,6 +84,6 @@ export function apiHelp(api: TaskApi, language: Language): Extension {
   return [autocompletion({ override: [ifNotIn(PROSE, complete)], icons: false, selectOnOpen: false }), hover];
 }
 
-function described({ signature, doc }: Name): HTMLElement {
+function described({ signature, doc }: Described): HTMLElement {
   return element('div', {}, element('samp', {}, signature), ' ', withCode(doc));
 }

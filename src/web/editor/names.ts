@@ -1,8 +1,6 @@
 /** Works out what a name in the reader's code can refer to, from a task's types and helpers. There's no type checker in a page. */
-import { type Declaration, typeOf } from '../../course/derive/declarations.ts';
-import type { TaskApi } from '../../course/derive/task-api.ts';
-
-export type Name = Pick<Declaration, 'name' | 'signature' | 'doc'>;
+import type { Described, TaskApi } from '../../course/derive/task-api.ts';
+import type { Parameter } from '../../course/source/declaration.ts';
 
 /** The everyday members of each language's own types, which are easy to mix up. */
 const BUILT_IN: [type: RegExp, members: string][] = [
@@ -22,15 +20,14 @@ const BUILT_IN: [type: RegExp, members: string][] = [
  * The names that can follow some code.
  * @param before the line up to where the name begins: `if (node.votes.`
  */
-export function namesAfter(before: string, { signature, owner, entries }: TaskApi): Name[] {
+export function namesAfter(before: string, api: TaskApi): Described[] {
+  const { parameters, owner, entries } = api;
   const [dot, object = ''] = /([#\w]*)[?!]?(?<!\.)\.$/.exec(before) ?? [];
-  if (!dot) return [...parametersIn(signature), ...entries];
+  if (!dot) return [...parameters.map(describeParameter), ...entries];
   // Such as `Math`, `console`, and `asyncio`.
   if (/^([A-Z\d]|(console|asyncio|random|time|math)$)/.test(object))
     return entries.find(({ name }) => name === object)?.members ?? [];
-  const known = namesAfter(before.slice(0, -dot.length), { signature, owner, entries }).find(
-    ({ name }) => name === object,
-  );
+  const known = namesAfter(before.slice(0, -dot.length), api).find(({ name }) => name === object);
   const type =
     (/^(this|self)$/.test(object) ? owner : known?.signature.replace(/^[#\w]+\??(:| =) /, '')) ?? '';
   const builtIn = BUILT_IN.find(([pattern]) => pattern.test(type))?.[1];
@@ -51,10 +48,6 @@ export function namesAfter(before: string, { signature, owner, entries }: TaskAp
     .filter(({ name }) => !/^(constructor|__init__)$/.test(name));
 }
 
-function parametersIn(signature: string): Name[] {
-  return [...signature.matchAll(/(?<=\(|, )(\w+)\??: /g)].map(([, name = '']) => ({
-    name,
-    signature: `${name}: ${typeOf(name, signature)}`,
-    doc: '',
-  }));
+function describeParameter({ name, type }: Parameter): Described {
+  return { name, signature: `${name}: ${type}`, doc: '' };
 }

@@ -1,6 +1,7 @@
 import { type EditedFile, upToDate } from '../../course/derive/edited-file.ts';
 import type { ApiEntry, TaskApi } from '../../course/derive/task-api.ts';
 import type { Language } from '../../course/lessons/languages.ts';
+import { lineAt, readOutline } from '../../course/source/outline.ts';
 import { button, element, partOf } from '../widgets/dom.ts';
 import { CodeView } from './code-view.ts';
 import type { ReadersFile } from './readers-code.ts';
@@ -57,7 +58,7 @@ export class OtherFiles {
     const path = at && 'file' in at ? at.file : (at ?? this.#own).path.replace(`${this.#language}/`, '');
     this.#choice.value = path;
     this.#showChoice();
-    if (at) this.#view.focus('file' in at ? lineOf(at, files[path] ?? '') : at.line);
+    if (at) this.#view.focus('file' in at ? lineOf(at, files[path] ?? '', this.#language) : at.line);
   }
 
   showCopies(): void {
@@ -82,7 +83,7 @@ function firstEditedLine({ text, starter }: EditedFile): number {
 }
 
 /** Where an entry is declared now. The reader's code might have moved it. */
-function lineOf({ name, line }: ApiEntry, text: string): number {
-  const declaration = new RegExp(`^((export|async|function|def|class|interface|type|const) )*${name}\\b`);
-  return text.split('\n').findIndex((each) => declaration.test(each)) + 1 || line;
+function lineOf({ name, line }: ApiEntry, text: string, language: Language): number {
+  const found = readOutline(text, language).declarations.find((each) => each.name === name);
+  return found ? lineAt(text, found.nameAt) : line;
 }

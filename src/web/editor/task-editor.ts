@@ -104,7 +104,12 @@ export class TaskEditor {
   }
 
   #rangeIn(text: string) {
-    return functionRange(text, this.#file.starter, inLanguage(this.#task.name, this.#language));
+    return functionRange(
+      text,
+      this.#file.starter,
+      inLanguage(this.#task.name, this.#language),
+      this.#language,
+    );
   }
 
   #show(whole: boolean): void {

@@ -6,6 +6,7 @@ import { type Alteration, mutantsOf, nameOf, type Of } from '../../../accuracy/a
 import { readCatches } from '../../../accuracy/results.ts';
 import { withCode } from '../../../accuracy/solution.ts';
 import { availableSessions } from '../../../src/course/lessons/sessions.ts';
+import { readStatements } from '../../../src/course/source/statements.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
 import type { Plan } from '../../../src/verify/engine.ts';
 import { Engine } from '../../../src/verify/engine.ts';
@@ -13,9 +14,8 @@ import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { blameOf } from '../../../src/verify/outcome.ts';
 import type { Code } from '../../../src/verify/pool/platform.ts';
 import { firstToExplain, nudgeOf } from '../../../src/verify/result.ts';
-import { readStatements } from '../../../src/verify/source/statements.ts';
 import { loadSuite } from '../../../src/verify/suite.ts';
-import { restyle } from '../../support/restyle.ts';
+import { restyle, STYLES } from '../../support/restyle.ts';
 
 const engine = new Engine({ ...LOCAL, processors: 1 });
 afterAll(() => engine.close());
@@ -77,11 +77,19 @@ const SEEN_BY_LEARNERS = [
   ]),
 ];
 
-test.each([...SEEN_BY_LEARNERS, ...sample])('$session $language $id', (alteration) =>
+/** Its mistake is in two of the learner's functions and in a provided one, so no single swap repairs it. */
+const SPREAD_OUT = mutants.filter((each) => nameOf(each) === '6 typescript rooms-in-lower-case');
+
+const cases = [...SEEN_BY_LEARNERS, ...SPREAD_OUT, ...sample].map((alteration, index) => {
+  const styles = Object.values(STYLES).filter(({ language }) => language === alteration.language);
+  return { ...alteration, style: styles[index % styles.length]! };
+});
+
+test.each(cases)('$session $language $id, after $style.name', ({ style, ...alteration }) =>
   withAlteration(alteration, async (code) => {
     const plain = await diagnosis(code, alteration);
     expect(plain.verdict).toBe('fail');
-    await restyle(code.code[alteration.language], alteration.file, alteration.language);
+    await restyle(code.code[alteration.language], alteration.file, style);
     expect(await diagnosis(code, alteration, 'reversed')).toEqual(plain);
   }),
 );

@@ -39,16 +39,13 @@ const READS: Readonly<Record<string, string>> = {
   'src/simulator/node/stack-traces.ts': 'stack traces',
   'src/stack/startup/': 'errors of Node and Python',
   'src/verify/report/explain.ts': 'what a stub of the starter throws, and errors of Node and Python',
-  'src/verify/functions/prepare-functions.ts': 'source code',
   'src/verify/functions/slips.ts': 'source code, and errors of Node and Python',
   'src/verify/functions/story.ts': 'stack traces of Node and Python',
   'src/verify/virtual/patched-copy.ts': 'stack traces of Node and Python',
-  'src/verify/source/': 'source code',
+  'src/course/source/': 'source code',
   'src/verify/report/not-implemented.ts': 'what a stub of the starter throws',
   'src/book/site/build-site.ts': "the book's HTML",
-  'src/book/site/stand-in.ts': 'source code',
   'src/web/editor/code-view.ts': 'what a stub of the starter throws',
-  'src/web/editor/other-files.ts': 'source code',
   'src/web/judge/translate.ts': 'source code',
 };
 

@@ -101,9 +101,13 @@ test('the function that was just edited is judged first', async () => {
     new Map([
       [
         'messaging/retry',
-        { savedAt: 2, lines: ['function backoffMs() {', '}', 'function sendWithRetry() {', body, '}'] },
+        {
+          savedAt: 2,
+          language: 'typescript',
+          text: `function backoffMs() {} function sendWithRetry() {${body}}`,
+        },
       ],
-      ['messaging/inbox', { savedAt: inboxSavedAt, lines: [] }],
+      ['messaging/inbox', { savedAt: inboxSavedAt, language: 'typescript', text: '' }],
     ]);
   expect(loop.plan({ files: files('', 3) })!.functions[0]!.id).toBe('receive');
   loop.finish();

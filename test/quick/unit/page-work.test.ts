@@ -25,7 +25,7 @@ test.each(LANGUAGES)(
         for (const { name: id, file } of await loadTasks([lesson])) {
           const path = exerciseFile(file, language);
           const { name, text } = findFunction(tree, { id, file }, language)!;
-          const { from, to } = functionRange(tree.get(path)!, starter.get(path)!, name)!;
+          const { from, to } = functionRange(tree.get(path)!, starter.get(path)!, name, language)!;
           expect
             .soft(
               tree
@@ -43,7 +43,7 @@ test.each(LANGUAGES)(
 test('helpers next to a function are shown with it, even if a brace is missing', () => {
   const file = (middle: string) => `function a() {\n}\n\n${middle}\n\n/** C. */\nfunction c() {\n}\n`;
   const own = 'const TWO = 2;\n\nfunction b() {\nreturn help();\n\nfunction help() {\n}';
-  const { from, to } = functionRange(file(own), file('function b() {\n}'), 'b')!;
+  const { from, to } = functionRange(file(own), file('function b() {\n}'), 'b', 'typescript')!;
   expect(file(own).slice(from, to)).toBe(own);
 });
 

@@ -16,7 +16,10 @@ test.each([
   const wanted = lines('a b c new');
   const versions = [wanted, lines('a b c old')];
   const texts = { present: lines(present), original: original && lines(original), wanted, versions };
-  expect(reconcile(PROVIDED, texts)).toMatchObject({ action, text: lines(text) });
+  expect(reconcile(PROVIDED, { ...texts, language: 'typescript' })).toMatchObject({
+    action,
+    text: lines(text),
+  });
 });
 
 test.each([
@@ -29,5 +32,16 @@ test.each([
   const wanted = lines('vote solved');
   const versions = [wanted, EXERCISE.starter];
   const texts = { present: lines(present), original: original && lines(original), wanted, versions };
-  expect(reconcile(EXERCISE, texts).action).toBe(action);
+  expect(reconcile(EXERCISE, { ...texts, language: 'typescript' }).action).toBe(action);
+});
+
+test("in Python, an edit after // is the learner's work, and a docstring isn't", () => {
+  const starter = 'def vote():\n    return n // 2\n';
+  const actionFor = (present: string) =>
+    reconcile(
+      { ...EXERCISE, starter },
+      { present, wanted: 'solved', original: starter, versions: [starter], language: 'python' },
+    ).action;
+  expect(actionFor('def vote():\n    return n // 2 + 1\n')).toBe('kept');
+  expect(actionFor("def vote():\n    '''Mine.'''\n    return n // 2  #later\n")).toBe('replaced');
 });

@@ -4,9 +4,9 @@ import { findFunction } from '../../../src/course/derive/our-versions.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
 import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
 import { availableSessions } from '../../../src/course/lessons/sessions.ts';
+import { readStatements, writeStatements } from '../../../src/course/source/statements.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { readStatements, writeStatements } from '../../../src/verify/source/statements.ts';
-import { TwoVersions } from '../../../src/verify/source/versions.ts';
+import { TwoVersions } from '../../../src/verify/functions/two-versions.ts';
 import { reformatted, withNoise } from '../../support/restyle.ts';
 
 const keysOf = (source: string, language: Language) =>
@@ -37,10 +37,25 @@ test.each(LANGUAGES)(
 test.each([
   ['typescript', 'x = (a + b) * c', 'x = a + b * c'],
   ['typescript', 'f("a")', 'f("b")'],
+  ['typescript', 'if (a) b(); c()', 'if (a) { b(); c() }'],
+  ['python', 'x = "{a}"', 'x = f"{a}"'],
+  ['python', 'f((a, b))', 'f(a, b)'],
+  ['python', 'x = (a + b) * c', 'x = a + b * c'],
+  ['python', 'x = (await a).b', 'x = await a.b'],
   ['python', 'x = not (a or b)', 'x = not a or b'],
   ['python', 'if a:\n  b()\nc()', 'if a:\n  b()\n  c()'],
 ] as const)('in %s, %j differs from %j', (language, one, other) => {
   expect(keysOf(one, language)).not.toEqual(keysOf(other, language));
+});
+
+test.each([
+  ['if (a) b(); else if (c) d(); else e();', 'if (a) { b() } else if (c) { d() } else { e() }'],
+  ['for (const a of b) if (a) c(); else d();', 'for (const a of b) { if (a) { c() } else { d() } }'],
+  ['do a(); while (b);', 'do { a() } while (b)'],
+])('%j reads the same with braces, and after being put together again', (bare, braced) => {
+  const rewritten = writeStatements(readStatements(bare, 'typescript'), 'typescript');
+  expect(keysOf(bare, 'typescript')).toEqual(keysOf(braced, 'typescript'));
+  expect(keysOf(rewritten, 'typescript')).toEqual(keysOf(braced, 'typescript'));
 });
 
 test.each(LANGUAGES)('every function in %s is found at its signature', async (language) => {

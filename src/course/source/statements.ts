@@ -1,8 +1,10 @@
 /** Reads learners' code as a list of statements, in a form that layout, quotes, and comments don't affect. */
-import type { Language } from '../../course/lessons/languages.ts';
-import { blankPythonComments, pythonStatements } from './python.ts';
+import type { Language } from '../lessons/languages.ts';
+import { pythonStatements } from './python-statements.ts';
+import { blankPythonComments } from './python-tokens.ts';
 import type { Statement } from './statement.ts';
-import { blankTypeScriptComments, typeScriptStatements } from './typescript.ts';
+import { typeScriptStatements } from './typescript-statements.ts';
+import { blankTypeScriptComments } from './typescript-tree.ts';
 
 /** Code with syntax errors is read as well as possible. */
 export function readStatements(source: string, language: Language): Statement[] {
@@ -13,12 +15,22 @@ export function readStatements(source: string, language: Language): Statement[] 
 
 /** Puts statements together into a file, even if they come from files with different indentation. */
 export function writeStatements(statements: readonly Statement[], language: Language): string {
-  const lines = statements.map(({ text, depth, code }, index) => {
-    const nextDepth = statements[index + 1]?.depth ?? 0;
-    const lacksBody = language === 'python' && code.endsWith(':') && nextDepth <= depth;
-    return `${'    '.repeat(depth)}${text}${lacksBody ? ' pass' : ''}\n`;
+  const lines = statements.map((statement, index) => {
+    const text = language === 'python' ? withBody(statement, statements[index + 1]) : withBraces(statement);
+    return `${'    '.repeat(statement.depth)}${text}\n`;
   });
   return lines.join('');
+}
+
+function withBody({ text, depth, code }: Statement, next: Statement | undefined): string {
+  const lacksBody = code.endsWith(':') && (next?.depth ?? 0) <= depth;
+  return lacksBody ? `${text} pass` : text;
+}
+
+function withBraces({ text, code }: Statement): string {
+  const closing = code.startsWith('}') && !text.startsWith('}') ? '} ' : '';
+  const opening = code.endsWith('{') && !text.endsWith('{') ? ' {' : '';
+  return closing + text + opening;
 }
 
 /** Replaces comments with spaces, so that everything else stays in its place. */

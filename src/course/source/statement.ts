@@ -1,4 +1,7 @@
-/** A statement with a body is split up: its head, each statement of the body, and whatever follows, such as `} else {`. */
+/**
+ * A statement with a body is split up: its head, each statement of the body, and whatever follows, such as `} else {`.
+ * If TypeScript leaves out the braces around a body, they're still in `code` and `key`.
+ */
 export interface Statement {
   /** As it's written. It can have several lines. */
   text: string;

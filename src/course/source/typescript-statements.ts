@@ -1,14 +1,11 @@
 /** Splits TypeScript into statements. That takes a parser, because semicolons are optional. */
-import { parser } from '@lezer/javascript';
 import type { Statement } from './statement.ts';
-
-const PARSER = parser.configure({ dialect: 'ts' });
-
-type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
+import { isComment, parseTypeScript, type SyntaxNode } from './typescript-tree.ts';
 
 /** These patterns match the names of nodes in Lezer's grammar. */
 const BODY = /^(Block|ClassBody|SwitchBody)$/;
-const COMMENT = /^(Line|Block)Comment$/;
+/** The body of these needs no braces if it's a single statement. */
+const CONTROL = /^(If|For|While|Do)Statement$/;
 const STRING = /^(Template)?String$/;
 const OPERATION = /^(Binary|Unary|Conditional|Await)Expression$/;
 /** Formatters add and remove the parentheses of these. */
@@ -20,23 +17,18 @@ const PRINT = /^(console\.\w+|process\.std(out|err)\.write)\(/;
 
 export function typeScriptStatements(source: string): Statement[] {
   const reader = new Reader(source);
-  reader.visit(PARSER.parse(source).topNode, { depth: 0, within: [] });
+  reader.visit(parseTypeScript(source), { depth: 0, within: [] });
   return reader.statements;
 }
 
-/** Replaces comments with spaces, so that everything else stays in its place. */
-export function blankTypeScriptComments(source: string): string {
-  let text = '';
-  PARSER.parse(source).iterate({
-    enter({ name, from, to }) {
-      if (!COMMENT.test(name)) return;
-      text += source.slice(text.length, from) + source.slice(from, to).replace(/[^\r\n]/g, ' ');
-    },
-  });
-  return text + source.slice(text.length);
-}
-
 type Position = Pick<Statement, 'depth' | 'within'>;
+
+/** Whether a node is the body of an `if`, an `else`, or a loop, and isn't a block. */
+function lacksBraces(node: SyntaxNode, parent: SyntaxNode): boolean {
+  if (!CONTROL.test(parent.name) || !node.type.is('Statement') || /^(Block|;)$/.test(node.name)) return false;
+  const isElseIf = node.name === 'IfStatement' && parent.getChild('else') && node.to === parent.to;
+  return !isElseIf;
+}
 
 class Reader {
   readonly statements: Statement[] = [];
@@ -50,7 +42,7 @@ class Reader {
   }
 
   visit(node: SyntaxNode, outer: Position): void {
-    if (COMMENT.test(node.name) || node.from === node.to) return;
+    if (isComment(node) || node.from === node.to) return;
     const name = this.#functionName(node);
     const position = name ? { ...outer, within: [...outer.within, name] } : outer;
     // `export` comes before the function that it belongs to.
@@ -70,6 +62,17 @@ class Reader {
     }
   }
 
+  /** Formatters add and remove these braces, so the statements are the same as with them, except for their `text`. */
+  #visitInBraces(body: SyntaxNode, outside: Position): void {
+    const head = this.#statementAt(body.from, outside);
+    head.key += ' {';
+    head.code += ' {';
+    this.#current = undefined;
+    this.visit(body, { ...outside, depth: outside.depth + 1 });
+    this.#current = undefined;
+    Object.assign(this.#statementAt(body.to, outside), { key: ' }', code: '}' });
+  }
+
   #visitParts(node: SyntaxNode, position: Position): void {
     // The key has no optional parentheses, so it needs its own marks for the order of operations.
     const isOperation = OPERATION.test(node.name);
@@ -78,7 +81,8 @@ class Reader {
     for (let child = node.firstChild; child; child = child.nextSibling) {
       // Not every token has a node of its own.
       this.#addToken(end, child.from, node.name, position);
-      this.visit(child, position);
+      if (lacksBraces(child, node)) this.#visitInBraces(child, position);
+      else this.visit(child, position);
       end = child.to;
     }
     const owner = node.firstChild ? node : node.parent;
@@ -93,6 +97,7 @@ class Reader {
     if (token === '') return;
     const start = from + written.indexOf(token);
     const statement = this.#statementAt(start, position);
+    if (statement.text === '') Object.assign(statement, { line: this.#lineAt(start), offset: start });
     statement.text = this.#source.slice(statement.offset, start + token.length);
     if (token === ';') return;
 
@@ -135,11 +140,15 @@ class Reader {
   /** The statement that's being read. If there's none, one begins here. */
   #statementAt(offset: number, position: Position): Statement {
     if (this.#current) return this.#current;
-    const before = this.statements.at(-1) ?? { offset: 0, line: 1 };
-    const line = before.line + this.#source.slice(before.offset, offset).split('\n').length - 1;
+    const line = this.#lineAt(offset);
     this.#current = { text: '', offset, line, code: '', key: '', kind: 'other', ...position };
     this.statements.push(this.#current);
     return this.#current;
+  }
+
+  #lineAt(offset: number): number {
+    const before = this.statements.at(-1) ?? { offset: 0, line: 1 };
+    return before.line + this.#source.slice(before.offset, offset).split('\n').length - 1;
   }
 
   /** @returns undefined unless the node defines a function or a method, or gives a name to an anonymous function */

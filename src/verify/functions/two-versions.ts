@@ -1,0 +1,81 @@
+import type { Definition, Named, Sources, Swapped } from '../../course/derive/our-versions.ts';
+import { findDefinition, findFunction, nameIn, withOurVersions } from '../../course/derive/our-versions.ts';
+import type { Language } from '../../course/lessons/languages.ts';
+import { exerciseFile } from '../../course/lessons/languages.ts';
+import type { Statement } from '../../course/source/statement.ts';
+import { readStatements } from '../../course/source/statements.ts';
+
+/** The learner's code and ours in one language, and the session's functions. Each file is parsed when it's first needed. */
+export class TwoVersions {
+  readonly theirs: Sources;
+  readonly ours: Sources;
+  readonly functions: readonly Named[];
+  readonly language: Language;
+  /** By a file's text. */
+  readonly #parsed = new Map<string, Statement[]>();
+  /** By whose it is, and its id. */
+  readonly #found = new Map<string, Definition | undefined>();
+
+  constructor(theirs: Sources, ours: Sources, functions: readonly Named[], language: Language) {
+    this.theirs = theirs;
+    this.ours = ours;
+    this.functions = functions;
+    this.language = language;
+  }
+
+  /** The statements of the file that a function is in. */
+  fileOf(named: Named, whose: 'theirs' | 'ours'): Statement[] {
+    const text = this.#textOf(named, whose);
+    const statements = this.#parsed.get(text) ?? readStatements(text, this.language);
+    this.#parsed.set(text, statements);
+    return statements;
+  }
+
+  /** @returns undefined if the function isn't in its file */
+  definitionOf(named: Named, whose: 'theirs' | 'ours'): Definition | undefined {
+    const key = `${whose} ${named.id}`;
+    if (!this.#found.has(key)) this.#found.set(key, this.#find(named, whose));
+    return this.#found.get(key);
+  }
+
+  /** A function's statements, beginning with its decorators or its signature. Empty if it isn't in its file. */
+  statementsOf(named: Named, whose: 'theirs' | 'ours'): Statement[] {
+    const { from = 0, to = 0 } = this.definitionOf(named, whose) ?? {};
+    return this.fileOf(named, whose).filter(({ offset }) => from <= offset && offset < to);
+  }
+
+  /** The functions that are in their files, and that differ from ours, in the session's order. */
+  differing(): Named[] {
+    return this.functions.filter((each) => this.definitionOf(each, 'theirs') && this.#differs(each));
+  }
+
+  /** Whether the learner's function differs from ours in more than formatting and comments. */
+  #differs(named: Named): boolean {
+    const keyOf = (whose: 'theirs' | 'ours') =>
+      this.statementsOf(named, whose)
+        .map(({ depth, key }) => depth + key)
+        .join();
+    return keyOf('theirs') !== keyOf('ours');
+  }
+
+  /** The files that change if these functions are ours. */
+  withOurs(functions: readonly Named[]): Swapped {
+    return withOurVersions(this.theirs, this.ours, functions, this.language);
+  }
+
+  #find(named: Named, whose: 'theirs' | 'ours'): Definition | undefined {
+    const { ours, language } = this;
+    if (whose === 'ours') return findFunction(ours, named, language);
+    const our = this.definitionOf(named, 'ours');
+    return findDefinition(this.#textOf(named, whose), nameIn(named.id, language), language, our);
+  }
+
+  #textOf({ file }: Named, whose: 'theirs' | 'ours'): string {
+    return this[whose].get(exerciseFile(file, this.language)) ?? '';
+  }
+}
+
+/** Whether a statement of a function's file belongs to that function. */
+export function isPartOf({ within: [outermost] }: Statement, { id }: Named, language: Language): boolean {
+  return outermost === nameIn(id, language);
+}
