@@ -1,7 +1,5 @@
 /** Grades many submissions, and keeps the reports up to date as it goes. */
 
-import { hash } from 'node:crypto';
-import { relative } from 'node:path';
 import { solutionOf } from '../course/derive/derive-tree.ts';
 import { LANGUAGES } from '../course/lessons/languages.ts';
 import { MANIFESTS } from '../course/workspace/program-templates.ts';
@@ -19,10 +17,10 @@ import { gradeSubmission } from './judging/grade-submission.ts';
 import { keepsAll, type RunAct, SEEDS } from './judging/judge.ts';
 import { withoutPoints } from './points.ts';
 import { writeReports } from './reports.ts';
+import { type Course, type Enrolled, enroll, type RosterLine, requireOnePersonEach } from './roster.ts';
 import type { Rubric } from './rubric.ts';
 import { toProgram } from './uploads/copy.ts';
-import { readSubmission, type Submission } from './uploads/submission.ts';
-import type { Learner } from './uploads/uploads.ts';
+import type { Submission } from './uploads/submission.ts';
 import { labelOf, type Upload } from './uploads/uploads.ts';
 
 /** In s: the default limit for a submission, the largest one, and the one for trying our own solution. */
@@ -31,22 +29,22 @@ const TIMEOUT = { usual: 1200, most: 86_400, selfTest: 300 };
 /** The note of each submission until it's graded. */
 const UNFINISHED = 'Grading ended before this submission had a verdict.';
 
-export interface Grading {
-  assignment: Assignment;
+/** The caller holds the lock of the folder for the reports. */
+export interface Grading extends Course {
   rubric: Rubric;
   uploads: readonly Upload[];
-  /** The absolute path of the folder for the reports. The caller holds its lock. */
-  output: string;
+  /** The names or ids of uploads that are one learner's, however they look. */
+  onePerson: readonly string[];
   /** The absolute path of the module that runs in each box. */
   program: string;
   usesContainers: boolean;
-  /** Lines to add to the grader's Dockerfile. */
-  additions: string;
   /** The limit for one submission, in s. */
   timeout: number | undefined;
   /** How many submissions to grade at once. By default, as many as the machine has room for. */
   jobs: number | undefined;
   report: Report;
+  /** Is called once, before anyone is judged. */
+  showRoster(roster: readonly RosterLine[]): void;
   warn(text: string): void;
   signal: AbortSignal;
 }
@@ -59,26 +57,41 @@ interface Job {
 
 /**
  * Grades the uploads that are new, have changed, or have no verdict yet. All other rows in the reports stay.
- * @returns all grades, and how many of them are from an earlier run
- * @throws UserError if the reports are for another assignment, or nothing can be judged here; the signal's reason
+ * @returns all grades, how many of them are from an earlier run, and this run's roster
+ * @throws UserError if the reports are for another assignment, an upload seems to hold several people, or nothing
+ *   can be judged here; the signal's reason
  */
-export async function gradeClass(grading: Grading): Promise<{ grades: Grades; unchanged: number }> {
-  const { assignment, rubric, uploads, output, additions, report, signal } = grading;
+export async function gradeClass(
+  grading: Grading,
+): Promise<{ grades: Grades; unchanged: number; roster: RosterLine[] }> {
+  const { assignment, rubric, uploads, output, report, signal } = grading;
   const grades = await openGrades(output, assignment, rubric);
   const earlier = grades.submissions;
   const rows = new Map(earlier.map((row) => [labelOf(row), row]));
-  const jobs: Job[] = [];
+  const enrolled: Enrolled[] = [];
   for (const upload of uploads) {
     signal.throwIfAborted();
-    const place = relative(output, upload.place);
-    const learner = learnerOf({ ...upload, place }, earlier);
-    report(`reading ${learner.name}`);
-    const submission = await readSubmission(upload, assignment).catch((error: Error) => error);
-    const fingerprint = hash('sha256', JSON.stringify([submission, additions]));
-    const before = rows.get(labelOf(learner));
-    if (before?.fingerprint === fingerprint && isFinal(before)) continue;
-    const row = { ...learner, place, fingerprint, ...withoutPoints('no-verdict', UNFINISHED) };
-    rows.set(labelOf(learner), row);
+    report(`reading ${upload.name}`);
+    enrolled.push(await enroll(upload, earlier, grading));
+  }
+  const roster = enrolled.map(({ name, lmsId, handedIn, attempts, code }) => ({
+    name,
+    lmsId,
+    handedIn,
+    attempts,
+    code,
+  }));
+  grading.showRoster(roster);
+  const open = enrolled.filter((each) => {
+    const before = rows.get(labelOf(each));
+    return before?.fingerprint !== each.fingerprint || !isFinal(before);
+  });
+  requireOnePersonEach(open, grading.onePerson);
+
+  const jobs: Job[] = [];
+  for (const { name, lmsId, place, fingerprint, submission } of open) {
+    const row = { name, lmsId, place, fingerprint, ...withoutPoints('no-verdict', UNFINISHED) };
+    rows.set(labelOf(row), row);
     if (submission instanceof Error) row.notes = [submission.message];
     else jobs.push({ submission, row });
   }
@@ -91,15 +104,7 @@ export async function gradeClass(grading: Grading): Promise<{ grades: Grades; un
     grades.isolation = boxes.isolation;
     await gradeAll(jobs, boxes, grades, grading).finally(() => boxes.close());
   }
-  return { grades, unchanged: grades.submissions.filter((row) => earlier.includes(row)).length };
-}
-
-/** Without an LMS's id, a name isn't enough to find an earlier row: many learners have a folder called `dsc-course`. */
-function learnerOf({ name, lmsId, place }: Upload, earlier: readonly Row[]): Learner {
-  if (lmsId) return { name, lmsId };
-  const own = earlier.find((row) => row.place === place);
-  const isTaken = earlier.some((row) => labelOf(row) === name);
-  return { name: own?.name ?? (isTaken ? `${name} (${place})` : name), lmsId };
+  return { grades, unchanged: grades.submissions.filter((row) => earlier.includes(row)).length, roster };
 }
 
 async function gradeAll(jobs: readonly Job[], boxes: Boxes, grades: Grades, grading: Grading): Promise<void> {

@@ -7,13 +7,14 @@ import { trackOf } from '../../course/workspace/track.ts';
 import { loadAssignment } from '../../grade/assignment.ts';
 import { gradeClass } from '../../grade/grade-class.ts';
 import { withTotals } from '../../grade/reports.ts';
+import type { RosterLine } from '../../grade/roster.ts';
 import { rubricOf, weigh } from '../../grade/rubric.ts';
 import { findUploads } from '../../grade/uploads/uploads.ts';
 import { programFile } from '../../machine/bundle/programs.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
-import { tables } from '../grade/tables.ts';
+import { rosterLines, tables } from '../grade/tables.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -43,7 +44,8 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
   const grading = {
     assignment,
     rubric: options.weights ? await weigh(usual, resolve(cwd, options.weights)) : usual,
-    uploads: await findUploads(places),
+    uploads: await findUploads(places, options.onePerson),
+    onePerson: options.onePerson ?? [],
     output,
     program: programFile('box'),
     usesContainers: options.container === true,
@@ -54,10 +56,17 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
   };
 
   const progress = await ProgressLine.create(context, options.json);
-  const grade = () => gradeClass({ ...grading, report: progress.step, warn: progress.warn });
-  const { grades, unchanged } = await withLock(output, 'grade', grade).finally(() => progress.stop());
+  const showRoster = (roster: readonly RosterLine[]) => {
+    progress.stop();
+    // With --json, stdout has only the result, which comes much later.
+    const stderr = { paint: context.paintError, width: context.widthOfErrors };
+    if (options.json) context.stderr.write(`${rosterLines(roster, stderr).join('\n')}\n`);
+    else context.print(...rosterLines(roster, context), '');
+  };
+  const grade = () => gradeClass({ ...grading, showRoster, report: progress.step, warn: progress.warn });
+  const { grades, unchanged, roster } = await withLock(output, 'grade', grade).finally(() => progress.stop());
   const statuses = grades.submissions.map(({ status }) => status);
-  if (options.json) context.print(JSON.stringify(withTotals(grades)));
+  if (options.json) context.print(JSON.stringify({ ...withTotals(grades), roster }));
   else {
     context.print(...tables(grades, context), '');
     if (unchanged > 0) context.say(`Kept from an earlier run: ${unchanged} of ${statuses.length}.`);
@@ -84,7 +93,7 @@ function findPlaces(typed: readonly string[], output: string, cwd: string): stri
     throw wrongUse(
       'no-submissions',
       'There are no submissions there.',
-      'Name the zip file from Canvas or Moodle, or a folder for each learner.',
+      'Name the zip file from Canvas, Moodle, or Blackboard, or a folder for each learner.',
     );
   const around = places.find((place) => output.startsWith(place + sep));
   if (!around) return places;

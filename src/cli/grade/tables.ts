@@ -3,11 +3,36 @@ import type { Grades } from '../../grade/grades.ts';
 import type { Grade } from '../../grade/points.ts';
 import { itemsWith, outOf, pointsOf } from '../../grade/points.ts';
 import { notesOf } from '../../grade/reports.ts';
+import type { RosterLine } from '../../grade/roster.ts';
+import { aFew } from '../../grade/uploads/copy.ts';
+import { printable } from '../../machine/printable.ts';
 import { cut } from '../output/cut.ts';
 import type { Page } from '../output/paragraph.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { stacked } from '../output/rows.ts';
 import { renderTable } from '../output/table.ts';
+
+/** The learners and their files. The names come from learners, so control characters become text. */
+export function rosterLines(roster: readonly RosterLine[], { paint, width }: Page): string[] {
+  const rows = roster.map(({ name, lmsId, handedIn, attempts, code }) => {
+    const files = aFew(handedIn) || 'no files';
+    const cells = [
+      name,
+      lmsId,
+      attempts > 1 ? `${files} (${attempts} attempts)` : files,
+      aFew(code) || 'not found',
+    ];
+    return cells.map((cell) =>
+      cut(printable(cell, false).replaceAll('\n', ' '), Math.max(12, Math.floor(width / 4) - 2)),
+    );
+  });
+  const [head = '', ...lines] = renderTable([['Learner', 'LMS id', 'Handed in', 'Code'], ...rows]);
+  return [
+    `dsc found ${roster.length} ${roster.length === 1 ? 'learner' : 'learners'}:`,
+    paint.bold(head),
+    ...lines,
+  ];
+}
 
 /** How many people have lost each item, everyone's points, and the notes. What needs the instructor comes last. */
 export function tables({ rubric, submissions }: Grades, { paint, width }: Page): string[] {

@@ -208,11 +208,12 @@ function addOtherCommands(add: Add) {
     )
       .addHelpText(
         'after',
-        '\nName the download from Canvas or Moodle, or a folder or file for each learner.\nA second run grades only what has changed or has no verdict yet.\nThe exit code is 0 whatever the points are, or 5 if some are left empty.',
+        '\nName the download from Canvas, Moodle, or Blackboard,\nor a folder or file for each learner.\nA second run grades only what has changed or has no verdict yet.\nThe exit code is 0 whatever the points are, or 5 if some are left empty.',
       )
       .option('--from-scratch', 'the assignment was to write the whole program')
       .addOption(new Option('--oncall', "the assignment was the session's incident").conflicts('fromScratch'))
       .option('--weights <file>', 'other points, in lines like "whole-system: 5"')
+      .option('--one-person <name...>', "these uploads are each one learner's, however they look")
       .option('--output <folder>', 'for the reports (default: grades/session-<n>)')
       .option('--timeout <seconds>', 'for each submission (default: 1200)', positiveNumber)
       .addOption(

@@ -53,9 +53,7 @@ export function aFew(names: readonly string[]): string {
 export const MAX_COPIES = 6;
 
 export function tooManyCopies(): Error {
-  return new Error(
-    `It has more than ${MAX_COPIES} copies of the code. If it's a whole class, add /* to its path.`,
-  );
+  return new Error(`It has more than ${MAX_COPIES} copies of the code. Ask for only the final one.`);
 }
 
 /** Where these copies are, for a note. */

@@ -1,19 +1,10 @@
-/** Lists what's in a folder or a zip file. Nothing is written to disk, and no link inside is followed. */
-import { isUtf8 } from 'node:buffer';
+/** The files of an upload, before they're read. No link among them is followed. */
 import { lstat, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { Readable } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
-import { crc32 } from 'node:zlib';
-import yauzl from 'yauzl';
 import { isSource } from '../../stack/code-version.ts';
 
 /** Learners often pack their `node_modules` and `.venv`, too. */
-const MAX_ENTRIES = 100_000;
-
-/** The upper half of a zip entry's attributes is its Unix mode (see inode(7)). */
-const FILE_TYPE = 0o170000;
-const SYMBOLIC_LINK = 0o120000;
+export const MAX_ENTRIES = 100_000;
 
 /** What macOS adds to zip files, and dsc's own files, which grading never uses. */
 const IGNORED =
@@ -28,6 +19,14 @@ export interface Entry {
   /** False for links, pipes, and devices, which must not be read. */
   isRegular: boolean;
   read(): Promise<Buffer>;
+}
+
+/** What an archive may hold. */
+export interface Limits {
+  /** How many files. */
+  entries: number;
+  /** Counts bytes that are being read. @throws Error if that makes too many */
+  spend(bytes: number): void;
 }
 
 /**
@@ -56,62 +55,26 @@ async function entryOnDisk(folder: string, path: string): Promise<Entry> {
   return { path, bytes: found.size, isRegular: found.isFile(), read: () => readFile(file) };
 }
 
-/**
- * @param name the zip file's name, for errors
- * @param most how many files it may have
- * @throws Error if it's damaged, has too many files, or has a path that leads outside
- */
-export async function listZip(content: Buffer, name: string, most = MAX_ENTRIES): Promise<Entry[]> {
-  const damaged = (cause: unknown): never => {
-    throw new Error(`${name} is damaged or incomplete. Ask for a new zip file.`, { cause });
-  };
-  const zip = await yauzl.fromBufferPromise(content, { decodeStrings: false }).catch(damaged);
-  if (zip.entryCount > most) throw tooManyFiles();
-
-  const unpack = async (entry: yauzl.Entry) => {
-    if (!entry.canDecodeFileData()) {
-      throw new Error(`${name} has a password, or an unusual compression. Ask for an ordinary zip file.`);
-    }
-    // yauzl stops as soon as an entry is larger than it claims to be, but leaves the checksum to us.
-    const unpacked = await zip.openReadStreamPromise(entry).then(buffer).catch(damaged);
-    return crc32(unpacked) === entry.crc32 ? unpacked : damaged('wrong checksum');
-  };
-
-  const entries: Entry[] = [];
-  const listed: yauzl.Entry[] = await Readable.from(zip.eachEntry()).toArray().catch(damaged);
-  for (const entry of listed) {
-    const path = pathOf(entry);
-    if (yauzl.validateFileName(path) !== null) {
-      throw new Error(
-        `${name} has a path that leads outside of it (${path.slice(0, 100)}). Ask for a new zip file.`,
-      );
-    }
-    if (path.endsWith('/') || !canBeWork(path)) continue;
-    entries.push({
-      path,
-      bytes: Math.max(entry.compressedSize, entry.uncompressedSize),
-      isRegular: ((entry.externalFileAttributes >>> 16) & FILE_TYPE) !== SYMBOLIC_LINK,
-      read: () => unpack(entry),
-    });
-  }
-  return entries;
+/** In an archive, Windows PowerShell writes backslashes, and tar begins paths with `./`. */
+export function withPlainSlashes(path: string): string {
+  return path.replace(/[\\/]+/g, '/').replace(/^(\.\/)+(?=.)/, '');
 }
 
-/** macOS writes UTF-8 without saying so, Windows PowerShell writes backslashes, and tar begins paths with `./`. */
-function pathOf({ fileNameRaw, generalPurposeBitFlag, extraFields }: yauzl.Entry): string {
-  const path = isUtf8(fileNameRaw)
-    ? fileNameRaw.toString()
-    : yauzl.getFileNameLowLevel(generalPurposeBitFlag, fileNameRaw, extraFields, false);
-  return path.replace(/[\\/]+/g, '/').replace(/^\.\/(?=.)/, '');
+/** @throws Error if a path in this archive is absolute, or goes through `..` */
+export function requireInside(path: string, archive: string): void {
+  if (!/^([a-z]:|\/)/i.test(path) && !path.split('/').includes('..')) return;
+  throw new Error(
+    `${archive} has a path that leads outside of it (${path.slice(0, 100)}). Ask for a new one.`,
+  );
 }
 
 /** False for installed packages, caches, and hidden folders. @param path ends with `/` if it's a folder */
-function canBeWork(path: string): boolean {
+export function canBeWork(path: string): boolean {
   const names = path.split('/');
   if (names.slice(0, -1).some((folder) => folder.startsWith('.'))) return false;
   return names.every((name) => isSource(name) && !IGNORED.test(name) && !name.includes('\\'));
 }
 
-function tooManyFiles(): Error {
+export function tooManyFiles(): Error {
   return new Error(`It has more than ${MAX_ENTRIES} files. Ask for only the code.`);
 }

@@ -19,6 +19,7 @@ import {
   toProgram,
 } from './copy.ts';
 import { FunctionFinder } from './function-finder.ts';
+import type { NoteVersions } from './several-people.ts';
 import type { Files, Unpacked } from './unpack.ts';
 
 /** Code in these folders of a course folder isn't the learner's current work on the guided track. */
@@ -47,11 +48,15 @@ interface Search extends Assignment, Unpacked {
 }
 
 /** A session's exercises are all in one folder, so each folder that has any of them is a copy. */
-export async function findExercises(unpacked: Unpacked, assignment: Assignment): Promise<Copy[]> {
+export async function findExercises(
+  unpacked: Unpacked,
+  assignment: Assignment,
+  noteVersions: NoteVersions,
+): Promise<Copy[]> {
   const isCurrent = (path: string) => !path.split('/').some((name) => OTHER_WORK.includes(name));
   const files = new Map([...unpacked.files].filter(([path]) => isCurrent(path)));
   const skipped = unpacked.skipped.filter(({ path }) => isCurrent(path));
-  const copies: Copy[] = [];
+  const found: { search: Search; versions: Version[] }[] = [];
   for (const language of LANGUAGES) {
     const starter = await starterAsWritten(language, assignment.lesson.number);
     const courseFiles = [...(await solutionFiles(language)).keys()];
@@ -64,7 +69,21 @@ export async function findExercises(unpacked: Unpacked, assignment: Assignment):
       courseFiles,
       finder: new FunctionFinder(language),
     };
-    const versions = findVersions(search);
+    found.push({ search, versions: findVersions(search) });
+  }
+  for (const { file } of assignment.tasks) {
+    const inBoth = LANGUAGES.map((language) => exerciseFile(file, language));
+    const same = found
+      .flatMap(({ versions }) => versions)
+      .filter(({ exercise }) => inBoth.includes(exercise));
+    noteVersions(
+      same.map(({ path }) => path),
+      file,
+    );
+  }
+
+  const copies: Copy[] = [];
+  for (const { search, versions } of found) {
     for (const folder of new Set(versions.map(({ path }) => folderOf(path)))) {
       copies.push(copyIn(folder, versions, search));
       if (copies.length > MAX_COPIES) throw tooManyCopies();

@@ -15,6 +15,7 @@ import {
   tooManyCopies,
   toProgram,
 } from './copy.ts';
+import type { NoteVersions } from './several-people.ts';
 import type { Files, Unpacked } from './unpack.ts';
 
 const EXTENSIONS = { typescript: '.ts', python: '.py' };
@@ -23,7 +24,11 @@ const EXTENSIONS = { typescript: '.ts', python: '.py' };
 const COPY_NUMBER = /(-\d+| \(\d+\))(?=\.\w+$)/;
 
 /** Each folder with a scenario is a copy, unless it's named after another incident. Files that it lacks are last night's. */
-export async function findIncidents({ files, skipped }: Unpacked, { track }: Assignment): Promise<Copy[]> {
+export async function findIncidents(
+  { files, skipped }: Unpacked,
+  { track }: Assignment,
+  noteVersions: NoteVersions,
+): Promise<Copy[]> {
   const id = track.incident!;
   const others = (await incidentIds()).filter((each) => each !== id);
   const scenarios = [...files.keys()].filter(
@@ -32,6 +37,7 @@ export async function findIncidents({ files, skipped }: Unpacked, { track }: Ass
   const folders = new Set(
     scenarios.map(folderOf).filter((folder) => !others.includes(posix.basename(folder))),
   );
+  noteVersions([...folders], id);
   if (folders.size > MAX_COPIES) throw tooManyCopies();
   const copies: Copy[] = [];
   for (const folder of folders) {

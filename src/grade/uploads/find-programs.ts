@@ -17,18 +17,27 @@ import {
   tooManyCopies,
   toProgram,
 } from './copy.ts';
+import type { NoteVersions } from './several-people.ts';
 import type { Files, Unpacked } from './unpack.ts';
 
 /** A program is a folder with a Dockerfile. If any of them is named after the session's system, only those count. */
-export async function findPrograms({ files, skipped }: Unpacked, { lesson }: Assignment): Promise<Copy[]> {
+export async function findPrograms(
+  { files, skipped }: Unpacked,
+  { lesson }: Assignment,
+  noteVersions: NoteVersions,
+): Promise<Copy[]> {
   const folders = [...files.keys()]
     .filter((path) => posix.basename(path) === 'Dockerfile' && !path.split('/').includes('backups'))
     .map(folderOf);
   const named = folders.filter((folder) => posix.basename(folder) === lesson.system);
   // These folders have another system, or the guided track's code.
   const taken: string[] = [...(await loadLessons()).map(({ system }) => system), ...LANGUAGES];
-  const found =
-    named.length > 0 ? named : folders.filter((folder) => !taken.includes(posix.basename(folder)));
+  const unnamed = folders.filter((folder) => !taken.includes(posix.basename(folder)));
+  noteVersions(
+    [...named, ...unnamed.filter((folder) => !named.some((each) => folder.startsWith(each)))],
+    lesson.system,
+  );
+  const found = named.length > 0 ? named : unnamed;
   if (found.length > MAX_COPIES) throw tooManyCopies();
   return found.map((folder) => {
     const own = filesBelow(folder, files);

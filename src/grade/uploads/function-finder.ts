@@ -31,7 +31,9 @@ export class FunctionFinder {
   #functionsIn(content: Buffer): string[] {
     this.#parsedBytes += content.length;
     if (this.#parsedBytes > LIMITS.upload)
-      throw new Error('It has too many other files that mention the exercises. Ask for only the code.');
+      throw new Error(
+        "It has too many other files that mention the exercises. Ask for only the code. If it's a whole class, name each learner's work.",
+      );
     const pieces = String(content).split('```');
     // A method might have been pasted without its class.
     const inClass = this.#language === 'typescript' ? pieces.map((code) => `class Pasted {${code}}`) : [];

@@ -6,6 +6,7 @@ import { aFew, type Copy, describeSkipped, placesOf } from './copy.ts';
 import { findExercises } from './find-exercises.ts';
 import { findIncidents } from './find-incidents.ts';
 import { findPrograms } from './find-programs.ts';
+import type { NoteVersions } from './several-people.ts';
 import { unpack } from './unpack.ts';
 import type { Upload } from './uploads.ts';
 
@@ -19,15 +20,16 @@ export interface Submission {
 export async function readSubmission(
   upload: Pick<Upload, 'list'>,
   assignment: Assignment,
+  noteVersions: NoteVersions = () => {},
 ): Promise<Submission> {
   const { lesson, track } = assignment;
-  const unpacked = await unpack(await upload.list());
+  const unpacked = await unpack(await upload.list(), noteVersions);
   const { find, wanted } = {
     functions: { find: findExercises, wanted: `exercises of session ${lesson.number}` },
     program: { find: findPrograms, wanted: `folder with a Dockerfile for ${lesson.system}` },
     fix: { find: findIncidents, wanted: `${SCENARIO_FILE} for this incident` },
   }[track.work];
-  const all = await find(unpacked, assignment);
+  const all = await find(unpacked, assignment, noteVersions);
   if (all.length === 0) {
     const names = [...unpacked.files.keys()];
     const where = names.length > 0 ? ` in ${aFew(names)}` : '';

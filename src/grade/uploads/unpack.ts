@@ -1,19 +1,21 @@
-/** Reads an upload into memory. A zip file, or a download from the book's editor, becomes a folder of the same name. */
+/** Reads an upload into memory. An archive, or a download from the book's editor, becomes a folder of the same name. */
 
 import { posix } from 'node:path';
 import { parsePageWork } from '../../course/derive/edited-file.ts';
 import { asUtf8 } from '../../machine/files/files.ts';
-import { type Entry, listZip } from './entries.ts';
+import { isArchive, listArchive, newLimits, tooLarge } from './archives.ts';
+import { type Entry, MAX_ENTRIES } from './entries.ts';
+import type { NoteVersions } from './several-people.ts';
 
-/** In MB: for one file, for all files together, and for all zip files before they're unpacked. */
-const LIMITS = { file: 2, files: 30, zips: 300 };
+/** In MB: for one file, and for all files together. */
+const LIMITS = { file: 2, files: 30 };
 const MB = 1_000_000;
 
-/** A zip file can contain more of them, or even itself. */
-const MAX_ZIPS = 20;
+/** An archive can contain more of them, or even itself. */
+const MAX_ARCHIVES = 20;
 
 /** Files that can have code in them, in a form that dsc can't read. */
-const OTHER_ARCHIVE = /\.(7z|rar|tar|tgz|gz|bz2|xz|zst|ipynb)$/i;
+const OTHER_ARCHIVE = /\.(7z|rar|tbz2?|txz|gz|bz2|xz|zst|ipynb)$/i;
 
 /** `python/messaging/retry.py`. Anyone can write such a download, so other paths are ignored. */
 const PAGE_PATH = /^(\w+\/){1,4}[\w-]+\.(ts|py)$/;
@@ -28,31 +30,33 @@ export interface Unpacked {
 }
 
 /** @throws Error with a reason for the instructor, if the upload is damaged or too large */
-export async function unpack(entries: readonly Entry[]): Promise<Unpacked> {
+export async function unpack(entries: readonly Entry[], noteVersions: NoteVersions): Promise<Unpacked> {
   const files: Files = new Map();
   const skipped: Unpacked['skipped'] = [];
-  const used = { files: 0, zips: 0 };
-  const read = (entry: Entry, kind: keyof typeof used) => {
-    used[kind] += entry.bytes;
-    if (used[kind] > LIMITS[kind] * MB)
-      throw new Error(`It's larger than ${LIMITS[kind]} MB. Ask for only the code.`);
-    return entry.read();
-  };
+  const limits = newLimits(MAX_ENTRIES);
+  let fileBytes = 0;
 
-  const waiting = withoutEnvironments(entries).sort((one, other) => one.path.localeCompare(other.path, 'en'));
-  let zips = 0;
+  const waiting = withoutInstalled(entries).sort((one, other) => one.path.localeCompare(other.path, 'en'));
+  let archives = 0;
   for (const entry of waiting) {
     const { path } = entry;
     const why = whySkipped(entry);
     if (why) {
       skipped.push({ path, why });
-    } else if (isZip(path)) {
-      zips += 1;
-      if (zips > MAX_ZIPS) throw new Error(`It has more than ${MAX_ZIPS} zip files.`);
-      const inside = await listZip(await read(entry, 'zips'), path);
-      for (const each of withoutEnvironments(inside)) waiting.push({ ...each, path: `${path}/${each.path}` });
+    } else if (isArchive(path)) {
+      archives += 1;
+      if (archives > MAX_ARCHIVES) {
+        // That's what a large class looks like, too.
+        noteVersions(waiting.map((each) => each.path).filter(isArchive), '');
+        throw new Error(`It has more than ${MAX_ARCHIVES} zip or tar files.`);
+      }
+      limits.spend(entry.bytes);
+      const inside = await listArchive(await entry.read(), path, limits);
+      for (const each of withoutInstalled(inside)) waiting.push({ ...each, path: `${path}/${each.path}` });
     } else {
-      const content = asUtf8(await read(entry, 'files'));
+      fileBytes += entry.bytes;
+      if (fileBytes > LIMITS.files * MB) throw tooLarge(LIMITS.files);
+      const content = asUtf8(await entry.read());
       const fromPage = filesFromPage(content);
       if (!fromPage) files.set(path, content);
       for (const [name, { text }] of fromPage ?? []) files.set(`${path}/${name}`, Buffer.from(text));
@@ -61,20 +65,30 @@ export async function unpack(entries: readonly Entry[]): Promise<Unpacked> {
   return { files, skipped };
 }
 
-function isZip(path: string): boolean {
-  return path.toLowerCase().endsWith('.zip');
-}
-
 function whySkipped({ path, bytes, isRegular }: Entry): string | undefined {
   if (!isRegular) return 'a link';
-  if (OTHER_ARCHIVE.test(path)) return 'not a zip file';
-  return bytes > LIMITS.file * MB && !isZip(path) ? `larger than ${LIMITS.file} MB` : undefined;
+  if (isArchive(path)) return undefined;
+  if (OTHER_ARCHIVE.test(path)) return 'not a zip, tar, or tar.gz file';
+  return bytes > LIMITS.file * MB ? `larger than ${LIMITS.file} MB` : undefined;
 }
 
 /** Browsers and LMSs rename the editor's download, so only its content counts. @returns undefined for any other file */
 function filesFromPage(content: Buffer) {
   const work = parsePageWork(content.toString());
   return work && Object.entries(work.files).filter(([path]) => PAGE_PATH.test(path));
+}
+
+function withoutInstalled(entries: readonly Entry[]): Entry[] {
+  return withoutDsc(withoutEnvironments(entries));
+}
+
+/** dsc's tarball and its clone have our solutions, which would earn all points. A clone can have the course folder, too. */
+function withoutDsc(entries: readonly Entry[]): Entry[] {
+  const launcher = 'bin/dsc.js';
+  const marker = entries.find(({ path }) => `/${path}`.endsWith(`/${launcher}`));
+  if (!marker) return [...entries];
+  const root = marker.path.slice(0, -launcher.length);
+  return entries.filter(({ path }) => !path.startsWith(root) || path.startsWith(`${root}dsc-course/`));
 }
 
 /** A virtual environment can have any name, but it always has this file. */

@@ -1,28 +1,31 @@
 /** Works out who handed in what, from the names that a learning management system (LMS) gives to files. */
-import { readFile, stat } from 'node:fs/promises';
+import type { Dirent } from 'node:fs';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join, posix, sep } from 'node:path';
-import { type Entry, listOnDisk, listZip } from './entries.ts';
-
-/** `leeann_LATE_4711_90210_retry.ts`: the user's id, and then the attachment's. Text and links have no attachment. */
-const CANVAS =
-  /^(?<name>.+?)(_LATE)?_(?<id>\d+|(?<=anon_)[a-zA-Z\d]{5})_((?<attachment>\d+)_(?<file>.+\.\w+|\w*file)|(text|link)\.html)$/;
-
-/** `Ann Lee_4711_assignsubmission_file` is either a folder, or the beginning of a file's name. */
-const MOODLE = /^(?<name>.+?)_(?<id>\d+)_assignsubmission_[a-z]+_?(?<file>.*)$/;
+import { isArchive, listArchive, newLimits } from './archives.ts';
+import { canBeWork, type Entry, listOnDisk } from './entries.ts';
+import { isLmsName, type LmsName, parseLmsNames } from './lms-names.ts';
 
 /** How many files a whole class can have, with everyone's packages. */
 const MAX_DOWNLOADED = 1_000_000;
 
+/** In bytes. A receipt also has the learner's comments. */
+const MAX_RECEIPT = 100_000;
+
 export interface Learner {
   name: string;
-  /** Canvas's user id, or Moodle's participant number. Empty if the work didn't come from either. */
+  /** Canvas's user id, Moodle's participant number, or Blackboard's username. Empty if the work came from elsewhere. */
   lmsId: string;
 }
 
 /** All that one learner has handed in. */
 export interface Upload extends Learner {
-  /** The absolute path of its first file or folder, which can lead into a zip file. */
+  /** The absolute path of its first file or folder, which can lead into an archive. */
   place: string;
+  /** The names of its files or folders, without what the LMS has added. */
+  handedIn: string[];
+  /** Only Blackboard's download can have more than one. */
+  attempts: number;
   /** @throws Error if the files can't be listed */
   list(): Promise<Entry[]>;
 }
@@ -30,24 +33,65 @@ export interface Upload extends Learner {
 /** A file or folder on the command line, or at the top of an LMS's download. */
 type Part = Pick<Upload, 'place' | 'list'>;
 
-/** @param places absolute paths. Any of them can be the zip file with the whole class. */
-export async function findUploads(places: readonly string[]): Promise<Upload[]> {
+/**
+ * @param places absolute paths. Any of them can be the download with the whole class.
+ * @param onePerson the names of those that aren't
+ */
+export async function findUploads(
+  places: readonly string[],
+  onePerson: readonly string[] = [],
+): Promise<Upload[]> {
   const parts: Part[] = [];
-  for (const place of places)
-    parts.push(...((await openDownload(place)) ?? [{ place, list: () => listOnDisk(place) }]));
+  for (const place of places) {
+    const download = onePerson.includes(basename(place))
+      ? undefined
+      : await openDownload(place, places.length);
+    parts.push(...(download ?? [onDisk(place)]));
+  }
   const allPlaces = parts.map(({ place }) => place);
-  const lmsNames = parseLmsNames(allPlaces);
+  const lmsNames = await parseLmsNames(
+    allPlaces.map((place) => basename(place)),
+    (index) => firstLineOf(parts[index]!),
+  );
   const plainNames = nameAll(allPlaces);
-  const uploads = parts.map(({ place, list }, index): Upload => {
-    const { name = plainNames[index]!, id = '', file } = lmsNames[index] ?? {};
-    const withOwnName = (entry: Entry) =>
-      file && entry.path === basename(place) ? { ...entry, path: file } : entry;
-    return { name, lmsId: id, place, list: async () => (await list()).map(withOwnName) };
-  });
-  return [...Map.groupBy(uploads, labelOf).values()].map((own) => ({
-    ...own[0]!,
-    list: async () => (await Promise.all(own.map(({ list }) => list()))).flat(),
+  const named = parts.map((part, index) => ({
+    ...part,
+    ...(lmsNames[index] ?? { name: plainNames[index]!, id: '', file: '' }),
   }));
+  const byLearner = Map.groupBy(named, ({ name, id }) => labelOf({ name, lmsId: id }));
+  return [...byLearner.values()].map(uploadOf);
+}
+
+/** A file from a later attempt replaces one of the same name. The others stay, because learners often send only what they've fixed. */
+function uploadOf(own: readonly (Part & LmsName)[]): Upload {
+  const { name, id, place } = own[0]!;
+  const isReplaced = ({ file, attempt = '' }: LmsName) =>
+    own.some((later) => later.file === file && (later.attempt ?? '') > attempt);
+  const work = own.filter((part) => !part.isReceipt && !isReplaced(part));
+  const entriesOf = async ({ place, file, list }: Part & LmsName) =>
+    (await list())
+      .map((entry) => (file && entry.path === basename(place) ? { ...entry, path: file } : entry))
+      .filter(({ path }) => canBeWork(path));
+  return {
+    name,
+    lmsId: id,
+    place,
+    handedIn: work.map((part) => part.file || basename(part.place)),
+    attempts: new Set(own.map(({ attempt }) => attempt)).size,
+    list: async () => (await Promise.all(work.map(entriesOf))).flat(),
+  };
+}
+
+function onDisk(place: string): Part {
+  return { place, list: () => listOnDisk(place) };
+}
+
+/** @returns an empty text unless it's a small file that can be read */
+async function firstLineOf({ list }: Part): Promise<string> {
+  const [entry] = await list().catch(() => []);
+  if (!entry?.isRegular || entry.bytes > MAX_RECEIPT) return '';
+  const content = await entry.read().catch(() => '');
+  return String(content).slice(0, 500).split('\n')[0]!;
 }
 
 /** Tells learners apart, even if they have the same name: `Ann Lee_4711`. */
@@ -55,36 +99,50 @@ export function labelOf({ name, lmsId }: Learner): string {
   return lmsId ? `${name}_${lmsId}` : name;
 }
 
-/** @returns undefined unless it's what an LMS delivers for "download all" */
-async function openDownload(place: string): Promise<Part[] | undefined> {
-  const isZip = place.toLowerCase().endsWith('.zip') && (await stat(place)).isFile();
-  if (!isZip || parseLmsNames([place])[0]) return undefined;
-  // If it can't be opened, it gets a row of its own, which says why.
-  const entries = await readFile(place)
-    .then((content) => listZip(content, basename(place), MAX_DOWNLOADED))
-    .catch(() => []);
-  const byTop = Map.groupBy(entries, ({ path }) => path.split('/')[0]!);
-  // One learner's zip file can have a name in it that happens to match.
-  if (parseLmsNames([...byTop.keys()]).filter(Boolean).length <= byTop.size / 2) return undefined;
-  return [...byTop].map(([top, below]) => ({
-    place: join(place, top),
-    list: async () => below.map((entry) => ({ ...entry, path: posix.relative(top, entry.path) || top })),
-  }));
+/**
+ * @param total how many places were named
+ * @returns undefined unless it's what an LMS delivers for "download all"
+ */
+async function openDownload(place: string, total: number): Promise<Part[] | undefined> {
+  if (isLmsName(basename(place))) return undefined;
+  const found = await stat(place);
+  let parts: Part[] = [];
+  if (found.isFile() && isArchive(place)) parts = await partsOfArchive(place);
+  // One folder among many is a learner's.
+  if (found.isDirectory() && total === 1) parts = await partsOfFolder(place);
+  // One learner's work can have a name in it that happens to match.
+  const fromLms = await parseLmsNames(
+    parts.map((part) => basename(part.place)),
+    async () => '',
+  );
+  return fromLms.filter(Boolean).length > parts.length / 2 ? parts : undefined;
 }
 
-/** For each place, the named groups of `MOODLE` or `CANVAS`. Undefined if it's from neither. */
-function parseLmsNames(places: readonly string[]): (Record<string, string> | undefined)[] {
-  const parsed = places.map((place) => {
-    const matches = [MOODLE, CANVAS]
-      .map((pattern) => pattern.exec(basename(place))?.groups)
-      .filter((groups) => groups !== undefined);
-    // Learners choose how the name ends, so the id that comes first is the LMS's.
-    return matches.sort((one, other) => one.name!.length - other.name!.length)[0];
+/** If it can't be opened, it has no parts. Then it gets a row of its own, which says why. */
+async function partsOfFolder(place: string): Promise<Part[]> {
+  const children = await readdir(place, { withFileTypes: true }).catch(() => []);
+  const isWork = (child: Dirent) =>
+    child.isDirectory() ? canBeWork(`${child.name}/`) : child.isFile() && canBeWork(child.name);
+  return children.filter(isWork).map(({ name }) => onDisk(join(place, name)));
+}
+
+/** The same for an archive. If it has only one folder, the parts are what's in there. */
+async function partsOfArchive(place: string): Promise<Part[]> {
+  const entries = await readFile(place)
+    .then((content) => listArchive(content, basename(place), newLimits(MAX_DOWNLOADED)))
+    .catch(() => []);
+  return partsAmong(entries, place);
+}
+
+function partsAmong(entries: readonly Entry[], place: string, depth = 0): Part[] {
+  const byTop = [...Map.groupBy(entries, ({ path }) => path.split('/')[0]!)];
+  return byTop.flatMap(([top, below]) => {
+    const inside = below.map((entry) => ({ ...entry, path: posix.relative(top, entry.path) || top }));
+    const isWrapper = depth === 0 && byTop.length === 1 && !isLmsName(top) && below[0]?.path !== top;
+    return isWrapper
+      ? partsAmong(inside, join(place, top), 1)
+      : { place: join(place, top), list: async () => inside };
   });
-  // `cs_101_2026_ann.zip` and `cs_101_2026_bob.zip` aren't one learner's files, because Canvas never uses an attachment's id twice.
-  const isShared = (attachment: string) =>
-    parsed.filter((each) => each?.attachment === attachment).length > 1;
-  return parsed.map((each) => (each?.attachment && isShared(each.attachment) ? undefined : each));
 }
 
 /** Unique names: `ann`, or `ann-dsc-course` if the folders themselves have the same name. */
