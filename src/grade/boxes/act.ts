@@ -156,6 +156,7 @@ async function judgeSuite(
       (outcome) => outcome.kind === 'not-started' || UNKNOWN_NAME.test(errorsOf(outcome).join()),
     ),
     wasBusy: result.patience > BUSY_SLOWNESS,
+    hadMachineProblem: outcomes.some((outcome) => standingOf(outcome) === 'environment'),
   };
 }
 

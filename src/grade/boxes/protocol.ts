@@ -70,6 +70,8 @@ export interface ActReport {
   hasCrashed?: boolean;
   /** Whether the judge found its machine overloaded. With Docker Desktop, that isn't the grader's machine. */
   wasBusy?: boolean;
+  /** Whether something went wrong with the machine, which can leave promises without a verdict. */
+  hadMachineProblem?: boolean;
   /** The id of a stage that failed in virtual time, but might pass on live nodes. */
   unconfirmed?: string | undefined;
 }
@@ -84,15 +86,23 @@ const MAX_ERROR = 200;
  */
 export function parseReport(output: string, ids: readonly string[]): ActReport | undefined {
   try {
-    const { outcomes, feedback, missingImport, notSwapped, hasCrashed, wasBusy, unconfirmed } = JSON.parse(
-      output.trimEnd().split('\n').at(-1)!,
-    );
+    const {
+      outcomes,
+      feedback,
+      missingImport,
+      notSwapped,
+      hasCrashed,
+      wasBusy,
+      hadMachineProblem,
+      unconfirmed,
+    } = JSON.parse(output.trimEnd().split('\n').at(-1)!);
     if (typeof feedback !== 'string' || !ids.every((id) => CREDITS.includes(outcomes[id]))) return undefined;
     return {
       outcomes: Object.fromEntries(ids.map((id) => [id, outcomes[id]])),
       feedback: printable(feedback.slice(-MAX_FEEDBACK), false),
       ...(hasCrashed === true && { hasCrashed }),
       ...(wasBusy === true && { wasBusy }),
+      ...(hadMachineProblem === true && { hadMachineProblem }),
       ...(ids.includes(unconfirmed) && { unconfirmed }),
       ...(typeof missingImport === 'string' && { missingImport: missingImport.slice(0, MAX_ERROR) }),
       ...(typeof notSwapped === 'string' && { notSwapped: notSwapped.slice(0, MAX_ERROR) }),

@@ -6,6 +6,9 @@ import type { Grade } from '../points.ts';
 import { aFew } from '../uploads/copy.ts';
 import { hasBroken, idsWith, incomplete, type Judge, NoVerdict, requireVerdicts } from './judge.ts';
 
+const UNFINISHED =
+  "Two tries didn't show that your program passes this stage. Finish the stages that fail first.";
+
 /** @throws NoVerdict */
 export async function gradeFromScratch(
   program: Program,
@@ -30,7 +33,10 @@ export async function gradeFromScratch(
   const failing = hasBroken({ outcomes }) ? [virtual, live] : [live];
   const reasons: Grade['reasons'] = {};
   for (const report of failing.filter(hasBroken)) {
-    if (report.missingImport) return incomplete(report.missingImport);
+    const { missingImport } = report;
+    if (missingImport && idsWith('kept', live).length === 0) return incomplete(missingImport);
+    // The program runs, so that's probably a part that isn't written yet, such as a worker.
+    if (missingImport) notes.push(`Some stages import what dsc didn't find (${missingImport}).`);
     reasons[idsWith('broken', report)[0]!] = report.feedback;
   }
 
@@ -49,8 +55,32 @@ export async function gradeFromScratch(
   }
   for (const [id, credit] of Object.entries(live.outcomes))
     if (credit !== 'not-judged') outcomes[id] = credit;
+  const unearned = judge.wasBusy || live.hadMachineProblem ? [] : unfinishedStages(ids, outcomes, claimed);
+  for (const id of unearned) {
+    outcomes[id] = 'broken';
+    reasons[id] ??= UNFINISHED;
+  }
+  if (unearned.length > 0)
+    notes.push(`The program isn't finished, and two tries didn't show that it passes ${aFew(unearned)}.`);
   requireVerdicts({ outcomes });
-  return { status: 'graded', outcomes, reasons, notes };
+  return { status: 'graded', outcomes, reasons, notes: [...new Set(notes)] };
+}
+
+/**
+ * A half-built program leaves some stages without a verdict: they never get underway, or pass only by luck. That
+ * mustn't cost it the points for the others.
+ * @param claimed those that pass in virtual time. Before the first failure, such a stage does need a verdict.
+ */
+function unfinishedStages(
+  ids: readonly string[],
+  outcomes: Grade['outcomes'],
+  claimed: readonly string[],
+): string[] {
+  const firstFailure = ids.findIndex((id) => outcomes[id] === 'broken');
+  if (firstFailure < 0) return [];
+  return ids.filter(
+    (id, index) => outcomes[id] === 'no-verdict' && (index > firstFailure || !claimed.includes(id)),
+  );
 }
 
 /** As in `dsc verify`, if a stage without faults fails in virtual time but passes live, none of the simulation's failures count. */

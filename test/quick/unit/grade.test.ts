@@ -164,6 +164,37 @@ test('from scratch, live nodes have the last word', async () => {
   });
 });
 
+test('a half-built program gets points for the stages that it passes', async () => {
+  const ids = SCRATCH_1.checks.map(({ id }) => id);
+  const built = ids.slice(0, 5);
+  const gradeWith = (odd: (act: string, id: string) => Credit | false, more: Partial<ActReport> = {}) => {
+    const run = boxWith((act, id) => odd(act, id) || (built.includes(id) ? 'kept' : 'broken'), more);
+    return grade([{ language: undefined, files: [] }], { assignment: SCRATCH_1, run });
+  };
+  const neverUnderway = (_: string, id: string) => id === ids[5] && 'no-verdict';
+  const onlyInVirtualTime = (act: string, id: string) =>
+    id === ids[9] && (act === 'live' ? 'no-verdict' : 'kept');
+  let tries = 0;
+  const byLuck = (act: string, id: string) => {
+    if (act === 'virtual') return 'not-judged';
+    return id === ids[9] && ++tries === 2 && 'kept';
+  };
+  for (const odd of [neverUnderway, onlyInVirtualTime, byLuck])
+    expect(await gradeWith(odd), odd.name).toMatchObject({ points: 5, notes: [expect.any(String)] });
+  expect(await gradeWith(() => false, { missingImport: 'No module named worker' })).toMatchObject({
+    points: 5,
+  });
+
+  // These might cost points that the program has earned.
+  const undecidedEarly = (act: string, id: string) => act === 'live' && id === ids[2] && 'no-verdict';
+  expect(await gradeWith(undecidedEarly)).toMatchObject({ points: null });
+  expect(await gradeWith(neverUnderway, { hadMachineProblem: true })).toMatchObject({ points: null });
+  expect(await gradeWith(neverUnderway, { wasBusy: true })).toMatchObject({ status: 'busy' });
+  expect(await gradeWith(() => 'broken', { missingImport: 'No module named a' })).toMatchObject({
+    points: null,
+  });
+});
+
 test("a box's report isn't trusted", () => {
   const report = JSON.stringify({ outcomes: { a: 'kept', b: 9 }, feedback: '\x1b[2J', points: 9 });
   expect(parseReport(report, ['a'])).toEqual({ outcomes: { a: 'kept' }, feedback: '\\u001b[2J' });
