@@ -2,6 +2,8 @@ import type { Trial } from '../../src/verify/authoring.ts';
 
 /** Some requests that are sent at about the same time. */
 export interface Operation {
+  /** The node that leads, if the system has a leader. */
+  leader?: string;
   /** Sends them. Resolves when each has gotten a response or is certain to get none. */
   run: () => Promise<unknown>;
   /** Checks everything that a response has promised so far. Called after each power failure. */
@@ -50,8 +52,10 @@ export async function failWithSlowDisks(
   nodes: readonly string[],
   begin: () => Promise<Operation>,
 ): Promise<number> {
-  for (const fast of nodes) {
-    const { run, expectKept } = await begin();
+  for (const turn of nodes.keys()) {
+    const { leader, run, expectKept } = await begin();
+    // Turns are counted from the leader, or else the fast node could happen to lead every time.
+    const fast = nodes[((leader ? nodes.indexOf(leader) : 0) + turn) % nodes.length];
     for (const node of nodes) trial.virtual?.slowDisk(node, node === fast ? 0 : SLOW_SYNC_MS);
     await run();
     await Promise.all(nodes.map((node) => trial.faults.kill(node)));

@@ -6,6 +6,9 @@ import { pathOf } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
 import { electing } from '../../store/settings.ts';
 
+/** The pause between two reads of a key that's being written, ms. */
+const POLL_MS = 200;
+
 export const check: Check = {
   id: 'power-failure',
   promise: 'At whatever moment the power fails, a majority has every acknowledged write on disk',
@@ -22,9 +25,9 @@ export const check: Check = {
   liveCannotShow: 'whether a node calls fsync',
   async run(trial: Trial) {
     const cluster = new StoreCluster(trial);
-    const begin = () => writeToLeader(trial, cluster);
     const count =
-      (await failAfterEachMessage(trial, NODES, begin)) + (await failWithSlowDisks(trial, NODES, begin));
+      (await failAfterEachMessage(trial, NODES, () => writeToLeader(trial, cluster))) +
+      (await failWithSlowDisks(trial, NODES, () => writeAndRead(trial, cluster)));
     trial.fact(`the power failed at ${count} different moments`);
   },
 };
@@ -42,5 +45,32 @@ async function writeToLeader(trial: Trial, cluster: StoreCluster): Promise<Opera
     run: () => Promise.all([write(1), write(2)]),
     expectKept: async () =>
       expectOnDisks(trial, written, await Promise.all(NODES.map((each) => cluster.log(each)))),
+  };
+}
+
+/** One client writes, and another one reads that key. It's over as soon as either is told of the new value. */
+async function writeAndRead(trial: Trial, cluster: StoreCluster): Promise<Operation> {
+  const { node } = await cluster.leader();
+  const key = trial.unique('kept');
+  const told: Acknowledged[] = [];
+  let isOver = false;
+  const ask = async (method: 'PUT' | 'GET', body?: object) => {
+    const { response } = await trial.node(node).try(method, pathOf(key), body);
+    if (response?.status === 200) told.push({ key, value: 1, index: response.body.version });
+  };
+  const poll = async () => {
+    while (!isOver && told.length === 0) {
+      await trial.elapse(POLL_MS);
+      if (!isOver) await ask('GET');
+    }
+  };
+  return {
+    leader: node,
+    async run() {
+      await Promise.race([ask('PUT', { value: 1 }), poll()]);
+      isOver = true;
+    },
+    expectKept: async () =>
+      expectOnDisks(trial, told, await Promise.all(NODES.map((each) => cluster.log(each)))),
   };
 }

@@ -39,6 +39,7 @@ async function commandTheLeader(trial: Trial, cluster: RaftCluster): Promise<Ope
     if (response?.status === 200) written.push({ key, value, ...response.body });
   };
   return {
+    leader: node,
     run: () => Promise.all([send(1), send(2)]),
     expectKept: async () => {
       const logs = await Promise.all(NODES.map((each) => cluster.log(each)));
