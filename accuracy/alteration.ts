@@ -23,7 +23,8 @@ export interface Mutant extends Alteration {
   ignores?: string;
   /**
    * Where the book explains what's wrong, if the mistake isn't in a function that learners write:
-   * `fundamentals/02-message-passing.md#bad-input`.
+   * `fundamentals/02-message-passing.md#bad-input`. If only a node from scratch is checked for it, that's its section
+   * of the contract.
    */
   chapter?: string;
 }

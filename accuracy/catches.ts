@@ -3,7 +3,7 @@ import { exerciseFile, LANGUAGES } from '../src/course/lessons/languages.ts';
 import type { Property } from '../src/verify/check.ts';
 import type { FunctionCheck } from '../src/verify/functions/function-check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
-import { loadChecks } from '../src/verify/load-checks.ts';
+import { loadChecks, loadStages } from '../src/verify/load-checks.ts';
 import { type Alteration, type Mutant, mutantsOf, nameOf, type Of } from './alteration.ts';
 
 /** What catches a mutant: a function that returns something wrong, the first check that fails, or both. */
@@ -28,7 +28,9 @@ export type Lead = 'function' | 'exercise' | 'caller' | 'chapter';
 
 /** The leads of a session's mutants, by the mutant's name. A mutant whose first failure misleads has none. */
 export async function leadsOf(session: number, catches: Catches): Promise<Map<string, Lead>> {
-  const [mutants, checks] = [await mutantsOf(session), await loadChecks(session)];
+  const mutants = await mutantsOf(session);
+  // A check that exists only from scratch leads to its section of the contract.
+  const checks = [...(await loadChecks(session)), ...(await loadStages(session))];
   const leads = new Map<string, Lead>();
   for (const language of LANGUAGES) {
     const files = await deriveTree(language, { session, kind: 'snapshot' });

@@ -602,7 +602,7 @@ export const typescript: Mutant[] = [
   {
     id: 'failed-copy-counts-as-done',
     mistake: "finishes the first round of a ring change even if a new owner didn't get its keys",
-    chapter: 'data-store/04-data-partitioning.md#a-node-joins',
+    chapter: 'promises/store.md#handing-over',
     file: 'store/partitioned/ring-change.ts',
     replace: [['if (!(error instanceof NoAnswer)) throw error;', 'if (error instanceof NoAnswer) return;']],
   },
@@ -1044,7 +1044,7 @@ export const python: Mutant[] = [
   {
     id: 'failed-copy-counts-as-done',
     mistake: "finishes the first round of a ring change even if a new owner didn't get its keys",
-    chapter: 'data-store/04-data-partitioning.md#a-node-joins',
+    chapter: 'promises/store.md#handing-over',
     file: 'store/partitioned/ring_change.py',
     replace: [['raise unavailable(f"{owner} didn\'t accept the keys that it would own.") from None', 'pass']],
   },

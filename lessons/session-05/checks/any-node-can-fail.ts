@@ -13,7 +13,7 @@ export const check: Check = {
     'One of three nodes is dead. Does this level need that node, or is the request still sent there?',
     'Only ack=all needs all nodes. For everything else, the leader and one other node are enough.',
   ],
-  chapter: 'data-store/07-consistency.md#the-ladder',
+  chapter: 'data-store/07-consistency.md#ask-a-majority',
   services: NODES,
   settings: electing,
   run(trial: Trial) {
