@@ -932,7 +932,7 @@ export const typescript: Mutant[] = [
   {
     id: 'leases-to-a-worker-that-hung-up',
     mistake: 'gives a task to a waiting worker that has hung up',
-    chapter: 'fundamentals/03-queue-system.md#workers',
+    chapter: 'promises/workqueue.md#hang-up',
     file: 'workqueue/broker.ts',
     replace: [['while (!gone()) {', 'while (true) {']],
   },
@@ -1534,8 +1534,21 @@ export const python: Mutant[] = [
   {
     id: 'leases-to-a-worker-that-hung-up',
     mistake: 'gives a task to a waiting worker that has hung up',
-    chapter: 'fundamentals/03-queue-system.md#workers',
+    chapter: 'promises/workqueue.md#hang-up',
     file: 'workqueue/broker.py',
     replace: [['while not gone():', 'while True:']],
+  },
+  {
+    id: 'stops-extending-after-loss',
+    mistake:
+      'stops extending a lease as soon as one extension gets no 200, even if only the response was lost',
+    chapter: 'promises/workqueue.md#repeat',
+    file: 'workqueue/worker.py',
+    replace: [
+      [
+        '            # If an extension gets lost, it isn\'t sent again, because the next one follows soon.\n            await self._attempt(f"{path}/extend", {"leaseId": lease_id}, self._lease_ms / 3)\n',
+        '            answer = await self._attempt(f"{path}/extend", {"leaseId": lease_id}, self._lease_ms / 3)\n            if answer is None or answer.status != 200:\n                # The lease is gone, so there\'s nothing left to extend.\n                return\n',
+      ],
+    ],
   },
 ];

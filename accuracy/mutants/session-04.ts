@@ -463,7 +463,7 @@ export async function write(`,
   {
     id: 'keeps-what-followers-confirmed',
     mistake: 'starts a new term as the leader with what the followers confirmed in its last one',
-    chapter: 'data-store/06-replication.md#who-next',
+    chapter: 'promises/store.md#leading-again',
     file: 'store/replicated/follower-link.ts',
     replace: [
       [
@@ -477,7 +477,7 @@ export async function write(`,
   {
     id: 'counts-a-response-from-its-last-term',
     mistake: 'counts a late response to entries that it sent as the leader of an earlier term',
-    chapter: 'data-store/06-replication.md#who-next',
+    chapter: 'promises/store.md#leading-again',
     file: 'store/replicated/follower-link.ts',
     replace: [
       [
@@ -496,6 +496,19 @@ export async function write(`,
       [
         "    if (this.#closed) throw new NoAnswer('this leadership is over');\n    if (answer.ok",
         '    if (answer.ok',
+      ],
+    ],
+  },
+  {
+    id: 'cuts-tail-from-other-term',
+    mistake:
+      'takes entries from another term that follow a Replicate it already has for leftovers, and removes them',
+    chapter: 'data-store/06-replication.md#catching-up',
+    file: 'store/replicated/replication-log.ts',
+    replace: [
+      [
+        '    if (different === -1) return;\n',
+        '    if (different === -1) {\n      // Whatever follows from another term is left over from another leader.\n      const last = entries.at(-1);\n      if (last !== undefined && this.termAt(last.index + 1) !== last.term) this.#cutFrom(last.index + 1);\n      return;\n    }\n',
       ],
     ],
   },
@@ -862,7 +875,7 @@ from collections.abc`,
   {
     id: 'keeps-what-followers-confirmed',
     mistake: 'starts a new term as the leader with what the followers confirmed in its last one',
-    chapter: 'data-store/06-replication.md#who-next',
+    chapter: 'promises/store.md#leading-again',
     file: 'store/replicated/follower_link.py',
     replace: [
       ['class FollowerLink:', '_confirmed: dict[str, int] = {}\n\n\nclass FollowerLink:'],
@@ -876,7 +889,7 @@ from collections.abc`,
   {
     id: 'counts-a-response-from-its-last-term',
     mistake: 'counts a late response to entries that it sent as the leader of an earlier term',
-    chapter: 'data-store/06-replication.md#who-next',
+    chapter: 'promises/store.md#leading-again',
     file: 'store/replicated/follower_link.py',
     replace: [
       ['class FollowerLink:', '_links: dict[str, "FollowerLink"] = {}\n\n\nclass FollowerLink:'],
@@ -892,6 +905,20 @@ from collections.abc`,
         '        if self._closed:\n            raise NoAnswer("this leadership is over")\n        if answer.get',
         '        if answer.get',
       ],
+    ],
+  },
+  {
+    id: 'counts-own-copy-early',
+    mistake: "counts the leader's own copy toward the majority before it's on disk",
+    chapter: 'data-store/06-replication.md#when-may-i-say-done',
+    file: 'store/replicated/leadership.py',
+    replace: [
+      ['stored = [self._own_index, *', 'stored = [self._log.last_index, *'],
+      [
+        "        # The index up to which the log is on this node's own disk.\n        self._own_index = 0\n",
+        '',
+      ],
+      ['        self._own_index = max(self._own_index, entry.index)\n', ''],
     ],
   },
 ];

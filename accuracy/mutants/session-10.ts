@@ -717,6 +717,19 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'deposed-leader-forwards-write',
+    mistake:
+      "forwards a waiting write to the new leader when it's deposed, though the write is already in its log",
+    chapter: 'consensus/15-consensus-system.md#maybe',
+    file: 'consensus/kv-api.ts',
+    replace: [
+      [
+        '    const committed = await shell.propose({ ...command, ...parseClient(request.headers) });\n',
+        '    const committed = await shell.propose({ ...command, ...parseClient(request.headers) }).catch((error) => {\n      // If another node has taken over in the meantime, it can serve the request.\n      if (node.leader !== null && node.leader !== node.id) return null;\n      throw error;\n    });\n',
+      ],
+    ],
+  },
 ];
 
 const PY_MACHINE = 'consensus/state_machine.py';

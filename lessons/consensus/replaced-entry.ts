@@ -47,6 +47,13 @@ export async function expectMaybeWhenReplaced(
   );
   if (written === 'no')
     tooBusy(trial, `${SUBJECT} stepped down before it could write the command to its log.`);
+  const forwarded = await trial.wire.trap({
+    from: SUBJECT,
+    to: 'node3',
+    path: '/kv/',
+    action: 'reset',
+    times: 0,
+  });
   const term = await peer.overrule(
     `entry ${index} from the leader of a later term`,
     position(base),
@@ -54,6 +61,15 @@ export async function expectMaybeWhenReplaced(
     { from: 'node3', leaderCommit: index },
   );
   const { response, silence } = await waiting;
+  trial.expect((await forwarded.caught()).length === 0, {
+    expected: `${SUBJECT} responds with a 504, because it has already put the write of ${key} into its log`,
+    seen: 'it forwarded the same request to node3',
+    about: { values: [key] },
+    hints: [
+      "The entry was in the old leader's log, so it might be in the new one's, too. What happens if the request is sent there again?",
+      'Forward a request only if it never got into the log. After that, a leader that steps down responds with a 504.',
+    ],
+  });
   trial.expect(response?.status === 504, {
     expected: `the client whose command was entry ${index}, which was replaced by another entry, gets 504`,
     seen: response ? `${response.status} ${brief(response.body)}` : `no response (${silence?.kind})`,

@@ -26,6 +26,7 @@ export const order = {
   'worker-dies': 'workqueue.md#work',
   'worker-oversleeps': 'workqueue.md#workers',
   'sends-again': 'workqueue.md#repeat',
+  'keeps-extending': 'workqueue.md#repeat',
   'lost-messages': 'workqueue.md#repeat',
   'broker-dies': 'workqueue.md#repeat',
   'power-failure': 'workqueue.md#crash',

@@ -38,6 +38,9 @@ export const check: Check = {
     await trial.faults.kill(SUBJECT);
     await trial.faults.restart(SUBJECT);
     await peer.expectLog([one, two, other, last], 'after it accepted them and was killed');
+    const lateCopy = `a late message that ends with entry ${two.index}, the last one of its term`;
+    await peer.expectAccepted(lateCopy, position(one), [two], next);
+    await peer.expectLog([one, two, other, last], noReason);
     trial.fact(
       'it refused a gap and a mismatch, ignored an old copy, and replaced conflicting entries, all of it on disk',
     );

@@ -35,6 +35,14 @@ export const check: Check = {
     await expectTaken(end, 0, 'a late heartbeat from before those entries');
     await expectTaken(position(entries[1]!), 1, 'the third of them again');
     await expectTaken(position(entries[ENTRIES - 1]!), 0, 'a heartbeat that follows all of them');
-    trial.fact(`${ENTRIES} entries stayed when four older messages arrived`);
+
+    const next = { term: term + 1 };
+    const last = entries[ENTRIES - 1]!;
+    const newer = peer.entries(last.index, [next.term], trial.unique('newer'));
+    await peer.expectAccepted('an entry from the next term', position(last), newer, next);
+    const lateCopy = `a late message that ends with entry ${last.index}, the last one of its term`;
+    await peer.expectAccepted(lateCopy, end, entries, next);
+    await peer.expectLog([...entries, ...newer], `after it got ${lateCopy}`);
+    trial.fact(`${ENTRIES + 1} entries stayed when five older messages arrived`);
   },
 };

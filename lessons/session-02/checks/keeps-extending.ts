@@ -1,0 +1,36 @@
+import type { Trial } from '../../../src/verify/authoring.ts';
+import { step } from '../../shared/stages.ts';
+import { Queue } from '../queue.ts';
+import { calm } from '../settings.ts';
+
+const settings = { ...calm, LEASE_MS: '900' } as const;
+/** Longer than the check, ms. */
+const WORK_MS = 600_000;
+
+export const check = step({
+  id: 'keeps-extending',
+  promise: 'A worker keeps extending its lease, even after an extension has failed',
+  services: ['broker', 'worker1'],
+  settings,
+  timeLimits: ['LEASE_MS'],
+  async run(trial: Trial) {
+    const id = trial.unique('long');
+    const extensions = { from: 'worker1', to: 'broker', path: `/task/${id}/extend` };
+    trial.wire.respondAs('broker', () => ({ status: 500, body: { error: 'internal', message: 'Not now.' } }));
+    await trial.wire.trap({ ...extensions, action: 'puppet', times: 1 });
+    await new Queue(trial, settings).add({ op: 'sleep', ms: WORK_MS }, id);
+
+    let count = 0;
+    await trial.eventually(
+      `worker1 extends its lease of ${id}, and does so again after a 500`,
+      async () => {
+        count = (await trial.wire.messages(extensions)).length;
+        return count >= 2;
+      },
+      { seen: () => (count === 0 ? 'it sent no extension' : 'it sent only one'), about: { values: [id] } },
+    );
+    // Otherwise, the worker would still be busy in the next check.
+    await trial.faults.kill('worker1');
+    await trial.faults.restart('broker', { wipe: true });
+  },
+});
