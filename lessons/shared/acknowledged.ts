@@ -53,7 +53,7 @@ export function expectOnDisks(
   for (const { key, index } of acknowledged) {
     const count = logs.filter((log) => (log[index - 1]?.command ?? log[index - 1])?.key === key).length;
     trial.expect(count > logs.length / 2, {
-      expected: `more than half of ${logs.length} nodes had entry ${index}, the write of ${key}, on disk when a client was told of it`,
+      expected: `more than half of ${logs.length} nodes had entry ${index}, the write of ${key}, on disk when a client got a 200 for it`,
       seen: `after the power failure, ${count === 1 ? 'only one node has' : count === 0 ? 'no node has' : `only ${count} nodes have`} it`,
       damage: `the write of ${key} was acknowledged, but after a power failure, most nodes don't have it`,
       about: { values: [key], fields: { index } },

@@ -48,18 +48,18 @@ async function writeToLeader(trial: Trial, cluster: StoreCluster): Promise<Opera
   };
 }
 
-/** One client writes, and another one reads that key. It's over as soon as either is told of the new value. */
+/** One client writes, and another one reads that key. It's over as soon as either gets a 200. */
 async function writeAndRead(trial: Trial, cluster: StoreCluster): Promise<Operation> {
   const { node } = await cluster.leader();
   const key = trial.unique('kept');
-  const told: Acknowledged[] = [];
+  const seen: Acknowledged[] = [];
   let isOver = false;
   const ask = async (method: 'PUT' | 'GET', body?: object) => {
     const { response } = await trial.node(node).try(method, pathOf(key), body);
-    if (response?.status === 200) told.push({ key, value: 1, index: response.body.version });
+    if (response?.status === 200) seen.push({ key, value: 1, index: response.body.version });
   };
   const poll = async () => {
-    while (!isOver && told.length === 0) {
+    while (!isOver && seen.length === 0) {
       await trial.elapse(POLL_MS);
       if (!isOver) await ask('GET');
     }
@@ -71,6 +71,6 @@ async function writeAndRead(trial: Trial, cluster: StoreCluster): Promise<Operat
       isOver = true;
     },
     expectKept: async () =>
-      expectOnDisks(trial, told, await Promise.all(NODES.map((each) => cluster.log(each)))),
+      expectOnDisks(trial, seen, await Promise.all(NODES.map((each) => cluster.log(each)))),
   };
 }
