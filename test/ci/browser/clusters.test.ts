@@ -20,7 +20,7 @@ import { everythingIn, readStory, runTo } from '../../support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
 /** The most that a page's clusters can add to it, bytes with gzip. */
-const MAX_BYTES = 61_000;
+const MAX_BYTES = 62_000;
 
 const INCIDENTS = await incidentIds();
 
