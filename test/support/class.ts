@@ -6,6 +6,7 @@ import { execa } from 'execa';
 import { solutionOf } from '../../src/course/derive/derive-tree.ts';
 import { writeTree } from '../../src/machine/files/files.ts';
 import { courseIn } from './course-folder.ts';
+import { dsc } from './dsc.ts';
 import { asPageWork, edit, forgedReport, inJudge, writeSubmission } from './submissions.ts';
 
 const RETRY = 'typescript/messaging/retry.ts';
@@ -21,12 +22,11 @@ export async function writeClass(root: string): Promise<void> {
   await zip(uploads, '../session-1.zip', '.');
 
   await writeSubmission(join(root, 'session-8/three-of-four'), { session: 8, solved: 3 });
-  await writeSubmission(join(root, 'session-8/votes-twice'), {
-    session: 8,
-    solved: 4,
-    mutant: 'votes-twice',
-  });
-  await courseIn(join(root, 'session-8/votes-twice'), '9');
+  const movedOn = join(root, 'session-8/votes-twice');
+  await writeSubmission(movedOn, { session: 8, solved: 4, mutant: 'votes-twice' });
+  const { exitCode, stderr } = await dsc(['start', '9', '--yes', '--runtime', 'process'], movedOn);
+  await dsc(['stop'], movedOn);
+  if (exitCode !== 0) throw new Error(stderr);
   await courseIn(join(root, 'scratch/copied'), '1', '--from-scratch', '--lang', 'ts');
   await writeTree(join(root, 'scratch/copied/messaging'), await solutionOf('typescript', 1));
 }
