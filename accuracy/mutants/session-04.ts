@@ -501,8 +501,7 @@ export async function write(`,
   },
   {
     id: 'cuts-tail-from-other-term',
-    mistake:
-      'takes entries from another term that follow a Replicate it already has for leftovers, and removes them',
+    mistake: 'removes the entries of later terms that follow a repeated Replicate',
     chapter: 'data-store/06-replication.md#catching-up',
     file: 'store/replicated/replication-log.ts',
     replace: [

@@ -2,6 +2,7 @@ import { isPreVote, type Trial } from '../../src/verify/authoring.ts';
 import type { Message } from '../shared/cluster.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { SUBJECT } from '../shared/peer.ts';
+import { preVoteTerm } from '../shared/pre-vote.ts';
 import { RaftCluster } from './cluster.ts';
 import { FollowerLog } from './follower-log.ts';
 import type { AppendEntries, AppendResult, LogEntry, RequestVote, Status } from './messages.ts';
@@ -10,8 +11,6 @@ import { without } from './nodes.ts';
 const CANDIDATE_WITHIN_MS = 4_000;
 const LEADS_WITHIN_MS = 5_000;
 const HEARTBEATS = 4;
-/** How much later the second half of the peers responds to a pre-vote, ms. */
-const SECOND_HALF_MS = 20;
 
 /** A message from node1 to a node that the checker plays. */
 export interface Received<Data> {
@@ -161,14 +160,9 @@ export class Voters {
     return { data: { voteGranted: true, success: true } };
   }
 
-  /**
-   * Some nodes count only a yes in the term that they asked about. Others would enter that term and give up, so they
-   * get their majority first, from peers that aren't in it yet.
-   */
-  async #grantPreVote({ to, term, data }: Message): Promise<Reply<unknown>> {
-    const isBehind = this.names.indexOf(to) < this.names.length / 2;
-    if (!isBehind) await this.#trial.elapse(SECOND_HALF_MS);
-    return { term: isBehind ? Math.max(0, term - 1) : term, data: { ...data, voteGranted: true } };
+  async #grantPreVote(message: Message): Promise<Reply<unknown>> {
+    const term = await preVoteTerm(this.#trial, this.names, message);
+    return { term, data: { ...message.data, voteGranted: true } };
   }
 
   async #respond(received: Received<any>) {

@@ -2,10 +2,8 @@ import { isPreVote, type PuppetResponse, type Trial } from '../../src/verify/aut
 import type { Health, Message } from '../shared/cluster.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { SUBJECT } from '../shared/peer.ts';
+import { preVoteTerm } from '../shared/pre-vote.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
-
-/** How much later the second half of the peers responds to a pre-vote, ms. */
-const SECOND_HALF_MS = 20;
 
 /** The data of a `Replicate`. */
 export interface Replicate {
@@ -73,12 +71,8 @@ export class Followers {
     const { type, term, from, to } = message;
     const reply = (data: object | undefined, inTerm = term) =>
       data && { status: 200, body: { type: `${type}Response`, term: inTerm, from: to, to: from, data } };
-    if (isPreVote(message)) {
-      // As the contract says, some yeses are from the term before the request's.
-      const isBehind = this.names.indexOf(to) < this.names.length / 2;
-      if (!isBehind) await this.#trial.elapse(SECOND_HALF_MS);
-      return reply({ ...message.data, granted: true }, isBehind ? Math.max(0, term - 1) : term);
-    }
+    if (isPreVote(message))
+      return reply({ ...message.data, granted: true }, await preVoteTerm(this.#trial, this.names, message));
     if (type === 'RequestVote') return reply({ granted: true });
     if (type === 'Replicate') return reply(await this.onReplicate(message));
     return reply({ ok: true, lastLogIndex: this.#logs.get(to)!.length });

@@ -130,7 +130,7 @@ function withPackagesAllowed(result: CheckResult): CheckResult {
   const { outcome } = result;
   if (outcome.kind !== 'not-judged' || outcome.package === undefined) return result;
   const next =
-    "That's fine, and you can keep it: dsc verify judges your program on live nodes, and you can pass there.";
+    "That's fine. You can keep the package: dsc verify judges your program on live nodes, and you can pass there.";
   return { ...result, outcome: { ...outcome, next } };
 }
 

@@ -31,7 +31,7 @@ export const check: Check = {
     trial.expectStatus(fixed, 200, 'the same id again, now with a type that exists');
     trial.expectEqual(fixed.body?.reply, { mark }, 'the reply');
     await expectPassedOn(trial, 'no-such-type', mark, 400, 'unknown_type');
-    // Many HTTP libraries take this status for a reason to try again.
+    // Many HTTP libraries treat this status as a reason to try again.
     const limited = trial.unique('limited');
     trial.wire.respondAs('node2', () => ({ status: 429, body: {} }));
     await trial.wire.trap({ from: 'node1', to: 'node2', contains: limited, action: 'puppet', times: 0 });

@@ -7,7 +7,7 @@ import { brisk, NODES } from '../settings.ts';
  * else does three times in a row.
  */
 const DEADLINE_MS = 1_000;
-/** Even the first pause is longer than the deadline. So is an attempt, which a slow node might not begin otherwise. */
+/** Even the first pause is longer than the deadline. So is an attempt's time limit, so that a slow node gets to send. */
 const LONG_PAUSES = { ATTEMPT_TIMEOUT_MS: '60000', BACKOFF_BASE_MS: '60000', BACKOFF_MAX_MS: '60000' };
 const TRIES = 3;
 
@@ -24,7 +24,7 @@ export const check: Check = {
   async run(trial: Trial) {
     const messages = new Messages(trial);
     await trial.faults.restart('node1', { settings: LONG_PAUSES });
-    // Some HTTP clients take long for their first request.
+    // Some HTTP clients are slow to send their first request.
     await messages.deliver('node1', 'node2', 'echo', 0);
     // A connection that's reset fails the attempt at once, so only a pause can take time.
     await trial.wire.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });

@@ -29,8 +29,5 @@ export const check = step({
       },
       { seen: () => (count === 0 ? 'it sent no extension' : 'it sent only one'), about: { values: [id] } },
     );
-    // Otherwise, the worker would still be busy in the next check.
-    await trial.faults.kill('worker1');
-    await trial.faults.restart('broker', { wipe: true });
   },
 });

@@ -208,10 +208,12 @@ async function unpack(request: ActRequest, { workspace }: Box): Promise<SessionT
   const chosen = language ?? 'typescript';
   const folder = join(workspace, track.codeFolder(lesson, chosen));
   await writeTree(folder, new Map(files.map(([path, content]) => [path, Buffer.from(content, 'base64')])));
-  // Any of them could be a script, and uploads lose their permissions.
-  if (track.work === 'program') await Promise.all(files.map(([path]) => chmod(join(folder, path), 0o755)));
-  // Uploads often lose hidden files, and the provided Dockerfiles copy this one.
-  if (track.work === 'program') await writeFile(join(folder, '.keep'), '');
+  if (track.work === 'program') {
+    // Any of them could be a script, and uploads lose their permissions.
+    await Promise.all(files.map(([path]) => chmod(join(folder, path), 0o755)));
+    // Uploads often lose hidden files, and the provided Dockerfiles copy this one.
+    await writeFile(join(folder, '.keep'), '');
+  }
   await writeFile(join(workspace, 'package.json'), '{ "type": "module" }');
   await installNodePackages(workspace);
   if (process.env.DSC_READY_NODE_MODULES) await installDependencies(folder, () => {});

@@ -94,7 +94,7 @@ export const OBJECTIONS = {
   packageManager: (program: string) => ({
     code: 'entrypoint',
     what: `starts your program through ${program}`,
-    why: `Then ${program} gets the SIGTERM that's meant for your program, which might never hear of it.`,
+    why: `Then ${program} gets the SIGTERM that's meant for your program, and might not pass it on.`,
     fix: `Start it directly, as in ${ENTRYPOINT_EXAMPLES}`,
   }),
 } satisfies Record<string, (detail: never) => Objection>;
