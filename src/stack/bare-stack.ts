@@ -9,6 +9,8 @@ import { type Output, outputFromNow } from './runtime.ts';
 import { type CodeError, findCodeError } from './startup/code-error.ts';
 import type { StartingNode } from './startup/explain-failure.ts';
 import { floodOf } from './startup/flood.ts';
+import { PORT_IN_USE } from './startup/known-causes.ts';
+import { NodeDidNotStart } from './startup/node-did-not-start.ts';
 import { OwnCode } from './startup/own-code.ts';
 import { waitForNodes } from './startup/wait-for-nodes.ts';
 import { WireClient } from './wire/client.ts';
@@ -118,7 +120,13 @@ export class BareStack {
     await Promise.allSettled(changing);
     await Promise.all(changing);
     await this.save();
-    if (options.wait !== false) await this.#ready(services, options.signal);
+    if (options.wait === false) return;
+    try {
+      await this.#ready(services, options.signal);
+    } catch (error) {
+      if (!(error instanceof NodeDidNotStart) || !(await this.#moveIfPortWasInUse(services))) throw error;
+      await this.#ready(services, options.signal);
+    }
   }
 
   /** Starts or restarts a service, with its previous settings unless new ones are given. */
@@ -227,6 +235,26 @@ export class BareStack {
   #definition(service: Service, settings: Readonly<Record<string, string>>): Service {
     const wired = throughTheWire(service, this.placement.links);
     return { ...wired, environment: { ...wired.environment, ...settings } };
+  }
+
+  /**
+   * A port that's free now might have been in use a moment ago, or might still have another program's closed
+   * connections. So a node that couldn't listen gets one more try, on another port.
+   * @returns whether any node was started again
+   */
+  async #moveIfPortWasInUse(names: readonly string[]): Promise<boolean> {
+    if (!this.runtime.move) return false;
+    let hasMoved = false;
+    for (const name of names) {
+      const { status } = await this.runtime.state(name);
+      const printed = status === 'exited' ? await (await this.#starting(name)).output() : [];
+      if (!printed.some((line) => PORT_IN_USE.test(line))) continue;
+      await this.runtime.move(name, this.placement);
+      await this.#start(name, this.started[name] ?? {});
+      hasMoved = true;
+    }
+    await this.save();
+    return hasMoved;
   }
 
   #ready(names: readonly string[], signal?: AbortSignal): Promise<void> {

@@ -118,6 +118,9 @@ export interface Runtime {
   /** Where a running node actually listens: `127.0.0.1:3000`. Undefined on systems that don't report it. */
   listening(service: string): Promise<string[] | undefined>;
 
+  /** Gives a node that's down another port, in `placement`. Only processes share their ports with other programs. */
+  move?(service: string, placement: Placement): Promise<void>;
+
   /** Sends SIGKILL. A paused node dies, too. */
   kill(service: string): Promise<void>;
   /** Sends SIGTERM, and SIGKILL after `graceMs`. Resolves when the node has ended; `ms` is how long that took. */

@@ -33,6 +33,10 @@ export const READ_ONLY = {
   fix: 'In Docker, nodes can only write to DATA_DIR and /tmp. Put the file there, or print instead.',
 };
 
+/** What Node and Python say if they can't listen on a port. Node names the port. */
+export const PORT_IN_USE =
+  /(?:address already in use|only one usage of each socket address)\D*(?:[\d.]*:)?(\d+)?/i;
+
 /** Error messages from Node.js, Python, and the course's code that reads settings. */
 const CAUSES: readonly [RegExp, Explain][] = [
   [/^Cannot find module '(.+)' imported from (.+)$/, missingFile],
@@ -46,7 +50,7 @@ const CAUSES: readonly [RegExp, Explain][] = [
   [/^The requested module '(.+)' does not provide an export named '(.+)'$/, missingExport],
   [/^TypeScript (.+) is not supported in strip-only mode$/, notOnlyTypes],
   [/^Expected .*, got .*$/, notInPairs],
-  [/(?:address already in use|only one usage of each socket address)\D*(?:[\d.]*:)?(\d+)?/i, portInUse],
+  [PORT_IN_USE, portInUse],
   [READ_ONLY.says, () => ({ fix: READ_ONLY.fix })],
   [/^No module named '(.+)'$/, missingModule],
   [/^cannot import name '(.+?)' from '(.+?)'/, missingName],
@@ -161,9 +165,12 @@ async function portInUse({ groups: [port], code, place }: Found): Promise<Cause>
   const files = place ? [] : await code.files('.ts');
   const named = port && (await code.search(files, firstMatchOf(new RegExp(`\\b${port}\\b`))));
   const listens = named || (await code.search(files, firstMatchOf(/\.listen\(/)));
+  const once = 'Listen only once, on the port in the environment variable PORT. Each node has its own.';
+  // Node.js sets that option by itself.
+  const reuse = " Set SO_REUSEADDR, too, or the port can't be used for a minute after a restart.";
   return {
     ...(listens && { place: listens }),
-    fix: 'Listen only once, on the port in the environment variable PORT. Each node has its own.',
+    fix: port ? once : once + reuse,
   };
 }
 

@@ -1,10 +1,13 @@
+import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
+import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
 import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
 import { Stack } from '../../../src/stack/stack.ts';
 import type { Check } from '../../../src/verify/check.ts';
+import { writeTree } from '../../support/course-fixture.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { writeSmallCluster } from '../../support/small-cluster.ts';
@@ -71,6 +74,25 @@ test('a node that loses its port while starting is restarted on another one', as
   await writeFile(join(home, 'data', 'node1', 'listen'), '');
   await running;
   expect(portOf(stack, 'node1')).not.toBe(lost);
+  expect(await stack.health('node1')).toMatchObject({ id: 'node1' });
+});
+
+test("a node without SO_REUSEADDR starts even if another program's closed connection still has its port", async () => {
+  const { home, stack } = await createStack('one');
+  const program = `import http.server, os, socketserver
+class Health(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.wfile.write(b'HTTP/1.0 200 OK\\r\\n\\r\\n{"id": "node1"}')
+socketserver.TCPServer((os.environ["HOST"], int(os.environ["PORT"])), Health).serve_forever()`;
+  const Dockerfile = 'ENTRYPOINT ["sh", "-c", "python3 main.py; exit 1"]';
+  await writeTree(join(home, '..', 'code'), { 'main.py': program, Dockerfile });
+  const used = portOf(stack, 'node1');
+  const server = createServer((socket) => socket.end()).listen(used, '127.0.0.1');
+  await once(server, 'listening');
+  await once(connect(used, '127.0.0.1').resume(), 'close');
+  await once(server.close(), 'close');
+  await stack.run(['node1']);
+  expect(portOf(stack, 'node1')).not.toBe(used);
   expect(await stack.health('node1')).toMatchObject({ id: 'node1' });
 });
 

@@ -36,6 +36,7 @@ describe('on Windows, a course in TypeScript', () => {
 
   test('has nodes that can be paused, slowed down, killed, and healed', async () => {
     const broker = async () => json(await dsc('status', '--json')).nodes[0];
+    expect((await broker()).state, (await dsc('logs', 'broker')).stdout).toEqual({ status: 'running' });
     await dsc('chaos', 'pause', 'broker');
     expect((await broker()).state).toEqual({ status: 'paused' });
     const asked = fetch(`${(await broker()).url}/health`, { signal: AbortSignal.timeout(1_000) });
