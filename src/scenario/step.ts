@@ -115,10 +115,26 @@ export function parseStep(line: string, cast: Cast): Step {
     case 'wait':
       return parseWait(words, cast);
     default: {
-      const meant = nearest(verb, Object.keys({ ...FAULTS, ...STEP_ARGUMENTS }));
+      const meant = likelyStep(verb, words, cast);
       throw badStep(`There's no step called "${verb}".${meant ? ` Did you mean "${meant}"?` : ''}`);
     }
   }
+}
+
+/** What people call a step in other tools. */
+const SYNONYMS = new Map([
+  ['sleep', 'wait'],
+  ['crash', 'kill'],
+  ['stop', 'kill'],
+  ['start', 'restart'],
+  ['freeze', 'pause'],
+  ['curl', 'call'],
+  ['send', 'call'],
+]);
+
+function likelyStep(verb: string, words: readonly string[], { nodes }: Cast): string | undefined {
+  if (/^(GET|PUT|POST|DELETE)$/i.test(verb)) return ['call', nodes[0], verb, ...words].join(' ');
+  return SYNONYMS.get(verb) ?? nearest(verb, Object.keys({ ...FAULTS, ...STEP_ARGUMENTS }));
 }
 
 function parseWait(typed: readonly string[], { nodes }: Cast): Wait {

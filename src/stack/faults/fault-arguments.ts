@@ -4,6 +4,8 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 /** The words typed after a fault's name, read one by one. */
 export class FaultArguments {
   readonly #usage: string;
+  readonly #all: readonly string[];
+  /** Those that haven't been read yet. */
   readonly #words: string[];
   readonly #nodes: readonly string[];
   readonly #named = new Set<string>();
@@ -14,6 +16,7 @@ export class FaultArguments {
    */
   constructor(usage: string, words: readonly string[], nodes: readonly string[]) {
     this.#usage = usage;
+    this.#all = words;
     this.#words = [...words];
     this.#nodes = nodes;
   }
@@ -58,7 +61,12 @@ export class FaultArguments {
   }
 
   #known(name: string): string {
-    if (!this.#nodes.includes(name)) throw unknownNode(name, this.#nodes);
+    if (!this.#nodes.includes(name)) {
+      // A space can slip into a name: `node 1`.
+      const next = this.#all[this.#all.indexOf(name) + 1];
+      const isSplit = this.#nodes.includes(name + next);
+      throw unknownNode(isSplit ? `${name} ${next}` : name, this.#nodes);
+    }
     if (this.#named.has(name)) throw this.#misused('Name each node only once.', `${name} appears twice.`);
     this.#named.add(name);
     return name;
