@@ -1,4 +1,5 @@
 /** Plays a scenario on the code in a course folder. Only an incident's folder has a harm to look for. */
+
 import { loadIncident } from '../course/incidents/incidents.ts';
 import { courseLanguages } from '../course/lessons/languages.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
@@ -7,9 +8,11 @@ import { noWire } from '../stack/faults/faults.ts';
 import { LOCAL } from '../verify/local/platform.ts';
 import { planFor, usualNodes } from '../verify/on-call/incident-checks.ts';
 import { readSettings } from '../verify/on-call/read-work.ts';
+import type { Outcome } from '../verify/outcome.ts';
 import type { JobResult } from '../verify/pool/jobs.ts';
 import { prepare } from '../verify/pool/prepare.ts';
 import { Workers } from '../verify/pool/workers.ts';
+import { findToWrite } from '../verify/report/to-write.ts';
 import { scenarioCheck, venueOf } from '../verify/scenario/scenario-check.ts';
 import type { PlayedStep, ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
 import { attemptCheck } from '../verify/trial/attempt.ts';
@@ -27,7 +30,10 @@ export interface ScenarioOptions {
   signal: AbortSignal;
 }
 
-type Played = Pick<JobResult, 'outcome' | 'played'>;
+interface Played {
+  outcome: Outcome;
+  played: PlayedStep[];
+}
 
 /** @throws UserError if a line makes no sense, or the code can't be loaded or simulated */
 export async function playSimulated({
@@ -45,7 +51,10 @@ export async function playSimulated({
   const workers = new Workers(LOCAL, 1);
   try {
     workers.setUp(await prepare({ ...target, languages: courseLanguages(target.languages) }, LOCAL, signal));
-    return await unlessAborted(workers.judge({ id: scenario.id, seed, scenario }), signal);
+    return await withStubs(
+      await unlessAborted(workers.judge({ id: scenario.id, seed, scenario }), signal),
+      target,
+    );
   } finally {
     await workers.close();
   }
@@ -62,8 +71,17 @@ export async function playLive({ target, file, source, seed, signal }: ScenarioO
   const check = await scenarioCheck(plan, played);
   const patience = new MeasuredPatience();
   const run = { lesson: target.lesson, stack, patience, seed, signal, keepsNodes: true, onEvent() {} };
-  const { outcome } = await attemptCheck(check, run).finally(() => patience.stop());
-  return { outcome, played };
+  const attempt = await attemptCheck(check, run).finally(() => patience.stop());
+  return withStubs({ ...attempt, played }, target);
+}
+
+/** If the nodes failed because a function isn't written yet, that's the outcome. */
+async function withStubs(
+  { outcome, unwritten, played = [] }: Pick<JobResult, 'outcome' | 'unwritten' | 'played'>,
+  target: SessionTarget,
+): Promise<Played> {
+  const toWrite = unwritten && (await findToWrite(unwritten, target));
+  return { outcome: toWrite ?? outcome, played };
 }
 
 /** The nodes and the settings that scenarios get in this folder. */

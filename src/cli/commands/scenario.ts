@@ -30,7 +30,7 @@ export async function run(
   progress.step(`playing ${file} ${live ? 'on your running nodes' : 'in virtual time'}`);
   const play = () =>
     (live ? playLive : playSimulated)({ target, file, source, seed, signal: context.signal });
-  const { played = [], outcome } = await withLock(target.workspace, 'scenario', play).finally(() =>
+  const { played, outcome } = await withLock(target.workspace, 'scenario', play).finally(() =>
     progress.stop(),
   );
   const problems = played.flatMap(({ problem }) => problem ?? []);
