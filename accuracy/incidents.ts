@@ -1,9 +1,12 @@
 /**
  * Shows that every incident is what it claims to be, in both languages.
  *   npm run accuracy -- incidents [session-4 finale ...] [--lang py]
- * Our fix has to pass the whole session, too.
+ * Our fix has to pass the whole session, too. The wrong fixes and the copied timeline are tried in TypeScript.
  */
+
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import {
   brokenDeployment,
@@ -12,22 +15,25 @@ import {
   filesOfDeployment,
   fixedDeployment,
 } from '../src/course/incidents/deployment.ts';
-import type { Edits } from '../src/course/incidents/incident.ts';
+import type { Edits, Incident } from '../src/course/incidents/incident.ts';
 import { incidentIds, type LoadedIncident, loadIncident } from '../src/course/incidents/incidents.ts';
 import { type Language, parseLanguages } from '../src/course/lessons/languages.ts';
-import { SCENARIO_FILE } from '../src/course/workspace/incident-files.ts';
+import { LAST_NIGHT_FILE, SCENARIO_FILE } from '../src/course/workspace/incident-files.ts';
 import { createTemporaryFolder, removeFolder, writeTree } from '../src/machine/files/files.ts';
 import { setUpIncident } from '../src/session/on-call/incident-folder.ts';
+import { episodeOf, nightScenario } from '../src/session/on-call/last-night.ts';
 import { planIncident } from '../src/session/on-call/plan-incident.ts';
 import { findTarget } from '../src/session/session-target.ts';
 import { Engine } from '../src/verify/engine.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
 import { planFor } from '../src/verify/on-call/incident-checks.ts';
-import { reproducerOf, verifyIncident } from '../src/verify/on-call/verify-incident.ts';
+import { diagnose, reproducerOf, verifyIncident } from '../src/verify/on-call/verify-incident.ts';
 import { outcomeWords } from '../src/verify/report/wording.ts';
 import { firstToExplain } from '../src/verify/result.ts';
 import { SCENARIO_SEEDS } from '../src/verify/scenario/scenario-check.ts';
 import { showsHarm } from '../src/verify/virtual/damage.ts';
+import { copyTimeline } from './on-call/copy-timeline.ts';
+import { WRONG_FIXES } from './on-call/wrong-fixes.ts';
 
 /** Nodes that are healthy, but refuse all other HTTP requests. No client can see a wrong value then. */
 const REFUSE: Edits = {
@@ -64,6 +70,7 @@ for (const each of all) {
     const incident = await loadIncident(each.id);
     await checkScenarios(incident, each.language);
     await checkFixes(incident, each.language, folder);
+    await checkNight(incident, each.language, folder);
     console.log(`ok     ${each.id} ${each.language} (${Math.round((performance.now() - began) / 1000)} s)`);
   } catch (error) {
     console.log(`FAILED ${each.id} ${each.language}: ${(error as Error).message}`);
@@ -87,6 +94,14 @@ async function checkScenarios(incident: LoadedIncident, language: Language): Pro
       `our scenario does no harm with seed ${seed}`,
     );
   }
+  const ours = await planFor(incident, incident.scenario.join('\n'));
+  const spare = await reproducer.findSpareFault(ours, incident, language, signal);
+  assert(!spare, `our scenario doesn't need "${spare?.[0]?.text}"`);
+  for (const { scenario, ...rest } of incident.variations) {
+    const plan = { ...ours, ...rest, source: scenario.join('\n') };
+    const run = await reproducer.play(plan, broken, incident, signal, { count: 1 });
+    assert(showsHarm(run), `this variation does no harm: ${scenario}`);
+  }
   for (const lines of [[], Object.values(incident.examples)]) {
     const { outcome, played } = await play(lines, broken, 1, lines.length > 0 ? SCENARIO_SEEDS : 1);
     assert.equal(outcome.kind, 'kept', `"${lines}" is enough to reproduce it`);
@@ -108,6 +123,42 @@ async function checkScenarios(incident: LoadedIncident, language: Language): Pro
   }
 }
 
+/** @param folder where the incident is set up */
+async function checkNight(incident: LoadedIncident, language: Language, folder: string): Promise<void> {
+  const broken = await brokenDeployment(incident, language);
+  const play = async (lastNight: Incident['lastNight']) =>
+    reproducer.play(
+      await planFor(incident, nightScenario({ ...incident, lastNight })),
+      broken,
+      incident,
+      signal,
+      { count: 1 },
+    );
+  const episodes = incident.lastNight;
+  assert(episodes.length === 5 || episodes.length === 6, `the night has ${episodes.length} episodes`);
+  const { played = [] } = await play(episodes);
+  assert.deepEqual(
+    played.flatMap(({ problem }) => problem ?? []),
+    [],
+  );
+  const harmful = episodeOf(played.find((step) => step.showsHarm)?.line ?? 0, incident);
+  assert(harmful > 0 && harmful < episodes.length - 1, "the harmful episode isn't in the middle");
+  const { outcome } = await play(episodes.toSpliced(harmful, 1));
+  assert.equal(outcome.kind, 'kept', `the other episodes do harm, too: ${outcomeWords(outcome)}`);
+  if (language !== 'typescript') return;
+
+  const phaseWith = async (source: string) => {
+    const scenario = await planFor(incident, source);
+    return (await diagnose(engine, { folder, scenario, language }, { signal })).phase;
+  };
+  const timeline = await readFile(join(folder, LAST_NIGHT_FILE), 'utf8');
+  for (const source of [timeline, timeline.split('\n\n')[harmful]!].map(copyTimeline)) {
+    assert.notEqual(await phaseWith(source), 'fix', `this copy of the timeline is narrowed down:\n${source}`);
+  }
+  const exactCopy = episodes[harmful]!.join('\n');
+  assert.equal(await phaseWith(exactCopy), 'narrow', 'the harmful episode has no spare fault');
+}
+
 async function checkFixes(incident: LoadedIncident, language: Language, folder: string): Promise<void> {
   // This also shows that last night's run does harm.
   const target = await findTarget(await setUpIncident(folder, incident, language, engine, signal));
@@ -117,13 +168,22 @@ async function checkFixes(incident: LoadedIncident, language: Language, folder: 
     // The first two checks have the same scenario here.
     const checks = plan.checks.toSpliced(1, 1).filter(({ scenario }) => scenario || allChecks);
     const { result } = await verifyIncident(engine, { ...plan, checks }, { signal });
-    assert.notEqual(result.incident?.phase, 'reproduce', result.incident?.text ?? '');
+    assert.match(result.incident?.phase ?? '', /fix|solved/, result.incident?.text ?? '');
     return firstToExplain(result.results);
   };
   const ours = await failureOf(await fixedDeployment(incident, language));
   assert(!ours, `our fix fails ${ours?.id}: ${ours && outcomeWords(ours.outcome)}`);
   const refusing = await failureOf(await deploymentWith([...incident.changes, REFUSE], incident, language));
   assert.equal(refusing?.outcome.kind, 'broken', 'refusing all requests is a fix');
+  const wrongFixes = Object.entries(WRONG_FIXES[incident.id] ?? {});
+  assert(wrongFixes.length >= 3, 'it needs three wrong fixes');
+  for (const [does, edits] of language === 'typescript' ? wrongFixes : []) {
+    const failure = await failureOf(
+      await deploymentWith([...incident.changes, edits], incident, language),
+      false,
+    );
+    assert.equal(failure?.outcome.kind, 'broken', `a fix that ${does} passes`);
+  }
   if (!incident.choice) return;
   for (const edits of [[], incident.changes.filter(({ isCause }) => !isCause)]) {
     const undone = await failureOf(await deploymentWith(edits, incident, language), false);

@@ -17,7 +17,7 @@ const TESTS: Readonly<Record<string, string>> = {
   soak: 'live nodes pass on an overloaded machine',
   repeats: 'the same bad day records the same bytes each time',
   page: 'a browser and the CLI reach the same verdicts',
-  incidents: 'each incident can be reproduced, and our fix passes',
+  incidents: 'each incident takes a diagnosis, our fix passes, and wrong ones fail',
   'harmful-runs': 'finds the runs that "see it break" tries first, and saves them',
 };
 

@@ -50,8 +50,8 @@ replies with the total that it has charged. \`GET /inbox\` lists what a node has
       ],
     },
     {
-      title: 'Tell attempts apart in the trace',
-      reason: "Support couldn't see which attempt a line of the log was about.",
+      title: 'Make the trace easier to follow',
+      reason: "Support couldn't tell some lines of the log apart.",
       isCause: true,
       typescript: [
         [
@@ -78,26 +78,66 @@ replies with the total that it has charged. \`GET /inbox\` lists what a node has
   ],
   harm: chargedTwice,
   scenario: ['lose-reply node2 node1', 'call node1 POST /send to=node2 type=add data.n:=30'],
+  variations: [
+    {
+      scenario: [
+        'cut node2 node1',
+        'call node1 POST /send to=node2 type=add data.n:=45 &',
+        'wait 2500ms',
+        'heal',
+      ],
+    },
+    {
+      scenario: [
+        'pause node1',
+        'call node3 POST /send to=node1 type=add data.n:=8 &',
+        'wait 1s',
+        'resume node1',
+        'wait 1s',
+        'call node1 GET /inbox',
+      ],
+    },
+  ],
   lastNight: [
-    'call node1 POST /send to=node2 type=add data.n:=12',
-    'restart node3',
-    'cut node1 node2',
-    'call node1 POST /send to=node2 type=add data.n:=5 &',
-    'wait 600ms',
-    'heal',
-    'wait 1s',
-    'lose-reply node2 node1',
-    'call node1 POST /send to=node2 type=add data.n:=30',
-    'call node1 POST /send to=node3 type=echo data=hi',
+    // The request is lost.
+    [
+      'cut node1 node2',
+      'call node1 POST /send to=node2 type=add data.n:=12 &',
+      'wait 500ms',
+      'heal',
+      'wait 1s',
+    ],
+    // A reply is lost, but its message charges nothing.
+    ['lose-reply node2 node1', 'call node1 POST /send to=node2 type=echo data=hi', 'wait 1s'],
+    // The reply is lost.
+    [
+      'restart node3',
+      'lose-reply node2 node1',
+      'call node1 POST /send to=node2 type=add data.n:=30',
+      'wait 1s',
+    ],
+    // The reply is late, but in time.
+    ['delay 120ms', 'call node1 POST /send to=node2 type=add data.n:=7', 'heal', 'wait 1s'],
+    // Billing is down.
+    [
+      'kill node2',
+      'call node1 POST /send to=node2 type=add data.n:=5 &',
+      'wait 500ms',
+      'restart node2',
+      'wait 1s',
+    ],
   ],
-  hints: [
-    `Last night, two orders took more than one attempt, but only one of them was charged twice.
+  hints: {
+    reproduce: [
+      `Last night, several orders took more than one attempt, but only one was charged twice.
 What could differ between them?`,
-    `A sender can't tell a lost request from a lost reply. Only in one of those cases does billing
+      `A sender can't tell a lost request from a lost reply. Only in one of those cases does billing
 get the message again.`,
-    `Lose billing's reply to the shop (\`lose-reply\`), and then send an order. Compare the ids in
+      `Lose billing's reply to the shop (\`lose-reply\`), and then send an order. Compare the ids in
 node2's inbox.`,
-  ],
+    ],
+    fix: `Billing recognizes a copy by its id. Follow that id from \`POST /send\` to the network.`,
+  },
   answer: `The bug is in the caller. Change 2 gives every attempt a different id, so billing, which works
 perfectly, takes a retry for a new order. That stays hidden until a request arrives and its reply
 doesn't. Send the same id every time, and put the attempt's number somewhere else.`,

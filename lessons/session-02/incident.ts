@@ -11,9 +11,9 @@ const neverGivenUp: Harm = ({ calls }) => {
 };
 
 export const incident: Incident = {
-  title: 'One job keeps taking our worker down',
-  ticket: `A huge report makes our worker run out of memory. That's our problem, but your queue kept
-handing it out all night, and our other jobs had to wait. You said that a job gets only one retry!
+  title: 'One job keeps coming back',
+  ticket: `Our job \`report\` was started four times last night, and it held up all the others. You said that
+a job gets only one retry!
 
 The queue has a broker and worker1, and a lease lasts 2 s. The worker does one job at a time, and
 finishes it even if it has lost the lease. With \`data.op=sleep\`, a job takes \`data.ms\`. With
@@ -27,8 +27,8 @@ finishes it even if it has lost the lease. With \`data.op=sleep\`, a job takes \
   settings: { LEASE_MS: '2000', MAX_RETRIES: String(MAX_RETRIES), BACKOFF_BASE_MS: '200' },
   changes: [
     {
-      title: "Don't blame a job for a deploy",
-      reason: 'Good jobs became dead letters when we restarted workers a few times in a row.',
+      title: 'Fewer false dead letters',
+      reason: "Half of last week's dead letters were good jobs that never threw an error.",
       isCause: true,
       typescript: [
         [
@@ -97,29 +97,87 @@ finishes it even if it has lost the lease. With \`data.op=sleep\`, a job takes \
     'wait 3s',
     'call broker GET /task/report',
   ],
+  variations: [
+    {
+      scenario: [
+        'call broker POST /task id=resize data.op=sleep data.ms:=2000',
+        'kill worker1',
+        'wait 5s',
+        'restart worker1',
+        'wait 500ms',
+        'kill worker1',
+        'wait 3s',
+        'call broker GET /task/resize',
+      ],
+    },
+    {
+      scenario: [
+        'call broker POST /task id=import data.op=sleep data.ms:=9000',
+        'restart worker1',
+        'wait 3s',
+        'kill worker1',
+        'restart broker',
+        'restart worker1',
+        'wait 1s',
+        'kill worker1',
+        'wait 3s',
+        'call broker GET /task/import',
+      ],
+    },
+  ],
   lastNight: [
-    'call broker POST /task id=mail data.op=fail data.times:=9',
-    'wait 2s',
-    'call broker GET /task/mail',
-    'restart broker',
-    'wait 2s',
-    'call broker POST /task id=report data.op=sleep data.ms:=60000',
-    'wait 1s',
-    'restart worker1',
-    'wait 3s',
-    'restart worker1',
-    'wait 3s',
-    'restart worker1',
-    'wait 3s',
-    'call broker GET /task/report',
+    // The job throws twice.
+    ['call broker POST /task id=mail data.op=fail data.times:=9', 'wait 1s', 'call broker GET /task/mail'],
+    // The worker dies once.
+    [
+      'call broker POST /task id=backup data.op=sleep data.ms:=1000',
+      'restart worker1',
+      'wait 4s',
+      'call broker GET /task/backup',
+    ],
+    // The worker dies again and again.
+    [
+      'restart broker',
+      'wait 1s',
+      'call broker POST /task id=report data.op=sleep data.ms:=2500',
+      'restart worker1',
+      'wait 2500ms',
+      'restart worker1',
+      'wait 2500ms',
+      'restart worker1',
+      'wait 2500ms',
+      'call broker GET /task/report',
+      'wait 3s',
+    ],
+    // A lease runs out, and then the job throws.
+    [
+      'pause worker1',
+      'call broker POST /task id=invoice data.op=fail data.times:=9',
+      'wait 3s',
+      'resume worker1',
+      'wait 1s',
+      'call broker GET /task/invoice',
+    ],
+    // The worker is out of reach for less than a lease.
+    [
+      'call broker POST /task id=export data.op=sleep data.ms:=2000',
+      'isolate worker1',
+      'wait 800ms',
+      'heal',
+      'wait 2s',
+      'call broker GET /task/export',
+    ],
   ],
-  hints: [
-    `Last night, the job \`mail\` failed, too, and it became a dead letter as promised. How did the
+  hints: {
+    reproduce: [
+      `Last night, the job \`mail\` failed, too, and it became a dead letter as promised. How did the
 broker learn about its failures?`,
-    "A worker that dies can't report a failure. The broker only sees a lease run out.",
-    `Add a long job. Restart the worker while it has the job, and wait for longer than a lease. Do
+      "A worker that dies can't report a failure. The broker only sees a lease run out.",
+      `Add a long job. Restart the worker while it has the job, and wait for longer than a lease. Do
 that twice, and then look at the job.`,
-  ],
+    ],
+    fix: `A job can fail in two ways. Compare what the broker does with the count of retries in each.`,
+  },
   answer: `Since change 1, an expired lease never makes a dead letter. But a job that kills its worker
 can fail in no other way, so it's handed out forever. That's called a poison message. The broker can't
 tell a deploy from a crash, so both have to count. To protect good jobs, allow more retries.`,

@@ -3,7 +3,7 @@ import { lostWrite } from '../shared/harms.ts';
 
 export const incident: Incident = {
   title: 'My deleted account is back',
-  ticket: `I deleted my account, and you confirmed it. This morning, I got your newsletter, and my
+  ticket: `I deleted my account, \`ann\`, and you confirmed it. This morning, I got your newsletter, and my
 profile is online again. Delete means delete!
 
 The store runs in CP mode, and all three nodes own every key. In the background, they compare their
@@ -77,35 +77,100 @@ copies once a second.`,
     'heal',
     'call node3 GET /ann',
   ],
+  variations: [
+    {
+      scenario: [
+        'call node2 PUT /kim value=active',
+        'call node2 PUT /lee value=active',
+        'kill node1',
+        'call node3 DELETE /kim',
+        'call node3 DELETE /lee',
+        'wait 20s',
+        'restart node1 node2 node3',
+        'call node1 GET /kim',
+      ],
+    },
+    {
+      scenario: [
+        'call node1 PUT /max value=active',
+        'isolate node2',
+        'call node1 DELETE /max',
+        'restart node1 node3',
+        'heal',
+        'call node2 GET /max',
+      ],
+      bulk: {
+        afterLine: 3,
+        summary: '130 other accounts are opened, and then deleted',
+        steps: Array.from({ length: 130 }, (_, n) => [
+          `call node1 PUT /user-${n} value=active`,
+          `call node1 DELETE /user-${n}`,
+        ]).flat(),
+      },
+    },
+  ],
   lastNight: [
-    'call node1 PUT /ann value=active',
-    'call node2 PUT /bob value=active',
-    'pause node2',
-    'wait 1s',
-    'resume node2',
-    'call node1 DELETE /bob',
-    'wait 1s',
-    'isolate node3',
-    'wait 1s',
-    'call node2 DELETE /ann',
-    'call node1 GET /ann',
-    'restart node1',
-    'wait 2s',
-    'call node1 PUT /cy value=active',
-    'restart node1 node2',
-    'wait 1s',
-    'heal',
-    'wait 3s',
-    'call node1 GET /bob',
-    'call node1 GET /ann',
+    // A node misses a deletion.
+    [
+      'call node1 PUT /bob value=active',
+      'isolate node3',
+      'call node1 DELETE /bob',
+      'heal',
+      'wait 2s',
+      'call node3 GET /bob',
+    ],
+    // Two nodes restart, but none has missed the deletion.
+    [
+      'call node2 PUT /cy value=active',
+      'call node2 DELETE /cy',
+      'restart node1 node2',
+      'wait 2s',
+      'call node3 GET /cy',
+    ],
+    // A node misses a deletion, and both others restart.
+    [
+      'call node1 PUT /ann value=active',
+      'restart node3',
+      'isolate node3',
+      'call node2 DELETE /ann',
+      'restart node1 node2',
+      'heal',
+      'wait 2s',
+      'call node1 GET /ann',
+    ],
+    // They restart one after the other.
+    [
+      'call node1 PUT /di value=active',
+      'isolate node3',
+      'call node1 DELETE /di',
+      'restart node1',
+      'wait 2s',
+      'restart node2',
+      'wait 2s',
+      'heal',
+      'wait 2s',
+      'call node3 GET /di',
+    ],
+    // The node misses a write rather than a deletion.
+    [
+      'isolate node3',
+      'call node2 PUT /ed value=active',
+      'restart node1 node2',
+      'heal',
+      'wait 2s',
+      'call node3 GET /ed',
+    ],
   ],
-  hints: [
-    "Bob's account stayed deleted, and Ann's didn't. Where could her old value have survived?",
-    `A node that missed a deletion is corrected by those that remember it. What happened to those
-nodes last night?`,
-    `Cut node3 off before the deletion. Restart both other nodes in one step, or they'll remind
+  hints: {
+    reproduce: [
+      `Bob's account stayed deleted, and Ann's didn't. Where could her old value have survived?`,
+      `A node that missed a deletion is corrected by those that remember it. What happened to those
+nodes after Ann's deletion, and how was it different after Di's?`,
+      `Cut node3 off before the deletion. Restart both other nodes in one step, or they'll remind
 each other. Then heal, and read at node3.`,
-  ],
+    ],
+    fix: `Right after the deletion, two nodes knew about it. What does a node keep when it starts?`,
+  },
   answer: `A deletion is stored as a tombstone, which wins against older values. Change 3 drops the
 tombstones whenever a node starts. If all nodes that know of a deletion forget it, the node that missed
 it seems to have a key that the others lack, and copies it back to them. A tombstone has to stay until

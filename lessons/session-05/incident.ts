@@ -16,8 +16,7 @@ function slowerThan(ms: number): Harm {
 
 export const incident: Incident = {
   title: "I saved it, and it's not there",
-  ticket: `I changed my address, and the next page showed the old one. So I changed it again, and again.
-Where will my package go?
+  ticket: `I changed my address to Boston, and the next page showed the old one. Where will my package go?
 
 The shop reads three keys: \`profile\`, \`catalog\`, and \`stock\`. A table in the store gives each its
 consistency level. A scenario's client sends its session token back by itself, as a browser would.`,
@@ -75,8 +74,8 @@ def parse_level(key: str, query`,
       python: [['store/replicated/levels.py', '"catalog": "strong"', '"catalog": "eventual"']],
     },
     {
-      title: 'Keep profiles up during an outage',
-      reason: "When node3's data center was cut off, its customers couldn't even log in.",
+      title: 'Make logging in more reliable',
+      reason: "Last month, a third of our customers couldn't even log in for an hour.",
       isCause: true,
       typescript: [['store/replicated/levels.ts', "['profile', 'strong']", "['profile', 'eventual']"]],
       python: [['store/replicated/levels.py', '"profile": "strong"', '"profile": "eventual"']],
@@ -133,37 +132,75 @@ def parse_level(key: str, query`,
   },
   harm: lostWrite,
   scenario: ['isolate node3', 'call node1 PUT /profile value=Boston', 'call node3 GET /profile'],
+  variations: [
+    {
+      scenario: [
+        'call node1 PUT /profile value=Reno',
+        'delay 200ms node2',
+        'call node1 PUT /profile value=Tampa',
+        'call node2 GET /profile',
+      ],
+    },
+    {
+      scenario: [
+        'isolate node2',
+        'call node3 PUT /profile value=Omaha',
+        'wait 5s',
+        'call node2 GET /profile',
+      ],
+    },
+  ],
   lastNight: [
-    'call node1 PUT /profile value=Austin',
-    'call node1 PUT /stock value:=4',
-    'restart node2',
-    'wait 1s',
-    'call node2 GET /profile',
-    'delay 220ms node3',
-    'call node1 PUT /stock value:=3',
-    'call node3 GET /stock',
-    'call node1 PUT /profile value=Boston',
-    'call node3 GET /profile',
-    'wait 1s',
-    'heal',
-    'call node3 GET /profile',
+    // The read is at a node that is up to date.
+    [
+      'delay 220ms node3',
+      'call node1 PUT /profile value=Austin',
+      'call node2 GET /profile',
+      'heal',
+      'wait 1s',
+    ],
+    // It is for another key.
+    ['delay 220ms node3', 'call node1 PUT /stock value:=3', 'call node3 GET /stock', 'heal', 'wait 1s'],
+    // It is for the profile, at a node that is behind.
+    [
+      'restart node2',
+      'wait 1s',
+      'delay 220ms node3',
+      'call node1 PUT /profile value=Boston',
+      'call node3 GET /profile',
+      'heal',
+      'wait 1s',
+    ],
+    // It comes a little later.
+    [
+      'delay 220ms node3',
+      'call node1 PUT /profile value=Chicago',
+      'wait 1s',
+      'call node3 GET /profile',
+      'heal',
+      'wait 1s',
+    ],
+    // The node is cut off, but has missed nothing.
+    ['isolate node3', 'call node3 GET /profile', 'heal', 'wait 1s'],
   ],
-  hints: [
-    `Last night, the new address did show up in the end. Which node served the old one, and what
-was special about that node?`,
-    'A write is confirmed once a majority has it. Keep one node out of that majority, and read there.',
-    `Isolate node3, save at node1, and read at node3. For the fix, look for the weakest level that
-knows what this customer has written.`,
-  ],
+  hints: {
+    reproduce: [
+      `Last night, Austin showed up at once, and Boston didn't. Which node served the old address, and
+what was special about that node?`,
+      'A write is confirmed once a majority has it. Keep one node out of that majority, and read there.',
+      `Isolate node3, save at node1, and read at node3.`,
+    ],
+    fix: `Look for the weakest level that knows what this customer has written.`,
+  },
   answer: `Change 2 let any node serve a profile from its own copy, however old. Going back to \`strong\`
 would bring the outage back, because that level needs a majority. \`session\` meets both needs: a node
 responds alone if it has caught up with this customer's token, and only otherwise turns to the leader.
 The catalog can stay \`eventual\`, and the stock needs \`quorum\` or \`strong\`.`,
   realCase: {
-    shares: 'cause',
+    shares: 'symptom',
     text: `In 2018, Jepsen found that sessions in MongoDB 3.6.4 didn't keep their promises about order at
-the default consistency levels. They needed a majority for both reads and writes, which the
-documentation then made clear.`,
+the default consistency levels. There, a session could read or write data that was later rolled back,
+so it also needed a majority for both. Our nodes serve only what's committed.`,
     source: 'https://jepsen.io/blog/2018-10-23-mongodb-3.6.4',
   },
   interview: [

@@ -14,8 +14,8 @@ const stillOnline: Harm = ({ people }) => {
 
 export const incident: Incident = {
   title: "She's been online all night",
-  ticket: `I kept writing to Alice, because your chat said that she was online. It turns out that her
-laptop had been shut for hours, and I thought she was ignoring me!
+  ticket: `Your chat said that Alice was online when I asked her about dinner. It turns out that her laptop
+was shut, and I thought she was ignoring me!
 
 Alice and Bob are both connected to chat1. Clients ping every second, and the server gives up on one
 after 3 s of silence. Support has shut a laptop to try it, and its user went offline right on time.`,
@@ -55,8 +55,8 @@ after 3 s of silence. Support has shut a laptop to try it, and its user went off
       ],
     },
     {
-      title: 'Count traffic as a heartbeat',
-      reason: 'Phones that were busy drawing messages sent their pings late, and were thrown out.',
+      title: 'Throw out fewer phones',
+      reason: 'Slow phones sent their pings late, and were disconnected although they were in use.',
       isCause: true,
       typescript: [
         [
@@ -79,31 +79,60 @@ after 3 s of silence. Support has shut a laptop to try it, and its user went off
   harm: stillOnline,
   harmIsDelay: true,
   scenario: ['pause alice', 'wait 1500ms', 'say bob hello', 'wait 2s', 'say bob anyone?', 'wait 2s'],
+  variations: [
+    {
+      scenario: [
+        'pause alice',
+        ...Array.from({ length: 11 }, (_, n) => [`say bob ${n + 1}`, 'wait 400ms']).flat(),
+      ],
+    },
+    {
+      scenario: [
+        'isolate bob',
+        'say alice one',
+        'wait 1800ms',
+        'say alice two',
+        'wait 1800ms',
+        'say alice three',
+        'wait 1800ms',
+      ],
+    },
+  ],
   lastNight: [
-    'say alice hi',
-    'pause bob',
-    'wait 6s',
-    'resume bob',
-    'wait 3s',
-    'say bob back',
-    'pause alice',
-    'wait 1s',
-    'say bob dinner?',
-    'wait 2s',
-    'say bob hello?',
-    'wait 2s',
-    'say bob alice?',
-    'wait 2s',
-    'say bob fine',
-    'wait 1s',
+    // The room is quiet.
+    ['pause bob', 'wait 4s', 'resume bob', 'wait 2s'],
+    // The program ends, so its connection is closed.
+    ['kill alice', 'say bob lunch?', 'wait 1s', 'restart alice', 'wait 1s'],
+    // The room is busy.
+    [
+      'restart chat1',
+      'wait 2s',
+      'pause alice',
+      'wait 1s',
+      'say bob dinner?',
+      'wait 2s',
+      'say bob hello?',
+      'wait 2s',
+      'say bob alice?',
+      'wait 2s',
+      'resume alice',
+      'wait 3s',
+    ],
+    // The room falls quiet.
+    ['pause bob', 'say alice sorry', 'wait 4s', 'resume bob', 'wait 2s'],
+    // The silence is short.
+    ['pause alice', 'say bob ok', 'wait 1s', 'resume alice', 'wait 1s'],
   ],
-  hints: [
-    `Bob was gone for a while last night, too, and Alice saw him go offline. What was different
+  hints: {
+    reproduce: [
+      `Bob was gone for a while last night, too, and Alice saw him go offline. What was different
 about the room then?`,
-    `Sending to a dead connection succeeds, because the bytes only go into a buffer. Does the
+      `Sending to a dead connection succeeds, because the bytes only go into a buffer. Does the
 server conclude anything from that?`,
-    'Pause Alice, and have Bob say something every second or two, for more than five seconds.',
-  ],
+      'Pause Alice, and have Bob say something every second or two, for more than five seconds.',
+    ],
+    fix: `Which events reset the time since a client was last heard? Does each of them prove that it's there?`,
+  },
   answer: `Change 3 counts a message *to* a client as a sign of life. But a send only fills a buffer, so
 it succeeds long after the other end is gone. In a quiet room, the timeout still works, which is why
 support saw nothing. Only what comes *from* a client shows that it's there.`,

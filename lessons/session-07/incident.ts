@@ -19,20 +19,18 @@ const postedTwice: Harm = ({ people, calls }) => {
 };
 
 export const incident: Incident = {
-  title: 'Double posts after your deploy',
-  ticket: `I wrote "sell" once, and it was in the room twice. My colleague sold twice as much as I
-wanted!
+  title: 'I said it once, and it was posted twice',
+  ticket: `I wrote "sell" once, and it was in the room twice. My colleague sold twice as much as I wanted!
 
 Alice is connected to chat1, and Bob to chat2, which numbers the messages of their room. A client sends
-a message again until it's acknowledged. We deploy every night, and this has happened only once.`,
+a message again until it's acknowledged.`,
   goal: 'someone sees a message twice that was said once',
   examples: { Talk: 'say alice sell' },
   settings: { PUBLISH_TIMEOUT_MS: '1000' },
   changes: [
     {
-      title: 'Start faster',
-      reason:
-        "Indexing every old message made a deploy take minutes, and no one sends last week's messages again.",
+      title: 'Keep the index of ids small',
+      reason: "It had grown to a gigabyte, and no one sends last week's messages again.",
       isCause: true,
       typescript: [
         [
@@ -81,32 +79,49 @@ a message again until it's acknowledged. We deploy every night, and this has hap
   ],
   harm: postedTwice,
   scenario: ['lose-reply chat2 chat1 /_publish', 'say alice sell', 'restart chat2'],
+  variations: [
+    { scenario: ['cut chat2 bob', 'say bob hurry', 'wait 500ms', 'restart chat2', 'heal'] },
+    {
+      scenario: ['cut chat2 chat1', 'say alice pay', 'restart chat2', 'heal'],
+      bulk: {
+        afterLine: 2,
+        summary: 'Bob says 120 things',
+        steps: Array.from({ length: 120 }, (_, n) => `say bob ${n + 1}`),
+      },
+    },
+  ],
   lastNight: [
-    'say bob hi',
-    'restart chat1',
-    'wait 2s',
-    'cut chat2 chat1',
-    'say alice buy',
-    'wait 2s',
-    'heal',
-    'wait 3s',
-    'cut chat2 chat1',
-    'say alice sell',
-    'wait 1s',
-    'restart chat2',
-    'heal',
-    'wait 4s',
-    'say bob twice?',
-    'wait 1s',
+    // The acknowledgment is lost.
+    ['cut chat2 chat1', 'say alice buy', 'wait 1s', 'heal', 'wait 3s'],
+    // The sequencer restarts after it has acknowledged.
+    ['say alice hold', 'restart chat2', 'wait 3s'],
+    // The acknowledgment is lost, and the sequencer restarts.
+    [
+      'restart chat1',
+      'wait 2s',
+      'cut chat2 chat1',
+      'say alice sell',
+      'wait 1s',
+      'restart chat2',
+      'heal',
+      'wait 4s',
+    ],
+    // The message is lost, rather than its acknowledgment.
+    ['cut chat1 chat2', 'say alice stop', 'wait 1s', 'restart chat2', 'heal', 'wait 4s'],
+    // The other server restarts.
+    ['cut chat2 chat1', 'say alice wait', 'wait 1s', 'restart chat1', 'heal', 'wait 4s'],
   ],
-  hints: [
-    `Last night, both "buy" and "sell" had to be sent again. What else happened while "sell" was
+  hints: {
+    reproduce: [
+      `Last night, both "buy" and "sell" had to be sent again. What else happened while "sell" was
 waiting?`,
-    `The server has to store the message without the client finding out. Then it has to lose
+      `The server has to store the message without the client finding out. Then it has to lose
 whatever it uses to recognize a copy.`,
-    `Cut the link from chat2 to chat1, let Alice speak, and restart chat2. Then heal, and wait for
+      `Cut the link from chat2 to chat1, let Alice speak, and restart chat2. Then heal, and wait for
 her client's retry.`,
-  ],
+    ],
+    fix: `Compare what the sequencer notes about a new message with what it notes about one from its journal.`,
+  },
   answer: `The sequencer recognizes a retry by the id that the client gave its message. Since change 1,
 it reads its messages back after a restart, but not their ids. If an acknowledgment is lost just before
 a restart, the retry gets a second number. What makes a retry safe has to survive whatever causes the
@@ -128,7 +143,7 @@ stream was purged, but no longer once the server had also restarted. It then acc
       answer: 'It has a new sequence number, so it looks like a new message.',
     },
     {
-      question: 'How could the server start faster, safely?',
+      question: 'How could the server keep fewer ids, safely?',
       answer: 'Load only recent ids, and refuse retries that are older than those.',
     },
   ],

@@ -13,12 +13,12 @@ const stillDeadLeader: Harm = ({ calls }) => {
 };
 
 export const incident: Incident = {
-  title: 'The nightly job never ran',
-  ticket: `No invoices went out last night. Your dashboard says that all three nodes were up the whole
-time, so what were they doing?
+  title: 'A nightly job never ran',
+  ticket: `One of last night's batches of invoices never went out. Your dashboard says that all three nodes
+were up at the time, so what were they doing?
 
-Once a night, the scheduler asks a node for \`GET /status\`, and gives the job to the leader that it
-names. The nightly backup uses the same network. You can change the timeouts in \`settings.env\`.`,
+For each batch, the scheduler asks a node for \`GET /status\`, and gives the job to the leader that it
+names. The cluster's settings are in \`settings.env\`.`,
   goal: 'a node names no leader, although all three can reach each other',
   examples: { Ask: 'call node2 GET /status' },
   settings: { HEARTBEAT_MS: '100', ELECTION_MIN_MS: '4000', ELECTION_MAX_MS: '6000', RPC_TIMEOUT_MS: '1000' },
@@ -30,7 +30,7 @@ names. The nightly backup uses the same network. You can change the timeouts in 
     },
     {
       title: 'Fail over faster',
-      reason: 'After the last crash, we had no leader for five seconds. A round trip takes only 1 ms here.',
+      reason: 'After the last crash, we had no leader for five seconds.',
       isCause: true,
       settings: { ELECTION_MIN_MS: '150', ELECTION_MAX_MS: '250' },
     },
@@ -50,7 +50,7 @@ names. The nightly backup uses the same network. You can change the timeouts in 
         harm: stillDeadLeader,
       },
       {
-        id: 'survives-the-backup',
+        id: 'survives-a-slow-network',
         promise: "There's a leader even if every message takes 300 ms",
         scenario: [
           'delay 300ms',
@@ -68,28 +68,43 @@ names. The nightly backup uses the same network. You can change the timeouts in 
   harm: noLeader,
   harmIsDelay: true,
   scenario: ['delay 250ms', 'wait 3s', 'call node2 GET /status'],
+  variations: [
+    { scenario: ['delay 300ms', 'restart node1', 'wait 15s', 'call node3 GET /status'] },
+    {
+      scenario: [
+        'delay 200ms',
+        'pause node1',
+        'wait 4s',
+        'resume node1',
+        'wait 10s',
+        'call node2 GET /status',
+      ],
+    },
+  ],
   lastNight: [
-    'call node2 GET /status',
-    'cut node3 node1',
-    'wait 300ms',
-    'heal',
-    'wait 1s',
-    'call node1 GET /status',
-    'delay 250ms',
-    'wait 8s',
-    'call node2 GET /status',
-    'heal',
-    'wait 1s',
-    'call node2 GET /status',
+    // The leader crashes.
+    ['restart leader', 'wait 1s', 'call node2 GET /status'],
+    // All messages are a little slow.
+    ['delay 55ms', 'wait 1s', 'call node2 GET /status', 'heal', 'wait 500ms'],
+    // All messages are very slow.
+    ['restart follower', 'wait 500ms', 'delay 250ms', 'wait 2s', 'call node2 GET /status', 'heal', 'wait 1s'],
+    // They are very slow only for a moment.
+    ['delay 250ms', 'wait 200ms', 'heal', 'wait 1s', 'call node2 GET /status'],
+    // The leader hangs.
+    ['pause leader', 'wait 1s', 'heal', 'wait 500ms', 'call node2 GET /status'],
   ],
-  hints: [
-    "Look at last night's terms. Many elections began, so why did none of them end?",
-    `A candidate needs a round trip to collect its votes. What does it do if its timer fires before
+  hints: {
+    reproduce: [
+      `Look at the terms before the response that names no leader. Many elections began, so why did
+none of them end?`,
+      `A candidate needs a round trip to collect its votes. What does it do if its timer fires before
 they're back?`,
-    `Delay all messages by 250 ms, wait a few seconds, and ask. For the fix, the shortest timeout
-has to be well above a round trip, and the longest well below the outage that you can afford.`,
-  ],
-  answer: `Change 2 made the election timeout shorter than a round trip during the backup. Every
+      `Delay all messages by 250 ms, wait a few seconds, and ask.`,
+    ],
+    fix: `The shortest timeout has to be well above a round trip, and the longest well below the outage
+that you can afford. They also have to be far enough apart to break a tie.`,
+  },
+  answer: `Change 2 made the election timeout shorter than a round trip on a busy network. Every
 candidate gave up before its votes came back, so Raft stayed safe but did nothing. The old timeouts are
 too slow for a failover, so you have to choose. We took 900 to 1400 ms: that's above the worst round
 trip, and leaves time for a second election after a split vote.`,

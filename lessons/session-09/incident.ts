@@ -17,8 +17,8 @@ const lostCommand: Harm = ({ calls }) => {
 
 export const incident: Incident = {
   title: 'Paid orders are missing from the log',
-  ticket: `The bank has payments for orders that aren't in our log. Your cluster confirmed every one of
-them. Isn't that what we have three nodes for?
+  ticket: `The bank has payments for orders 1 to 3, but they aren't in our log. Your cluster confirmed every one
+of them. Isn't that what we have three nodes for?
 
 \`POST /command\` at the leader returns 200 once an entry is committed, and \`GET /log\` shows a node's log.
 All disks are fine. We kill a node in every week's drill, and have never lost anything.`,
@@ -57,8 +57,7 @@ All disks are fine. We kill a node in every week's drill, and have never lost an
     },
     {
       title: 'Write entries in batches',
-      reason: `This triples our throughput. Terms and votes are still written at once, and a node gets
-missing entries from the leader.`,
+      reason: 'This triples our throughput. Terms and votes are still written at once.',
       isCause: true,
       typescript: [
         [
@@ -83,24 +82,94 @@ missing entries from the leader.`,
     'wait for leader',
     'call leader GET /log',
   ],
+  variations: [
+    {
+      scenario: [
+        'call node1 POST /command key=gift value=sent',
+        'call node1 POST /command key=card value=sent',
+        'wait 5s',
+        'power-cut',
+        'wait for leader',
+        'call leader GET /log',
+      ],
+    },
+    {
+      scenario: [
+        '0 call node1 POST /command key=refund value=made',
+        '40 power-cut',
+        'wait for leader',
+        'call leader GET /log',
+      ],
+    },
+    {
+      scenario: [
+        'isolate node3',
+        'call node1 POST /command key=fee value=paid',
+        'kill node1',
+        'restart node2',
+        'heal',
+        'wait for leader',
+        'call leader GET /log',
+      ],
+    },
+  ],
   lastNight: [
-    'call node1 POST /command key=order-1 value=paid',
-    'restart node1',
-    'wait for leader',
-    'call leader GET /log',
-    'pause follower',
-    'call leader POST /command key=order-2 value=paid',
-    'heal',
-    'wait 1s',
-    'power-cut',
-    'wait for leader',
-    'call leader GET /log',
+    // The leader crashes.
+    [
+      'call leader POST /command key=order-1 value=paid',
+      'restart leader',
+      'wait for leader',
+      'call leader GET /log',
+    ],
+    // Two more leaders crash, one after the other.
+    [
+      'call leader POST /command key=order-2 value=paid',
+      'restart leader',
+      'wait for leader',
+      'restart leader',
+      'wait for leader',
+      'call leader GET /log',
+    ],
+    // All three restart at once.
+    [
+      'pause follower',
+      'call leader POST /command key=order-3 value=paid',
+      'heal',
+      'wait 1s',
+      'power-cut',
+      'wait for leader',
+      'call leader GET /log',
+    ],
+    // All three hang at once.
+    [
+      'call leader POST /command key=order-4 value=paid',
+      'pause node1',
+      'pause node2',
+      'pause node3',
+      'wait 1s',
+      'heal',
+      'wait 1s',
+      'wait for leader',
+      'call leader GET /log',
+    ],
+    // The leader is cut off.
+    [
+      'call leader POST /command key=order-5 value=paid',
+      'isolate leader',
+      'wait for leader',
+      'heal',
+      'wait 1s',
+      'call leader GET /log',
+    ],
   ],
-  hints: [
-    "The first order survived its leader's crash, and disappeared later. What happened in between?",
-    'Where does a node get its entries from after a restart? Take that source away.',
-    'Send a command, and cut the power of all nodes at once. Then wait for a leader, and read its log.',
-  ],
+  hints: {
+    reproduce: [
+      `The first order survived several crashes, and disappeared later. What was different that time?`,
+      'Where does a node get its entries from after a restart? Take that source away.',
+      'Send a command, and cut the power of all nodes at once. Then wait for a leader, and read its log.',
+    ],
+    fix: `A node may confirm only what it would still have after a restart. Follow an entry to the disk.`,
+  },
   answer: `Since change 3, nodes confirm entries that they have only in memory. One crash looks harmless,
 because the other nodes still have them. But failures aren't independent: a power cut empties all three
 memories at once. Batching is fine if the confirmations wait for their batch. Change 1 looks riskier,

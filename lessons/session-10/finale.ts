@@ -13,10 +13,8 @@ const wrongConfirmation: Harm = (seen) => {
 
 export const incident: Incident = {
   title: "I got someone else's confirmation",
-  ticket: `I booked a flight to Oslo. After a long wait, your site confirmed a flight to Lima, and now I
+  ticket: `This is Bob. I booked a flight to Oslo. After a long wait, your site confirmed a flight to Lima, and now I
 have no booking at all. Whose trip is that?
-
-Support says that others were waiting at the same node, and that the first of them only got an error.
 
 Every recent change was reviewed, and passed all checks on its own branch. You'll need several clients
 at once: a call that ends in \`&\` doesn't wait for its response.`,
@@ -85,8 +83,8 @@ at once: a call that ends in \`&\` doesn't wait for its response.`,
       settings: { REQUEST_TIMEOUT_MS: '10000' },
     },
     {
-      title: 'Let clients wait through an election',
-      reason: "The next leader usually commits their entries, so there's no need for a 504.",
+      title: 'Give up on clients less often',
+      reason: 'Most of the entries for which we return a 504 are committed a moment later.',
       isCause: true,
       typescript: [
         ['consensus/shell.ts', "      if (this.node.state !== 'leader') this.#clients.abandon();\n", ''],
@@ -116,27 +114,95 @@ at once: a call that ends in \`&\` doesn't wait for its response.`,
     'call leader PUT /kv/cy value=Lima',
     'heal',
   ],
+  variations: [
+    {
+      scenario: [
+        'isolate node1',
+        '0 call node1 PUT /kv/a value=Cairo',
+        '0 call node1 PUT /kv/b value=Delhi',
+        'timeout node3',
+        'call node3 PUT /kv/c value=Quito',
+        'heal',
+      ],
+    },
+    {
+      scenario: [
+        'isolate node1',
+        'call node1 PUT /kv/seat-1 value=Ann &',
+        'call node1 PUT /kv/seat-2 value=Bob &',
+        'call node1 PUT /kv/seat-3 value=Cy &',
+        'wait for leader',
+        'restart leader',
+        'wait for leader',
+        'call leader PUT /kv/seat-3 value=Di',
+        'heal',
+      ],
+    },
+  ],
   lastNight: [
-    'call node2 PUT /kv/di value=Kyiv',
-    'restart node3',
-    'wait 1s',
-    'isolate node1',
-    'call node1 PUT /kv/ann value=Rome &',
-    'call node1 PUT /kv/bob value=Oslo &',
-    'wait for leader',
-    'call leader PUT /kv/cy value=Lima',
-    'heal',
-    'wait 10s',
-    'call node1 GET /kv/bob',
+    // Only one client waits at the old leader.
+    [
+      'isolate leader',
+      'call leader PUT /kv/di value=Kyiv &',
+      'wait for leader',
+      'call leader PUT /kv/ed value=Pisa',
+      'heal',
+      'wait 1s',
+    ],
+    // Two wait, but the leader is back in time.
+    [
+      'isolate leader',
+      'call leader PUT /kv/flo value=Cork &',
+      'call leader PUT /kv/gus value=Nice &',
+      'heal',
+      'wait 1s',
+      'wait for leader',
+    ],
+    // Two wait, and the new leader takes a booking.
+    [
+      'restart follower',
+      'wait 1s',
+      'isolate leader',
+      'call leader PUT /kv/ann value=Rome &',
+      'call leader PUT /kv/bob value=Oslo &',
+      'wait for leader',
+      'call leader PUT /kv/cy value=Lima',
+      'heal',
+      'wait 1s',
+      'call leader GET /kv/bob',
+    ],
+    // The old leader crashes.
+    [
+      'isolate leader',
+      'call leader PUT /kv/hal value=Bern &',
+      'call leader PUT /kv/ida value=Riga &',
+      'restart leader',
+      'wait for leader',
+      'call leader PUT /kv/jo value=Doha',
+      'heal',
+      'wait 1s',
+    ],
+    // The new leader takes no booking.
+    [
+      'isolate leader',
+      'call leader PUT /kv/kai value=Baku &',
+      'call leader PUT /kv/lu value=Faro &',
+      'wait for leader',
+      'heal',
+      'wait 10s',
+    ],
   ],
-  hints: [
-    `Two of last night's responses have the same \`version\`, which is an index in the log. How can
+  hints: {
+    reproduce: [
+      `The confirmations for Bob and Cy have the same \`version\`, which is an index in the log. How can
 two writes get the same index?`,
-    `A client waits for its index to be committed. It has to keep waiting while another leader
+      `A client waits for its index to be committed. It has to keep waiting while another leader
 fills that index, and until the old leader hears about it.`,
-    `Isolate node1, and send it two writes with \`&\`, because a new leader uses the first index for
+      `Isolate node1, and send it two writes with \`&\`, because a new leader uses the first index for
 an empty entry. Wait for that leader, write to it, and heal.`,
-  ],
+    ],
+    fix: `A client waits for an index. What else does it take to be sure that the entry there is its own?`,
+  },
   answer: `It takes changes 1 and 3 together. Two guards kept a client from getting another entry's
 outcome: a deposed leader sent its clients away, and it compared the terms. Each author removed one
 guard, and was right that the other was enough. Restoring either fixes the incident. We'd keep the

@@ -35,9 +35,8 @@ const writtenTwice: Harm = ({ calls }) => {
 
 export const incident: Incident = {
   title: 'Billed twice, despite my request id',
-  ticket: `We did just what your manual says: if there's no response, we send the request again, with the
-same client id and request id. That has worked for months. Last night, an item ended up on the bill
-twice.
+  ticket: `We did just what your manual says: if there's no response, we send the request again, with the same
+client id and request id. That has worked for months. Last night, a lamp ended up on the bill twice.
 
 A \`POST\` appends an item to the bill, and returns the whole bill.`,
   goal: 'a request with one id is carried out twice',
@@ -50,8 +49,8 @@ A \`POST\` appends an item to the bill, and returns the whole bill.`,
       settings: { REQUEST_TIMEOUT_MS: '1000' },
     },
     {
-      title: 'Record where a request came in',
-      reason: 'The auditors want the log to show which node accepted each request.',
+      title: 'Make the log easier to audit',
+      reason: 'The auditors want to trace each entry back to where it came from.',
       isCause: true,
       typescript: [
         [
@@ -101,27 +100,85 @@ A \`POST\` appends an item to the bill, and returns the whole bill.`,
     'wait for leader',
     'call leader POST /kv/bill append=lamp X-Client-Id:ann X-Request-Id:1',
   ],
+  variations: [
+    {
+      scenario: [
+        'call node1 PUT /kv/plan value=gold X-Client-Id:shop-7 X-Request-Id:41',
+        'isolate node1',
+        'wait for leader',
+        'call leader PUT /kv/plan value=gold X-Client-Id:shop-7 X-Request-Id:41',
+      ],
+    },
+    {
+      scenario: [
+        'restart node1',
+        'wait for leader',
+        'call leader POST /kv/tab append=tea X-Client-Id:bo@example.com X-Request-Id:9',
+        'wait 15s',
+        'kill leader',
+        'wait for leader',
+        'call leader POST /kv/tab append=tea X-Client-Id:bo@example.com X-Request-Id:9',
+      ],
+    },
+  ],
   lastNight: [
-    'lose-reply node1 client',
-    'call node1 POST /kv/bill append=desk. X-Client-Id:ann X-Request-Id:1',
-    'call node2 POST /kv/bill append=desk. X-Client-Id:ann X-Request-Id:1',
-    'restart node3',
-    'wait 1s',
-    'lose-reply node1 client',
-    'call node1 POST /kv/bill append=lamp. X-Client-Id:ann X-Request-Id:2',
-    'pause node1',
-    'wait for leader',
-    'resume node1',
-    'wait 500ms',
-    'call node1 POST /kv/bill append=lamp. X-Client-Id:ann X-Request-Id:2',
+    // The retry goes to the same node.
+    [
+      'lose-reply leader client',
+      'call leader POST /kv/bill append=desk. X-Client-Id:ann X-Request-Id:1',
+      'call leader POST /kv/bill append=desk. X-Client-Id:ann X-Request-Id:1',
+      'wait 500ms',
+    ],
+    // It goes to another node, after a follower has restarted.
+    [
+      'lose-reply leader client',
+      'call leader POST /kv/bill append=chair. X-Client-Id:ann X-Request-Id:2',
+      'restart follower',
+      'wait 1s',
+      'call follower POST /kv/bill append=chair. X-Client-Id:ann X-Request-Id:2',
+      'wait 500ms',
+    ],
+    // It comes after an election.
+    [
+      'restart follower',
+      'wait 1s',
+      'lose-reply leader client',
+      'call node1 POST /kv/bill append=lamp. X-Client-Id:ann X-Request-Id:3',
+      'pause node1',
+      'wait for leader',
+      'resume node1',
+      'wait 500ms',
+      'call node1 POST /kv/bill append=lamp. X-Client-Id:ann X-Request-Id:3',
+      'wait 500ms',
+    ],
+    // There is an election, but the first try was never committed.
+    [
+      'isolate leader',
+      'call leader POST /kv/bill append=rug. X-Client-Id:ann X-Request-Id:4',
+      'wait for leader',
+      'call leader POST /kv/bill append=rug. X-Client-Id:ann X-Request-Id:4',
+      'heal',
+      'wait 1s',
+    ],
+    // Both tries come after an election.
+    [
+      'restart leader',
+      'wait for leader',
+      'lose-reply leader client',
+      'call leader POST /kv/bill append=vase. X-Client-Id:ann X-Request-Id:5',
+      'call leader POST /kv/bill append=vase. X-Client-Id:ann X-Request-Id:5',
+    ],
   ],
-  hints: [
-    `Last night, two requests were sent twice, and only one was billed twice. Compare \`servedBy\` in
-their responses.`,
-    `A follower passes a request on as it is. Which node turns it into an entry, and when is that
+  hints: {
+    reproduce: [
+      `Last night, five requests were sent twice, and only one was billed twice. What happened between
+its two tries, and how far had the first one gotten?`,
+      `A follower passes a request on as it is. Which node turns it into an entry, and when is that
 another node?`,
-    'Send the request, kill the leader, wait for a new one, and send the very same request there.',
-  ],
+      'Send the request, kill the leader, wait for a new one, and send the very same request there.',
+    ],
+    fix: `The state machine looks a request up by its client's id. Follow that id from the header to the log.`,
+  },
   answer: `Change 2 adds the leader's name to the client's id. The state machine looks requests up by
 that id, so after an election, a retry seems to come from a new client. Retrying at another node doesn't
 show it, because followers forward to the same leader. An id has to stay as the client sent it, and the

@@ -2,9 +2,10 @@
 
 import { join } from 'node:path';
 import { writeSolution } from '../course/derive/write-solution.ts';
-import { formatLanguages, isCourseLanguage } from '../course/lessons/languages.ts';
+import { courseLanguages, formatLanguages, isCourseLanguage } from '../course/lessons/languages.ts';
 import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { composeFile, serviceNames } from '../course/workspace/compose-folder.ts';
+import { deliverChanges } from '../course/workspace/incident-files.ts';
 import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
 import { rethrowIfBug } from '../machine/bugs.ts';
@@ -116,6 +117,16 @@ function withoutNeedlessNodes(plan: SessionPlan): SessionPlan {
   return isSimulated && track.isEmpty(workspace, lesson) ? { ...plan, acts: 'virtual' } : plan;
 }
 
+/** Delivers the recent changes as soon as the scenario is narrowed down. */
+async function verifyOnCall(engine: Engine, plan: SessionPlan, client: Client): Promise<Verified> {
+  const { verifyIncident } = await import('../verify/on-call/verify-incident.ts');
+  const verified = await verifyIncident(engine, plan, client);
+  const { incident } = verified.result;
+  if (incident?.phase === 'fix' || incident?.phase === 'solved')
+    await deliverChanges(incident.folder, incident.id, courseLanguages(plan.target.languages)[0]);
+  return verified;
+}
+
 class SessionRun {
   readonly #plan: SessionPlan;
   readonly #client: SessionClient;
@@ -143,11 +154,7 @@ class SessionRun {
       },
     };
     const verified = this.#plan.target.track.incident
-      ? await (await import('../verify/on-call/verify-incident.ts')).verifyIncident(
-          engine,
-          this.#plan,
-          client,
-        )
+      ? await verifyOnCall(engine, this.#plan, client)
       : await engine.verify(this.#plan, client);
     if (!this.#isDelivered) await this.#deliverWithoutNodes(verified);
     return verified.result;

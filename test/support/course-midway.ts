@@ -1,9 +1,7 @@
 import { join } from 'node:path';
-import { expect } from 'vitest';
 import { updateProgress } from '../../src/course/workspace/progress.ts';
 import { createWorkspace } from '../../src/course/workspace/workspace.ts';
 import { keepResults } from '../../src/session/saved-results.ts';
-import { dsc } from './dsc.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 export const startedAt = '2026-12-16T10:00:00.000Z';
@@ -26,8 +24,7 @@ export async function courseMidway(): Promise<{ course: string; incident: string
   await createWorkspace(incident, ['typescript'], { incident: 'session-1' });
   await updateProgress(incident, (progress) => {
     progress.session = 1;
-    progress.sessions[1] = { startedAt: passedAt, runs: 0, hints: {} };
+    progress.sessions[1] = { startedAt: passedAt, runs: 0, hints: { reproduce: 2 } };
   });
-  for (const hint of [1, 2]) expect((await dsc(['hint'], incident)).stdout).toContain(`Hint ${hint} of 3`);
   return { course, incident };
 }

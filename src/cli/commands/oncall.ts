@@ -38,7 +38,7 @@ export async function run(options: OptionsOf<'oncall'>, context: Context): Promi
   const progress = await ProgressLine.create(context, options.json);
   try {
     if (language === 'python') await pythonEnvironment(progress.step);
-    if (isNew) progress.step("fetching the ticket and last night's logs");
+    if (isNew) progress.step("fetching the ticket and last night's timeline");
     const workspace = await setUpIncident(folder, incident, language, engine, context.signal);
     progress.stop();
     const inFolder = changed(context, { cwd: workspace });

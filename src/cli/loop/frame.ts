@@ -75,7 +75,9 @@ function damageWords(damage: DamageSearch, { paint, isTTY }: Context): string {
 /** `function 2 of 4`, `check 5 of 19`, `stage 4 of 21`, or `passed`. Undefined if it's none of these. */
 function placeOf({ result, snapshot }: Judged): string | undefined {
   if (result.incident)
-    return { reproduce: 'reproduce it', fix: 'fix it', solved: 'the postmortem' }[result.incident.phase];
+    return { reproduce: 'reproduce it', narrow: 'narrow it down', fix: 'fix it', solved: 'the postmortem' }[
+      result.incident.phase
+    ];
   if (result.passed) return 'passed';
   const first = firstToExplain(result.results);
   if (!first || first.outcome.kind === 'not-started') return undefined;

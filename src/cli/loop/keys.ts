@@ -1,17 +1,15 @@
 /** The part of `step` that decides which keys apply, and what they do. */
 
 import { replayAddress } from '../../book/server/served-book.ts';
-import type { Incident } from '../../course/incidents/incident.ts';
 import { FINALE } from '../../course/incidents/incidents.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import { causeOf } from '../../verify/outcome.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
+import { isShortened } from '../on-call/played-lines.ts';
 import { requestRun } from './runs.ts';
 import type { Effect, Foreground, Judged, LoopState, PageContent } from './state.ts';
-
-const HINTS: Incident['hints']['length'] = 3;
 
 export interface Key {
   name: string;
@@ -73,28 +71,34 @@ function onCallKeys(state: LoopState): Key[] {
     if (document.about === open?.about) return;
     keys.push({ name, does, press: () => openPage(state, { name: 'incident', ...document }) });
   };
-  if (page) keys.push({ name: 'b', does: 'back to your scenario', press: () => closePage(state) });
+  if (page) keys.push({ name: 'b', does: 'your scenario', press: () => closePage(state) });
   if (judged?.result.passed) {
     add('a', 'our answer', { about: 'answer' });
     if (state.target.track.incident === FINALE) add('e', 'the end', { about: 'ending' });
   }
-  add('t', 'ticket', { about: 'ticket' });
+  add('i', 'the incident', { about: 'ticket' });
   add('n', 'last night', { about: 'last-night' });
-  add('d', 'recent changes', { about: 'changes' });
+  add('w', 'what changed', { about: 'changes' });
   if (!judged?.result.passed) {
     add('l', 'list of steps', { about: 'steps' });
-    const given = state.incidentHints ?? 0;
-    const count = open?.about === 'hints' ? given + 1 : Math.max(given, 1);
-    const showHints = (): Effect[] => {
-      state.incidentHints = count;
-      const opened = openPage(state, { name: 'incident', about: 'hints', count });
-      return [...opened, { type: 'record-incident-hints', count }];
-    };
-    if (count > HINTS) add('g', 'give up', { about: 'answer' });
-    else keys.push({ name: 'h', does: open?.about === 'hints' ? 'next hint' : 'hint', press: showHints });
-    if (judged && !page) keys.push(...verdictKeys(state, judged, firstToExplain(judged.result.results)));
+    const takeHints = (wanted: 'seen' | 'next') => (): Effect[] => [
+      ...openPage(state, { name: 'incident', about: 'hints' }),
+      { type: 'take-incident-hints', wanted },
+    ];
+    if (open?.about !== 'hints') keys.push({ name: 'h', does: 'hint', press: takeHints('seen') });
+    else if (open.hints?.hasMore) keys.push({ name: 'h', does: 'next hint', press: takeHints('next') });
+    else if (open.hints) add('g', 'give up', { about: 'answer' });
+    if (judged && !page) keys.push(...incidentVerdictKeys(state, judged));
   }
   return [...keys, { name: 'q', does: 'quit', press: () => [{ type: 'leave', to: 'quit' }] }];
+}
+
+/** A scenario's steps are on the screen already, so there's more only if a response was cut off. */
+function incidentVerdictKeys(state: LoopState, judged: Judged): Key[] {
+  const { incident, results } = judged.result;
+  const keys = verdictKeys(state, judged, firstToExplain(results));
+  const hasMore = !incident?.text || isShortened(incident.played);
+  return hasMore ? keys : keys.filter(({ name }) => name !== 'm');
 }
 
 function closePage({ view }: LoopState): Effect[] {

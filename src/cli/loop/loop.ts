@@ -1,5 +1,6 @@
 /** The loop's shell: it turns saves and keys into events for `step`, and carries out the effects. */
 
+import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { findServer, pageAddress } from '../../book/server/served-book.ts';
 import { SETTINGS_FILE } from '../../course/incidents/deployment.ts';
@@ -14,7 +15,6 @@ import { withLock } from '../../machine/files/lock.ts';
 import { Queue } from '../../machine/queue.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import { recordIncidentHints } from '../../session/on-call/incident-progress.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { findTarget, openStack } from '../../session/session-target.ts';
 import type { SessionClient } from '../../session/verify-session.ts';
@@ -160,8 +160,13 @@ class Loop {
         );
         return this.#send({ type: 'hint-taken', hint });
       }
-      case 'record-incident-hints':
-        return recordIncidentHints(target.workspace, target.track.incident!, effect.count);
+      case 'take-incident-hints': {
+        const { takeIncidentHints } = await import('../../session/on-call/incident-hints.ts');
+        // It uses the engine's threads, as runs do.
+        const take = () => takeIncidentHints(target, effect.wanted, this.#engine, signal);
+        const hints = await this.#try(() => this.#runs.run(take), signal);
+        return hints && this.#send({ type: 'incident-hints-taken', hints });
+      }
       case 'load-page': {
         const lines = await pageLines(effect.content, this.#state, this.#context).catch((error) => {
           if (!asUserError(error)) throw error;
@@ -202,8 +207,10 @@ class Loop {
     const listener: FolderListener = {
       changed: (paths) => {
         const others = paths.filter((path) => !progressFiles.includes(path));
-        const names = this.#saves.among(others).map((path) => basename(path));
-        if (names.length > 0 || paths.length === 0) this.#send({ type: 'saved', names });
+        const saved = this.#saves.among(others);
+        // A file that's gone again might have been a tool's temporary one.
+        const names = saved.filter((path) => existsSync(path)).map((path) => basename(path));
+        if (saved.length > 0 || paths.length === 0) this.#send({ type: 'saved', names });
         if (others.length < paths.length) this.#send({ type: 'progress-changed' });
       },
       polls: (why) => this.#send({ type: 'polling', why }),

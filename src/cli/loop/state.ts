@@ -1,6 +1,7 @@
 /** The loop's state, what can happen to it, and what it can ask for. `step.ts` connects the three. */
 
 import type { Named } from '../../course/derive/our-versions.ts';
+import type { IncidentHints } from '../../session/on-call/incident-hints.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
@@ -28,8 +29,6 @@ export interface LoopState {
   stuckAt: string | undefined;
   /** The files as the last run found them. */
   files: SavedFiles;
-  /** How many of an incident's hints the learner has seen. */
-  incidentHints?: number;
   /** Warnings that apply to every run. */
   lastingNotes: string[];
   view: View;
@@ -114,6 +113,7 @@ export type LoopEvent =
   | { type: 'damage'; search: DamageSearch }
   | { type: 'activity-loaded'; activity: Activity }
   | { type: 'hint-taken'; hint: Hint }
+  | { type: 'incident-hints-taken'; hints: IncidentHints }
   | { type: 'page-loaded'; content: PageContent; lines: string[] }
   | { type: 'browser-opened'; url: string }
   | { type: 'book-not-served'; place: string }
@@ -133,7 +133,7 @@ export type Effect =
   | { type: 'load-activity' }
   | { type: 'skip-activity'; activity: Activity }
   | { type: 'take-hint'; id: string }
-  | { type: 'record-incident-hints'; count: number }
+  | { type: 'take-incident-hints'; wanted: 'seen' | 'next' }
   | { type: 'load-page'; content: PageContent }
   | { type: 'open-browser'; place: string }
   /** Gives up the terminal. Unless the learner quits, `shown` follows. */

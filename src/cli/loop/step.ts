@@ -57,6 +57,11 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       return [];
     case 'hint-taken':
       return view.page?.content.name === 'hint' ? openPage(state, { name: 'hint', hint: event.hint }) : [];
+    case 'incident-hints-taken': {
+      const open = view.page?.content;
+      const isWaiting = open?.name === 'incident' && open.about === 'hints';
+      return isWaiting ? openPage(state, { ...open, hints: event.hints }) : [];
+    }
     case 'page-loaded':
       if (view.page?.content === event.content) view.page.lines = event.lines;
       return [];

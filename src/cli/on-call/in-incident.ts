@@ -1,12 +1,14 @@
 /** What other commands do in an incident's folder, where most of them would give its bug away. */
 
-import { loadIncident } from '../../course/incidents/incidents.ts';
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { CommandName } from '../../observe/model/with-npx.ts';
-import { readIncident, recordIncidentHints } from '../../session/on-call/incident-progress.ts';
+import { takeIncidentHints } from '../../session/on-call/incident-hints.ts';
 import { findTarget, type SessionTarget } from '../../session/session-target.ts';
+import { Engine } from '../../verify/engine.ts';
+import { LOCAL } from '../../verify/local/platform.ts';
 import type { Context } from '../context.ts';
+import { ProgressLine } from '../output/progress.ts';
 import { documentLines } from './documents.ts';
 
 /** The commands that work as usual, each with the options that it can have. */
@@ -54,10 +56,16 @@ export function notInIncident(): UserError {
 
 /** Each call adds one. */
 async function giveHint(target: SessionTarget, context: Context): Promise<void> {
-  const { id, hints } = await loadIncident(target.track.incident!);
-  const given = (await readIncident(target.workspace, id))?.hints[id] ?? 0;
-  const count = Math.min(hints.length, given + 1);
-  await recordIncidentHints(target.workspace, id, count);
-  context.print(...(await documentLines({ about: 'hints', count }, target, context)), '');
-  context.say(count < hints.length ? 'For another: dsc hint' : 'To give up and see the answer: dsc solution');
+  const engine = new Engine(LOCAL);
+  const progress = await ProgressLine.create(context, false);
+  try {
+    progress.step('looking at your scenario');
+    const hints = await takeIncidentHints(target, 'next', engine, context.signal);
+    progress.stop();
+    context.print(...(await documentLines({ about: 'hints', hints }, target, context)), '');
+    context.say(hints.hasMore ? 'For another: dsc hint' : 'To give up and see the answer: dsc solution');
+  } finally {
+    progress.stop();
+    await engine.close();
+  }
 }

@@ -1,5 +1,5 @@
 import { basename, dirname, join } from 'node:path';
-import { POSTMORTEM_FILE, SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
+import { CHANGES_FILE, POSTMORTEM_FILE, SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
 import type { IncidentReport, PlayedStep } from '../../verify/scenario/scenario-plan.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
@@ -43,7 +43,7 @@ export function incidentLines(
   if (phase === 'solved') {
     const next = `Answer the three questions in ${pathOf(POSTMORTEM_FILE)}. Then compare your answers with ours, and with a real case.`;
     return [
-      paint.green(say("✔ Fixed. Your scenario, ours, and the session's checks all pass.")),
+      paint.green(say("✔ Fixed. Your scenario, all of ours, and the session's checks all pass.")),
       '',
       say(next),
       ...(hasKeys ? [] : ['In that folder: dsc solution']),
@@ -51,14 +51,20 @@ export function incidentLines(
   }
   if (!text) return undefined;
   const where =
-    phase === 'reproduce'
-      ? `Edit ${pathOf(SCENARIO_FILE)}. It runs on last night's code.`
-      : `The files are in ${pathOf('')}.`;
-  const color = phase === 'fix' ? paint.cyan : paint.yellow;
-  return stacked(playedLines(played, options), [color(say(text)), paint.dim(say(where))]);
+    phase === 'fix'
+      ? `The files are in ${pathOf('')}${hasKeys ? '' : `, and the recent changes in its ${CHANGES_FILE}`}.`
+      : `Edit ${pathOf(SCENARIO_FILE)}. It runs on last night's code.`;
+  const color = phase === 'reproduce' ? paint.yellow : paint.cyan;
+  const verdict = text.split('\n\n').map((each) => color(say(each)));
+  return stacked(playedLines(played, options), [...verdict, paint.dim(say(where))]);
+}
+
+/** Whether `playedLines` leaves anything out, unless it's verbose. */
+export function isShortened(played: readonly PlayedStep[]): boolean {
+  return played.some(({ result = '' }) => cut(result, RESULT_COLUMNS) !== result);
 }
 
 /** Enough of a file's path to find it from anywhere: `on-call/session-4/scenario.txt`. */
-export function shownInIncident(folder: string, file: string): string {
+function shownInIncident(folder: string, file: string): string {
   return join(basename(dirname(folder)), basename(folder), file);
 }

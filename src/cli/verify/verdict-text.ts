@@ -217,7 +217,7 @@ function footerOf(check: CheckResult, result: VerifyResult, options: SummaryOpti
   if (blame?.proof) lines.push(row('', inline(blame.proof, options.paint), options));
   // A check's hints are about the session's exercises.
   if (result.incident)
-    lines.push(row('Note', "The scenarios pass, but the session's checks have to pass, too.", options));
+    lines.push(row('Note', "A fix has to pass several scenarios, and the session's checks.", options));
   else lines.push(...hintRow(check, options));
   if (options.hasKeys) return lines;
   lines.push(readRow(check.chapter, options), row('Again', sameRun(check, result, options), options));

@@ -54,7 +54,7 @@ export function filesOfDeployment({ language, code, settings }: Deployment): Map
   return lines.length > 0 ? files.set(SETTINGS_FILE, lines.join('')) : files;
 }
 
-/** The recent changes as Markdown, each with its reason and its diff. */
+/** The recent changes as Markdown, each with its reason and its diff, and the needs that a fix has to meet. */
 export async function describeChanges(incident: LoadedIncident, language: Language): Promise<string> {
   const filesAfter = async (count: number) =>
     filesOfDeployment(await deploymentWith(incident.changes.slice(0, count), incident, language));
@@ -71,5 +71,7 @@ export async function describeChanges(incident: LoadedIncident, language: Langua
       blocks.push(`\`\`\`diff\n# ${path}\n${hunks}\`\`\``);
     }
   }
+  const needs = incident.choice?.needs.map(({ promise }) => `- ${promise}.`).join('\n');
+  if (needs) blocks.push('**Your fix also has to meet these needs:**', needs);
   return blocks.join('\n\n');
 }

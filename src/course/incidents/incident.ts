@@ -6,7 +6,7 @@ export interface Incident {
   /** The customer's complaint, in one line. */
   title: string;
   ticket: string;
-  /** What a client has to see. It completes "Reproduce it, so that ...", and doesn't give the cause away. */
+  /** What a client has to see. It completes "It counts once ...", and doesn't give the cause away. */
   goal: string;
   /** Harmless steps that show how clients use the system, by the label of their button in the book. */
   examples: Readonly<Record<string, string>>;
@@ -24,11 +24,17 @@ export interface Incident {
   harm: Harm;
   /** Set if the complaint is that something takes too long. On live nodes, a busy machine can cause that, too. */
   harmIsDelay?: true;
-  /** The shortest scenario that we know. It also has to work on live nodes. */
+  /** A scenario that needs each of its faults. It also has to work on live nodes. */
   scenario: readonly string[];
-  /** A longer one, with faults that don't matter. Learners get only its recording. */
-  lastNight: readonly string[];
-  hints: readonly [string, string, string];
+  /** The same bug with other timings, names, and sizes. A fix has to survive these, too. */
+  variations: readonly Variation[];
+  /**
+   * Five or six episodes. The harmful one is in the middle, and the others differ from it in one respect.
+   * Learners get only its timeline.
+   */
+  lastNight: readonly (readonly string[])[];
+  /** The hint for narrowing a scenario down depends on that scenario, so it isn't here. */
+  hints: { reproduce: readonly [string, string, string]; fix: string };
   /** The cause and the fix. */
   answer: string;
   realCase: { shares: 'cause' | 'symptom'; text: string; source: string };
@@ -38,6 +44,7 @@ export interface Incident {
 /** A recent commit. */
 export interface Change extends Edits {
   title: string;
+  /** Why it looked like a good idea. For the cause, neither this nor the title names the fault that triggers the bug. */
   reason: string;
   isCause?: true;
 }
@@ -49,6 +56,21 @@ export interface Edits extends Partial<Record<Language, readonly Edit[]>> {
 
 /** A file in the language's folder, a text that occurs in it exactly once, and the text to put in its place. */
 export type Edit = readonly [file: string, text: string, by: string];
+
+export interface Variation {
+  scenario: readonly string[];
+  bulk?: Bulk;
+}
+
+/** Many requests in a scenario, which are shown as one step. */
+export interface Bulk {
+  /** The line of the scenario that they follow, from 1. */
+  afterLine: number;
+  /** That step's text. */
+  summary: string;
+  /** Calls, or what people say. */
+  steps: readonly string[];
+}
 
 export interface Choice {
   /** A choice that works, made after all of the changes. */

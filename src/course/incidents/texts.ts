@@ -7,18 +7,8 @@ export const POSTMORTEM_PROMPTS = [
   'What would catch the next mistake of this kind before a customer does?',
 ];
 
-export function ticketText({ ticket, goal, choice }: Incident): string {
-  const needs = choice?.needs.map(({ promise }) => `- ${promise}.`).join('\n');
-  const fix = needs ? ['Your fix also has to meet these needs:', needs] : [];
-  return [ticket, `**Reproduce it**, so that ${goal}.`, ...fix].join('\n\n');
-}
-
-/** @param count how many to give, from 1 */
-export function hintsText({ hints }: Incident, count: number): string {
-  return hints
-    .slice(0, count)
-    .map((hint, index) => `**Hint ${index + 1} of ${hints.length}.** ${hint}`)
-    .join('\n\n');
+export function ticketText({ ticket, goal }: Incident): string {
+  return `${ticket}\n\n**It counts as reproduced** once ${goal}.`;
 }
 
 export function answerText({ answer, scenario, realCase }: Incident): string {

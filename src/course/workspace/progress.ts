@@ -175,7 +175,7 @@ function inferManifest(workspace: string): Manifest {
 
 /** An incident's folder has its id as its name, and a recording. */
 export function inferIncident(workspace: string): string | undefined {
-  return existsSync(join(workspace, 'last-night')) ? basename(workspace) : undefined;
+  return existsSync(join(workspace, 'last-night.txt')) ? basename(workspace) : undefined;
 }
 
 /** @param repair what to do without git, as the end of a sentence */

@@ -4,20 +4,20 @@ import { join } from 'node:path';
 import { brokenDeployment } from '../../course/incidents/deployment.ts';
 import type { LoadedIncident } from '../../course/incidents/incidents.ts';
 import type { Language } from '../../course/lessons/languages.ts';
-import { LAST_NIGHT } from '../../course/workspace/incident-files.ts';
+import { LAST_NIGHT_FILE } from '../../course/workspace/incident-files.ts';
 import { sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { scaffold } from '../../course/workspace/scaffold.ts';
 import { createWorkspace } from '../../course/workspace/workspace.ts';
-import { writeTree } from '../../machine/files/files.ts';
+import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import type { Engine } from '../../verify/engine.ts';
 import { planFor } from '../../verify/on-call/incident-checks.ts';
 import { reproducerOf } from '../../verify/on-call/verify-incident.ts';
-import { lastNightFiles, TIMELINE_FILE } from './last-night.ts';
+import { nightScenario, timelineOf } from './last-night.ts';
 
 /** The recording is written last. */
 export function isSetUp(folder: string): boolean {
-  return existsSync(join(folder, LAST_NIGHT, TIMELINE_FILE));
+  return existsSync(join(folder, LAST_NIGHT_FILE));
 }
 
 /** Writes whatever is missing, and records last night. @returns the folder's path without symbolic links */
@@ -34,14 +34,15 @@ export async function setUpIncident(
     await scaffold(workspace, lesson, [language]);
     await updateProgress(workspace, (progress) => void sessionProgress(progress, lesson.number));
     if (isSetUp(workspace)) return;
-    const plan = await planFor(incident, incident.lastNight.join('\n'));
+    const plan = await planFor(incident, nightScenario(incident));
     const run = await reproducerOf(engine).play(
       plan,
       await brokenDeployment(incident, language),
       incident,
       signal,
+      { count: 1 },
     );
-    await writeTree(join(workspace, LAST_NIGHT), lastNightFiles(run));
+    await atomicWrite(join(workspace, LAST_NIGHT_FILE), timelineOf(run, incident));
   });
   return workspace;
 }

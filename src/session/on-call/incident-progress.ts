@@ -3,13 +3,13 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { incidentIds } from '../../course/incidents/incidents.ts';
-import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
+import { readProgress } from '../../course/workspace/progress.ts';
 import type { SessionProgress } from '../../course/workspace/progress-log.ts';
 import { findWorkspace, ON_CALL_FOLDER } from '../../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { readProgressWithRuns } from '../saved-results.ts';
 
-/** An incident that the learner has started. Its `hints` have one entry, under its id. */
+/** An incident that the learner has started. Its `hints` have an entry for each phase. */
 export interface IncidentProgress extends SessionProgress {
   /** `session-4`, or `finale`. */
   id: string;
@@ -47,12 +47,4 @@ export async function readIncident(folder: string, id: string): Promise<Incident
   const { session, sessions } = await readProgressWithRuns(folder);
   const own = sessions[session];
   return own && { id, session, ...own };
-}
-
-/** Records that the learner has seen the first `count` hints of the incident in this folder. */
-export async function recordIncidentHints(folder: string, id: string, count: number): Promise<void> {
-  await updateProgress(folder, (progress) => {
-    const { hints } = sessionProgress(progress, progress.session);
-    hints[id] = Math.max(hints[id] ?? 0, count);
-  });
 }

@@ -1,14 +1,19 @@
 /** Turns a run into what monitoring would have kept of it. That has the effects of the faults, but not the faults. */
 
+import type { Incident } from '../../course/incidents/incident.ts';
 import { roleChanges } from '../../observe/model/known-nodes.ts';
 import type { Recording } from '../../simulator/index.ts';
 import type { JobResult } from '../../verify/pool/jobs.ts';
 import type { PlayedStep } from '../../verify/scenario/scenario-plan.ts';
 
-export const TIMELINE_FILE = 'timeline.txt';
-
 /** A link is slow if a message takes longer than this, ms. */
-const SLOW_MS = 100;
+const SLOW_MS = 50;
+
+/** After this long without a message, nothing is known about a link anymore, ms. */
+const FORGET_AFTER_MS = 1_500;
+
+/** The same news about a node's links shares a line if it comes within this many ms. */
+const TOGETHER_MS = 200;
 
 interface Event {
   /** Epoch ms. */
@@ -17,26 +22,39 @@ interface Event {
   text: string;
 }
 
-/** The timeline and each node's log, by file name. @throws Error unless the run has harmed a client */
-export function lastNightFiles({ played = [], recording, outcome }: JobResult): Map<string, string> {
+/** Last night as one scenario. */
+export function nightScenario({ lastNight }: Incident): string {
+  return lastNight.map((episode) => episode.join('\n')).join('\nwait 2s\n');
+}
+
+/** The episode that a line of `nightScenario` belongs to, from 0. The wait after an episode is part of it. */
+export function episodeOf(line: number, { lastNight }: Incident): number {
+  const episodes = lastNight.flatMap((steps, index) => Array<number>(steps.length + 1).fill(index));
+  return episodes[line - 1] ?? 0;
+}
+
+/**
+ * A text with an event in each line: its time, who it's about, and what happened. Empty lines separate the episodes.
+ * @param run of `nightScenario`
+ * @throws Error unless the run has harmed a client
+ */
+export function timelineOf({ played = [], recording, outcome }: JobResult, incident: Incident): string {
   if (!recording || outcome.kind !== 'broken')
     throw new Error(`last night's run is ${JSON.stringify(outcome)}`);
   const began = played[0]!.at;
-  const events = [...ofClients(played), ...ofNodes(recording), ...ofLinks(recording)]
-    .filter(({ at }) => at >= began)
-    .sort((one, other) => one.at - other.at);
   const atFirst = Object.entries(played[0]!.nodes).map(([who, text]) => ({
     at: began,
     who,
     text: `is ${text}`,
   }));
-  const lines = [...atFirst, ...events].map(
-    ({ at, who, text }) => `${new Date(at).toISOString().slice(14, 22)} ${who.padEnd(7)} ${text}`,
-  );
-  const logs = Object.entries(recording.output).map(
-    ([node, printed]) => [`${node}.log`, `${printed.join('\n')}\n`] as const,
-  );
-  return new Map([...logs, [TIMELINE_FILE, `${lines.join('\n')}\n`]]);
+  const events = [...atFirst, ...ofClients(played), ...ofNodes(recording), ...ofLinks(recording)]
+    .filter(({ at }) => at >= began)
+    .sort((one, other) => one.at - other.at);
+  const lineAt = (time: number) => played.findLast(({ at, line }) => line > 0 && at <= time)?.line ?? 1;
+  const episodes = Map.groupBy(events, ({ at }) => episodeOf(lineAt(at), incident));
+  const lineOf = ({ at, who, text }: Event) =>
+    `${new Date(at).toISOString().slice(14, 22)} ${who.padEnd(7)} ${text}\n`;
+  return [...episodes.values()].map((episode) => episode.map(lineOf).join('')).join('\n');
 }
 
 function ofClients(played: readonly PlayedStep[]): Event[] {
@@ -72,18 +90,25 @@ function ofNodes({ states, output }: Recording): Event[] {
   return events;
 }
 
-/** When a node begins to have trouble with another, and when that ends. */
+/** When a node begins to have trouble with others, and when that ends. */
 function ofLinks({ messages }: Recording): Event[] {
-  const events: Event[] = [];
-  const known = new Map<string, string>();
-  for (const { from, to, sentAt, outcome, delayMs } of messages) {
+  const changes: { at: number; who: string; news: string; peers: string[] }[] = [];
+  const links = new Map<string, { news: string; at: number }>();
+  for (const { from, to, sentAt: at, outcome, delayMs } of messages) {
     if (outcome === 'waiting' || outcome === 'unreachable') continue;
-    const healthy = `gets replies from ${to} as usual`;
-    let text = healthy;
-    if (delayMs > SLOW_MS) text = `needs ${Math.round(2 * delayMs)} ms for a round trip to ${to}`;
-    else if (outcome !== 'responded') text = `gets no reply from ${to}`;
-    if (text !== (known.get(from + to) ?? healthy)) events.push({ at: sentAt, who: from, text });
-    known.set(from + to, text);
+    const healthy = 'gets replies as usual from';
+    let news = healthy;
+    if (delayMs > SLOW_MS) news = `needs ${Math.round(2 * delayMs)} ms for a round trip to`;
+    else if (outcome !== 'responded') news = 'gets no reply from';
+    const link = [from, to].sort().join();
+    const known = links.get(link);
+    links.set(link, { news, at });
+    if (news === (known && at - known.at < FORGET_AFTER_MS ? known.news : healthy)) continue;
+    const same = changes.findLast((each) => each.who === from && each.news === news);
+    if (same && at - same.at < TOGETHER_MS) same.peers.push(to);
+    else changes.push({ at, who: from, news, peers: [to] });
   }
-  return events;
+  return changes.map(({ at, who, news, peers }) => {
+    return { at, who, text: `${news} ${[...new Set(peers)].sort().join(' and ')}` };
+  });
 }

@@ -1,3 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
+import { brokenDeployment } from '../../course/incidents/deployment.ts';
+import type { Variation } from '../../course/incidents/incident.ts';
 import type { LoadedIncident } from '../../course/incidents/incidents.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
@@ -11,8 +14,14 @@ import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
 /** The promise that comes before all checks. */
 export const REPRODUCED = { id: 'reproduced', promise: 'Your scenario reproduces the incident' };
 
+/** The one that comes next. It's only a step of the work, so it isn't graded. */
+export const NARROWED = { id: 'narrowed', promise: 'Your scenario needs each of its faults' };
+
 export const OUR_SCENARIO = 'our-scenario';
 export const YOUR_SCENARIO = 'your-scenario';
+export const OLD_SETTINGS = 'old-settings';
+
+const OURS_IS_HARMLESS = 'Our scenario does no harm';
 
 /** The services of a session's Compose file that start by default. */
 export async function usualNodes(lesson: Lesson): Promise<string[]> {
@@ -39,16 +48,32 @@ export async function planFor(
 
 /** What a fix has to pass: the learner's scenario, ours, the stated needs, and the session's checks. */
 export async function checksOfFix(incident: LoadedIncident, theirs: ScenarioPlan): Promise<Check[]> {
-  const ours = [
-    { id: OUR_SCENARIO, promise: 'Our scenario does no harm', scenario: incident.scenario },
-    ...(incident.choice?.needs ?? []),
-  ];
-  const plans = [
-    theirs,
-    ...ours.map(({ id, promise, scenario }) => ({ ...theirs, id, promise, source: scenario.join('\n') })),
-  ];
-  return [
-    ...(await Promise.all(plans.map((plan) => scenarioCheck(plan)))),
-    ...(await loadChecks(incident.lesson.number)),
-  ];
+  const checkOf = (
+    id: string,
+    promise: string,
+    { scenario, ...rest }: Variation,
+    settings = theirs.settings,
+  ) => scenarioCheck({ ...theirs, ...rest, id, promise, source: scenario.join('\n'), settings });
+  const { scenario, variations, choice } = incident;
+  const checks = [await scenarioCheck(theirs), await checkOf(OUR_SCENARIO, OURS_IS_HARMLESS, { scenario })];
+  for (const need of choice?.needs ?? []) {
+    checks.push(await checkOf(need.id, need.promise, { scenario: need.scenario }));
+  }
+  for (const [index, variation] of variations.entries()) {
+    const check = await checkOf(`${OUR_SCENARIO}-${index + 2}`, OURS_IS_HARMLESS, variation);
+    checks.push({ ...check, seeds: 1 });
+  }
+  // A setting can keep every scenario from reaching a bug in the code.
+  const settings = { ...theirs.settings, ...(await innocentSettings(incident)) };
+  if (!isDeepStrictEqual(settings, theirs.settings)) {
+    const promise = "Our scenario does no harm with last night's settings";
+    checks.push(await checkOf(OLD_SETTINGS, promise, { scenario }, settings));
+  }
+  return [...checks, ...(await loadChecks(incident.lesson.number))];
+}
+
+/** Last night's values of all settings, unless the cause is a setting. */
+async function innocentSettings(incident: LoadedIncident): Promise<ScenarioPlan['settings']> {
+  const isAboutSettings = incident.changes.some(({ isCause, settings }) => isCause && settings);
+  return isAboutSettings ? {} : (await brokenDeployment(incident, 'typescript')).settings;
 }

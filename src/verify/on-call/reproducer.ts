@@ -1,15 +1,18 @@
 /** Decides whether a scenario reproduces an incident. It never runs the learner's code, so no edit can fake a bug. */
+
 import { brokenDeployment, type Deployment, fixedDeployment } from '../../course/incidents/deployment.ts';
 import type { LoadedIncident } from '../../course/incidents/incidents.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { writeTree } from '../../machine/files/files.ts';
+import { type FaultLines, faultsIn, withoutFault } from '../../scenario/fault-lines.ts';
+import { parseScenario } from '../../scenario/scenario.ts';
 import { verdictOf } from '../outcome.ts';
 import type { JobResult, Setup } from '../pool/jobs.ts';
 import type { Copies } from '../pool/platform.ts';
 import { prepare } from '../pool/prepare.ts';
 import type { Workers } from '../pool/workers.ts';
-import { SCENARIO_SEEDS } from '../scenario/scenario-check.ts';
+import { SCENARIO_SEEDS, venueOf } from '../scenario/scenario-check.ts';
 import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
 import { trySeeds } from '../seeds.ts';
 import { showsHarm } from '../virtual/damage.ts';
@@ -17,6 +20,9 @@ import { unlessAborted } from '../virtual/virtual-act.ts';
 
 /** The first seed of everything on call. The same scenario has to get the same verdict after every save. */
 export const ON_CALL_SEED = 1;
+
+/** How many verdicts to remember. Each has a whole recording. */
+const MAX_VERDICTS = 12;
 
 export interface Reproduction {
   /** A scenario is `unfair` if it harms clients even with correct code. If it's `unfinished`, that isn't its fault. */
@@ -30,8 +36,8 @@ export class Reproducer {
   #copies: Copies | undefined;
   /** By the code's text. */
   readonly #setups = new Map<string, Promise<Setup>>();
-  /** While a learner works on the fix, their scenario stays the same. */
-  #last: { key: string; found: Reproduction } | undefined;
+  /** By scenario, oldest first. Most saves repeat one: while narrowing it down, and while working on the fix. */
+  readonly #verdicts = new Map<string, Reproduction>();
 
   constructor(workers: Workers) {
     this.#workers = workers;
@@ -48,7 +54,8 @@ export class Reproducer {
     signal: AbortSignal,
   ): Promise<Reproduction> {
     const key = JSON.stringify([plan.source, incident.id, language]);
-    if (this.#last?.key === key) return this.#last.found;
+    const known = this.#verdicts.get(key);
+    if (known) return known;
     const play = async (derive: typeof brokenDeployment) =>
       this.play(plan, await derive(incident, language), incident, signal);
     const decide = async (): Promise<Reproduction> => {
@@ -59,8 +66,30 @@ export class Reproducer {
       if (control.outcome.kind === 'kept') return { kind: 'reproduced', run };
       return { kind: showsHarm(control) ? 'unfair' : whyUnfinished(control), run: control };
     };
-    this.#last = { key, found: await decide() };
-    return this.#last.found;
+    const found = await decide();
+    // The machine might be the reason for that.
+    if (found.kind !== 'unfinished') this.#verdicts.set(key, found);
+    for (const old of [...this.#verdicts.keys()].slice(0, -MAX_VERDICTS)) this.#verdicts.delete(old);
+    return found;
+  }
+
+  /**
+   * Plays a scenario without each of its faults in turn.
+   * @returns the first fault without which it still counts; undefined if it needs them all
+   * @throws the signal's reason
+   */
+  async findSpareFault(
+    plan: ScenarioPlan,
+    incident: LoadedIncident,
+    language: Language,
+    signal: AbortSignal,
+  ): Promise<FaultLines | undefined> {
+    for (const fault of faultsOfPlan(plan, incident)) {
+      const source = withoutFault(plan.source, fault);
+      const { kind } = await this.reproduce({ ...plan, source }, incident, language, signal);
+      if (kind === 'reproduced') return fault;
+    }
+    return undefined;
   }
 
   /** Plays a scenario with each seed. @returns the first run that doesn't pass, or else the first one */
@@ -107,6 +136,11 @@ export class Reproducer {
       throw error;
     });
   }
+}
+
+/** @throws UserError `bad-scenario` */
+export function faultsOfPlan({ source, nodes }: ScenarioPlan, { lesson }: LoadedIncident): FaultLines[] {
+  return faultsIn(parseScenario(source, venueOf(lesson, nodes)));
 }
 
 function whyUnfinished({ outcome }: JobResult): Reproduction['kind'] {

@@ -1,20 +1,24 @@
-/** Judges the work on an incident. Until the learner's scenario reproduces it, no check runs, because that would name the bug. */
+/** Judges the work on an incident. Until the learner has narrowed a scenario down, no check runs, because that would name the bug. */
+
 import { dirname } from 'node:path';
 import { type LoadedIncident, loadIncident } from '../../course/incidents/incidents.ts';
 import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
-import { courseLanguages } from '../../course/lessons/languages.ts';
+import { courseLanguages, type Language } from '../../course/lessons/languages.ts';
+import { hasChanges } from '../../course/workspace/incident-files.ts';
+import type { FaultLines } from '../../scenario/fault-lines.ts';
+import type { Check } from '../check.ts';
 import type { Client, Engine, Plan, Verified } from '../engine.ts';
-import type { BrokenPromise } from '../outcome.ts';
+import type { BrokenPromise, Outcome } from '../outcome.ts';
 import type { JobResult } from '../pool/jobs.ts';
 import { outcomeWords } from '../report/wording.ts';
 import type { VerifyResult } from '../result.ts';
 import { firstToExplain } from '../result.ts';
 import { judgeInOrder, resultOf } from '../run.ts';
-import type { IncidentReport } from '../scenario/scenario-plan.ts';
+import type { IncidentReport, ScenarioPlan } from '../scenario/scenario-plan.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import { showsHarm } from '../virtual/damage.ts';
-import { OUR_SCENARIO, REPRODUCED, YOUR_SCENARIO } from './incident-checks.ts';
-import { Reproducer, type Reproduction } from './reproducer.ts';
+import { NARROWED, OLD_SETTINGS, REPRODUCED, YOUR_SCENARIO } from './incident-checks.ts';
+import { faultsOfPlan, Reproducer, type Reproduction } from './reproducer.ts';
 
 const reproducers = new WeakMap<Engine, Reproducer>();
 
@@ -28,6 +32,32 @@ export function reproducerOf(engine: Engine): Reproducer {
   return reproducer;
 }
 
+/** What a learner's scenario has shown so far. */
+export type Diagnosis =
+  | { phase: 'reproduce' | 'fix'; reproduction: Reproduction }
+  | { phase: 'narrow'; reproduction: Reproduction; spare: FaultLines };
+
+/**
+ * Once a learner has the recent changes, their scenario can have any faults.
+ * @param folder the incident's
+ * @throws the signal's reason
+ */
+export async function diagnose(
+  engine: Engine,
+  { folder, scenario, language }: { folder: string; scenario: ScenarioPlan; language: Language },
+  { signal, onEvent }: Client,
+): Promise<Diagnosis> {
+  const incident = await loadIncident(scenario.incident!);
+  const reproducer = reproducerOf(engine);
+  onEvent?.({ type: 'step', text: "running your scenario on last night's code" });
+  const reproduction = await reproducer.reproduce(scenario, incident, language, signal);
+  if (reproduction.kind !== 'reproduced') return { phase: 'reproduce', reproduction };
+  if (hasChanges(folder)) return { phase: 'fix', reproduction };
+  onEvent?.({ type: 'step', text: 'reproduced; running it without each fault in turn' });
+  const spare = await reproducer.findSpareFault(scenario, incident, language, signal);
+  return spare ? { phase: 'narrow', reproduction, spare } : { phase: 'fix', reproduction };
+}
+
 /**
  * Like `Engine.verify`, but it needs no live nodes for a pass.
  * @param plan its checks are from `checksOfFix`
@@ -35,49 +65,49 @@ export function reproducerOf(engine: Engine): Reproducer {
 export async function verifyIncident(engine: Engine, plan: Plan, client: Client): Promise<Verified> {
   const { target, checks } = plan;
   const theirs = checks[0]!;
-  const incident = await loadIncident(theirs.scenario!.incident!);
+  const scenario = theirs.scenario!;
+  const incident = await loadIncident(scenario.incident!);
   const [language] = courseLanguages(target.languages);
   const folder = dirname(target.code[language]);
-  client.onEvent?.({ type: 'step', text: "running your scenario on last night's code" });
-  const reproduction = await reproducerOf(engine).reproduce(
-    theirs.scenario!,
-    incident,
-    language,
-    client.signal,
-  );
-  const property = { ...theirs, ...REPRODUCED };
-  const text = describeReproduction(reproduction, incident);
+  const { phase, reproduction } = await diagnose(engine, { folder, scenario, language }, client);
+  const reproduced = { ...theirs, ...REPRODUCED };
+  const verdict = describeReproduction(reproduction, incident);
+  const kept: Outcome = { kind: 'kept', facts: [verdict] };
 
-  if (reproduction.kind !== 'reproduced') {
-    const judge = async () => ({ outcome: notReproduced(incident.goal, text) });
+  if (phase !== 'fix') {
+    const isNarrowing = phase === 'narrow';
+    const text = isNarrowing ? `${verdict}\n\n${askToNarrow(faultsOfPlan(scenario, incident))}` : verdict;
+    const failure = notYet(isNarrowing ? NARROWED.promise : incident.goal, text);
+    const judge = async ({ id }: Check) => ({
+      outcome: isNarrowing && id === REPRODUCED.id ? kept : failure,
+    });
     const result = await judgeInOrder(
-      [property, ...checks],
+      [reproduced, { ...theirs, ...NARROWED }, ...checks],
       { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge },
       { ...plan, ...target, all: false, signal: client.signal, onEvent() {} },
     );
-    result.incident = {
-      id: incident.id,
-      folder,
-      phase: 'reproduce',
-      played: reproduction.run.played ?? [],
-      text,
-    };
+    result.incident = { id: incident.id, folder, phase, played: reproduction.run.played ?? [], text };
     return { result, failed: undefined };
   }
 
   const { result, failed } = await engine.verify({ ...plan, acts: 'virtual' }, client);
   const passed = result.verdict === 'pass';
-  const first = resultOf(property, { kind: 'kept', facts: [text] }, target.languages);
+  const first = resultOf(reproduced, kept, target.languages);
   const report: IncidentReport = {
     id: incident.id,
     folder,
     phase: passed ? 'solved' : 'fix',
-    ...describeFix(result, failed),
+    ...describeFix(result, failed, incident),
   };
   return {
     result: { ...result, results: [first, ...result.results], passed, needLive: [], incident: report },
     failed,
   };
+}
+
+/** Doesn't say which fault is spare. */
+function askToNarrow(faults: readonly FaultLines[]): string {
+  return `Now narrow it down: at least one of your ${faults.length} faults isn't needed. Which ones matter? Delete the others, and you get the recent changes.`;
 }
 
 /** The verdict on a scenario, in a few sentences. */
@@ -105,20 +135,27 @@ export function describeReproduction({ kind, run }: Reproduction, { goal }: Load
 function describeFix(
   { results }: VerifyResult,
   failed: JobResult | undefined,
+  { choice }: LoadedIncident,
 ): Pick<IncidentReport, 'played' | 'text'> {
   const first = firstToExplain(results);
   if (!failed?.played || !showsHarm(failed) || first?.outcome.kind !== 'broken')
     return { played: [], text: '' };
+  const { played } = failed;
   const { seen } = first.outcome;
-  const need = first.id === OUR_SCENARIO ? '' : ` The ticket says: "${first.promise}."`;
-  const text =
-    first.id === YOUR_SCENARIO
-      ? `Reproduced: ${seen}. Correct code survives these steps, and the code in the folder doesn't yet. Fix the cause.`
-      : `Your scenario passes, but in this one of ours, ${seen}.${need}`;
-  return { played: failed.played, text };
+  if (first.id === YOUR_SCENARIO) {
+    const text = `Reproduced: ${seen}. Correct code survives these steps, and the code in the folder doesn't yet. Check your theory against the recent changes, and fix the cause.`;
+    return { played, text };
+  }
+  if (first.id === OLD_SETTINGS) {
+    const text = `Your settings only hide the bug. This run is with your code and last night's settings, and ${seen}.`;
+    return { played, text };
+  }
+  const isNeed = choice?.needs.some(({ id }) => id === first.id);
+  const need = isNeed ? ` One of the needs is: "${first.promise}."` : '';
+  return { played, text: `Your scenario passes, but in this one of ours, ${seen}.${need}` };
 }
 
-function notReproduced(expected: string, seen: string): BrokenPromise {
+function notYet(expected: string, seen: string): BrokenPromise {
   const timeline = { began: 0, participants: [], rows: [], earlier: 0 };
   return { kind: 'broken', expected, seen, evidence: [], history: [], settings: '', timeline, output: [] };
 }

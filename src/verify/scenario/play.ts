@@ -1,5 +1,5 @@
 /** Goes through a scenario line by line, and notes what came of each step. */
-import type { ClientCall, Harm, Seen } from '../../course/incidents/incident.ts';
+import type { Bulk, ClientCall, Harm, Seen } from '../../course/incidents/incident.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { Runner } from '../../scenario/runner.ts';
 import { type Line, withNames } from '../../scenario/scenario.ts';
@@ -14,6 +14,9 @@ const SETTLE_MS = 120;
 /** How long to wait for an event, and how often to look for it, ms. */
 const WAIT_WITHIN_MS = 10_000;
 const LOOK_EVERY_MS = 50;
+
+/** How many of the latest messages on a person's screen are described. */
+const SHOWN_MESSAGES = 5;
 
 export class Play {
   /** The first harm that a client has seen. */
@@ -35,8 +38,8 @@ export class Play {
     this.#played = played;
   }
 
-  /** A step that can't be done gets a `problem`, and the scenario goes on. */
-  async run(lines: readonly Line[], hasElections: boolean): Promise<void> {
+  /** A step that can't be done gets a `problem`, and the scenario goes on. Without a first leader, the trial ends. */
+  async run(lines: readonly Line[], hasElections: boolean, bulk?: Bulk): Promise<void> {
     if (hasElections) await this.#electFirstNode();
     for (const person of this.#driver.people) {
       await this.#until(async () => (await this.#driver.screenOf(person))?.state === 'joined');
@@ -50,8 +53,20 @@ export class Play {
       const step = await this.#resolve(line, played);
       if (step) await this.#take(step, line, played);
       await this.#look(played);
+      if (line.number === bulk?.afterLine) await this.#takeBulk(bulk);
     }
     await this.#finish();
+  }
+
+  async #takeBulk({ summary, steps }: Bulk): Promise<void> {
+    const played = this.#begin(0, summary);
+    for (const text of steps) {
+      const step = parseStep(text, this.#driver);
+      if (step.kind === 'wait') throw new Error(`Only requests can be in bulk: ${text}`);
+      const { call } = await this.#runner.perform(step);
+      await (call ?? this.#trial.elapse(LOOK_EVERY_MS));
+    }
+    await this.#look(played);
   }
 
   /** Clients get the time to finish what they've begun, so that a right idea doesn't fail for lack of a last `wait`. */
@@ -93,7 +108,11 @@ export class Play {
     this.#trial.virtual?.fireElectionTimer(first);
     for (let attempt = 1; attempt <= 3; attempt++) {
       const other = await this.#until(leader);
-      if (other === first || other === undefined) return;
+      if (other === first) return;
+      if (other === undefined) {
+        const seen = 'none does, so the scenario never began';
+        this.#trial.broken({ expected: 'one of the nodes should become the leader', seen });
+      }
       await this.#trial.elapse(SETTLE_MS);
       const trap = await this.#driver.trap({ from: other, to: first, action: 'lose-request', times: 0 });
       await this.#until(async () => (await leader()) !== other);
@@ -190,7 +209,8 @@ export class Play {
     }
     for (const { name, present, shown, unsent, goneMs } of (await this.#watch()).people) {
       const waiting = unsent.length > 0 ? `; "${unsent[0]}" isn't acknowledged yet` : '';
-      const messages = shown.map(({ content }) => JSON.stringify(content)).join(' ') || 'no messages';
+      const latest = shown.slice(-SHOWN_MESSAGES).map(({ content }) => JSON.stringify(content));
+      const messages = (shown.length > SHOWN_MESSAGES ? '... ' : '') + (latest.join(' ') || 'no messages');
       played.screens[name] =
         goneMs > 0 ? 'is gone' : `sees ${present.join(', ') || 'no one'} online, and ${messages}${waiting}`;
     }

@@ -48,7 +48,7 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
       const people = gather(trial);
       const play = new Play(trial, new TrialDriver(trial, people), harm, played);
       try {
-        await play.run(lines, venue.hasElections);
+        await play.run(lines, venue.hasElections, plan.bulk);
       } finally {
         for (const person of people.values()) person.close();
       }

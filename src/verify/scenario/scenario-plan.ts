@@ -1,10 +1,12 @@
 /** What goes into a run of a scenario, and what comes out. All of it is plain JSON. */
+import type { Bulk } from '../../course/incidents/incident.ts';
 
 export interface ScenarioPlan {
   /** The id and the promise of the check that plays it. */
   id: string;
   promise: string;
   source: string;
+  bulk?: Bulk;
   session: number;
   nodes: readonly string[];
   /** Environment variables that differ from the Compose file. */
@@ -14,7 +16,7 @@ export interface ScenarioPlan {
 }
 
 export interface PlayedStep {
-  /** Its line in the scenario, from 1. It's 0 for the moment before the first step, and after the last one. */
+  /** Its line in the scenario, from 1. It's 0 for what has no line: the beginning, the end, and a `Bulk`. */
   line: number;
   /** With nodes' names in place of roles. */
   text: string;
@@ -38,12 +40,15 @@ export interface PlayedStep {
   screens: Record<string, string>;
 }
 
+/** A learner reproduces an incident, narrows the scenario down to the faults that matter, and then fixes the cause. */
+export type IncidentPhase = 'reproduce' | 'narrow' | 'fix' | 'solved';
+
 /** How far a learner has come with an incident. */
 export interface IncidentReport {
   id: string;
   /** The absolute path of its folder. */
   folder: string;
-  phase: 'reproduce' | 'fix' | 'solved';
+  phase: IncidentPhase;
   /** The run of a scenario that the verdict is about. Empty if it's about something else. */
   played: PlayedStep[];
   /** The verdict on that run, in a few sentences. */

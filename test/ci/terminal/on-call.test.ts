@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { loadIncident } from '../../../src/course/incidents/incidents.ts';
 import { codeVersion } from '../../../src/stack/code-version.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json, spawnDsc } from '../../support/dsc.ts';
@@ -19,9 +21,11 @@ test("the loop leads from a ticket to its postmortem, and leaves the learner's c
   await shown('My confirmed order is gone');
   type('n');
   await shown('gets no reply');
+  type('w');
+  await shown('The recent changes arrive once');
   type('b');
   await shown('Not reproduced yet');
-  const timeline = await readFile(join(folder, 'last-night/timeline.txt'), 'utf8');
+  const timeline = await readFile(join(folder, 'last-night.txt'), 'utf8');
   expect(timeline).not.toMatch(/isolate|undefined|becomes leader \(term 1\)/);
 
   await save('isloate node1');
@@ -43,10 +47,20 @@ test("the loop leads from a ticket to its postmortem, and leaves the learner's c
     await shown(next);
   }
   const incidents = async () => json(await dsc(['list', '--json'], course)).sessions[3].incidents;
-  await expect.poll(incidents).toMatchObject([{ id: 'session-4', hints: { 'session-4': 3 } }]);
+  await expect.poll(incidents).toMatchObject([{ id: 'session-4', hints: { reproduce: 3 } }]);
+
+  await save('delay 10ms', ...(await loadIncident('4')).scenario);
+  await shown('at least one of your 2 faults');
+  type('h');
+  await shown('without line 1');
+  expect(existsSync(join(folder, 'changes.md'))).toBe(false);
 
   await reproduce(folder, '4');
-  await shown('Reproduced: node1 confirmed');
+  await shown('Check your theory');
+  expect(existsSync(join(folder, 'changes.md'))).toBe(true);
+  type('w');
+  await shown('Change 1');
+  expect((await dsc(['hint'], folder)).stdout).toMatch(/^Hint\. A client gets its 200/);
   await fix(folder, '4');
   await shown('postmortem.md');
   type('a');
@@ -61,6 +75,8 @@ test('an incident needs no course folder, and its cluster runs live', async () =
   expect(json(await dsc(['oncall', '1', '--json'], cwd)).incident.phase).toBe('reproduce');
   const folder = join(cwd, 'on-call/session-1');
   onTestFinished(async () => void (await dsc(['stop'], folder)));
+  expect((await dsc(['solution'], folder)).stdout).toContain('Our answer');
+  expect(existsSync(join(folder, 'changes.md'))).toBe(true);
   await reproduce(folder, '1');
   expect(await dsc(['start', '--runtime', 'process'], folder)).toMatchObject({ exitCode: 0 });
   // To dsc, this looks like a machine that keeps falling asleep. That can't explain a double charge.
@@ -77,6 +93,9 @@ test('an incident needs no course folder, and its cluster runs live', async () =
 test("on a learner's own nodes, a scenario chooses who times out first, in either language", async () => {
   const course = await temporaryFolder();
   await courseIn(course, '8', '--lang', 'ts,ts,py');
+  await writeFile(join(course, 'a.txt'), 'wait for leader');
+  const unwritten = json(await dsc(['scenario', 'a.txt', '--json'], course));
+  expect(unwritten).toMatchObject({ steps: [], outcome: { kind: 'to-write' } });
   await writeSolution(course, 8);
   for (const node of ['node2', 'node3']) {
     const steps = [

@@ -31,7 +31,7 @@ test("list shows each session's progress, and counts its incident's hints", asyn
     passedIn: ['ts', 'py'],
     runs: 5,
     hints: { a: 2, b: 1 },
-    incidents: [{ id: 'session-1', hints: { 'session-1': 2 } }],
+    incidents: [{ id: 'session-1', hints: { reproduce: 2 } }],
   });
 });
 

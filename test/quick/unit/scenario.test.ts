@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { loadIncident } from '../../../src/course/incidents/incidents.ts';
+import { incidentIds, loadIncident } from '../../../src/course/incidents/incidents.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
+import { faultsIn, withoutFault } from '../../../src/scenario/fault-lines.ts';
 import { parseScenario, withNames } from '../../../src/scenario/scenario.ts';
 
 const VENUE = { nodes: ['node1', 'node2', 'node3'], people: ['alice'], hasElections: true, isLive: false };
@@ -30,6 +31,9 @@ test.for<[string, object]>([
 test.for([
   ['isloate node1', 'Did you mean "isolate"?'],
   ['kill ndoe2', 'Did you mean node2?'],
+  ['isolate node 1', 'Did you mean node1?'],
+  ['sleep 2s', 'Did you mean "wait"?'],
+  ['PUT /order value=paid', 'Did you mean "call node1 PUT /order value=paid"?'],
   ['heal node1', 'too many'],
   ['wait', "can't wait"],
   ['wait 5m', 'too long'],
@@ -51,8 +55,25 @@ test('roles stand for nodes, but not in keys or values', () => {
   expect(named).toEqual(['call A PUT /leader value=follower', 'cut A B', 'wait for leader']);
 });
 
-test("the README's scenario is the one that's tested", async () => {
-  const { title, scenario } = await loadIncident('4');
+test('a restart is one fault with the kills that it ends, and what undoes a fault is none', () => {
+  const steps = [
+    'kill node1',
+    'isolate node3',
+    'kill node2',
+    'heal',
+    'restart node1',
+    'resume node3',
+    'wait 1s',
+  ];
+  const faults = faultsIn(parseScenario(steps.join('\n'), VENUE));
+  expect(faults.map((lines) => lines.map(({ number }) => number))).toEqual([[1, 5], [2], [3]]);
+  const rest = parseScenario(withoutFault(steps.join('\r\n'), faults[0]!), VENUE);
+  expect(rest.map(({ number }) => number)).toEqual([2, 3, 4, 6, 7]);
+});
+
+test("the README's scenario is valid, and gives no incident away", async () => {
   const readme = await readFile(packagePath('README.md'), 'utf8');
-  for (const text of [title, scenario.join('\n')]) expect(readme).toContain(text);
+  const [, source = ''] = /you're on call.*?```text\n(.*?)```/s.exec(readme) ?? [];
+  expect(parseScenario(source, { ...VENUE, nodes: ['broker'] })).not.toEqual([]);
+  for (const id of await incidentIds()) expect(readme).not.toContain((await loadIncident(id)).title);
 });

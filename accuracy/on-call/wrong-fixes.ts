@@ -1,0 +1,207 @@
+/** Fixes that leave an incident's bug in place. For most, that's a setting, a limit, and a special case. */
+import type { Edits } from '../../src/course/incidents/incident.ts';
+
+/** By incident, and then by what the fix does. Each is an edit of last night's code. */
+export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
+  'session-1': {
+    'retries later': { settings: { BACKOFF_BASE_MS: '1000' } },
+    'changes the id only every two seconds': {
+      typescript: [['messaging/node.ts', 'Date.now()}`', 'Math.floor(Date.now() / 2000)}`']],
+    },
+    'keeps the id only for billing': {
+      typescript: [
+        ['messaging/node.ts', "'/message', traced", "'/message', message.to === 'node2' ? message : traced"],
+      ],
+    },
+  },
+  'session-2': {
+    'retries much later': { settings: { BACKOFF_BASE_MS: '5000' } },
+    'gives up only on long jobs': {
+      typescript: [
+        [
+          'workqueue/broker.ts',
+          '      makePending(entry, now);',
+          '      if (entry.task.retries > 1 && (entry.task.payload as any).ms > 10_000) bury(entry);\n      else makePending(entry, now);',
+        ],
+      ],
+    },
+    'gives up only on the report': {
+      typescript: [
+        [
+          'workqueue/broker.ts',
+          '      makePending(entry, now);',
+          "      if (entry.task.retries > 1 && entry.task.id === 'report') bury(entry);\n      else makePending(entry, now);",
+        ],
+      ],
+    },
+  },
+  'session-3': {
+    'waits longer for an owner': { settings: { REPLICA_TIMEOUT_MS: '5000' } },
+    'drops tombstones only above 100 keys': {
+      typescript: [
+        ['store/partitioned/journal.ts', 'if (deleted)', 'if (deleted && remembered.entries.size > 100)'],
+      ],
+    },
+    'keeps only the latest tombstone': {
+      typescript: [
+        [
+          'store/partitioned/journal.ts',
+          'if (deleted)',
+          'if (deleted && key !== [...remembered.entries.keys()].at(-1))',
+        ],
+      ],
+    },
+  },
+  'session-4': {
+    'notices a lost majority later': { settings: { HEARTBEAT_MS: '480' } },
+    'confirms only if more than five writes are waiting': {
+      typescript: [
+        [
+          'store/replicated/leadership.ts',
+          '    this.#onMajority.raiseTo(this.#ownIndex);',
+          '    if (this.#ownIndex - this.#keyValues.commitIndex > 5) this.#onMajority.raiseTo(this.#ownIndex);',
+        ],
+      ],
+    },
+    'confirms only if it has heard from a majority lately': {
+      typescript: [
+        [
+          'store/replicated/leadership.ts',
+          '    this.#onMajority.raiseTo(this.#ownIndex);',
+          '    if (this.#hearsMajority()) this.#onMajority.raiseTo(this.#ownIndex);',
+        ],
+      ],
+    },
+  },
+  'session-5': {
+    'asks a majority': {
+      typescript: [['store/replicated/levels.ts', "['profile', 'eventual']", "['profile', 'quorum']"]],
+    },
+    'uses the session level for everything': {
+      typescript: [
+        [
+          'store/replicated/levels.ts',
+          "LEVEL_OF_KEY.get(key) ?? 'strong'",
+          "(LEVEL_OF_KEY.has(key) ? 'session' : 'strong')",
+        ],
+      ],
+    },
+    'uses the session level only at node3': {
+      typescript: [
+        [
+          'store/replicated/levels.ts',
+          "['profile', 'eventual']",
+          "['profile', process.env.NODE_ID === 'node3' ? 'session' : 'eventual']",
+        ],
+      ],
+    },
+  },
+  'session-6': {
+    'times out sooner': { settings: { PRESENCE_TIMEOUT_MS: '1100' } },
+    'counts traffic only after less than a second of silence': {
+      typescript: [
+        [
+          'chat/connection.ts',
+          '(broadcast.text);\n    this.heard();',
+          '(broadcast.text);\n    if (this.silentMs() < 1000) this.heard();',
+        ],
+      ],
+    },
+    "doesn't count traffic to Alice": {
+      typescript: [
+        [
+          'chat/connection.ts',
+          '(broadcast.text);\n    this.heard();',
+          "(broadcast.text);\n    if (this.userId !== 'alice') this.heard();",
+        ],
+      ],
+    },
+  },
+  'session-7': {
+    'waits longer for the other server': { settings: { PUBLISH_TIMEOUT_MS: '10000' } },
+    'indexes only the latest 100 messages': {
+      typescript: [
+        [
+          'chat/numbered-room.ts',
+          '{ message }: JournalRecord): void {\n    this.log.append(message);',
+          `{ message, clientMessageId }: JournalRecord): void {
+    this.#add(message, clientMessageId);
+    for (const key of [...this.#known.keys()].slice(0, -100)) this.#known.delete(key);`,
+        ],
+      ],
+    },
+    "indexes only Alice's messages": {
+      typescript: [
+        [
+          'chat/numbered-room.ts',
+          '{ message }: JournalRecord): void {\n    this.log.append(message);',
+          "{ message, clientMessageId }: JournalRecord): void {\n    if (message.userId === 'alice') this.#add(message, clientMessageId);\n    else this.log.append(message);",
+        ],
+      ],
+    },
+  },
+  'session-8': {
+    'outlasts a slow heartbeat, but not a round trip': {
+      settings: { ELECTION_MIN_MS: '400', ELECTION_MAX_MS: '500' },
+    },
+    'raises only the longest timeout': { settings: { ELECTION_MAX_MS: '5000' } },
+    'uses nearly the same timeout on all nodes': {
+      settings: { ELECTION_MIN_MS: '1000', ELECTION_MAX_MS: '1001' },
+    },
+  },
+  'session-9': {
+    'sends one entry at a time': { settings: { MAX_ENTRIES_PER_APPEND: '1' } },
+    'writes batches of two': { typescript: [['consensus/storage.ts', '< 50', '< 2']] },
+    'writes only orders at once': {
+      typescript: [
+        [
+          'consensus/storage.ts',
+          'log.length - same < 50',
+          "log.length - same < 50 && !log.at(-1)?.command?.key.startsWith('order')",
+        ],
+      ],
+    },
+  },
+  'session-10': {
+    'waits longer for a commit': { settings: { REQUEST_TIMEOUT_MS: '10000' } },
+    'adds the node only to long ids': {
+      typescript: [
+        [
+          'consensus/kv-api.ts',
+          'if (client.clientId) client',
+          'if (client.clientId && client.clientId.length > 8) client',
+        ],
+      ],
+    },
+    'leaves the id alone only for appends': {
+      typescript: [
+        [
+          'consensus/kv-api.ts',
+          'if (client.clientId) client',
+          "if (client.clientId && command.op !== 'append') client",
+        ],
+      ],
+    },
+  },
+  finale: {
+    'times out before an election ends': { settings: { REQUEST_TIMEOUT_MS: '100' } },
+    'compares only with the next term': {
+      typescript: [
+        [
+          'consensus/waiting-clients.ts',
+          '    waiter?.resolve(result);',
+          '    if (waiter && result.term === waiter.term + 1) waiter.reject(mayBeLost());\n    else waiter?.resolve(result);',
+        ],
+      ],
+    },
+    'sends clients away only while it knows no leader': {
+      typescript: [
+        [
+          'consensus/shell.ts',
+          '      for (const { arrival, effects } of steps)',
+          '      if (this.node.leader === null) this.#clients.abandon();\n      for (const { arrival, effects } of steps)',
+        ],
+      ],
+    },
+  },
+};
