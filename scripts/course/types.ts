@@ -30,7 +30,7 @@ export async function checkTypes(starters: readonly Starter[]): Promise<Problem[
   const folderOf = ({ language, lesson }: Starter) => join(root, language, sessionFolder(lesson.number));
   try {
     for (const starter of starters) await writeTree(folderOf(starter), starter.files);
-    const config = (await editorFiles(GUIDED)).filter(({ path }) => path === 'tsconfig.json');
+    const config = (await editorFiles(GUIDED, ['typescript'])).filter(({ path }) => path === 'tsconfig.json');
     await writeTree(root, new Map(config.map(({ path, content }) => [path, content])));
     await symlink(packagePath('node_modules'), join(root, 'node_modules'));
     const typescript = typeErrors('tsc', ['--pretty', 'false'], root);

@@ -19,13 +19,14 @@ import {
 import { rememberInstallation, withDscCommand } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
-import { writeEmptyProgram } from './empty-programs.ts';
+import { programLanguage, writeEmptyProgram } from './empty-programs.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { incidentFiles } from './incident-files.ts';
 import { makeOwnRepository } from './own-repository.ts';
 import { FORMAT, type Progress, readProgress, updateProgress } from './progress.ts';
-import { exercisePaths, trackOf } from './track.ts';
-import { courseFolderOf, stateFolder } from './workspace.ts';
+import { readme } from './readme.ts';
+import { exercisePaths, type Track, trackOf } from './track.ts';
+import { codeFolder, courseFolderOf, stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
 
 export interface ScaffoldOptions {
@@ -70,7 +71,10 @@ export async function scaffold(
   const isUpgrade = progress.format !== FORMAT || (await otherVersion(workspace)) !== undefined;
   const parts = isUpgrade ? await presentParts(workspace, progress) : new Map<string, Part>();
   for (const language of languages) parts.set(`${language}/${lesson.system}`, { lesson, language });
-  const files = await filesOf([...parts.values()], progress, source);
+  const used = await languagesIn(workspace, track, chosen);
+  const files = await filesOf([...parts.values()], progress, used, source);
+  // An incident brings its own README.
+  if (track.work !== 'fix') files.push(readmeOf(workspace, track, lesson, files, used));
 
   await mkdir(stateFolder(workspace), { recursive: true });
   const backup = new Backup(workspace);
@@ -88,7 +92,7 @@ export async function scaffold(
   }
   await recordOrigin(workspace);
   const ignored = await writeComposeEnvironment(workspace, lesson, languages);
-  await fillNodeModules(workspace);
+  if (used.includes('typescript')) await fillNodeModules(workspace);
   await rememberInstallation(workspace);
   return { ...written, ignored, backup: backup.folder };
 }
@@ -104,11 +108,13 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
     await cp(composeFile(packagePath(), lesson), composeFile(workspace, lesson));
   }
   await makeOwnRepository(courseFolderOf(workspace), 'existing');
-  await fillNodeModules(workspace);
+  const progress = await readProgress(workspace);
+  const used = await languagesIn(workspace, trackOf(progress));
+  if (used.includes('typescript')) await fillNodeModules(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
   if (!(await otherVersion(workspace))) await rememberInstallation(workspace);
   if (await hasOwnEnvironment(workspace, lesson)) return [];
-  return writeComposeEnvironment(workspace, lesson, (await readProgress(workspace)).languages);
+  return writeComposeEnvironment(workspace, lesson, progress.languages);
 }
 
 /**
@@ -129,8 +135,9 @@ export async function reset(
 export async function editedProvidedFiles(workspace: string, lesson: Lesson): Promise<string[]> {
   const progress = await readProgress(workspace);
   const parts = progress.languages.map((language) => ({ lesson, language }));
+  const used = await languagesIn(workspace, trackOf(progress));
   const edited: string[] = [];
-  for (const { path, content, role } of await filesOf(parts, progress, packagePath())) {
+  for (const { path, content, role } of await filesOf(parts, progress, used, packagePath())) {
     if (role.kind !== 'provided') continue;
     const present = (await readText(join(workspace, path))) ?? '';
     if (!isOnlyReformatted(present, content)) edited.push(path);
@@ -153,8 +160,48 @@ async function presentParts(workspace: string, { sessions, setUpFor }: Progress)
   return parts;
 }
 
-/** Every file that these parts need, once. */
-async function filesOf(parts: readonly Part[], progress: Progress, source: string): Promise<GivenFile[]> {
+/**
+ * The course's languages that a workspace has code in, and so needs settings and packages for.
+ * @param added those that it's about to get
+ */
+async function languagesIn(
+  workspace: string,
+  track: Track,
+  added: readonly AnyLanguage[] = [],
+): Promise<Language[]> {
+  const present =
+    track.work === 'program'
+      ? (await loadLessons()).map(({ system }) => programLanguage(workspace, system))
+      : LANGUAGES.filter((language) => existsSync(codeFolder(workspace, language)));
+  const all = [...present, ...added];
+  // A program that dsc doesn't recognize might still run on Node, and import our packages.
+  if (all.includes('other')) all.push('typescript');
+  return LANGUAGES.filter((language) => all.includes(language));
+}
+
+/** A README that describes what the workspace will have once the session is set up. */
+function readmeOf(
+  workspace: string,
+  track: Track,
+  lesson: Lesson,
+  files: readonly GivenFile[],
+  used: readonly Language[],
+): GivenFile {
+  const coming = ['.dsc', ...files.map(({ path }) => path.split('/')[0])];
+  if (track.work === 'program') coming.push(lesson.system);
+  if (used.includes('typescript')) coming.push('node_modules');
+  if (used.includes('python')) coming.push('.venv');
+  const has = (name: string) => coming.includes(name) || existsSync(join(workspace, name));
+  return { path: 'README.md', content: readme(track, has), role: { kind: 'optional' } };
+}
+
+/** Every file that these parts need, once. @param used the result of `languagesIn` */
+async function filesOf(
+  parts: readonly Part[],
+  progress: Progress,
+  used: readonly Language[],
+  source: string,
+): Promise<GivenFile[]> {
   const { setUpFor } = progress;
   const track = trackOf(progress);
   const furthest = Math.max(...Object.values(setUpFor), ...parts.map(({ lesson }) => lesson.number));
@@ -164,7 +211,7 @@ async function filesOf(parts: readonly Part[], progress: Progress, source: strin
     if (track.incident) files.push(...(await incidentFiles(track.incident, language)));
     files.push(...(await composeFiles(source, lesson)));
   }
-  files.push(...(await editorFiles(track)));
+  files.push(...(await editorFiles(track, used)));
   const byPath = new Map(files.map((file) => [file.path, file]));
   return withDscCommand([...byPath.values()]);
 }

@@ -7,6 +7,7 @@ import { folderIdentity, readJson } from '../../machine/files/files.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Language } from '../lessons/languages.ts';
+import { writeAssistantFiles } from './assistant-files.ts';
 import { makeOwnRepository } from './own-repository.ts';
 import { inferIncident, MANIFEST_FILE, type Progress, readProgress, updateProgress } from './progress.ts';
 import { LOG_FILE } from './progress-log.ts';
@@ -28,12 +29,16 @@ const OWN_NAMES = ['package.json', 'tsconfig.json', 'pyproject.toml', 'typescrip
  * @returns its absolute path without symbolic links, or undefined
  */
 export async function findWorkspace(from: string): Promise<string | undefined> {
-  for (let directory = resolve(from); ; directory = dirname(directory)) {
-    if (isWorkspace(directory)) return realpath(directory);
-    if (directory === dirname(directory)) break;
-  }
+  const around = workspaceAround(resolve(from));
+  if (around) return realpath(around);
   const below = join(resolve(from), DEFAULT_FOLDER);
   return isWorkspace(below) ? realpath(below) : undefined;
+}
+
+/** The nearest workspace that is this folder, or contains it. */
+function workspaceAround(directory: string): string | undefined {
+  if (isWorkspace(directory)) return directory;
+  return directory === dirname(directory) ? undefined : workspaceAround(dirname(directory));
 }
 
 /** The from-scratch workspace that contains `from`, or else the one in its usual place. Undefined if there's none. */
@@ -92,6 +97,7 @@ export async function createWorkspace(
   await mkdir(directory, { recursive: true });
   const workspace = await realpath(directory);
   await makeOwnRepository(courseFolderOf(workspace), isNew ? 'new' : 'existing');
+  if (isNew) await writeAssistantFiles(workspace, workspaceAround(dirname(workspace)));
   await updateProgress(workspace, (progress) => {
     if (isNew) progress.languages = [...languages];
     if (isNew && fromScratch) progress.fromScratch = true;

@@ -1,12 +1,12 @@
-import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { cp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../../src/course/derive/derive-tree.ts';
-import type { Language } from '../../../src/course/lessons/languages.ts';
+import type { AnyLanguage, Language } from '../../../src/course/lessons/languages.ts';
 import { loadLesson, loadLessons } from '../../../src/course/lessons/sessions.ts';
 import { readProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
-import { reset, scaffold } from '../../../src/course/workspace/scaffold.ts';
+import { completeWorkspace, reset, scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace, projectName } from '../../../src/course/workspace/workspace.ts';
 import { readTree, SOURCE, writeTree } from '../../support/course-fixture.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -115,6 +115,88 @@ test("a repository's own README stays, and its .gitignore gets our lines", async
   await start(1);
   expect(await read('README.md')).toBe('mine');
   expect(await read('.gitignore')).toMatch(/^secrets\n.*\n\.dsc\/\n/s);
+});
+
+const FOR_ASSISTANTS = ['.vscode/settings.json', 'AGENTS.md'];
+
+async function assistantFilesIn(folder: string) {
+  const files = Object.entries(await readTree(folder));
+  return Object.fromEntries(files.filter(([path]) => FOR_ASSISTANTS.includes(path)));
+}
+
+test('a new folder turns off AI completions and asks for a tutor, unless the learner has such a file', async () => {
+  const { workspace } = await course();
+  const ours = await assistantFilesIn(workspace);
+  expect(ours['.vscode/settings.json']).toContain('"editor.inlineSuggest.enabled": false');
+  expect(ours['AGENTS.md']).toContain('npx dsc hint');
+  const own = await temporaryFolder();
+  await writeTree(own, { 'AGENTS.md': 'mine' });
+  await createWorkspace(own, ['python'], { fromScratch: true });
+  expect(await assistantFilesIn(own)).toEqual({ ...ours, 'AGENTS.md': 'mine' });
+});
+
+test('once deleted, those files stay away: in another session, after an upgrade, and in a clone', async () => {
+  const { start, workspace, source } = await course();
+  await start(1);
+  for (const path of [...FOR_ASSISTANTS, '.dsc', 'node_modules'])
+    await rm(join(workspace, path), { recursive: true });
+  const clone = join(await temporaryFolder(), 'clone');
+  await cp(workspace, clone, { recursive: true });
+  for (const folder of [workspace, clone]) {
+    await updateProgress(folder, (progress) => {
+      progress.dsc = { version: '0.0.1', from: 'unknown' };
+    });
+    await createWorkspace(folder, ['typescript']);
+    await scaffold(folder, await loadLesson(2), ['typescript'], { source });
+    expect(await assistantFilesIn(folder)).toEqual({});
+  }
+});
+
+test.each([
+  ['on-call/session-1', { incident: 'session-1' }],
+  ['from-scratch', { fromScratch: true }],
+])('%s gets those files as the learner has left them in the course folder', async (path, track) => {
+  const { workspace, write } = await course();
+  await rm(join(workspace, 'AGENTS.md'));
+  await write('.vscode/settings.json', '{}');
+  const inner = await createWorkspace(join(workspace, path), ['typescript'], track);
+  expect(await assistantFilesIn(inner)).toEqual({ '.vscode/settings.json': '{}' });
+});
+
+test.each<[AnyLanguage, 'guided' | 'from scratch', string[]]>([
+  ['typescript', 'guided', ['node_modules', 'tsconfig.json']],
+  ['python', 'guided', ['pyproject.toml']],
+  ['python', 'from scratch', ['pyproject.toml']],
+  ['go', 'from scratch', []],
+])(
+  'a folder in %s, %s, has only what that needs, and its README says what that is',
+  async (language, track, needed) => {
+    const workspace = await createWorkspace(await temporaryFolder(), ['typescript'], {
+      fromScratch: track !== 'guided',
+    });
+    const lesson = await loadLesson(1);
+    await scaffold(workspace, lesson, [language]);
+    await completeWorkspace(workspace, lesson);
+    const present = (await readdir(workspace)).filter((name) => !['.git', 'README.md'].includes(name)).sort();
+    expect(present.filter((name) => /^(node_modules|tsconfig|pyproject)/.test(name))).toEqual(needed);
+    const readme = await readFile(join(workspace, 'README.md'), 'utf8');
+    const listed = readme.match(/(?<=^\| (`\S+`, )*`)[\w.-]+(?=\/?`)/gm)!;
+    // `dsc start` creates the .venv next.
+    expect(listed.filter((name) => name !== '.venv').sort()).toEqual(present);
+  },
+);
+
+test('a Python folder can add TypeScript, and keeps what that needs when it goes back', async () => {
+  const { start, read, workspace, source } = await course(['python']);
+  await start(1);
+  expect(await read('package.json')).not.toContain('ependencies');
+  await scaffold(workspace, await loadLesson(1), ['typescript'], { source });
+  await rm(join(workspace, 'node_modules'), { recursive: true });
+  expect(await start(2)).toMatchObject({ backup: undefined });
+  expect(await readdir(workspace)).toEqual(expect.arrayContaining(['node_modules', 'tsconfig.json']));
+  expect(JSON.parse(await read('package.json')).dependencies).toHaveProperty('ws');
+  expect(await read('.vscode/launch.json')).toMatch(/TypeScript.*Python/s);
+  expect(await read('README.md')).toContain('`typescript/`, `python/`');
 });
 
 test("an upgrade reaches every system and language, and merges into the learner's files", async () => {
