@@ -116,13 +116,15 @@ export const typescript: Mutant[] = [
   {
     id: 'no-memory',
     mistake: 'handles every copy',
-    ignores: 'Look the id up in #replies before you call #handle, and remember the reply.',
+    ignores: 'Call #handle only once for each id, and give every copy the same reply.',
     file: INBOX,
     replace: [['if (known !== undefined) return known;', 'void known;']],
   },
   {
     id: 'remembers-after-handling',
     mistake: "remembers the reply only when it's ready, so simultaneous copies slip through",
+    ignores:
+      '#replies holds {the promise of each reply|a task (asyncio.create_task) for each reply}, not the reply itself.',
     file: INBOX,
     replace: [
       [
@@ -152,6 +154,7 @@ export const typescript: Mutant[] = [
   {
     id: 'copy-does-not-wait',
     mistake: 'responds to a copy at once, while the first message is still being handled',
+    ignores: 'A copy that arrives while #handle is still running waits for its reply.',
     file: INBOX,
     replace: [
       [
@@ -163,6 +166,7 @@ export const typescript: Mutant[] = [
   {
     id: 'remembers-failures',
     mistake: 'remembers a failure as if it were a reply',
+    ignores: 'If #handle throws, the id is forgotten, so a later copy gets another try.',
     file: INBOX,
     replace: [['this.#replies.delete(message.id);\n      throw error;', 'throw error;']],
   },

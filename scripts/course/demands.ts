@@ -38,6 +38,8 @@ function plain(demand: string): string {
 /** The sentences of an exercise's text, except for questions. */
 function demandsIn(whole: string): string[] {
   const { text, steps = text } = splitSteps(whole);
-  const sentences = steps.split('\n').flatMap((line) => line.replace(/^\d+\. /, '').split(/(?<=[.?!]) +/));
+  const sentences = steps
+    .split('\n')
+    .flatMap((line) => line.replace(/^(\d+\.|-) /, '').split(/(?<=[.?!]) +/));
   return sentences.filter((sentence) => sentence !== '' && !sentence.endsWith('?'));
 }

@@ -20,12 +20,12 @@ export function stubLines({ session, id, text, code, indent }: Stub, language: L
   const mark = `${indent}${language === 'python' ? '#' : '//'} `;
   const [first = '', ...more] = splitSteps(text)
     .text.replaceAll('`', '')
-    .split(/\n\n+|\n(?=\d+\. )/)
+    .split(/\n\n+|\n(?=\d+\. |- )/)
     .map((block) => block.replace(/\s+/g, ' '));
   const intro = `TODO(session ${session}):`;
-  const blocks = isStep(first) ? [intro, first, ...more] : [`${intro} ${first}`, ...more];
+  const blocks = markerOf(first) ? [intro, first, ...more] : [`${intro} ${first}`, ...more];
   const comment = blocks.flatMap((block) => {
-    const hang = isStep(block) ? '   ' : '';
+    const hang = ' '.repeat(markerOf(block).length);
     const lines = wrap(inLanguage(block, language), LINE_WIDTH - mark.length - hang.length).split('\n');
     return lines.map((line, index) => `${mark}${index > 0 ? hang : ''}${line}`);
   });
@@ -42,8 +42,9 @@ export function splitSteps(whole: string): { text: string; steps: string | undef
   return { text, steps };
 }
 
-function isStep(block: string): boolean {
-  return /^\d+\. /.test(block);
+/** What a list item begins with, such as `1. ` or `- `. Empty for a paragraph. */
+function markerOf(block: string): string {
+  return /^(\d+\.|-) /.exec(block)?.[0] ?? '';
 }
 
 /**
@@ -52,12 +53,16 @@ function isStep(block: string): boolean {
  * the conversion would be wrong, the text has both versions: `{throw noQuorum|raise _no_quorum}`.
  */
 export function inLanguage(text: string, language: Language): string {
-  const chosen = language === 'python' ? '$2' : '$1';
-  if (language === 'typescript') return text.replace(EITHER, chosen);
+  if (language === 'typescript') return chooseVersions(text, language);
   return text
     .split(/("[^"]*"|\{[^{}|]*\|[^{}|]*\})/)
-    .map((part, index) => (index % 2 === 1 ? part.replace(EITHER, chosen) : toPython(part)))
+    .map((part, index) => (index % 2 === 1 ? chooseVersions(part, language) : toPython(part)))
     .join('');
+}
+
+/** Keeps one language's side of each `{TypeScript|Python}`. */
+export function chooseVersions(text: string, language: Language): string {
+  return text.replace(EITHER, language === 'python' ? '$2' : '$1');
 }
 
 const EITHER = /\{([^{}|]*)\|([^{}|]*)\}/g;

@@ -24,9 +24,11 @@ export class Inbox {
    * @returns the reply; rejects with whatever `#handle` throws
    */
   async receive(message: Message): Promise<unknown> {
-    // TODO(session 1): Look the id up in #replies before you call #handle, and remember the reply. If two
-    // copies arrive at the same moment, what does each of them find there? Forget successful replies only
-    // through #forgetOldest, which you can call after you add an id.
+    // TODO(session 1): Call #handle only once for each id, and give every copy the same reply.
+    // - #replies holds the promise of each reply, not the reply itself.
+    // - A copy that arrives while #handle is still running waits for its reply.
+    // - If #handle throws, the id is forgotten, so a later copy gets another try.
+    // - Forget successful replies only through #forgetOldest, which you can call after you add an id.
     throw new Error('not implemented: receive');
   }
 

@@ -58,8 +58,10 @@ export async function sendWithRetry(
   timing: Timing,
   deadlineMs: number,
 ): Promise<{ reply: unknown; attempts: number }> {
-  // TODO(session 1): Try again after each NoAnswer, with a pause from backoffMs in between. Never wait past
-  // the deadline, either for a response or in a pause. If a pause would end after the deadline, give up at
-  // once. Measure time with performance.now(), because someone can set the wall clock back.
+  // TODO(session 1):
+  // - Try again after each NoAnswer, with a pause from backoffMs in between.
+  // - Never wait past the deadline, either for a response or in a pause.
+  // - If a pause would end after the deadline, give up at once.
+  // - Measure time with performance.now(), because someone can set the wall clock back.
   throw new Error('not implemented: send');
 }

@@ -70,10 +70,12 @@ export class Broker {
    */
   async complete(id: string, leaseId: string, result: unknown): Promise<Task> {
     const entry = this.#tasks.find(id);
-    // TODO(session 2): A worker that got no response reports again, so if the entry's completedBy is already
-    // this lease's id, change nothing. Otherwise, check the lease with requireLease, mark the task as
-    // completed, and keep its result. End the lease (delete entry.lease), keep its id in completedBy, and
-    // call changed. In both cases, wait for sync.
+    // TODO(session 2):
+    // - A worker that got no response reports again, so if the entry's completedBy is already this lease's
+    //   id, change nothing.
+    // - Otherwise, check the lease with requireLease, mark the task as completed, and keep its result. End
+    //   the lease (delete entry.lease), keep its id in completedBy, and call changed.
+    // - In both cases, wait for sync.
     throw new Error('not implemented: settle');
   }
 
@@ -86,9 +88,11 @@ export class Broker {
     const entry = this.#tasks.find(id);
     requireLease(entry, leaseId);
     const pause = backoffMs(entry.task.retries, this.#settings);
-    // TODO(session 2): Count the failure in the task's retries, keep its error, and use makePending to offer
-    // it again at nowMs() + pause. If it has failed more than maxRetries times, bury it instead. Then call
-    // changed and sync, as before.
+    // TODO(session 2):
+    // - Count the failure in the task's retries, keep its error, and use makePending to offer it again at
+    //   nowMs() + pause.
+    // - If it has failed more than maxRetries times, bury it instead.
+    // - Then call changed and sync, as before.
     throw new Error('not implemented: settle');
   }
 
@@ -99,9 +103,11 @@ export class Broker {
    * @param now epoch ms
    */
   expireLeases(now: number): void {
-    // TODO(session 2): For each of expiredEntries, count a failure and set the error to "lease expired n
-    // times", where n is the number of failures. Then make the task pending from now on, or bury it if it has
-    // failed more than maxRetries times. In both cases, call changed.
+    // TODO(session 2):
+    // - For each of expiredEntries, count a failure and set the error to "lease expired n times", where n
+    //   is the number of failures.
+    // - Then make the task pending from now on, or bury it if it has failed more than maxRetries times.
+    // - In both cases, call changed.
     throw new Error('not implemented: expire-leases');
   }
 

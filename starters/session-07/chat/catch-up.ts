@@ -18,9 +18,10 @@ export async function catchUp(
   readHistory: () => Promise<Excerpt>,
   sendHistory: (history: Excerpt) => Promise<void>,
 ): Promise<void> {
-  // TODO(session 7): The client gets the history, and then every later message exactly once, although a
-  // message can arrive at any moment, even between two lines of your code. Afterward, nothing is held back
-  // anymore, even if the history couldn't be read. Helpers: connection.hold keeps new messages back, and
-  // connection.release sends those that weren't in the history.
+  // TODO(session 7): The client gets the history, and then every later message exactly once.
+  // - A new message can arrive at any moment, even between two lines of your code.
+  // - Afterward, no messages are held back, even if the history couldn't be read.
+  // Helpers: connection.hold keeps new messages back, and connection.release sends those that weren't in the
+  // history.
   throw new Error('not implemented: catch-up');
 }

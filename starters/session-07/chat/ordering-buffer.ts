@@ -27,9 +27,11 @@ export class OrderingBuffer {
    * is missing
    */
   accept(message: ChatMessage): ChatMessage[] {
-    // TODO(session 7): Messages arrive in any order, and some arrive twice. Each comes out exactly once, in
-    // the order of its sequenceNumber, and as early as possible. #last is the number of the last one that
-    // came out, and #held has only those that are still waiting.
+    // TODO(session 7): Messages arrive in any order, and some arrive twice.
+    // - Each is returned exactly once, in the order of its sequenceNumber.
+    // - Each is returned as soon as all earlier ones have arrived.
+    // - #last is the number of the last one that was returned.
+    // - #held has only those that are still waiting.
     throw new Error('not implemented: ordering-buffer');
   }
 }

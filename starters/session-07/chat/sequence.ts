@@ -9,8 +9,10 @@ import type { NumberedRoom } from './numbered-room.ts';
  * @throws whatever `room.sync` throws if the message can't be written
  */
 export async function sequence(room: NumberedRoom, draft: Draft, timestamp: number): Promise<ChatMessage> {
-  // TODO(session 7): A room's numbers have no gaps and no duplicates, even if many drafts arrive at once. A
-  // repeated draft gets its first message back. No caller gets a message that a crash could still undo.
+  // TODO(session 7):
+  // - A room's numbers have no gaps and no duplicates, even if many drafts arrive at once.
+  // - A repeated draft gets the message that it got the first time.
+  // - A caller gets its message only once that's on disk.
   // Helpers: newMessage, and room has append, find, lastNumber, and sync.
   throw new Error('not implemented: sequence');
 }

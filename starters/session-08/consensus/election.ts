@@ -12,9 +12,12 @@ import type { RaftNode } from './state.ts';
  * @param term no earlier than the node's own
  */
 export function becomeFollower(node: RaftNode, term: number, effects: Effects): void {
-  // TODO(session 8): Afterward, the node is a follower in term, and knows no leader. It has one vote in each
-  // term, and never gets a second one, even after a crash. Helper: effects.persist puts the term and the vote
-  // on disk before any message leaves.
+  // TODO(session 8):
+  // - Afterward, the node is a follower, its currentTerm is term, and it knows no leader.
+  // - In a later term, it hasn't voted yet.
+  // - In the same term, it never gets a second vote.
+  // - A crash can't make it forget its term or its vote.
+  // If you set the flag effects.persist, the term and the vote are saved before any message leaves.
   throw new Error('not implemented: become-follower');
 }
 
@@ -23,10 +26,13 @@ export function becomeFollower(node: RaftNode, term: number, effects: Effects): 
  * 5.2)
  */
 export function onElectionTimeout(node: RaftNode, effects: Effects): void {
-  // TODO(session 8): Afterward, the node is a candidate in the next term, and knows no leader. Its only vote
-  // so far is its own (votedFor, votes), and a crash can't make it forget that. Every peer gets a
-  // RequestVote, and if this election fails, there will be another. Helpers: lastIndex and lastTerm, and
-  // effects has send, persist, and resetElectionTimer.
+  // TODO(session 8):
+  // - Afterward, the node is a candidate in the next term, and knows no leader.
+  // - Its only vote so far is its own, in votedFor and in votes.
+  // - A crash can't make it forget the new term or that vote.
+  // - Every peer gets a RequestVote.
+  // - If this election fails, there will be another.
+  // Helpers: lastIndex and lastTerm. effects has the list send, and the flags persist and resetElectionTimer.
   throw new Error('not implemented: election-timeout');
 }
 
@@ -42,10 +48,12 @@ export function onRequestVote(
   { from, term, data }: Message<RequestVote>,
   effects: Effects,
 ): RequestVoteResponse {
-  // TODO(session 8): A candidate gets the vote unless its term is over, its log is behind, or a yes could
-  // give this term two leaders. A request can arrive twice, and the node can crash right after it responds. A
-  // yes gives the candidate a full election timeout to win, and a no changes nothing. Helpers: lastIndex and
-  // lastTerm, and effects has persist and resetElectionTimer.
+  // TODO(session 8): The response says voteGranted only if all of this is true:
+  // - The candidate's term isn't earlier than this node's.
+  // - This node hasn't voted for a different candidate in this term. The same one can ask twice.
+  // - The candidate's log isn't behind this node's.
+  // A yes survives a crash, and gives the candidate a full election timeout to win. A no changes nothing.
+  // Helpers: lastIndex and lastTerm. effects has the flags persist and resetElectionTimer.
   throw new Error('not implemented: request-vote');
 }
 
@@ -56,7 +64,10 @@ export function onRequestVoteResponse(
   effects: Effects,
 ): void {
   // TODO(session 8): A candidate becomes the leader as soon as a majority of all nodes have said yes in its
-  // current election, and node.votes has those that have so far. A response can be a no, arrive twice, or
-  // arrive when that election is over, and then it changes nothing. Helpers: hasMajority and becomeLeader.
+  // current election.
+  // - node.votes has the nodes that have said yes so far.
+  // - A no changes nothing, and neither does a second yes from the same node.
+  // - A response changes nothing if its election is over.
+  // Helpers: hasMajority and becomeLeader.
   throw new Error('not implemented: count-votes');
 }

@@ -10,8 +10,9 @@ import type { RaftNode } from './state.ts';
  * leader might still replace it. (Raft paper, section 5.4.2 and figure 8)
  */
 export function advanceCommitIndex(node: RaftNode): void {
-  // TODO(session 9): Afterward, commitIndex is as high as Raft's commit rule allows, so no later leader can
-  // replace an entry up to there. node.matchIndex says what each peer has, and the leader has its whole log.
+  // TODO(session 9): Afterward, commitIndex is as high as Raft's commit rule allows.
+  // - node.matchIndex says how much of the log each peer has.
+  // - The leader counts, too, and it has the whole log.
   // Helpers: lastIndex, termAt, and hasMajority.
   throw new Error('not implemented: advance-commit-index');
 }

@@ -18,15 +18,19 @@ export function onAppendEntries(
   { from, term, data }: Message<AppendEntries>,
   effects: Effects,
 ): AppendEntriesResponse {
-  // TODO(session 9): A leader whose term is over is refused, and changes nothing. Any other is followed, even
-  // if its entries don't fit.
-  // They fit if both logs agree on the entry before them. If they don't, the log and commitIndex stay as they
-  // are, and the refusal says where to try next.
-  // After a success, the log has all of the message's entries, even after a crash. The message might be an
-  // old one, so the log loses entries only from the first contradiction on. The response's matchIndex is as
-  // far as this message proves that the logs match. commitIndex covers all that the leader has committed of
-  // that part, and never goes down.
-  // Helpers: followLeader, termAt, cutFrom, conflictIndex, and effects.persist.
+  // TODO(session 9):
+  // - A leader from an earlier term is refused, and nothing changes.
+  // - The node follows any other sender, even if it refuses the entries.
+  // - The entries fit if both logs agree on the entry right before them.
+  // - If they don't fit, the log and commitIndex stay as they are, and the refusal says where to try next.
+  // If they fit:
+  // - The log has all of them, even after a crash.
+  // - The log loses entries only from the first conflict on, because the message might be an old one.
+  // - The response's matchIndex is where the message ends, even if this log is longer.
+  // - commitIndex catches up with leaderCommit, but only as far as that matchIndex.
+  // - commitIndex never goes down.
+  // Helpers: followLeader, termAt, cutFrom, and conflictIndex. If you set the flag effects.persist, the log
+  // is saved before the response leaves.
   throw new Error('not implemented: append-entries');
 }
 
@@ -42,15 +46,18 @@ export function onAppendEntriesResponse(
   { from, term, data }: Message<AppendEntriesResponse>,
   effects: Effects,
 ): void {
-  // TODO(session 9): Responses can arrive late, twice, or out of order. A response matters only if this node
-  // leads in the response's term.
-  // The peer's matchIndex is the most that it has ever confirmed in this term. After a success, its nextIndex
-  // comes right after that, and whatever can be committed now is.
-  // After a refusal, nextIndex is earlier than in the refused request: at conflictIndex, if the peer names
-  // one, but never in the part that's known to match. If it has already gone back since that request, the
-  // refusal is old, and doesn't matter.
-  // After a response that matters, a peer that's still missing entries gets them at once, and any other gets
-  // no message.
+  // TODO(session 9): Responses can arrive late, twice, or out of order. Ignore a response unless this node
+  // leads in its term.
+  // After a success:
+  // - The peer's matchIndex is the highest index that it has confirmed in this term.
+  // - Its nextIndex is the index right after that.
+  // - The leader commits any entries that it now can.
+  // After a refusal:
+  // - The refusal is ignored if nextIndex has already gone back since that request was sent.
+  // - Otherwise, nextIndex goes back by at least one: to conflictIndex, if the peer names one.
+  // - Even then, nextIndex stays above matchIndex.
+  // Unless the response is ignored, a peer that's still missing entries gets them at once. No other message
+  // is sent.
   // Helpers: advanceCommitIndex, sendAppendEntries, and lastIndex.
   throw new Error('not implemented: append-entries-response');
 }

@@ -9,10 +9,14 @@ import type { RaftNode } from './state.ts';
  * the meantime. (Ongaro's thesis, section 6.4: ReadIndex)
  */
 export function linearizableRead(node: RaftNode, id: number, effects: Effects): void {
-  // TODO(session 10): On a leader, the read ends up waiting in node.reads. Its readIndex covers everything
-  // that's committed, even if this leader is too new to know how much that is (node.firstIndexOfTerm). Its
-  // round is one that no peer can have responded to yet, and all peers are asked. Any other node refuses the
-  // read, in effects.reads. Helper: sendToAll sends requests that belong to node.round.
+  // TODO(session 10): A node that doesn't lead refuses the read, in effects.reads. On a leader:
+  // - The read waits in node.reads, until confirmReads confirms it.
+  // - Its readIndex covers everything that's committed.
+  // - A new leader's commitIndex can be behind, but all that earlier leaders committed comes before
+  //   node.firstIndexOfTerm.
+  // - Its round is a new one, so that responses to earlier requests can't confirm it.
+  // - Every peer gets a request in that round.
+  // Helper: sendToAll sends every peer a request that belongs to node.round.
   throw new Error('not implemented: linearizable-read');
 }
 
@@ -21,9 +25,11 @@ export function linearizableRead(node: RaftNode, id: number, effects: Effects): 
  * refused moves from `node.reads` to `effects.reads`, which may already have others.
  */
 export function confirmReads(node: RaftNode, effects: Effects): void {
-  // TODO(session 10): A read is confirmed as soon as it can't be stale: a majority of all nodes have followed
-  // this leader since the read arrived, and the state machine has all that the read must see. Until then it
-  // waits, unless this node no longer leads, which means that it's refused. Helpers: hasMajority,
-  // node.answeredRound, and node.lastApplied.
+  // TODO(session 10): If this node no longer leads, every waiting read is refused. Otherwise, a read waits
+  // until both of these are true, and then it's confirmed:
+  // - A majority of all nodes have followed this leader since the read arrived.
+  // - The state machine has applied everything that the read must see.
+  // Helper: hasMajority. node.answeredRound has each peer's latest round, and node.lastApplied says how much
+  // is applied.
   if (node.reads.length > 0) throw new Error('not implemented: confirm-reads');
 }

@@ -44,9 +44,11 @@ export class StateMachine {
   apply({ index, command }: LogEntry): Outcome | null {
     if (command === null) return null;
     // TODO(session 10): A client numbers its requests in increasing order, and each takes effect at most
-    // once. Repeating the latest one gives its original outcome, whatever that was. An older one gives the
-    // result "stale_request", with what the key holds. A command without "clientId" and "requestId" takes
-    // effect every time. Helpers: execute, get, and #sessions.
+    // once.
+    // - A repeat of the client's latest request gets the original outcome, whatever that was.
+    // - An older request gets the result "stale_request", with what the key holds.
+    // - A command without "clientId" and "requestId" takes effect every time.
+    // Helpers: execute and get. #sessions is where you remember each client's latest request.
     throw new Error('not implemented: apply-once');
   }
 
@@ -56,10 +58,12 @@ export class StateMachine {
    * @param version the index of its log entry
    */
   execute({ op = 'put', key, value, expected }: Command, version: number): Outcome {
-    // TODO(session 10): put and delete write no matter what the key holds. cas writes only if the key holds
-    // the expected value, and an expected null means that the key must not exist. append adds to a text,
-    // starting with an empty one if the key doesn't exist. If a command doesn't fit, change nothing: the
-    // result is "mismatch", with what the key holds.
+    // TODO(session 10):
+    // - put and delete write no matter what the key holds.
+    // - cas writes only if the key holds the expected value, and an expected null means that the key must
+    //   not exist.
+    // - append adds to a text, starting with an empty one if the key doesn't exist.
+    // - If a command doesn't fit, change nothing: the result is "mismatch", with what the key holds.
     throw new Error('not implemented: execute');
   }
 

@@ -248,6 +248,18 @@ describe('stubs', () => {
     ]);
   });
 
+  it('give each item of a list its own line', () => {
+    const text = `Goal:\n\n- One.\n- ${'word '.repeat(25).trim()}.\n\nHelper: \`termAt\`.`;
+    expect(stubLines({ session: 9, id: 'one', text, code: ['pass'], indent: '' }, 'python')).toEqual([
+      '# TODO(session 9): Goal:',
+      '# - One.',
+      `# - ${'word '.repeat(21).trim()}`,
+      `#   ${'word '.repeat(4).trim()}.`,
+      '# Helper: term_at.',
+      'pass',
+    ]);
+  });
+
   it('have a text for each gap', () => {
     const texts = readExerciseTexts('# To write\n\n## one\n\nFirst.\n\n---\n\nSecond.\n\n## two\n\nThird.\n');
     expect(texts).toEqual(

@@ -42,7 +42,7 @@ test("in the terminal, a task follows what explains it, in the reader's language
   const text = await terminalPage('data-store/05-cap-theorem.md', reader);
   expect(text).toMatch(/^### Refuse\n/);
   expect(text.match(/Now write `\w+`/g)).toEqual(['Now write `write`']);
-  expect(text).toMatch(/and `_unconfirmed`.*`python\/store\/partitioned\/coordinator\.py`[^\n]*$/s);
+  expect(text).toMatch(/> - The error `_unconfirmed`.*`python\/store\/partitioned\/coordinator\.py`[^\n]*$/s);
 });
 
 test.each(LANGUAGES)("in %s, what dsc asks for leads through the book's tasks", async (language) => {

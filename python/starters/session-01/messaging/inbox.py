@@ -28,9 +28,11 @@ class Inbox:
         Returns:
             The reply. Raises whatever `_handle` raises.
         """
-        # TODO(session 1): Look the id up in _replies before you call _handle, and remember the reply. If two
-        # copies arrive at the same moment, what does each of them find there? Forget successful replies only
-        # through _forget_oldest, which you can call after you add an id.
+        # TODO(session 1): Call _handle only once for each id, and give every copy the same reply.
+        # - _replies holds a task (asyncio.create_task) for each reply, not the reply itself.
+        # - A copy that arrives while _handle is still running waits for its reply.
+        # - If _handle raises, the id is forgotten, so a later copy gets another try.
+        # - Forget successful replies only through _forget_oldest, which you can call after you add an id.
         raise NotImplementedError("not implemented: receive")
 
     def _forget_oldest(self) -> None:

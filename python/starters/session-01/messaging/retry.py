@@ -67,7 +67,9 @@ async def send_with_retry(
         DeadlinePassed: There's no time left for another attempt.
         Exception: Anything that `attempt` raises except NoAnswer.
     """
-    # TODO(session 1): Try again after each NoAnswer, with a pause from backoff_ms in between. Never wait past
-    # the deadline, either for a response or in a pause. If a pause would end after the deadline, give up at
-    # once. Measure time with time.monotonic(), because someone can set the wall clock back.
+    # TODO(session 1):
+    # - Try again after each NoAnswer, with a pause from backoff_ms in between.
+    # - Never wait past the deadline, either for a response or in a pause.
+    # - If a pause would end after the deadline, give up at once.
+    # - Measure time with time.monotonic(), because someone can set the wall clock back.
     raise NotImplementedError("not implemented: send")

@@ -74,10 +74,12 @@ class Broker:
             HttpError: 404 `not_found`, 409 `lease_lost` if this lease no longer holds the task.
         """
         entry = self._tasks.find(id)
-        # TODO(session 2): A worker that got no response reports again, so if the entry's completed_by is
-        # already this lease's id, change nothing. Otherwise, check the lease with require_lease, mark the
-        # task as completed, and keep its result. End the lease (entry.lease = None), keep its id in
-        # completed_by, and call changed. In both cases, wait for sync.
+        # TODO(session 2):
+        # - A worker that got no response reports again, so if the entry's completed_by is already this
+        #   lease's id, change nothing.
+        # - Otherwise, check the lease with require_lease, mark the task as completed, and keep its result.
+        #   End the lease (entry.lease = None), keep its id in completed_by, and call changed.
+        # - In both cases, wait for sync.
         raise NotImplementedError("not implemented: settle")
 
     async def fail(self, id: str, lease_id: str, error: str) -> Task:
@@ -89,9 +91,11 @@ class Broker:
         entry = self._tasks.find(id)
         require_lease(entry, lease_id)
         pause = backoff_ms(entry.task.retries, self._settings)
-        # TODO(session 2): Count the failure in the task's retries, keep its error, and use make_pending to
-        # offer it again at now_ms() + pause. If it has failed more than max_retries times, bury it instead.
-        # Then call changed and sync, as before.
+        # TODO(session 2):
+        # - Count the failure in the task's retries, keep its error, and use make_pending to offer it again
+        #   at now_ms() + pause.
+        # - If it has failed more than max_retries times, bury it instead.
+        # - Then call changed and sync, as before.
         raise NotImplementedError("not implemented: settle")
 
     def expire_leases(self, now: float) -> None:
@@ -101,9 +105,11 @@ class Broker:
         Args:
             now: Epoch ms.
         """
-        # TODO(session 2): For each of expired_entries, count a failure and set the error to "lease expired n
-        # times", where n is the number of failures. Then make the task pending from now on, or bury it if it
-        # has failed more than max_retries times. In both cases, call changed.
+        # TODO(session 2):
+        # - For each of expired_entries, count a failure and set the error to "lease expired n times", where
+        #   n is the number of failures.
+        # - Then make the task pending from now on, or bury it if it has failed more than max_retries times.
+        # - In both cases, call changed.
         raise NotImplementedError("not implemented: expire-leases")
 
     async def lease_within(self, worker: str, wait_ms: float, gone: Callable[[], bool]) -> Grant | None:

@@ -23,8 +23,9 @@ async def catch_up(
     Raises:
         Exception: Whatever `read_history` raises. The caller then undoes the join.
     """
-    # TODO(session 7): The client gets the history, and then every later message exactly once, although a
-    # message can arrive at any moment, even between two lines of your code. Afterward, nothing is held back
-    # anymore, even if the history couldn't be read. Helpers: connection.hold keeps new messages back, and
-    # connection.release sends those that weren't in the history.
+    # TODO(session 7): The client gets the history, and then every later message exactly once.
+    # - A new message can arrive at any moment, even between two lines of your code.
+    # - Afterward, no messages are held back, even if the history couldn't be read.
+    # Helpers: connection.hold keeps new messages back, and connection.release sends those that weren't in the
+    # history.
     raise NotImplementedError("not implemented: catch-up")

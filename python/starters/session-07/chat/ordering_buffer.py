@@ -29,7 +29,9 @@ class OrderingBuffer:
             The messages that are next in line, in order; none if this one isn't new, or if an earlier one is
             missing.
         """
-        # TODO(session 7): Messages arrive in any order, and some arrive twice. Each comes out exactly once,
-        # in the order of its sequence_number, and as early as possible. _last is the number of the last one
-        # that came out, and _held has only those that are still waiting.
+        # TODO(session 7): Messages arrive in any order, and some arrive twice.
+        # - Each is returned exactly once, in the order of its sequence_number.
+        # - Each is returned as soon as all earlier ones have arrived.
+        # - _last is the number of the last one that was returned.
+        # - _held has only those that are still waiting.
         raise NotImplementedError("not implemented: ordering-buffer")

@@ -14,7 +14,9 @@ async def sequence(room: NumberedRoom, draft: Draft, timestamp: int) -> ChatMess
     Raises:
         OSError: From `room.sync`, if the message can't be written.
     """
-    # TODO(session 7): A room's numbers have no gaps and no duplicates, even if many drafts arrive at once. A
-    # repeated draft gets its first message back. No caller gets a message that a crash could still undo.
+    # TODO(session 7):
+    # - A room's numbers have no gaps and no duplicates, even if many drafts arrive at once.
+    # - A repeated draft gets the message that it got the first time.
+    # - A caller gets its message only once that's on disk.
     # Helpers: new_message, and room has append, find, last_number, and sync.
     raise NotImplementedError("not implemented: sequence")

@@ -13,9 +13,12 @@ def become_follower(node: RaftNode, term: int, effects: Effects) -> None:
     Args:
         term: No earlier than the node's own.
     """
-    # TODO(session 8): Afterward, the node is a follower in term, and knows no leader. It has one vote in each
-    # term, and never gets a second one, even after a crash. Helper: effects.persist puts the term and the
-    # vote on disk before any message leaves.
+    # TODO(session 8):
+    # - Afterward, the node is a follower, its current_term is term, and it knows no leader.
+    # - In a later term, it hasn't voted yet.
+    # - In the same term, it never gets a second vote.
+    # - A crash can't make it forget its term or its vote.
+    # If you set the flag effects.persist, the term and the vote are saved before any message leaves.
     raise NotImplementedError("not implemented: become-follower")
 
 
@@ -23,10 +26,14 @@ def on_election_timeout(node: RaftNode, effects: Effects) -> None:
     """The node hasn't heard from a leader in time, so it starts an election in a new term. (Raft paper,
     section 5.2)
     """
-    # TODO(session 8): Afterward, the node is a candidate in the next term, and knows no leader. Its only vote
-    # so far is its own (voted_for, votes), and a crash can't make it forget that. Every peer gets a
-    # RequestVote, and if this election fails, there will be another. Helpers: last_index and last_term, and
-    # effects has send, persist, and reset_election_timer.
+    # TODO(session 8):
+    # - Afterward, the node is a candidate in the next term, and knows no leader.
+    # - Its only vote so far is its own, in voted_for and in votes.
+    # - A crash can't make it forget the new term or that vote.
+    # - Every peer gets a RequestVote.
+    # - If this election fails, there will be another.
+    # Helpers: last_index and last_term. effects has the list send, and the flags persist and
+    # reset_election_timer.
     raise NotImplementedError("not implemented: election-timeout")
 
 
@@ -38,16 +45,21 @@ def on_request_vote(node: RaftNode, message: Message[RequestVote], effects: Effe
     Args:
         message: Its term is never later than the node's own.
     """
-    # TODO(session 8): A candidate gets the vote unless its term is over, its log is behind, or a yes could
-    # give this term two leaders. A request can arrive twice, and the node can crash right after it responds.
-    # A yes gives the candidate a full election timeout to win, and a no changes nothing. Helpers: last_index
-    # and last_term, and effects has persist and reset_election_timer.
+    # TODO(session 8): The response says vote_granted only if all of this is true:
+    # - The candidate's term isn't earlier than this node's.
+    # - This node hasn't voted for a different candidate in this term. The same one can ask twice.
+    # - The candidate's log isn't behind this node's.
+    # A yes survives a crash, and gives the candidate a full election timeout to win. A no changes nothing.
+    # Helpers: last_index and last_term. effects has the flags persist and reset_election_timer.
     raise NotImplementedError("not implemented: request-vote")
 
 
 def on_request_vote_response(node: RaftNode, message: Message[RequestVoteResponse], effects: Effects) -> None:
     """A response to a RequestVote. With votes from a majority of all nodes, the candidate leads."""
     # TODO(session 8): A candidate becomes the leader as soon as a majority of all nodes have said yes in its
-    # current election, and node.votes has those that have so far. A response can be a no, arrive twice, or
-    # arrive when that election is over, and then it changes nothing. Helpers: has_majority and become_leader.
+    # current election.
+    # - node.votes has the nodes that have said yes so far.
+    # - A no changes nothing, and neither does a second yes from the same node.
+    # - A response changes nothing if its election is over.
+    # Helpers: has_majority and become_leader.
     raise NotImplementedError("not implemented: count-votes")

@@ -10,7 +10,8 @@ def advance_commit_index(node: RaftNode) -> None:
     entries before it are committed with it. An entry from an earlier term isn't safe just because a
     majority has it: a later leader might still replace it. (Raft paper, section 5.4.2 and figure 8)
     """
-    # TODO(session 9): Afterward, commit_index is as high as Raft's commit rule allows, so no later leader can
-    # replace an entry up to there. node.match_index says what each peer has, and the leader has its whole
-    # log. Helpers: last_index, term_at, and has_majority.
+    # TODO(session 9): Afterward, commit_index is as high as Raft's commit rule allows.
+    # - node.match_index says how much of the log each peer has.
+    # - The leader counts, too, and it has the whole log.
+    # Helpers: last_index, term_at, and has_majority.
     raise NotImplementedError("not implemented: advance-commit-index")

@@ -19,15 +19,20 @@ def on_append_entries(
     Returns:
         After a success, `match_index` says how far the two logs match. After a refusal, it's 0.
     """
-    # TODO(session 9): A leader whose term is over is refused, and changes nothing. Any other is followed,
-    # even if its entries don't fit.
-    # They fit if both logs agree on the entry before them. If they don't, the log and commit_index stay as
-    # they are, and the refusal says where to try next.
-    # After a success, the log has all of the message's entries, even after a crash. The message might be an
-    # old one, so the log loses entries only from the first contradiction on. The response's match_index is as
-    # far as this message proves that the logs match. commit_index covers all that the leader has committed of
-    # that part, and never goes down.
-    # Helpers: follow_leader, term_at, cut_from, conflict_index, and effects.persist.
+    # TODO(session 9):
+    # - A leader from an earlier term is refused, and nothing changes.
+    # - The node follows any other sender, even if it refuses the entries.
+    # - The entries fit if both logs agree on the entry right before them.
+    # - If they don't fit, the log and commit_index stay as they are, and the refusal says where to try
+    #   next.
+    # If they fit:
+    # - The log has all of them, even after a crash.
+    # - The log loses entries only from the first conflict on, because the message might be an old one.
+    # - The response's match_index is where the message ends, even if this log is longer.
+    # - commit_index catches up with leader_commit, but only as far as that match_index.
+    # - commit_index never goes down.
+    # Helpers: follow_leader, term_at, cut_from, and conflict_index. If you set the flag effects.persist, the
+    # log is saved before the response leaves.
     raise NotImplementedError("not implemented: append-entries")
 
 
@@ -43,14 +48,17 @@ def on_append_entries_response(
     Args:
         sent: The request that the peer has responded to; this log may have grown since then.
     """
-    # TODO(session 9): Responses can arrive late, twice, or out of order. A response matters only if this node
-    # leads in the response's term.
-    # The peer's match_index is the most that it has ever confirmed in this term. After a success, its
-    # next_index comes right after that, and whatever can be committed now is.
-    # After a refusal, next_index is earlier than in the refused request: at conflict_index, if the peer names
-    # one, but never in the part that's known to match. If it has already gone back since that request, the
-    # refusal is old, and doesn't matter.
-    # After a response that matters, a peer that's still missing entries gets them at once, and any other gets
-    # no message.
+    # TODO(session 9): Responses can arrive late, twice, or out of order. Ignore a response unless this node
+    # leads in its term.
+    # After a success:
+    # - The peer's match_index is the highest index that it has confirmed in this term.
+    # - Its next_index is the index right after that.
+    # - The leader commits any entries that it now can.
+    # After a refusal:
+    # - The refusal is ignored if next_index has already gone back since that request was sent.
+    # - Otherwise, next_index goes back by at least one: to conflict_index, if the peer names one.
+    # - Even then, next_index stays above match_index.
+    # Unless the response is ignored, a peer that's still missing entries gets them at once. No other message
+    # is sent.
     # Helpers: advance_commit_index, send_append_entries, and last_index.
     raise NotImplementedError("not implemented: append-entries-response")

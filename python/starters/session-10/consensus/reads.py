@@ -9,10 +9,14 @@ def linearizable_read(node: RaftNode, id: int, effects: Effects) -> None:
     acknowledged. For that, the leader must know two things: how far to apply the log, and that no
     other node has been elected in the meantime. (Ongaro's thesis, section 6.4: ReadIndex)
     """
-    # TODO(session 10): On a leader, the read ends up waiting in node.reads. Its read_index covers everything
-    # that's committed, even if this leader is too new to know how much that is (node.first_index_of_term).
-    # Its round is one that no peer can have responded to yet, and all peers are asked. Any other node refuses
-    # the read, in effects.reads. Helper: send_to_all sends requests that belong to node.round.
+    # TODO(session 10): A node that doesn't lead refuses the read, in effects.reads. On a leader:
+    # - The read waits in node.reads, until confirm_reads confirms it.
+    # - Its read_index covers everything that's committed.
+    # - A new leader's commit_index can be behind, but all that earlier leaders committed comes before
+    #   node.first_index_of_term.
+    # - Its round is a new one, so that responses to earlier requests can't confirm it.
+    # - Every peer gets a request in that round.
+    # Helper: send_to_all sends every peer a request that belongs to node.round.
     raise NotImplementedError("not implemented: linearizable-read")
 
 
@@ -20,9 +24,11 @@ def confirm_reads(node: RaftNode, effects: Effects) -> None:
     """Serves the reads that are now certain to be up to date. Called after every step. A read that's confirmed or
     refused moves from `node.reads` to `effects.reads`, which may already have others.
     """
-    # TODO(session 10): A read is confirmed as soon as it can't be stale: a majority of all nodes have
-    # followed this leader since the read arrived, and the state machine has all that the read must see. Until
-    # then it waits, unless this node no longer leads, which means that it's refused. Helpers: has_majority,
-    # node.answered_round, and node.last_applied.
+    # TODO(session 10): If this node no longer leads, every waiting read is refused. Otherwise, a read waits
+    # until both of these are true, and then it's confirmed:
+    # - A majority of all nodes have followed this leader since the read arrived.
+    # - The state machine has applied everything that the read must see.
+    # Helper: has_majority. node.answered_round has each peer's latest round, and node.last_applied says how
+    # much is applied.
     if node.reads:
         raise NotImplementedError("not implemented: confirm-reads")

@@ -53,19 +53,23 @@ class StateMachine:
         if command is None:
             return None
         # TODO(session 10): A client numbers its requests in increasing order, and each takes effect at most
-        # once. Repeating the latest one gives its original outcome, whatever that was. An older one gives the
-        # result "stale_request", with what the key holds. A command without "clientId" and "requestId" takes
-        # effect every time. Helpers: execute, get, and _sessions.
+        # once.
+        # - A repeat of the client's latest request gets the original outcome, whatever that was.
+        # - An older request gets the result "stale_request", with what the key holds.
+        # - A command without "clientId" and "requestId" takes effect every time.
+        # Helpers: execute and get. _sessions is where you remember each client's latest request.
         raise NotImplementedError("not implemented: apply-once")
 
     def execute(self, command: Command, version: int) -> Outcome:
         """Carries out a command, which is a put if it has no "op". `same_json` decides whether two values are equal,
         and only a text can be appended to. `version` is the index of its log entry.
         """
-        # TODO(session 10): put and delete write no matter what the key holds. cas writes only if the key
-        # holds the expected value, and an expected None means that the key must not exist. append adds to a
-        # text, starting with an empty one if the key doesn't exist. If a command doesn't fit, change nothing:
-        # the result is "mismatch", with what the key holds.
+        # TODO(session 10):
+        # - put and delete write no matter what the key holds.
+        # - cas writes only if the key holds the expected value, and an expected None means that the key
+        #   must not exist.
+        # - append adds to a text, starting with an empty one if the key doesn't exist.
+        # - If a command doesn't fit, change nothing: the result is "mismatch", with what the key holds.
         raise NotImplementedError("not implemented: execute")
 
     def _write(self, key: str, held: Held) -> Outcome:

@@ -78,10 +78,11 @@ export class Coordinator implements Core {
    */
   async write(key: string, change: Change): Promise<Entry> {
     const replies = await this.#askOwners(key);
-    // TODO(session 3): A write succeeds only if enough owners for the mode have confirmed it. If too few
-    // responded in the first place, no owner gets it. An error must tell the truth: noQuorum promises that
-    // nothing happened, and unconfirmed means "maybe". Helpers: canServe, #nextEntry, and #tellOwners, which
-    // returns how many confirmed.
+    // TODO(session 3): A write succeeds only if enough owners for the mode have confirmed it.
+    // - If too few owners responded in replies, none of them gets the write.
+    // - The error noQuorum promises the client that nothing happened.
+    // - The error unconfirmed says that the write may have happened.
+    // Helpers: canServe, #nextEntry, and #tellOwners, which returns how many confirmed.
     if (replies.owners.length > 1) throw new Error('not implemented: can-serve');
     const entry = this.#nextEntry(key, change, replies);
     await this.#tellOwners(entry, replies);

@@ -21,8 +21,11 @@ export interface LogPart {
  * @returns whether the entries are now in this node's log, and on disk, even if they were here already
  */
 export async function takeOver(log: ReplicationLog, currentTerm: number, part: LogPart): Promise<boolean> {
-  // TODO(session 4): The log accepts entries only from a leader whose term isn't over, and only if both logs
-  // agree on the entry before them. A refusal changes nothing, and a yes must survive a power failure.
+  // TODO(session 4): Accept the leader's entries, or refuse them.
+  // - A leader from an earlier term is refused.
+  // - The entries are refused unless both logs agree on the entry right before them.
+  // - A refusal changes nothing.
+  // - Accepted entries survive a power failure.
   // Helpers: log has termAt, merge, and sync.
   throw new Error('not implemented: take-over');
 }

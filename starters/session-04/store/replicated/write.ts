@@ -26,9 +26,12 @@ export async function write(
   change: Change,
   isSafe: (index: number) => Promise<boolean>,
 ): Promise<ReplicationLogEntry> {
-  // TODO(session 4): When this returns, the change is in the leader's log and on its disk, the followers have
-  // been sent it, and isSafe has agreed. If it doesn't agree, the client learns that the write may be lost.
-  // Helpers: leadership has append, store, and sendToFollowers, and mayBeLost makes the error.
+  // TODO(session 4): When this returns, the write is safe:
+  // - The change is in the leader's log, and on its disk.
+  // - It has been sent to the followers.
+  // - isSafe has returned true for its entry.
+  // If isSafe returns false, the client gets the error from mayBeLost.
+  // Helpers: leadership has append, store, and sendToFollowers.
   throw new Error('not implemented: write');
 }
 

@@ -48,8 +48,9 @@ export class Reads {
   /** Nothing older than what this client wrote or read. Waits a while for this node to catch up. */
   async session(key: string, token: number): Promise<Held | undefined> {
     // TODO(session 5): The client has seen the log up to the index token, and must never get anything older.
-    // This node serves the read if it gets that far within this.#settings.sessionWaitMs. Returning undefined
-    // leaves the read to the leader. Helper: this.#keyValues.applied.reaches.
+    // - This node serves the read if it has applied that much within this.#settings.sessionWaitMs.
+    // - Otherwise, it returns undefined, which leaves the read to the leader.
+    // Helper: this.#keyValues.applied.reaches waits for an index, and returns whether it came in time.
     throw new Error('not implemented: weak-reads');
   }
 
@@ -71,10 +72,13 @@ export class Reads {
    * What the leader found out before the read arrived proves nothing.
    */
   async strong(key: string): Promise<Held | undefined> {
-    // TODO(session 5): The value includes every write that any leader acknowledged before the read arrived,
-    // even if this leader is brand new, or has been replaced without noticing. A leader that can't be sure
-    // throws noQuorum, and any other node returns undefined. Helpers: this.#leadership() is undefined unless
-    // this node thinks that it leads, and has confirm and isReady.
+    // TODO(session 5): The value includes every write that any leader acknowledged before the read arrived.
+    // - A node that doesn't lead returns undefined.
+    // - A new leader might not know yet what earlier leaders acknowledged.
+    // - A leader might have been replaced without noticing.
+    // - A leader that can't rule out both throws noQuorum(message).
+    // Helpers: this.#leadership() returns this node's leadership, or undefined if it doesn't lead. A
+    // leadership has the async methods confirm and isReady, which return true or false.
     throw new Error('not implemented: strong-read');
   }
 }

@@ -83,10 +83,11 @@ class Coordinator:
                 the write; 504 `timeout` if too few confirmed it, in which case those that got it keep it.
         """
         replies = await self._ask_owners(key)
-        # TODO(session 3): A write succeeds only if enough owners for the mode have confirmed it. If too few
-        # responded in the first place, no owner gets it. An error must tell the truth: _no_quorum promises
-        # that nothing happened, and _unconfirmed means "maybe". Helpers: can_serve, _next_entry, and
-        # _tell_owners, which returns how many confirmed.
+        # TODO(session 3): A write succeeds only if enough owners for the mode have confirmed it.
+        # - If too few owners responded in replies, none of them gets the write.
+        # - The error _no_quorum promises the client that nothing happened.
+        # - The error _unconfirmed says that the write may have happened.
+        # Helpers: can_serve, _next_entry, and _tell_owners, which returns how many confirmed.
         if len(replies.owners) > 1:
             raise NotImplementedError("not implemented: can-serve")
         entry = self._next_entry(key, change, replies)

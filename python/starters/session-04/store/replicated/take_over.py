@@ -29,7 +29,10 @@ async def take_over(log: ReplicationLog, current_term: int, part: LogPart) -> bo
     Returns:
         Whether the entries are now in this node's log, and on disk, even if they were here already.
     """
-    # TODO(session 4): The log accepts entries only from a leader whose term isn't over, and only if both logs
-    # agree on the entry before them. A refusal changes nothing, and a yes must survive a power failure.
+    # TODO(session 4): Accept the leader's entries, or refuse them.
+    # - A leader from an earlier term is refused.
+    # - The entries are refused unless both logs agree on the entry right before them.
+    # - A refusal changes nothing.
+    # - Accepted entries survive a power failure.
     # Helpers: log has term_at, merge, and sync.
     raise NotImplementedError("not implemented: take-over")

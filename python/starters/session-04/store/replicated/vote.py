@@ -35,8 +35,11 @@ def should_grant_vote(voter: Voter, request: VoteRequest) -> bool:
     Args:
         voter: Has already entered the candidate's term, unless its own is later.
     """
-    # TODO(session 4): A candidate gets the vote unless its term is over, or a yes could give this term two
-    # leaders, or a leader whose log is behind the voter's. A candidate can ask again if a response got lost.
+    # TODO(session 4): The candidate gets the vote only if all of this is true:
+    # - Its term isn't earlier than the voter's.
+    # - The voter hasn't voted for a different candidate in this term.
+    # - Its log isn't behind the voter's.
+    # The same candidate can ask twice, because a response can get lost.
     raise NotImplementedError("not implemented: grant-vote")
 
 

@@ -33,9 +33,12 @@ async def write(
     Raises:
         HttpError: 504 `timeout` if too few nodes confirmed the entry, which might still be lost.
     """
-    # TODO(session 4): When this returns, the change is in the leader's log and on its disk, the followers
-    # have been sent it, and is_safe has agreed. If it doesn't agree, the client learns that the write may be
-    # lost. Helpers: leadership has append, store, and send_to_followers, and _may_be_lost makes the error.
+    # TODO(session 4): When this returns, the write is safe:
+    # - The change is in the leader's log, and on its disk.
+    # - It has been sent to the followers.
+    # - is_safe has returned True for its entry.
+    # If is_safe returns False, the client gets the error from _may_be_lost.
+    # Helpers: leadership has append, store, and send_to_followers.
     raise NotImplementedError("not implemented: write")
 
 

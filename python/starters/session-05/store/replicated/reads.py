@@ -54,8 +54,10 @@ class Reads:
     async def session(self, key: str, token: int) -> Held | None:
         """Nothing older than what this client wrote or read. Waits a while for this node to catch up."""
         # TODO(session 5): The client has seen the log up to the index token, and must never get anything
-        # older. This node serves the read if it gets that far within self._settings.session_wait_ms.
-        # Returning None leaves the read to the leader. Helper: self._key_values.applied.reaches.
+        # older.
+        # - This node serves the read if it has applied that much within self._settings.session_wait_ms.
+        # - Otherwise, it returns None, which leaves the read to the leader.
+        # Helper: self._key_values.applied.reaches waits for an index, and returns whether it came in time.
         raise NotImplementedError("not implemented: weak-reads")
 
     async def quorum(self, key: str) -> Held:
@@ -73,7 +75,11 @@ class Reads:
         What the leader found out before the read arrived proves nothing.
         """
         # TODO(session 5): The value includes every write that any leader acknowledged before the read
-        # arrived, even if this leader is brand new, or has been replaced without noticing. A leader that
-        # can't be sure raises no_quorum, and any other node returns None. Helpers: self._leadership() is None
-        # unless this node thinks that it leads, and has confirm and is_ready.
+        # arrived.
+        # - A node that doesn't lead returns None.
+        # - A new leader might not know yet what earlier leaders acknowledged.
+        # - A leader might have been replaced without noticing.
+        # - A leader that can't rule out both raises no_quorum(message).
+        # Helpers: self._leadership() returns this node's leadership, or None if it doesn't lead. A leadership
+        # has the async methods confirm and is_ready, which return True or False.
         raise NotImplementedError("not implemented: strong-read")
