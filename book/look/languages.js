@@ -1,10 +1,15 @@
 // Tabs for TypeScript and Python. There's one choice for the whole book. It's stored in <html data-language>,
-// and dsc.css shows the matching pane. Without JavaScript, and on paper, both panes are visible.
+// and dsc.css shows the matching pane. Without JavaScript, and on paper, both panes are visible. The names in the
+// text follow that choice, too.
 (() => {
   const KEY = 'dsc-language';
   const root = document.documentElement;
   const groups = [...document.querySelectorAll('.languages')];
-  if (groups.length === 0) return;
+  const names = [...document.querySelectorAll('[data-python] > code')].map((code) => ({
+    code,
+    typescript: code.textContent,
+    python: code.parentElement?.dataset.python ?? '',
+  }));
   const tabs = groups.flatMap(addTabs);
   show(root.dataset.language);
   showTarget();
@@ -90,6 +95,11 @@
   /** @param {string | undefined} language */
   function show(language) {
     root.dataset.language = language;
+    for (const { code, typescript, python } of names) {
+      const name = language === 'python' ? python : typescript;
+      // A name that's already right keeps the search's highlighting.
+      if (code.textContent !== name) code.textContent = name;
+    }
     for (const tab of tabs) {
       const chosen = tab.dataset.language === language;
       tab.setAttribute('aria-selected', String(chosen));

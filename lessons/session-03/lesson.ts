@@ -12,7 +12,7 @@ export const lesson: Lesson = {
     diagram:
       '[The ring](../data-store/04-data-partitioning.md#the-ring): have the class place a key, and add a node. Then [the cut](../data-store/05-cap-theorem.md#architecture-diagram): what can each side promise?',
     demo: 'Write `canServe` so that one owner is always enough.',
-    exercise: 'buildRing, ownersOf, merge, canServe, read, write',
+    exercise: '`buildRing`, `ownersOf`, `merge`, `canServe`, `read`, `write`',
     run: '`dsc verify`, and then the prediction below',
     summary: 'Who decides if two sides can both write? A leader',
   },

@@ -13,7 +13,7 @@ export const lesson: Lesson = {
     diagram:
       '[A write on its way to three logs](../data-store/06-replication.md#when-may-i-say-done). After each arrow, ask whether the write would survive its leader.',
     demo: 'Write `write` without waiting for `isSafe`.',
-    exercise: 'write, majorityIndex, observeTerm, shouldGrantVote, takeOver',
+    exercise: '`write`, `majorityIndex`, `observeTerm`, `shouldGrantVote`, `takeOver`',
     run: '`dsc verify`, and then the prediction below',
     summary: "A follower returned yesterday's value. Is that a bug?",
   },

@@ -14,7 +14,7 @@ export const lesson: Lesson = {
     diagram:
       '[Who is asked at each level](../data-store/07-consistency.md#architecture-diagram). Cut one link at a time, and ask which levels still work.',
     demo: 'Write `strong` without `confirm`.',
-    exercise: 'eventual, session, strong, isAcknowledged',
+    exercise: '`eventual`, `session`, `strong`, `isAcknowledged`',
     run: '`dsc verify`, and then the prediction below',
     summary: 'So far, clients ask. Now the server wants to speak first',
   },

@@ -14,7 +14,7 @@ export const lesson: Lesson = {
     diagram:
       '[A publisher, two topics, and their subscribers](../real-time/09-pub-sub.md#architecture-diagram). Follow one message, and then let a subscriber stop reading.',
     demo: 'Write `publish` without looking at `bufferedBytes`.',
-    exercise: 'onPing and sweep, publish, join and leave, onClose',
+    exercise: '`onPing` and `sweep`, `publish`, `join` and `leave`, `onClose`',
     run: '`dsc verify`, and then the prediction below',
     summary: 'Two servers, and silence between them',
   },

@@ -13,7 +13,7 @@ export const lesson: Lesson = {
     diagram:
       '[Catching up](../real-time/10-chat-system.md#what-did-i-miss). Let message 20 arrive at each possible moment.',
     demo: 'Write `catchUp` so that it registers after it has sent the history.',
-    exercise: 'sequence, catchUp, OrderingBuffer.accept',
+    exercise: '`sequence`, `catchUp`, `OrderingBuffer.accept`',
     run: '`dsc verify`, and then the prediction below',
     summary: 'The number machine broke. Which server takes over?',
   },

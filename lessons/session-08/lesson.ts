@@ -16,7 +16,7 @@ export const lesson: Lesson = {
     diagram:
       '[The three roles](../consensus/12-raft-algorithm.md#three-roles). Have three learners play the nodes, and name each arrow that they take.',
     demo: 'Write `onRequestVoteResponse` so that it counts every response.',
-    exercise: 'becomeFollower, onElectionTimeout, onRequestVote, onRequestVoteResponse',
+    exercise: '`becomeFollower`, `onElectionTimeout`, `onRequestVote`, `onRequestVoteResponse`',
     run: '`dsc verify`, and then the prediction below',
     summary: 'A leader with nothing to say',
   },

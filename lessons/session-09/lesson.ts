@@ -13,7 +13,7 @@ export const lesson: Lesson = {
     diagram:
       "[The paper's figure 8](../consensus/14-log-replication.md#entries-of-earlier-terms). At each step, ask who could win an election.",
     demo: 'Write `advanceCommitIndex` without looking at terms.',
-    exercise: 'onAppendEntries, advanceCommitIndex, onAppendEntriesResponse',
+    exercise: '`onAppendEntries`, `advanceCommitIndex`, `onAppendEntriesResponse`',
     run: '`dsc verify`, and then the prediction below',
     summary: 'Clients still see ghosts: reads and retries',
   },

@@ -13,7 +13,7 @@ export const lesson: Lesson = {
     diagram:
       '[A store on top of Raft](../consensus/15-consensus-system.md#architecture-diagram). Follow a write, a read, and a retry through it.',
     demo: 'Write `apply` so that it executes every command.',
-    exercise: 'execute, linearizableRead, confirmReads, apply',
+    exercise: '`execute`, `linearizableRead`, `confirmReads`, `apply`',
     run: '`dsc verify`, and then the prediction below',
     summary: 'What this course has left out, and what to read next',
   },

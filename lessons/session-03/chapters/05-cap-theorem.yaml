@@ -40,7 +40,7 @@ annotation:
     - typescript: "throw unconfirmed(key, confirmed, owners)"
       python: "raise _unconfirmed(key, confirmed, owners)"
       ask: >-
-        A colleague thinks that two kinds of errors are one too many, and throws `noQuorum` here as well. The tests pass for
+        A colleague thinks that two kinds of errors are one too many, and uses `{noQuorum|_no_quorum}` here as well. The tests pass for
         months. What can go wrong one day?
       answer: >-
         A client reads the 503 as "nothing has happened" and acts on it. It tells the user that the payment failed, or it pays

@@ -3,7 +3,7 @@ minutes: { review: 5, concept: 21, diagram: 1, demo: 13, exercise: 25, run: 6, q
 
 objectives:
   matching: explain what index and term together identify, and why a single question is enough to compare two whole logs
-  repair: repair a follower's log, and tell nextIndex from matchIndex
+  repair: repair a follower's log, and tell `nextIndex` from `matchIndex`
   old-messages: explain why a follower truncates its log only at the first difference, and why a leader counts what it has sent
   committed: say when an entry is committed, and why being on a majority of the nodes isn't enough
   maybe: say what a client knows after a 200, 421, 503, or 504

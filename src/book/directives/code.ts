@@ -101,12 +101,12 @@ export function fence(language: string, text: string): string {
 
 /** Panes that all switch languages together. Without JavaScript, and in print, both languages are shown. */
 export function languageTabs(content: (language: Language) => string): string {
-  const panes = LANGUAGES.map((language) =>
-    [
-      `<div class="language-pane" data-language="${language}" data-name="${LANGUAGE_NAMES[language]}">`,
-      content(language),
-      '</div>',
-    ].join('\n\n'),
-  );
+  const panes = LANGUAGES.map((language) => languagePane(language, content(language)));
   return ['<div class="languages">', ...panes, '</div>'].join('\n\n');
+}
+
+/** Content that's hidden from readers who have chosen the other language. */
+export function languagePane(language: Language, content: string): string {
+  const data = `data-language="${language}" data-name="${LANGUAGE_NAMES[language]}"`;
+  return [`<div class="language-pane" ${data}>`, content, '</div>'].join('\n\n');
 }

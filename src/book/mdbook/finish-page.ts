@@ -1,7 +1,9 @@
+import type { PythonNames } from '../../course/derive/python-names.ts';
 import type { Problem } from '../../course/lessons/problem.ts';
 import { checkDiagrams } from '../directives/diagram-syntax.ts';
 import { anchorsOf, type Link, linksOf } from '../pages/links.ts';
-import { type DirectivePiece, type Fence, type Piece, piecesOf } from '../pages/page.ts';
+import { namesOn, withPythonNames } from '../pages/names.ts';
+import { type DirectivePiece, type Fence, fragmentLanguage, type Piece, piecesOf } from '../pages/page.ts';
 import { isDiagram, renderPage } from '../pages/render-page.ts';
 import type { Sources } from '../pages/sources.ts';
 import type { BuildCache } from './build-cache.ts';
@@ -58,7 +60,9 @@ export async function finishPage(page: PageSource, build: BuildContext): Promise
   checkOneCode(directives, report);
   const replacements = await fill(page, directives, build);
   for (const piece of pieces) if (piece.kind !== 'directive') check(piece, report);
-  const content = renderPage(pieces, replacements, report);
+  checkFragments(pieces, report);
+  const names = namesOn(page.path, await pythonNames(build));
+  const content = withPythonNames(renderPage(pieces, replacements, report), names);
   const diagrams = pieces.filter(isDiagram);
   await checkSyntax(page, diagrams, build);
   return {
@@ -81,6 +85,23 @@ function checkOneCode(directives: readonly DirectivePiece[], report: Report): vo
       'a page can have only one {{#code}}, because its headings have fixed anchors: list all regions in it',
     );
   }
+}
+
+/** Readers see only their own language's version of a fragment, so each needs both. */
+export function checkFragments(pieces: readonly Piece[], report: Report): void {
+  const languages = pieces.map(fragmentLanguage);
+  for (const [index, language] of languages.entries()) {
+    const twin = languages[language === 'typescript' ? index + 1 : index - 1];
+    if (language === undefined || (twin !== undefined && twin !== language)) continue;
+    report(
+      pieces[index]!.line,
+      'a fragment needs two blocks without a line between them: TypeScript, then Python',
+    );
+  }
+}
+
+function pythonNames({ cache, sourcesHash, sources }: BuildContext): Promise<PythonNames> {
+  return cache.get('python names', sourcesHash, async () => (await sources()).pythonNames);
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Activity } from '../../course/lessons/lesson.ts';
 import { isBackground, regionLines } from '../directives/code.ts';
 import { shownText } from '../directives/transcript.ts';
 import { sectionKind, withoutFolded } from './callouts.ts';
-import { type Piece, piecesOf } from './page.ts';
+import { fragmentLanguage, type Piece, piecesOf } from './page.ts';
 import type { Sources } from './sources.ts';
 
 /** How much people get through in a minute. `lines` means lines of code or terminal output. */
@@ -83,6 +83,8 @@ function wordsIn(line: string): number {
 }
 
 function minutesFor(piece: Exclude<Piece, { kind: 'text' }>, { regions, transcripts }: Sources): number {
+  // Readers see only one language's version.
+  if (fragmentLanguage(piece) === 'python') return 0;
   if (piece.kind === 'fence') {
     return piece.info === 'mermaid' ? 1 / A_MINUTE.figures : linesIn(piece.code) / A_MINUTE.lines;
   }

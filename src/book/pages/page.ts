@@ -1,3 +1,5 @@
+import { LANGUAGES, type Language } from '../../course/lessons/languages.ts';
+
 /** Part of a page: plain text, a fenced block, or one of our directives. */
 export type Piece = { kind: 'text'; line: number; text: string } | Fence | DirectivePiece;
 
@@ -16,6 +18,11 @@ export interface Fence {
   /** The text after the opening marks: `typescript`. */
   info: string;
   code: string;
+}
+
+/** The language of a short example that isn't from the solutions: `python,fragment`. Undefined for any other piece. */
+export function fragmentLanguage(piece: Piece): Language | undefined {
+  return LANGUAGES.find((language) => piece.kind === 'fence' && piece.info === `${language},fragment`);
 }
 
 const FENCE = /^( {0,3})(`{3,}|~{3,})\s*([^`]*)$/;

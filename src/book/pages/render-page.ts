@@ -1,8 +1,9 @@
+import { languagePane } from '../directives/code.ts';
 import { codeBlock, terminalBlock } from '../directives/code-block.ts';
 import { diagramHtml } from '../directives/diagram.ts';
 import { markCallouts } from './callouts.ts';
 import type { Replacements } from './fill-in.ts';
-import type { Fence, Piece } from './page.ts';
+import { type Fence, fragmentLanguage, type Piece } from './page.ts';
 
 /**
  * Puts a page together as Markdown with HTML in it.
@@ -31,8 +32,10 @@ export function isDiagram(piece: Piece): piece is Fence & { info: 'mermaid' } {
   return piece.kind === 'fence' && piece.info === 'mermaid';
 }
 
-function fenceHtml({ info, code }: Fence): string {
-  const [language = ''] = info.split(',');
+function fenceHtml(fence: Fence): string {
+  const { info: language, code } = fence;
+  const only = fragmentLanguage(fence);
+  if (only) return languagePane(only, codeBlock(only, code));
   if (language === 'console') return terminalBlock(code);
   // The contract's examples are in a notation of our own, which the highlighter would complain about.
   return codeBlock(language === 'exchange' ? 'text' : language, code);

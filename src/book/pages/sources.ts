@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CodeRegion, deriveRegions } from '../../course/derive/derive-tree.ts';
+import { loadPythonNames, type PythonNames } from '../../course/derive/python-names.ts';
 import { loadTasks, type Task } from '../../course/derive/tasks.ts';
 import type { Chapter } from '../../course/lessons/chapter.ts';
 import { LANGUAGES, type Language } from '../../course/lessons/languages.ts';
@@ -21,6 +22,7 @@ export interface Sources {
   chapters: Chapter[];
   lessons: Lesson[];
   tasks: Task[];
+  pythonNames: PythonNames;
   /** Text of each `compose/<name>/docker-compose.yml`. */
   compose: Map<string, string>;
   transcripts: Map<string, Transcript>;
@@ -45,6 +47,7 @@ export async function readSources(): Promise<Sources> {
     chapters,
     lessons,
     tasks: await loadTasks(lessons),
+    pythonNames: await loadPythonNames(),
     compose,
     transcripts,
     problems,

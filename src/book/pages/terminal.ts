@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { proseInLanguage } from '../../course/derive/python-names.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { howToSeeSolution } from '../directives/code.ts';
@@ -7,7 +8,8 @@ import { DIRECTIVES } from '../directives/directives.ts';
 import { writesIn } from '../directives/write.ts';
 import { commonMarkdown } from './common-markdown.ts';
 import { headingsOf } from './links.ts';
-import { type Piece, piecesOf } from './page.ts';
+import { namesOn } from './names.ts';
+import { fragmentLanguage, type Piece, piecesOf } from './page.ts';
 import { readSources, type Sources } from './sources.ts';
 
 /**
@@ -25,7 +27,10 @@ export async function terminalPage(
   const [source, sources] = await Promise.all([readFile(packagePath('book', 'src', page), 'utf8'), reading]);
   const task = taskPieces(source, options.anchor);
   const pieces = (task ?? piecesOf(source)).map((piece) => forTerminal(piece, page, options, sources));
-  const whole = (await Promise.all(pieces)).join('\n');
+  const names = namesOn(page, sources.pythonNames);
+  const whole = (await Promise.all(pieces))
+    .map((text) => proseInLanguage(text, options.language, names))
+    .join('\n');
   const markdown = task || options.anchor === undefined ? whole : sectionOf(whole, options.anchor);
   return markdown.replace(/^(#+ .*?) \{ #[\w-]+ \}$/gm, '$1');
 }
@@ -83,5 +88,7 @@ async function forTerminal(
   }
   if (piece.info === 'mermaid')
     return `*${/accDescr: *(.*)/.exec(piece.code)?.[1] ?? 'A diagram.'}* (drawn in the browser: \`dsc book\`)`;
-  return piece.text;
+  const language = fragmentLanguage(piece);
+  if (language === undefined) return piece.text;
+  return language === reader.language ? piece.text.replace(',fragment', '') : '';
 }

@@ -10,6 +10,7 @@ import { DEFINED_TERM, listDefinitions } from '../pages/common-markdown.ts';
 import { fillIn } from '../pages/fill-in.ts';
 import { anchorOf, headingsOf } from '../pages/links.ts';
 import { listPages } from '../pages/list-pages.ts';
+import { namesOn, withPythonNames } from '../pages/names.ts';
 import { type DirectivePiece, piecesOf } from '../pages/page.ts';
 import { renderPage } from '../pages/render-page.ts';
 import { readSources, type Sources } from '../pages/sources.ts';
@@ -68,13 +69,17 @@ export class PlainBook {
   /** The page with its directives filled in, as mdBook would get it. */
   async #markdown(path: string): Promise<string> {
     this.#sources ??= readSources();
+    const sources = await this.#sources;
     const pieces = piecesOf(await readFile(packagePath('book', 'src', path), 'utf8'));
     const directives = pieces.filter((piece): piece is DirectivePiece => piece.kind === 'directive');
-    const replacements = await fillIn({ path, file: path }, directives, await this.#sources, () => {});
+    const replacements = await fillIn({ path, file: path }, directives, sources, () => {});
     const common = pieces.map((piece) =>
       piece.kind === 'text' ? { ...piece, text: listDefinitions(withNamedTerms(piece.text)) } : piece,
     );
-    return renderPage(common, replacements, () => {});
+    return withPythonNames(
+      renderPage(common, replacements, () => {}),
+      namesOn(path, sources.pythonNames),
+    );
   }
 }
 

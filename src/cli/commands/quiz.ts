@@ -1,9 +1,11 @@
+import { loadPythonNames, proseInLanguage } from '../../course/derive/python-names.ts';
 import {
   type Chapter,
   chapterNumber,
   parseChapterNumber,
   type Question,
 } from '../../course/lessons/chapter.ts';
+import type { Language } from '../../course/lessons/languages.ts';
 import { optionLetter, rightLetter, type Score, score } from '../../course/lessons/quiz.ts';
 import { loadChapters } from '../../course/lessons/read-chapters.ts';
 import { readProgress, updateProgress } from '../../course/workspace/progress.ts';
@@ -22,8 +24,12 @@ import type { OptionsOf } from '../program/program.ts';
  */
 export async function run(options: OptionsOf<'quiz'>, context: Context): Promise<ExitCode> {
   const workspace = await findWorkspace(context.cwd);
-  const { session = 0, quizzes = {} } = workspace === undefined ? {} : await readProgress(workspace);
-  const all = await loadChapters();
+  const {
+    session = 0,
+    quizzes = {},
+    languages = [],
+  } = workspace === undefined ? {} : await readProgress(workspace);
+  const all = await chaptersIn(languages[0] ?? 'typescript');
   const own = all.filter((chapter) => chapter.session === (session || 1));
   const due =
     options.chapter === undefined
@@ -63,6 +69,18 @@ export async function run(options: OptionsOf<'quiz'>, context: Context): Promise
     }
   }
   return ExitCode.ok;
+}
+
+/** All chapters, with the names in their questions in the learner's language. */
+async function chaptersIn(language: Language): Promise<Chapter[]> {
+  const names = language === 'python' ? await loadPythonNames() : new Map();
+  const adapt = (text: string) => proseInLanguage(text, language, names);
+  const adaptQuestion = (question: Question) => ({
+    ...question,
+    ask: adapt(question.ask),
+    options: question.options.map(({ text, right, why }) => ({ text: adapt(text), right, why: adapt(why) })),
+  });
+  return (await loadChapters()).map((chapter) => ({ ...chapter, quiz: chapter.quiz.map(adaptQuestion) }));
 }
 
 /**

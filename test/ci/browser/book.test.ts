@@ -87,6 +87,16 @@ describe('the tabs', () => {
       ),
     ]);
 
+  test('switch the names in the text, too, even on a page that has none', async () => {
+    const { page } = await read(book, MESSAGES);
+    const name = page.locator('[data-python=send_with_retry]').first();
+    expect(await name.textContent()).toBe('sendWithRetry');
+    await page.locator('[role=tab]', { hasText: 'Python' }).first().click();
+    expect(await name.textContent()).toBe('send_with_retry');
+    await page.goto(new URL('../reference/glossary.html', page.url()).href);
+    expect(await page.locator('main').textContent()).toContain('next_index is a guess');
+  });
+
   test('all switch together, by mouse and by keyboard, and survive a reload', async () => {
     const { page } = await read(book, MESSAGES);
     expect(await shown(page)).toEqual(['typescript']);

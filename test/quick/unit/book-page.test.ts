@@ -5,7 +5,7 @@ import {
   shownText,
   writeTranscript,
 } from '../../../src/book/directives/transcript.ts';
-import { checkFence } from '../../../src/book/mdbook/finish-page.ts';
+import { checkFence, checkFragments } from '../../../src/book/mdbook/finish-page.ts';
 import { anchorsOf, checkLink, linksOf } from '../../../src/book/pages/links.ts';
 import { piecesOf } from '../../../src/book/pages/page.ts';
 
@@ -108,6 +108,18 @@ describe('a fence', () => {
   test("in one of the course's languages must come from the solutions, unless it's a fragment", () => {
     expect(complaints('typescript', 'x')).toHaveLength(1);
     expect(complaints('python,fragment', 'x')).toEqual([]);
+  });
+
+  test('that are fragments must come in both languages', () => {
+    const lonely = (...languages: string[]) => {
+      const lines: number[] = [];
+      const page = languages.map((language) => `~~~${language},fragment\nx\n~~~`).join('\n');
+      checkFragments(piecesOf(page), (line) => lines.push(line));
+      return lines;
+    };
+    expect(lonely('typescript', 'python')).toEqual([]);
+    expect(lonely('typescript')).toEqual([1]);
+    expect(lonely('typescript', 'python', 'python')).toEqual([7]);
   });
 
   test('can show commands, but output needs a transcript', () => {
