@@ -1,4 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTemporaryFolder } from '../../machine/files/files.ts';
@@ -69,32 +70,56 @@ export class PythonChild {
   }
 }
 
+/** Opens one end of a named pipe, without waiting for the other end. */
+function openPipe(path: string, flags: 'r' | 'w'): number {
+  // Opening a pipe waits until its other end is open, too, unless it's opened for both directions.
+  const both = openSync(path, 'r+');
+  const end = openSync(path, flags);
+  closeSync(both);
+  return end;
+}
+
+/**
+ * Starts the process of a `PythonInterpreter`, which ends when its pipes are closed.
+ * @param folder has the named pipes `in` and `out`
+ * @returns its pid
+ */
+export async function spawnInterpreter(python: string, folder: string): Promise<number> {
+  const stdin = openPipe(join(folder, 'in'), 'r');
+  const stdout = openPipe(join(folder, 'out'), 'w');
+  const child = spawn(python, ['-m', 'simulation', folder], {
+    cwd: packagePath('python'),
+    env: ENVIRONMENT,
+    stdio: [stdin, stdout, 'ignore'],
+    // Ctrl-C in the terminal would end it before it has removed its folder.
+    detached: true,
+  });
+  child.unref();
+  closeSync(stdin);
+  closeSync(stdout);
+  await once(child, 'spawn');
+  return child.pid!;
+}
+
 /** Starts Python programs and nodes quickly, as copies of processes that have already loaded the modules they need. */
 export class PythonInterpreter implements PythonHost {
-  /** For pipes, and for the nodes' data. Python removes it after this process exits. */
-  readonly folder = createTemporaryFolder('python');
+  /** For pipes, and for the nodes' data. Python removes it after this thread ends. */
+  readonly folder: string;
   readonly #process: PythonChild;
   #started = 0;
 
+  private constructor(folder: string, process: PythonChild) {
+    this.folder = folder;
+    this.#process = process;
+  }
+
   /** @param python path of an interpreter that has the course's packages */
-  constructor(python: string) {
-    const inbox = join(this.folder, 'in');
-    const outbox = join(this.folder, 'out');
-    execFileSync('mkfifo', [inbox, outbox]);
-    // Opening a pipe waits until its other end is open, too, unless it's opened for both directions.
-    const both = [openSync(inbox, 'r+'), openSync(outbox, 'r+')];
-    const stdin = openSync(inbox, 'r');
-    const stdout = openSync(outbox, 'w');
-    const child = spawn(python, ['-m', 'simulation', this.folder], {
-      cwd: packagePath('python'),
-      env: ENVIRONMENT,
-      stdio: [stdin, stdout, 'ignore'],
-      // Ctrl-C in the terminal would end it before it has removed its folder.
-      detached: true,
-    });
-    child.unref();
-    this.#process = new PythonChild(child.pid!, openSync(inbox, 'w'), openSync(outbox, 'r'));
-    for (const file of [...both, stdin, stdout]) closeSync(file);
+  static async start(python: string, spawn: typeof spawnInterpreter): Promise<PythonInterpreter> {
+    const folder = createTemporaryFolder('python');
+    execFileSync('mkfifo', ['in', 'out'], { cwd: folder });
+    const inbox = openPipe(join(folder, 'in'), 'w');
+    const outbox = openPipe(join(folder, 'out'), 'r');
+    return new PythonInterpreter(folder, new PythonChild(await spawn(python, folder), inbox, outbox));
   }
 
   load(code: string, system: string): PythonProgram {

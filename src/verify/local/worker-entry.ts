@@ -1,17 +1,18 @@
 /** The entry point of the worker threads that judge code in virtual time. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { buildLibrary } from '../../simulator/node/program.ts';
 import { localPython } from '../../simulator/python/local.ts';
 import { loadStages } from '../load-checks.ts';
 import { serveJobs } from '../pool/serve-jobs.ts';
+import { inMainThread } from './main-thread.ts';
 
 const port = parentPort!;
+const { counter, mainThread } = workerData;
 const take = serveJobs({
   send: (message) => port.postMessage(message),
-  counter: workerData,
+  counter,
   loadChecks: loadStages,
   scenarioCheck: async (...args) => (await import('../scenario/scenario-check.ts')).scenarioCheck(...args),
-  buildLibrary,
-  startPython: localPython,
+  buildLibrary: inMainThread(mainThread, 'buildLibrary'),
+  startPython: (python) => localPython(python, inMainThread(mainThread, 'spawnInterpreter')),
 });
 port.on('message', take);

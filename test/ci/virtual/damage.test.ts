@@ -1,5 +1,6 @@
+import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import { findFunction } from '../../../src/course/derive/our-versions.ts';
@@ -49,6 +50,25 @@ test("a story has the learner's paths and lines, although our functions moved th
   const options = { seed: 1, signal: new AbortController().signal };
   const damage = await recordDamage(await findTarget(workspace, '8'), { ...options, name: VOTE.id });
   expect(JSON.stringify((damage as Damage).check.outcome)).toContain(`${place}:`);
+});
+
+/** The programs that this process has started, including zombies. */
+function children(): string[] {
+  const lines = execFileSync('ps', ['-A', '-o', 'ppid=,comm='], { encoding: 'utf8' }).trim().split('\n');
+  const own = lines
+    .map((line) => line.trim().split(/ +/))
+    .filter(([parent]) => Number(parent) === process.pid);
+  return own.map(([, program]) => basename(program!)).filter((program) => program !== 'ps');
+}
+
+test.each([
+  ['typescript', 'const isFree = true;'],
+  ['python', 'is_free = True'],
+] as const)('threads that end leave no process behind in %s', async (language, line) => {
+  const { workspace } = await learner(line, language);
+  expect((await dsc(['verify', '8', 'onRequestVote'], workspace)).exitCode).toBe(1);
+  // The main thread keeps its esbuild for later runs.
+  await expect.poll(children).toEqual(['esbuild']);
 });
 
 test('a correct function and an unwritten one have no damage', async () => {
