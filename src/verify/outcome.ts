@@ -59,6 +59,8 @@ export interface NotStarted extends Mismatch {
 export interface WrongFunction extends Mismatch {
   kind: 'wrong-function';
   account: Account;
+  /** Set if the call crashed, never ended, or stopped at a breakpoint. */
+  hasCrashed?: true;
   blame: Blame;
   /** Help for this particular mistake. */
   hints?: Hints | undefined;
@@ -218,6 +220,11 @@ export function isNotJudged(outcome: Outcome | undefined, ...reasons: NotJudged[
 /** For a stage that isn't built yet, the failure that shows it. Any other outcome is returned as it is. */
 export function causeOf(outcome: Outcome): Exclude<Outcome, ToBuild> {
   return outcome.kind === 'to-build' ? outcome.cause : outcome;
+}
+
+/** The id of the function whose bug is worth showing in a cluster. A crash would only happen there again. */
+export function damageCulpritOf(outcome: Outcome): string | undefined {
+  return outcome.kind === 'wrong-function' && !outcome.hasCrashed ? outcome.blame.culprit?.id : undefined;
 }
 
 export function blameOf(outcome: Outcome): Blame | undefined {

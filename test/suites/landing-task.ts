@@ -50,13 +50,13 @@ export function landingTask(browser: BrowserName, language: Language): void {
     expect(await verify()).toContain('SyntaxError');
     await replaceLine(wrong);
     expect(await verify()).toContain('should be');
-    // The search for the bug's damage is still running.
+    // In Python, the search for the bug's damage takes too long to wait for, so the next run has to end it.
+    if (language === 'typescript')
+      await expect.poll(() => textOf('.work-verdict')).not.toContain('Looking for');
     await replaceLine(crash);
     expect(await verify()).toMatch(/(Type|Attribute)Error.*push/);
     expect(await textOf('.cm-lintRange')).toBe(crash);
-    // This time, the search gets to end. In Python, that takes too long to wait for.
-    if (language === 'typescript')
-      await expect.poll(() => textOf('.work-verdict')).not.toContain('Looking for a cluster');
+    expect(await textOf('.work-verdict')).not.toContain('Looking for');
     await replaceLine(correct);
     expect(await verify()).toContain('chapter 1');
     expect(await verify()).toContain('chapter 1');

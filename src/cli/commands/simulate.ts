@@ -20,7 +20,7 @@ import type { VerifyResult } from '../../verify/result.ts';
 import { factsOf } from '../../verify/result.ts';
 import { DEEP } from '../../verify/seeds.ts';
 import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
-import type { NoDamage } from '../../verify/virtual/damage.ts';
+import type { Damage, NoDamage } from '../../verify/virtual/damage.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
@@ -133,14 +133,17 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
   }
   const typed = { session: String(target.lesson.number), function: name, check: [name], lang };
   const progress = await ProgressLine.create(context, json);
-  const searching = `looking for a cluster that ${name} breaks`;
+  let searching = `looking for a cluster that ${name} breaks`;
   progress.step(searching);
   const onProgress = (run: number, of: number) => {
     if (context.isTTY) progress.step(`${searching}: run ${run} of at most ${of}`);
   };
-  const damage = await recordDamage(target, { name, seed, onProgress, signal: context.signal }).finally(() =>
-    progress.stop(),
-  );
+  const onBroken = ({ check }: Damage) => {
+    searching = `it breaks ${check.id}; looking for a clearer run`;
+    if (context.isTTY) progress.step(searching);
+  };
+  const search = { name, seed, onProgress, onBroken, signal: context.signal };
+  const damage = await recordDamage(target, search).finally(() => progress.stop());
   if (typeof damage === 'string') {
     const why = paragraph('', NO_DAMAGE[damage](name), context.width);
     if (json) context.print(JSON.stringify({ damage: null, why: damage, seed }));

@@ -2,52 +2,52 @@
 
 import { FINALE } from '../../course/incidents/incidents.ts';
 import { titleOf } from '../../course/workspace/track.ts';
-import { NO_DAMAGE_FOUND, NO_DAMAGE_SEARCH, TITLES } from '../../verify/report/wording.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { renderError } from '../output/error.ts';
-import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
-import { stacked } from '../output/rows.ts';
+import { heightOf, stacked } from '../output/rows.ts';
+import { damagePage, damageSentence } from './damage-text.ts';
 import { keysOf } from './keys.ts';
 import { goodNews, verdictLines } from './pages.ts';
-import type { DamageSearch, Judged, LoopState } from './state.ts';
+import type { Judged, LoopState } from './state.ts';
 import type { Frame } from './terminal.ts';
 
 /** The damage has its room from the start, so that the verdict doesn't change when it's found. */
 const DAMAGE_LINES = 3;
 
 export function frameOf(state: LoopState, context: Context): Frame {
-  const { judged, activity, page, error, busy } = state.view;
+  const { judged, previous, activity, page, error, busy } = state.view;
   const place = [
     state.target.track.incident === FINALE ? 'Finale' : `Session ${state.target.lesson.number}`,
     judged && placeOf(judged),
     activity?.place,
   ];
-  const first = judged && firstToExplain(judged.result.results);
+  const shown = judged ?? previous;
+  const first = shown && firstToExplain(shown.result.results);
   const endsWithVerdict = first?.outcome.kind === (first?.stage ? 'to-build' : 'broken');
   const title = state.target.track.incident ? 'On call' : titleOf(state.target);
   return {
     title: `${place.filter(Boolean).join(', ')} · ${title}`,
     body: (room) => bodyOf(state, room, context),
-    fromEnd: !page && Boolean(error || activity || endsWithVerdict),
+    fromEnd: page ? page.content.name === 'damage' : Boolean(error || activity || endsWithVerdict),
     busy,
     keys: keysOf(state).map(({ name, does }) => [name, does]),
   };
 }
 
-function bodyOf({ view, lastingNotes, options }: LoopState, room: number, context: Context): string[] {
+function bodyOf(state: LoopState, room: number, context: Context): string[] {
+  const { view, lastingNotes, options } = state;
   const { paint, width, cwd, verbose } = context;
-  const { news, judged, error, damage, activity, page, notes, link } = view;
+  const { judged, error, damage, activity, page, notes, link } = view;
   const text = (sentence: string) => paragraph('', sentence, width);
-  const story = damage ? [text(damageWords(damage, context))] : [];
-  if (page) return page.content.name === 'damage' ? story : page.lines;
+  if (page) return page.content.name === 'damage' && damage ? damagePage(damage, room, context) : page.lines;
   const top = judged
     ? verdictLines(judged, options, room - (damage ? DAMAGE_LINES : 0), context)
-    : news.map((each) => (each.isGood ? goodNews(each.text, context) : each.text));
+    : linesWhileChecking(state, room, context);
   return stacked(
     top,
-    story,
+    damage ? damageSentence(damage, context) : [],
     activity ? [paint.bold(activity.title), ...activity.lines(context)] : [],
     ...[...new Set([...lastingNotes, ...notes])].map((note) => [paint.yellow(text(note))]),
     link ? [text(link)] : [],
@@ -55,21 +55,16 @@ function bodyOf({ view, lastingNotes, options }: LoopState, room: number, contex
   );
 }
 
-function damageWords(damage: DamageSearch, { paint, isTTY }: Context): string {
-  switch (damage.state) {
-    case 'searching': {
-      // Where lines can only be appended, every number would take a line of its own.
-      const { progress } = damage;
-      const count = progress && isTTY ? `: run ${progress.run} of at most ${progress.of}` : '';
-      return paint.dim(`Looking for a cluster that this bug breaks${count} ...`);
-    }
-    case 'found':
-      return `${paint.bold(TITLES.damage)} ${inline(damage.sentence, paint)}.`;
-    case 'nothing-found':
-      return NO_DAMAGE_FOUND;
-    case 'impossible':
-      return NO_DAMAGE_SEARCH;
-  }
+/** What the run has shown so far, and below that, the problem that the learner is working on. */
+function linesWhileChecking({ view, options }: LoopState, room: number, context: Context): string[] {
+  const { paint, width, isTTY } = context;
+  const news = view.news.map(({ text, isGood }) =>
+    isGood ? goodNews(text, context) : paragraph('', text, width),
+  );
+  // Where lines are only appended, it's still there.
+  if (!view.previous || !view.busy || !isTTY) return news;
+  const top = [...news, paint.bold('Checking again. This was the previous result:')];
+  return stacked(top, verdictLines(view.previous, options, room - heightOf(top, width) - 1, context));
 }
 
 /** `function 2 of 4`, `check 5 of 19`, `stage 4 of 21`, or `passed`. Undefined if it's none of these. */

@@ -31,6 +31,8 @@ export function keysOf(state: LoopState): Key[] {
     keys.push({ name: 't', does: 'types', press: () => openPage(state, { name: 'types', of: task }) });
   if (page?.content.name !== 'read') keys.push(readKey(state, check));
   if (judged && !page) keys.push(...verdictKeys(state, judged, check));
+  const stepThrough = page?.content.name === 'damage' && replayOfDamage(state);
+  if (stepThrough) keys.push({ name: 's', does: 'step by step', press: stepThrough });
   if (page?.content.name !== 'list') {
     keys.push({ name: 'l', does: 'list', press: () => openPage(state, { name: 'list' }) });
   } else if (state.hasMenus) {
@@ -49,16 +51,6 @@ export function keysOf(state: LoopState): Key[] {
 export function openPage({ view }: LoopState, content: PageContent): Effect[] {
   view.page = { content, lines: [] };
   return [{ type: 'load-page', content }];
-}
-
-/** Replays what a function's bug does. Until there's a run to replay, shows how the search is going. */
-export function showDamage(state: LoopState): Effect[] {
-  const { damage } = state.view;
-  if (damage?.state === 'found' && damage.run && stepsOf(damage.check).length > 0) {
-    return replay(state, damage.run, damage.check);
-  }
-  state.view.page = { content: { name: 'damage' }, lines: [] };
-  return [];
 }
 
 /** The ticket and the evidence are always a key away. */
@@ -152,7 +144,8 @@ function verdictKeys(state: LoopState, judged: Judged, check: CheckResult | unde
   const { run, result } = judged;
   const keys: Key[] = [];
   if (state.view.damage) {
-    keys.push({ name: 's', does: 'see it break', press: () => showDamage(state) });
+    const press = replayOfDamage(state) ?? (() => openPage(state, { name: 'damage' }));
+    keys.push({ name: 's', does: 'see it break', press });
   } else if (check?.outcome.kind === 'broken' && run && stepsOf(check).length > 0) {
     keys.push({ name: 's', does: 'see it break', press: () => replay(state, run, check) });
   }
@@ -169,6 +162,14 @@ function verdictKeys(state: LoopState, judged: Judged, check: CheckResult | unde
   return keys;
 }
 
+/** What replays a function's damage. Undefined until there's a run to replay. */
+function replayOfDamage(state: LoopState): Key['press'] | undefined {
+  const { damage } = state.view;
+  if (damage?.state !== 'found') return undefined;
+  const { run, check } = damage;
+  return run && stepsOf(check).length > 0 ? () => replay(state, run, check) : undefined;
+}
+
 function replay(state: LoopState, run: string, check: CheckResult): Effect[] {
   const book = state.view.judged?.book;
   if (book) state.view.link = `To see it break beside the chapter: ${replayAddress(book, run, check)}`;
@@ -179,5 +180,7 @@ function handOver(state: LoopState, to: Foreground): Effect[] {
   state.hasTerminal = false;
   // A run that has no verdict yet would hold the lock, so it starts over afterward.
   const postponed = state.view.judged ? [] : requestRun(state, 'asked');
+  // The search would slow down a debugger's start, so it starts over, too.
+  if (state.view.damage?.state === 'searching') postponed.push({ type: 'cancel-search' });
   return [...postponed, { type: 'leave', to }];
 }

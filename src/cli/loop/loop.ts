@@ -37,7 +37,7 @@ import { frameOf } from './frame.ts';
 import { farewell, pageLines } from './pages.ts';
 import { Saves } from './saves.ts';
 import { saveLastRun, takeSnapshot } from './snapshot.ts';
-import type { DamageSearch, Effect, Foreground, LoopEvent, LoopState } from './state.ts';
+import type { BrokenRun, DamageSearch, Effect, Foreground, LoopEvent, LoopState } from './state.ts';
 import { initialState } from './state.ts';
 import { step } from './step.ts';
 import type { Terminal } from './terminal.ts';
@@ -78,6 +78,8 @@ class Loop {
   readonly #crash = new AbortController();
   /** Cancels the latest run, and its search for damage. */
   #cancel = new AbortController();
+  /** Cancels only that search. */
+  #cancelSearch = new AbortController();
   /** Runs and what they save, one after another. */
   readonly #runs = new Queue();
   #screen: { terminal: Terminal; close: AbortController } | undefined;
@@ -139,10 +141,17 @@ class Loop {
         this.#cancel.abort();
         this.#cancel = new AbortController();
         return;
+      case 'cancel-search':
+        return this.#cancelSearch.abort();
       case 'save-last-run':
         return this.#runs.run(() => saveLastRun(target.workspace, effect.run));
       case 'find-damage':
-        return this.#findDamage(effect.name, effect.seed, signal);
+        this.#cancelSearch = new AbortController();
+        return this.#findDamage(
+          effect.name,
+          effect.seed,
+          AbortSignal.any([signal, this.#cancelSearch.signal]),
+        );
       case 'read-session':
         return this.#send({ type: 'session-read', target: (await this.#plan()).target });
       case 'load-activity':
@@ -323,9 +332,10 @@ class Loop {
       if (!signal.aborted) this.#send({ type: 'damage', search });
     };
     const onProgress = (run: number, of: number) => report({ state: 'searching', progress: { run, of } });
+    const onBroken = (first: BrokenRun) => report({ state: 'searching', first });
     const { recordDamage } = await import('../../session/record-damage.ts');
     // The verdict stands, whatever happens to this search.
-    const damage = await recordDamage(this.#state.target, { name, seed, signal, onProgress }).catch(
+    const damage = await recordDamage(this.#state.target, { name, seed, signal, onProgress, onBroken }).catch(
       rethrowIfBug,
     );
     if (typeof damage === 'object') report({ state: 'found', ...damage });

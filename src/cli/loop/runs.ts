@@ -3,18 +3,21 @@
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
-import { causeOf } from '../../verify/outcome.ts';
+import { causeOf, damageCulpritOf } from '../../verify/outcome.ts';
 import { worksWords } from '../../verify/report/wording.ts';
 import type { VerifyResult } from '../../verify/result.ts';
-import { firstToExplain } from '../../verify/result.ts';
+import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import { inline } from '../output/inline.ts';
 import { editedFirst } from './edits.ts';
 import type { Snapshot } from './snapshot.ts';
-import type { Effect, LoopState, Occasion } from './state.ts';
+import type { Effect, LoopState, Occasion, View } from './state.ts';
 import { emptyView } from './state.ts';
 
 /** A learner who hasn't saved anything for this long is looking at the result, ms. */
 const TYPING_STOPS_AFTER_MS = 2_000;
+
+const CHECKS_BEGIN =
+  'Next come the promises: what your nodes must always do, or never do. dsc first tries to break them in virtual time, a simulation that skips all waiting.';
 
 /** Cancels whatever is running. The new run begins as soon as that has cleaned up. */
 export function requestRun(state: LoopState, occasion: Occasion, news?: string): Effect[] {
@@ -28,7 +31,9 @@ export function beginDueRun(state: LoopState): Effect[] {
   if (!due || !state.hasTerminal || state.run.phase !== 'idle') return [];
   state.due = undefined;
   state.run = { phase: 'planning', occasion: due.occasion };
+  const last = state.view.judged ?? state.view.previous;
   state.view = emptyView();
+  if (last && !last.result.incident && firstToExplain(last.result.results)) state.view.previous = last;
   if (due.news) state.view.news.push({ text: due.news, isGood: false });
   if (due.occasion !== 'arrived' || !state.target.track.incident) return [{ type: 'plan' }];
   const content = { name: 'incident', about: 'ticket' } as const;
@@ -81,10 +86,20 @@ export function onResult(
   // Someone who comes back to a solved incident doesn't need its ticket.
   if (result.incident?.phase === 'solved') view.page = undefined;
   view.busy = result.passed ? 'Saving your progress' : undefined;
-  const culprit = first?.outcome.kind === 'wrong-function' && first.outcome.blame.culprit;
-  if (!culprit) return [];
-  view.damage = { state: 'searching' };
-  return [{ type: 'find-damage', name: culprit.id, seed: result.seed }];
+  const search = searchForDamage(result);
+  if (search.length > 0) view.damage = { state: 'searching' };
+  return search;
+}
+
+/** Begins the search for damage again, if it had to make way for something else. */
+export function resumeSearch({ judged, damage }: View): Effect[] {
+  return judged && damage?.state === 'searching' ? searchForDamage(judged.result) : [];
+}
+
+function searchForDamage({ results, seed }: VerifyResult): Effect[] {
+  const first = firstToExplain(results);
+  const name = first && damageCulpritOf(first.outcome);
+  return name ? [{ type: 'find-damage', name, seed }] : [];
 }
 
 export function onRunEnded(state: LoopState, result: VerifyResult | undefined): Effect[] {
@@ -111,12 +126,13 @@ export function onRunEnded(state: LoopState, result: VerifyResult | undefined): 
 export function showRunEvent({ run, view }: LoopState, event: SessionEvent): void {
   if (run.phase !== 'judging') return;
   const { plan } = run.snapshot;
-  const { where, ids, working } = view.act;
+  const { runtime, ids, working } = view.act;
+  const where = runtime === 'simulated' ? 'In virtual time' : 'On live nodes';
   const tell = (text: string) => view.news.push({ text, isGood: true });
   switch (event.type) {
     case 'started':
       view.act = {
-        where: event.runtime === 'simulated' ? 'In virtual time' : 'On live nodes',
+        runtime: event.runtime,
         ids: event.checks.map(({ id }) => id),
         working: [],
       };
@@ -131,11 +147,15 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
     }
     case 'check-finished': {
       const { result } = event;
-      if (result.outcome.kind !== 'kept' || !plan.functions.some(({ id }) => id === result.id)) break;
+      if (result.outcome.kind !== 'kept') break;
+      if (view.previous && isPast(view.previous.result, result.id, runtime)) view.previous = undefined;
+      if (!plan.functions.some(({ id }) => id === result.id)) break;
       working.push(result);
       // The function that was just edited gets its line at once. The others share one.
       if (result.id === ids[0]) tell(worksWords(working));
       else if (working.length === plan.functions.length) tell(worksWords(working.slice(1)));
+      if (working.length === plan.functions.length && plan.checks.length > 0 && !plan.target.track.incident)
+        view.news.push({ text: CHECKS_BEGIN, isGood: false });
       break;
     }
     case 'act-finished':
@@ -156,6 +176,13 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
     case 'not-saved':
       view.error = event.error;
   }
+}
+
+/** Whether a promise that has just been kept, on this runtime, makes an earlier result's problem obsolete. */
+function isPast(earlier: VerifyResult, kept: string, runtime: string): boolean {
+  const first = firstToExplain(earlier.results)!;
+  if (causeOf(first.outcome).kind === 'not-started') return true;
+  return runtime === earlier.runtime && [first.id, subjectOf(first)].includes(kept);
 }
 
 function verify(plan: SessionPlan, occasion: Occasion): Effect {

@@ -6,6 +6,7 @@ import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
 import type { CheckResult, VerifyResult } from '../../verify/result.ts';
+import type { Damage } from '../../verify/virtual/damage.ts';
 import type { Hint } from '../commands/hint.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -52,10 +53,12 @@ export interface View {
   /** What dsc is doing right now. */
   busy: string | undefined;
   /** The current act: where it runs, its promises, and the functions that have passed so far. */
-  act: { where: string; ids: string[]; working: CheckResult[] };
+  act: { runtime: string; ids: string[]; working: CheckResult[] };
   /** Warnings, shown below the verdict. */
   notes: string[];
   judged?: Judged;
+  /** The last run, if it didn't pass. It's shown until this run gets past its problem, or has a verdict. */
+  previous?: Judged | undefined;
   error?: unknown;
   damage?: DamageSearch;
   /** What to do next, after a pass. */
@@ -77,11 +80,13 @@ export interface Judged extends SessionResult {
 
 /** The search for a cluster that a function's bug breaks. */
 export type DamageSearch =
-  | { state: 'searching'; progress?: { run: number; of: number } }
-  | { state: 'found'; sentence: string; check: CheckResult; run: string | undefined }
+  | { state: 'searching'; progress?: { run: number; of: number }; first?: BrokenRun }
+  | ({ state: 'found'; run: string | undefined } & BrokenRun)
   | { state: 'nothing-found' }
   /** The code couldn't be run in a simulated cluster. */
   | { state: 'impossible' };
+
+export type BrokenRun = Pick<Damage, 'sentence' | 'check'>;
 
 export type PageContent =
   | { name: 'hint'; hint?: Hint }
@@ -92,7 +97,7 @@ export type PageContent =
   | { name: 'types'; of: Named }
   | { name: 'list' }
   | ({ name: 'incident' } & IncidentDocument)
-  /** The learner is waiting for the damage. */
+  /** What the search for damage has found so far. */
   | { name: 'damage' };
 
 export type LoopEvent =
@@ -127,6 +132,7 @@ export type Effect =
   | { type: 'verify'; plan: SessionPlan; liveDelayMs: number }
   /** Cancels the run, and its search for damage. */
   | { type: 'cancel' }
+  | { type: 'cancel-search' }
   | { type: 'save-last-run'; run: LastRun }
   | { type: 'find-damage'; name: string; seed: number }
   | { type: 'read-session' }
@@ -167,5 +173,5 @@ export function initialState(
 }
 
 export function emptyView(): View {
-  return { news: [], busy: 'Checking your code', act: { where: '', ids: [], working: [] }, notes: [] };
+  return { news: [], busy: 'Checking your code', act: { runtime: '', ids: [], working: [] }, notes: [] };
 }

@@ -1,7 +1,15 @@
 import { formatTrack } from '../../course/workspace/track.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
-import { keysOf, openPage, showDamage } from './keys.ts';
-import { beginDueRun, onPlanned, onResult, onRunEnded, requestRun, showRunEvent } from './runs.ts';
+import { keysOf, openPage } from './keys.ts';
+import {
+  beginDueRun,
+  onPlanned,
+  onResult,
+  onRunEnded,
+  requestRun,
+  resumeSearch,
+  showRunEvent,
+} from './runs.ts';
 import type { Effect, LoopEvent, LoopState } from './state.ts';
 import { emptyView } from './state.ts';
 
@@ -15,7 +23,7 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
     case 'shown':
       state.hasTerminal = true;
       view.page = undefined;
-      return beginDueRun(state);
+      return state.due ? beginDueRun(state) : resumeSearch(view);
     case 'key':
       return (
         keysOf(state)
@@ -48,8 +56,9 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
     case 'run-ended':
       return onRunEnded(state, event.result);
     case 'damage':
-      view.damage = event.search;
-      return view.page?.content.name === 'damage' ? showDamage(state) : [];
+      // While the search goes on, each report adds to the earlier ones.
+      view.damage = event.search.state === 'searching' ? { ...view.damage, ...event.search } : event.search;
+      return [];
     case 'activity-loaded':
       if (!view.judged?.result.passed) return [];
       view.activity = event.activity;

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { wrapAnsi } from 'fast-wrap-ansi';
 import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
-import { paragraph, unbroken } from '../output/paragraph.ts';
+import { paragraph, unbroken, wrap } from '../output/paragraph.ts';
 import { readKeys } from '../top/keys.ts';
 import { Screen, type Size } from '../top/screen.ts';
 
@@ -36,6 +36,12 @@ function keysLine({ keys }: Frame, { paint, width }: Context): string {
   return paragraph('', each.join(`${unbroken(' ·')} `), width);
 }
 
+/** Takes at least two lines, so that the body doesn't move whenever a long text follows a short one. */
+function statusLines(text: string, width: number): string[] {
+  const lines = wrap(text, width, { hard: true }).split('\n');
+  return lines.length > 1 ? lines : ['', ...lines];
+}
+
 /** Keeps the title at the top and the keys at the bottom. What's between them scrolls if it doesn't fit. */
 export function wholeScreen(context: Context, current: () => Frame): Terminal {
   const { paint } = context;
@@ -45,7 +51,8 @@ export function wholeScreen(context: Context, current: () => Frame): Terminal {
   const draw = ({ width, height }: Size) => {
     const frame = current();
     const keys = keysLine(frame, context).split('\n');
-    room = Math.max(1, height - keys.length - 3);
+    const busy = frame.busy ? statusLines(frame.busy, width) : undefined;
+    room = Math.max(1, height - keys.length - (busy?.length ?? 1) - 2);
     const split = (line: string) => wrapAnsi(line, width, { hard: true, trim: false, wordWrap: false });
     const lines = frame.body(room).join('\n').split('\n');
     const body = lines.flatMap((line) => split(line).replaceAll('\n', `\n${CONTINUED}`).split('\n'));
@@ -57,8 +64,8 @@ export function wholeScreen(context: Context, current: () => Frame): Terminal {
     // An address can be clicked only if it's the terminal that wraps it.
     const shown = rows.replaceAll(`\n${CONTINUED}`, '').replace(CONTINUED, '').split('\n');
     const more = `Lines ${top + 1} to ${top + room} of ${body.length}. The arrow keys and Space scroll.`;
-    const status = frame.busy ?? (body.length > room ? more : WAITING);
-    return [paint.bold(cut(frame.title, width)), '', ...shown, paint.dim(cut(status, width)), ...keys];
+    const status = (busy ?? [cut(body.length > room ? more : WAITING, width)]).map((line) => paint.dim(line));
+    return [paint.bold(cut(frame.title, width)), '', ...shown, ...status, ...keys];
   };
   const screen = new Screen(context, draw);
   const scrolls = (key: string) =>

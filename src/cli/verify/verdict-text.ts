@@ -1,7 +1,7 @@
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Outcome, ToWrite, Undecided } from '../../verify/outcome.ts';
-import { blameOf, causeOf, isFailure, standingOf, verdictOf } from '../../verify/outcome.ts';
+import { blameOf, causeOf, damageCulpritOf, isFailure, standingOf, verdictOf } from '../../verify/outcome.ts';
 import {
   countWords,
   keptTitle,
@@ -236,9 +236,9 @@ function functionRows(
   if (!options.own) return [];
   const typed = { session: String(session), lang: options.flags?.lang, seed };
   const debug = row('Debug', commandLine('verify', { ...typed, check: [id], debug: true }), options);
-  const culprit = blameOf(outcome)?.culprit;
+  const culprit = damageCulpritOf(outcome);
   if (!culprit) return [debug];
-  const simulate = commandLine('simulate', { ...typed, function: culprit.id });
+  const simulate = commandLine('simulate', { ...typed, function: culprit });
   return [debug, row('Damage', `${simulate} ${options.paint.dim('(in a cluster)')}`, options)];
 }
 

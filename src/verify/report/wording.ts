@@ -28,6 +28,12 @@ export const STANDINGS: Readonly<Record<Standing, { mark: string; words: string 
   'not-judged': { mark: '·', words: 'not judged' },
 };
 
+/** What the search for a function's damage is doing, before and after a promise has broken. */
+export function searchWords(hasBroken: boolean, progress?: { run: number; of: number }): string {
+  const goal = hasBroken ? 'a run that shows the harm more clearly' : 'a cluster that this bug breaks';
+  return `Looking for ${goal}${progress ? `: run ${progress.run} of at most ${progress.of}` : ''}`;
+}
+
 /** What to say if the search for a function's damage ends without any. */
 export const NO_DAMAGE_FOUND =
   "This bug didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.";

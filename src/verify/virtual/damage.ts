@@ -8,7 +8,7 @@ import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
 import { loadChecks, loadHarmfulRuns } from '../load-checks.ts';
-import { blameOf, NOT_REACHED, verdictOf } from '../outcome.ts';
+import { type BrokenPromise, blameOf, NOT_REACHED, verdictOf } from '../outcome.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 import type { Copies, Platform } from '../pool/platform.ts';
 import { type Code, prepare, prepareCode } from '../pool/prepare.ts';
@@ -43,6 +43,8 @@ export interface DamageOptions extends Code {
   signal: AbortSignal;
   /** Called before each run, with its number from 1, and the most runs that the search will try. */
   onProgress?: (run: number, of: number) => void;
+  /** Called with the first run that breaks a promise. The search goes on for one that's shorter, or that harms a client. */
+  onBroken?: (damage: Damage) => void;
 }
 
 /** A run that breaks a promise, and keeps it with our version of the function. Its paths and lines are the learner's. */
@@ -140,28 +142,31 @@ async function damageOf(
     ...known.filter((job) => checks.some(({ id }) => id === job.id)),
     ...jobsFor(own, checks, seed),
   ];
-  const found = await unlessAborted(bestRun(jobs, search), signal);
-  if (typeof found === 'string') return found;
-  const check = checks.find(({ id }) => id === found.job.id)!;
-  const failed = buggy.asLearners(found.result);
-  if (failed.outcome.kind !== 'broken') return 'not-found';
   const blame = {
     place: fixed.placeOf(own),
     proof: `With our version of \`${own.id}\`, the same run passes.`,
     culprit: { id: own.id, chapter: own.chapter },
   };
-  // A check's hints guess at the mistake, so they can only lead away from its place.
-  const outcome = { ...failed.outcome, blame, hints: undefined };
-  const result = await judgeInOrder(
-    [check],
-    { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge: async () => ({ outcome, ms: failed.ms }) },
-    { ...search, track: GUIDED, checks: [check], all: false, onEvent() {} },
-  );
-  const promise = check.promise.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());
-  const sentence =
-    outcome.damage ??
-    `it breaks the promise that ${promise}, although dsc found no run in which a client notices`;
-  return { sentence, culprit: own.id, check: result.results[0]!, result, failed };
+  const describe = async (run: FinishedJob): Promise<Damage> => {
+    const check = checks.find(({ id }) => id === run.job.id)!;
+    const failed = buggy.asLearners(run.result);
+    // A check's hints guess at the mistake, so they can only lead away from its place.
+    const outcome = { ...(failed.outcome as BrokenPromise), blame, hints: undefined };
+    const result = await judgeInOrder(
+      [check],
+      { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge: async () => ({ outcome, ms: failed.ms }) },
+      { ...search, track: GUIDED, checks: [check], all: false, onEvent() {} },
+    );
+    const promise = check.promise.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());
+    const sentence = outcome.damage ?? `it breaks the promise that ${promise}`;
+    return { sentence, culprit: own.id, check: result.results[0]!, result, failed };
+  };
+  const onFirst = async (run: FinishedJob) => search.onBroken?.(await describe(run));
+  const found = await unlessAborted(bestRun(jobs, search, onFirst), signal);
+  if (typeof found === 'string') return found;
+  const damage = await describe(found);
+  if (!showsHarm(found.result)) damage.sentence += ', although dsc found no run in which a client notices';
+  return damage;
 }
 
 /** The runs to try after those that are known to do harm, in order. Checks from the function's own section of the book are the most likely to break. */
@@ -175,10 +180,14 @@ export function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], se
   return [...once(true), ...days.slice(0, 2), ...once(false), ...days.slice(2)];
 }
 
-/** The first confirmed failure that says what its damage is, or else the first confirmed one, shrunk. */
+/**
+ * The first confirmed failure that says what its damage is, or else the first confirmed one, shrunk.
+ * @param onFirst called with the first confirmed one
+ */
 async function bestRun(
   jobs: readonly Job[],
   { workers, control, onProgress }: Search,
+  onFirst: (run: FinishedJob) => Promise<void>,
 ): Promise<FinishedJob | NoDamage> {
   const isOwn = async ({ job }: FinishedJob) => (await control.judge(job)).outcome.kind === 'kept';
   const running: Promise<JobResult>[] = [];
@@ -195,6 +204,7 @@ async function bestRun(
     if (result.unsimulated && best) break;
     const isBetter = best ? showsHarm(result) : isBroken(result);
     if (!isBetter || !(await isOwn({ job, result }))) continue;
+    if (!best) await onFirst({ job, result });
     best = { job, result };
     if (showsHarm(result)) break;
   }

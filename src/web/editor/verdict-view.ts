@@ -114,8 +114,13 @@ export function damageView(damage: FoundDamage | NoDamage): HTMLElement {
     return element('div', { class: 'work-damage' }, element('p', {}, why));
   }
   const { sentence, check, run } = damage;
-  const said = element('p', {}, element('b', {}, words.TITLES.damage), ' ', prose(`${sentence}.`));
+  const said = element('p', {}, ...damageSentence(sentence));
   return element('div', { class: 'work-damage' }, said, replay('See what your bug does', check, run));
+}
+
+/** A `Damage`'s sentence, after its title. */
+export function damageSentence(sentence: string): (Node | string)[] {
+  return [element('b', {}, words.TITLES.damage), ' ', prose(`${sentence}.`)];
 }
 
 /** The line that a result points at, if any. */

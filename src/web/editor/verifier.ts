@@ -1,6 +1,7 @@
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Language } from '../../course/lessons/languages.ts';
-import { blameOf, verdictOf } from '../../verify/outcome.ts';
+import { blameOf, damageCulpritOf, verdictOf } from '../../verify/outcome.ts';
+import { searchWords } from '../../verify/report/wording.ts';
 import { type CheckResult, firstToExplain, type VerifyResult } from '../../verify/result.ts';
 import { DEEP } from '../../verify/seeds.ts';
 import { JudgeClient } from '../judge/client.ts';
@@ -10,7 +11,15 @@ import { button, element } from '../widgets/dom.ts';
 import { codeOf, loadStarter, runnableCodeOf } from './readers-code.ts';
 import type { SiteTask } from './site-data.ts';
 import { load, save } from './storage.ts';
-import { damageView, type Mistake, mistakeIn, sampleView, verdictView, worksView } from './verdict-view.ts';
+import {
+  damageSentence,
+  damageView,
+  type Mistake,
+  mistakeIn,
+  sampleView,
+  verdictView,
+  worksView,
+} from './verdict-view.ts';
 
 export const JUDGE_FOLDER = new URL(`${path_to_root}assets/judge/`, location.href);
 
@@ -158,17 +167,21 @@ export class Verifier {
 
   async #findDamage(code: ReadersCode, { results, seed }: VerifyResult, signal: AbortSignal): Promise<void> {
     const outcome = firstToExplain(results)?.outcome;
-    const culprit = outcome?.kind === 'wrong-function' && outcome.blame.culprit;
-    if (!culprit) return;
-    const searching = 'Looking for a cluster that this bug breaks';
-    const note = element('p', { class: 'work-damage' }, `${searching}…`);
+    const name = outcome && damageCulpritOf(outcome);
+    if (!name) return;
+    const status = element('span', {}, `${searchWords(false)}…`);
+    const note = element('p', { class: 'work-damage' }, status);
+    let hasBroken = false;
     const onProgress = (event: Progress) => {
-      if (event.type === 'searching')
-        note.textContent = `${searching}: run ${event.run} of at most ${event.of}…`;
+      if (event.type === 'searching') status.textContent = `${searchWords(hasBroken, event)}…`;
+      if (event.type !== 'broken') return;
+      hasBroken = true;
+      status.textContent = `${searchWords(hasBroken)}…`;
+      note.prepend(...damageSentence(event.sentence), ' ');
     };
     this.#verdict.append(note);
     try {
-      const damage = await judge.ask('damage', { ...code, seed, name: culprit.id }, { onProgress, signal });
+      const damage = await judge.ask('damage', { ...code, seed, name }, { onProgress, signal });
       const view = damageView(damage);
       note.after(view);
       this.#spoken.textContent = view.firstChild?.textContent ?? '';

@@ -25,7 +25,9 @@ export type Progress =
   /** Python is being downloaded, or started if `share` is 1. */
   | { type: 'loading'; share: number }
   /** The search for damage has begun another run. */
-  | { type: 'searching'; run: number; of: number };
+  | { type: 'searching'; run: number; of: number }
+  /** The search has found its first broken promise, and goes on. */
+  | { type: 'broken'; sentence: string };
 
 export interface Verified {
   /** The same as that of `dsc verify --simulated`. */

@@ -10,7 +10,7 @@ import type { JobResult } from '../../verify/pool/jobs.ts';
 import { type Code, prepareCode } from '../../verify/pool/prepare.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import { loadSuite } from '../../verify/suite.ts';
-import { findDamage } from '../../verify/virtual/damage.ts';
+import { type Damage, findDamage } from '../../verify/virtual/damage.ts';
 import { unlessAborted } from '../../verify/virtual/virtual-act.ts';
 import { loadPack } from './pack.ts';
 import { PAGE, placeCode } from './platform.ts';
@@ -58,7 +58,8 @@ const handlers: Handlers = {
 
   async damage({ name, seed }, run) {
     const onProgress = (number: number, of: number) => run.onEvent({ type: 'searching', run: number, of });
-    const damage = await findDamage({ ...run, name, seed, onProgress }, PAGE);
+    const onBroken = ({ sentence }: Damage) => run.onEvent({ type: 'broken', sentence });
+    const damage = await findDamage({ ...run, name, seed, onProgress, onBroken }, PAGE);
     if (typeof damage === 'string') return damage;
     return { sentence: damage.sentence, check: damage.check, run: replayOf(damage.failed, run) };
   },

@@ -45,11 +45,14 @@ test('a wrong function breaks a cluster before the others are written, and the p
   expect(results[0].outcome.timeline).toEqual(check.outcome.timeline);
 });
 
-test("a story has the learner's paths and lines, although our functions moved them", async () => {
+test("the first story and the best one have the learner's paths and lines, although our functions moved them", async () => {
   const { workspace, place } = await learner("const isFree = true; if (from) throw new Error('oops');");
-  const options = { seed: 1, signal: new AbortController().signal };
+  const onBroken = vi.fn();
+  const options = { seed: 1, signal: new AbortController().signal, onBroken };
   const damage = await recordDamage(await findTarget(workspace, '8'), { ...options, name: VOTE.id });
-  expect(JSON.stringify((damage as Damage).check.outcome)).toContain(`${place}:`);
+  expect(onBroken).toHaveBeenCalledOnce();
+  for (const { check } of [onBroken.mock.calls[0]![0], damage] as Damage[])
+    expect(JSON.stringify(check.outcome)).toContain(`${place}:`);
 });
 
 /** The programs that this process has started, including zombies. */
@@ -69,6 +72,13 @@ test.each([
   expect((await dsc(['verify', '8', 'onRequestVote'], workspace)).exitCode).toBe(1);
   // The main thread keeps its esbuild for later runs.
   await expect.poll(children).toEqual(['esbuild']);
+});
+
+test('a crash has no damage to offer', async () => {
+  const { workspace } = await learner('const isFree = node.nothing.here;');
+  const { stdout } = await dsc(['verify', '8', 'onRequestVote'], workspace);
+  expect(stdout).toMatch(/TypeError.*Debug/s);
+  expect(stdout).not.toContain('Damage');
 });
 
 test('a correct function and an unwritten one have no damage', async () => {

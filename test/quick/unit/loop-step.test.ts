@@ -14,7 +14,9 @@ import type { Outcome } from '../../../src/verify/outcome.ts';
 import type { TimelineRow } from '../../../src/verify/report/timeline.ts';
 import { resultOf } from '../../../src/verify/run.ts';
 import { loadSuite, promisesOf } from '../../../src/verify/suite.ts';
-import { BROKEN, madeUpResult, NOT_STARTED, TOO_BUSY, WRONG_FUNCTION } from '../../support/outcomes.ts';
+import { BROKEN, KEPT, madeUpResult, NOT_STARTED, TOO_BUSY, WRONG_FUNCTION } from '../../support/outcomes.ts';
+
+const context = changed(processContext(), { isTTY: true, width: Infinity });
 
 const SAVED: LoopEvent = { type: 'saved', names: ['retry.ts'] };
 
@@ -58,16 +60,17 @@ async function openLoop(track = GUIDED, options = {}) {
     return plan(more)!;
   };
   /** Ends the run. Promises that aren't named are kept. */
-  const finish = (outcomes: Record<string, Outcome> = {}): Effect[] => {
+  const finish = (outcomes: Record<string, Outcome> = {}, runtime = 'process'): Effect[] => {
     const { seed, whole } = running!;
     const passed = whole && Object.keys(outcomes).length === 0;
-    const result = madeUpResult(promisesOf(running!), outcomes, { seed, passed, runtime: 'process' });
+    const result = madeUpResult(promisesOf(running!), outcomes, { seed, passed, runtime });
     const delivered = { result, run: 'a-run', nodesRun: true, healed: [] };
     return [...send({ type: 'result', delivered, book: undefined }), ...send({ type: 'run-ended', result })];
   };
   const press = (name: string) => send({ type: 'key', name });
+  const screen = () => frameOf(state, context).body(20).join('\n');
   expect(send({ type: 'shown' })).toEqual([{ type: 'plan' }]);
-  return { state, suite, send, plan, save, finish, press };
+  return { state, suite, send, plan, save, finish, press, screen };
 }
 
 test.each([
@@ -150,34 +153,72 @@ test('a save waits while the debugger has the terminal', async () => {
   const loop = await openLoop();
   loop.plan();
   loop.finish({ receive: WRONG_FUNCTION });
-  expect(loop.press('d')).toEqual([{ type: 'leave', to: { name: 'debug', check: 'receive', seed: 1 } }]);
+  expect(loop.press('d')).toContainEqual({ type: 'leave', to: { name: 'debug', check: 'receive', seed: 1 } });
   expect(loop.send(SAVED)).toEqual([{ type: 'cancel' }]);
   expect(loop.send({ type: 'shown' })).toEqual([{ type: 'plan' }]);
 });
 
-test('"see it break" is offered at once, shows its progress, and opens the replay when there is one', async () => {
-  const loop = await openLoop();
-  const context = changed(processContext(), { isTTY: true, width: Infinity });
-  const screen = () => frameOf(loop.state, context).body(20).join('\n');
-  loop.plan();
-  expect(loop.finish({ receive: WRONG_FUNCTION })).toContainEqual({
-    type: 'find-damage',
-    name: 'receive',
-    seed: 1,
-  });
-  expect(keysOf(loop.state).map(({ does }) => does)).toContain('see it break');
-  loop.send({ type: 'damage', search: { state: 'nothing-found' } });
-  expect(screen()).toContain("didn't break any cluster");
+const SEARCH: Effect = { type: 'find-damage', name: 'receive', seed: 1 };
 
+test('the search for damage makes way for the debugger', async () => {
+  const loop = await openLoop();
+  loop.plan();
+  expect(loop.finish({ receive: WRONG_FUNCTION })).toContainEqual(SEARCH);
+  expect(loop.press('d')).toMatchObject([{ type: 'cancel-search' }, { type: 'leave' }]);
+  expect(loop.send({ type: 'shown' })).toEqual([SEARCH]);
+  loop.send({ type: 'damage', search: { state: 'nothing-found' } });
+  expect(loop.press('d')).toMatchObject([{ type: 'leave' }]);
+  expect(loop.send({ type: 'shown' })).toEqual([]);
+});
+
+test('a crash starts no search for damage', async () => {
+  const loop = await openLoop();
+  loop.plan();
+  expect(loop.finish({ receive: { ...WRONG_FUNCTION, hasCrashed: true } })).not.toContainEqual(SEARCH);
+  expect(keysOf(loop.state).map(({ does }) => does)).not.toContain('see it break');
+});
+
+test('"see it break" shows the first broken promise while the search goes on, and its progress only on request', async () => {
+  const loop = await openLoop();
+  loop.plan();
+  loop.finish({ receive: WRONG_FUNCTION });
   loop.send({ type: 'damage', search: { state: 'searching', progress: { run: 3, of: 50 } } });
-  expect(loop.press('s')).toEqual([]);
-  expect(screen()).toContain('run 3 of at most 50');
+  expect(loop.screen()).not.toContain('Looking for');
+  loop.press('s');
+  expect(loop.screen()).toContain('run 3 of at most 50');
+
+  const first = { sentence: 'it breaks a promise', check: resultOf(loop.suite.checks[0]!, BROKEN, []) };
+  loop.send({ type: 'damage', search: { state: 'searching', first } });
+  loop.send({ type: 'damage', search: { state: 'searching', progress: { run: 4, of: 50 } } });
+  expect(loop.screen()).toMatch(/Seen +two replies.*it breaks a promise.*run 4 of at most 50/s);
+  loop.press('b');
+  expect(loop.screen()).toContain('it breaks a promise');
+
   const timeline = { ...BROKEN.timeline, rows: [{} as TimelineRow] };
   const check = resultOf(loop.suite.checks[0]!, { ...BROKEN, timeline }, []);
-  const search = { state: 'found', sentence: 'Ann pays twice', check, run: 'b-run' } as const;
-  expect(loop.send({ type: 'damage', search })).toMatchObject([
-    { type: 'leave', to: { name: 'replay', run: 'b-run' } },
-  ]);
-  loop.send({ type: 'shown' });
-  expect(screen()).toContain('Ann pays twice');
+  loop.send({ type: 'damage', search: { state: 'found', sentence: 'Ann pays twice', check, run: 'b-run' } });
+  expect(loop.screen()).toContain('Ann pays twice');
+  expect(loop.press('s')).toMatchObject([{ type: 'leave', to: { name: 'replay', run: 'b-run' } }]);
+});
+
+test('a failure stays on the screen until a new run gets past it', async () => {
+  const loop = await openLoop();
+  const keep = (id: string) => {
+    const check = loop.suite.functions.find((each) => each.id === id)!;
+    loop.send({ type: 'run-event', event: { type: 'check-finished', result: resultOf(check, KEPT, []) } });
+  };
+  loop.plan();
+  loop.finish({ receive: WRONG_FUNCTION }, 'simulated');
+  loop.save();
+  loop.send(SAVED);
+  loop.send({ type: 'run-ended', result: undefined });
+  loop.plan();
+  loop.send({
+    type: 'run-event',
+    event: { type: 'started', session: 1, runtime: 'simulated', seed: 1, checks: [] },
+  });
+  keep('backoffMs');
+  expect(loop.screen()).toMatch(/previous result.*two replies/s);
+  keep('receive');
+  expect(loop.screen()).not.toContain('two replies');
 });
