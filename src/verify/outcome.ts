@@ -30,8 +30,8 @@ export interface Kept {
 export interface ToWrite {
   kind: 'to-write';
   name: string;
-  /** The title of its exercise. */
-  title: string;
+  /** What it has to do, as Markdown: "`eventual` returns what this node has applied". */
+  promise: string;
   /** An absolute path and a line. */
   place: string;
   /** Where the book asks for it: `fundamentals/02-message-passing.md#write-receive`. */

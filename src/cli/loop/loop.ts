@@ -29,6 +29,7 @@ import { renderError, showError } from '../output/error.ts';
 import { runInForeground } from '../program/interruption.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { commandWords } from '../program/program.ts';
+import { loadTaskDetails } from '../verify/task-details.ts';
 import { planCommand } from '../verify/typed-command.ts';
 import { currentActivity } from './after-pass.ts';
 import { chooseSession } from './choose-session.ts';
@@ -306,7 +307,8 @@ class Loop {
       onEvent: (event) => this.#send({ type: 'run-event', event }),
       onResult: async (delivered) => {
         const server = await findServer(workspace);
-        this.#send({ type: 'result', delivered, book: server?.url });
+        const task = await loadTaskDetails(delivered.result, plan.target);
+        this.#send({ type: 'result', delivered: { ...delivered, book: server?.url, task } });
       },
       adoptNodes: (stack) => {
         this.#ownNodes = stack;

@@ -13,7 +13,7 @@ import { hintLines } from '../commands/hint.ts';
 import type { Context } from '../context.ts';
 import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
-import { row, stacked } from '../output/rows.ts';
+import { heightOf, row, stacked } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { markOf } from '../output/standing.ts';
 import { courseEntries } from '../session/course-entries.ts';
@@ -69,24 +69,22 @@ export function verdictLines(
 ): string[] {
   const { result, snapshot, healed } = judged;
   const { target } = snapshot.plan;
-  const page = { ...reportPage(judged, options, context), height: room, hasKeys: true };
+  const kept = result.results.filter(({ outcome }) => outcome.kind === 'kept');
+  const working = snapshot.ownFunctions.filter(({ id }) => kept.some((each) => each.id === id));
+  const isWriting = working.length > 0 && firstToExplain(result.results)?.outcome.kind === 'to-write';
+  const news = isWriting ? [goodNews(worksWords(working), context)] : [];
+  const height = isWriting ? room - heightOf(news, context.width) - 1 : room;
+  const page = { ...reportPage(judged, options, context), height, hasKeys: true };
   const lines = explainResult(result, target.lesson, page);
   if (snapshot.isEmpty) {
     const file = join(folderOfNode(target, 0), FIRST_FILES[languageOf(target.languages, 0)]);
     lines.push(row('Begin in', unbroken(shownPath(context.cwd, file)), context));
   }
-  const kept = result.results.filter(({ outcome }) => outcome.kind === 'kept');
-  const working = snapshot.ownFunctions.filter(({ id }) => kept.some((each) => each.id === id));
-  const isWriting = working.length > 0 && firstToExplain(result.results)?.outcome.kind === 'to-write';
-  return stacked(
-    isWriting ? [goodNews(worksWords(working), context)] : [],
-    lines,
-    healedNote(healed, context),
-  );
+  return stacked(news, lines, healedNote(healed, context));
 }
 
 function reportPage(
-  { result, snapshot, run, book }: Judged,
+  { result, snapshot, run, book, task }: Judged,
   options: LoopState['options'],
   context: Context,
 ): SummaryOptions {
@@ -96,6 +94,7 @@ function reportPage(
     whole: snapshot.plan.whole,
     run,
     book,
+    task,
   };
 }
 

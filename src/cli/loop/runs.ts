@@ -2,7 +2,7 @@
 
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import type { SessionPlan } from '../../session/plan.ts';
-import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
+import type { SessionEvent } from '../../session/verify-session.ts';
 import { causeOf, damageCulpritOf } from '../../verify/outcome.ts';
 import { worksWords } from '../../verify/report/wording.ts';
 import type { VerifyResult } from '../../verify/result.ts';
@@ -10,7 +10,7 @@ import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import { inline } from '../output/inline.ts';
 import { editedFirst } from './edits.ts';
 import type { Snapshot } from './snapshot.ts';
-import type { Effect, LoopState, Occasion, View } from './state.ts';
+import type { Delivered, Effect, LoopState, Occasion, View } from './state.ts';
 import { emptyView } from './state.ts';
 
 /** A learner who hasn't saved anything for this long is looking at the result, ms. */
@@ -72,17 +72,13 @@ export function onPlanned(state: LoopState, found: Snapshot): Effect[] {
   return [verify({ ...plan, checks: plan.checks.slice(stuck), whole: false, acts: 'live' }, occasion)];
 }
 
-export function onResult(
-  { run, view }: LoopState,
-  delivered: SessionResult,
-  book: string | undefined,
-): Effect[] {
+export function onResult({ run, view }: LoopState, delivered: Delivered): Effect[] {
   if (run.phase !== 'judging') return [];
   const { result } = delivered;
   const first = firstToExplain(result.results);
   // A pass takes all stages, so a resumed run that finds no problem has no verdict yet.
   if (run.isResumed && !first) return [];
-  view.judged = { ...delivered, snapshot: run.snapshot, isResumed: run.isResumed, book };
+  view.judged = { ...delivered, snapshot: run.snapshot, isResumed: run.isResumed };
   // Someone who comes back to a solved incident doesn't need its ticket.
   if (result.incident?.phase === 'solved') view.page = undefined;
   view.busy = result.passed ? 'Saving your progress' : undefined;

@@ -10,6 +10,7 @@ import type { Damage } from '../../verify/virtual/damage.ts';
 import type { Hint } from '../commands/hint.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import type { OptionsOf } from '../program/program.ts';
+import type { TaskDetails } from '../verify/task-details.ts';
 import type { Activity } from './after-pass.ts';
 import type { SavedFiles } from './edits.ts';
 import type { LastRun, Snapshot } from './snapshot.ts';
@@ -70,12 +71,17 @@ export interface View {
   hasOpenedBrowser?: boolean;
 }
 
-/** A finished run, with what the loop needs to show it. */
-export interface Judged extends SessionResult {
+/** A finished run. */
+export interface Judged extends Delivered {
   snapshot: Snapshot;
   isResumed: boolean;
+}
+
+/** A run's result, with what the loop needs to show it. */
+export interface Delivered extends SessionResult {
   /** The URL of the book's server, if it's running. */
   book: string | undefined;
+  task?: TaskDetails | undefined;
 }
 
 /** The search for a cluster that a function's bug breaks. */
@@ -112,7 +118,7 @@ export type LoopEvent =
   | { type: 'polling'; why: string }
   | { type: 'planned'; snapshot: Snapshot }
   | { type: 'run-event'; event: SessionEvent }
-  | { type: 'result'; delivered: SessionResult; book: string | undefined }
+  | { type: 'result'; delivered: Delivered }
   /** There's no result if the run was canceled, or ended with an error. */
   | { type: 'run-ended'; result: VerifyResult | undefined }
   | { type: 'damage'; search: DamageSearch }

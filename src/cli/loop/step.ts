@@ -52,7 +52,7 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       showRunEvent(state, event.event);
       return [];
     case 'result':
-      return onResult(state, event.delivered, event.book);
+      return onResult(state, event.delivered);
     case 'run-ended':
       return onRunEnded(state, event.result);
     case 'damage':

@@ -15,6 +15,7 @@ import { row } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { courseEntries, entryAfter, offerFromScratch } from '../session/course-entries.ts';
+import { loadTaskDetails } from './task-details.ts';
 import type { TypedCommand } from './typed-command.ts';
 import { typedCommand } from './typed-command.ts';
 import { verifySummary } from './verdict-text.ts';
@@ -62,6 +63,7 @@ async function summarize(
     verbose: context.verbose,
     nodesRun,
     next: solution ? [] : await afterPassing(target, context),
+    task: await loadTaskDetails(result, target),
     run,
     book: (await findServer(target.workspace))?.url,
   });

@@ -35,6 +35,8 @@ import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 import { brokenPromise } from './broken-promise.ts';
 import { failedStage, stageToBuild } from './stage-text.ts';
+import type { TaskDetails } from './task-details.ts';
+import { taskToWrite } from './task-text.ts';
 import { wrongFunction } from './wrong-function.ts';
 
 /** What comes after a failure: an empty line, the summary, and the prompt. */
@@ -63,6 +65,8 @@ export interface SummaryOptions extends StartFailuresPage {
   nodesRun: boolean;
   /** What to do once all checks of the session pass, in lines. */
   next: readonly string[];
+  /** Set if the report is about a function to write. */
+  task?: TaskDetails | undefined;
   /** The recorded run's id, if there is one. */
   run: string | undefined;
   /** The URL of this workspace's book server, without a trailing slash. */
@@ -136,7 +140,7 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
     case 'not-judged':
       return outcomeWords(outcome);
     case 'to-write':
-      return toWrite(outcome, options);
+      return taskToWrite(outcome, options.task, placeRows(outcome, options), { ...options, height: room });
     case 'to-build':
       // What looks like missing code might be a bug, so --verbose shows its timeline.
       if (!stage || (options.verbose && outcome.cause.kind === 'broken')) {
@@ -184,13 +188,10 @@ function stageAgainRow(check: CheckResult, result: VerifyResult, options: Summar
   return row('Again', sameRun(check, result, options) + replay, options);
 }
 
-/** What to write, where, and where to read about it. */
-function toWrite({ name, title, place, chapter }: ToWrite, options: SummaryOptions): string[] {
-  return [
-    row('To write', `${options.paint.bold(name)}: ${title}`, options),
-    row('Where', unbroken(options.shownPath(place)), options),
-    ...(options.hasKeys ? [] : [readRow(chapter, options)]),
-  ];
+/** Where to write a function, and where to read about it. */
+function placeRows({ place, chapter }: ToWrite, options: SummaryOptions): string[] {
+  const where = row('Where', unbroken(options.shownPath(place)), options);
+  return options.hasKeys ? [where] : [where, readRow(chapter, options)];
 }
 
 function readRow(chapter: string, options: SummaryOptions): string {

@@ -63,13 +63,16 @@ export async function apiOf(
   const isItself = (each: Declaration) => each.name === ours.name;
   const owner = inFile.find((each) => each.name === ours.owner);
   const entries: ApiEntry[] = [];
-  const queue = [owner ?? [], namedIn(ours.text, path).filter((each) => !isItself(each))].flat();
+  // A function that ours never calls only shares its name with a variable.
+  const isNamesake = (each: Declaration) => isCallable(each) && !ours.text.includes(`${each.name}(`);
+  const named = namedIn(ours.text, path).filter((each) => !isItself(each) && !isNamesake(each));
+  const queue = [owner ?? [], named].flat();
   for (const entry of queue) {
     if (entries.some((known) => known.name === entry.name)) continue;
     const isShown = (member: Declaration) => {
-      if (/^(constructor|__init__)$/.test(member.name)) return ours.text.includes(`${entry.name}(`);
+      if (isConstructor(member)) return ours.text.includes(`${entry.name}(`);
       if (entry === owner) return ownMembers.includes(member.name);
-      return !/^[#_]/.test(member.name) && (isUsed(member) || !/^(async )?\w+[(<]/.test(member.signature));
+      return !/^[#_]/.test(member.name) && (isUsed(member) || !isCallable(member));
     };
     const members = membersOf(entry).filter(isShown);
     const line = lineAt(starter.get(entry.file) ?? '', entry.nameAt);
@@ -82,6 +85,35 @@ export async function apiOf(
   }
   const { signature = '', parameters = [] } = (owner?.members ?? inFile).find(isItself) ?? {};
   return { signature, parameters, owner: owner?.name, entries };
+}
+
+/**
+ * The signatures of what a task can call, and of its own object's fields, as a learner would write them:
+ * `self._forget_oldest() -> None`. The methods of other objects have their type in front.
+ */
+export function helpersOf({ owner, entries }: TaskApi, language: Language): string[] {
+  const self = language === 'python' ? 'self' : 'this';
+  const memberOf = (object: string, { signature }: Described) =>
+    signature.replace(/^(async )?/, `$&${object}.`);
+  const creation = (type: string, { name, signature }: Described) =>
+    language === 'python'
+      ? signature.replace(name, type).replace(/ -> None$/, '')
+      : signature.replace(name, `new ${type}`);
+  return entries.flatMap((entry) => {
+    if (isCallable(entry)) return entry.signature;
+    if (entry.name === owner) return entry.members.map((member) => memberOf(self, member));
+    const methods = entry.members.filter(isCallable);
+    return methods.map((method) => (isConstructor(method) ? creation : memberOf)(entry.name, method));
+  });
+}
+
+/** Whether it's a function or a method. */
+export function isCallable({ signature }: Described): boolean {
+  return /^(async )?\w+[(<]/.test(signature);
+}
+
+function isConstructor({ name }: Described): boolean {
+  return name === 'constructor' || name === '__init__';
 }
 
 function described({ name, signature, doc }: Declaration): Described {

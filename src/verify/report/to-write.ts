@@ -25,7 +25,7 @@ export async function findToWrite(
   const order = exercises.findIndex(({ id }) => ids.includes(id));
   const exercise = exercises[order];
   if (!exercise) return undefined;
-  const { id, title, file, number } = exercise;
+  const { id, file, number } = exercise;
   for (const language of new Set(courseLanguages(languages))) {
     const path = join(code[language], exerciseFile(file, language));
     const statements = readStatements(await readFile(path, 'utf8').catch(() => ''), language);
@@ -38,7 +38,7 @@ export async function findToWrite(
     return {
       kind: 'to-write',
       name: around.id,
-      title,
+      promise: around.promise,
       place: `${path}:${stub.line}`,
       chapter: taskPlace(around),
       order,

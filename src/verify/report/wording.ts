@@ -147,7 +147,7 @@ export function outcomeWords(outcome: Outcome): string[] {
     case 'kept':
       return outcome.facts;
     case 'to-write':
-      return [`To write: ${outcome.name}. ${outcome.title}`];
+      return [`To write: ${outcome.promise.replaceAll('`', '')}`];
     case 'to-build':
       return outcomeWords(outcome.cause);
     case 'not-started':

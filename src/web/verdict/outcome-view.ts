@@ -25,7 +25,7 @@ import type { CheckResult } from '../../verify/result.ts';
 import { nudgeOf } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
 import type { Part, Row } from './parts.ts';
-import { headline, pageOf, rows } from './parts.ts';
+import { headline, pageOf, rows, withCode } from './parts.ts';
 
 const HISTORY_COLUMNS = 64;
 
@@ -57,7 +57,10 @@ export function outcomeView(check: CheckResult, host: OutcomeHost): Part[] {
       return [];
     case 'to-write': {
       const link = element('a', { href: pageOf(outcome.chapter) }, element('code', {}, outcome.name));
-      return [element('p', { class: 'work-title' }, 'To write: ', link), element('p', {}, outcome.title)];
+      return [
+        element('p', { class: 'work-title' }, 'To write: ', link),
+        element('p', {}, withCode(outcome.promise)),
+      ];
     }
     case 'to-build':
       return [

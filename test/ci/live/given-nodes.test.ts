@@ -20,7 +20,7 @@ test('nodes can run our solution before anything is written, and verify still ch
   expect(started.stdout).toContain("They're running our solution.");
   expect(json(await dsc(SEND, workspace)).body).toMatchObject({ reply: 'hello' });
   const verified = await dsc(['verify', 'echo-comes-back'], workspace);
-  expect(verified.stdout).toMatch(/To write +sendWithRetry/);
+  expect(verified.stdout).toMatch(/To write +`sendWithRetry/);
   expect(json(await dsc(SEND, workspace)).status).toBe(200);
   await dsc(START, workspace);
   expect(json(await dsc(SEND, workspace)).body.message).toBe('not implemented: send');

@@ -62,7 +62,7 @@ test('the loop says what to write, judges every save, has help on its keys, and 
     'const most = Math.min(timing.backoffBaseMs * 2 ** failures, timing.backoffMaxMs); return (most * (1 + Math.random())) / 2;',
   );
   await shown('function 2 of 3');
-  expect(await shown('q quit')).toMatch(/backoffMs works.*To write +sendWithRetry/s);
+  expect(await shown('q quit')).toMatch(/backoffMs works.*To write +`?sendWithRetry/s);
 
   expect((await dsc(['start', '2', '--no-book'], workspace)).exitCode).toBe(0);
   await shown('Session 2, function 1 of');

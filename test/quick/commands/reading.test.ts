@@ -67,7 +67,7 @@ test('without a chapter, the book opens at the next chapter, and at the next fun
   const unwritten = ({ id, chapter }: { id: string; chapter: string }) => ({
     id,
     hints: first!.hints,
-    outcome: { kind: 'to-write' as const, name: id, title: '', place: '', chapter, order: 0 },
+    outcome: { kind: 'to-write' as const, name: id, promise: '', place: '', chapter, order: 0 },
   });
   await keepResults(workspace, 8, [unwritten(first!)], true);
   expect(await opened()).toMatch(/^[^\n]*The Raft Algorithm\n.*dsc book 13 +Raft: Leader Election/s);

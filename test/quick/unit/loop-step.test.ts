@@ -64,8 +64,8 @@ async function openLoop(track = GUIDED, options = {}) {
     const { seed, whole } = running!;
     const passed = whole && Object.keys(outcomes).length === 0;
     const result = madeUpResult(promisesOf(running!), outcomes, { seed, passed, runtime });
-    const delivered = { result, run: 'a-run', nodesRun: true, healed: [] };
-    return [...send({ type: 'result', delivered, book: undefined }), ...send({ type: 'run-ended', result })];
+    const delivered = { result, run: 'a-run', nodesRun: true, healed: [], book: undefined };
+    return [...send({ type: 'result', delivered }), ...send({ type: 'run-ended', result })];
   };
   const press = (name: string) => send({ type: 'key', name });
   const screen = () => frameOf(state, context).body(20).join('\n');

@@ -36,7 +36,7 @@ type Row = [Outcome, Standing, mark: string, junit: string | undefined, Credit, 
 const TO_WRITE: ToWrite = {
   kind: 'to-write',
   name: 'receive',
-  title: 'Handle it once',
+  promise: 'Handle it once',
   place: '/a/b.ts:1',
   chapter: 'a.md',
   order: 0,

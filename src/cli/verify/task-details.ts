@@ -1,0 +1,61 @@
+/** Finds what a learner has to know to write the function that dsc asks for. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { findDefinition, nameIn } from '../../course/derive/our-versions.ts';
+import { inLanguage } from '../../course/derive/stub.ts';
+import { apiOf, helpersOf } from '../../course/derive/task-api.ts';
+import { loadTasks, type Task } from '../../course/derive/tasks.ts';
+import { courseLanguages, exerciseFile, type Language } from '../../course/lessons/languages.ts';
+import { loadLessons } from '../../course/lessons/sessions.ts';
+import type { SessionTarget } from '../../session/session-target.ts';
+import { NOT_IMPLEMENTED } from '../../verify/report/not-implemented.ts';
+import { firstToExplain, type VerifyResult } from '../../verify/result.ts';
+import type { Page } from '../output/paragraph.ts';
+
+/** In the learner's language. */
+export interface TaskDetails {
+  /** Lays out the task's text. */
+  text(page: Page): string;
+  /** The signatures of its helpers. */
+  helpers: string[];
+  /** Functions that are written, but can't be judged without one that isn't. */
+  waiting: { name: string; waitsFor: string }[];
+}
+
+/** @returns undefined unless the result is about a function to write */
+export async function loadTaskDetails(
+  { results }: VerifyResult,
+  { lesson, languages, code }: SessionTarget,
+): Promise<TaskDetails | undefined> {
+  const next = firstToExplain(results)?.outcome;
+  if (next?.kind !== 'to-write') return undefined;
+  const pathOf = ({ file }: Task, language: Language) => join(code[language], exerciseFile(file, language));
+  // The stub can be left over from an earlier session.
+  const lessons = (await loadLessons()).filter(
+    ({ system, number }) => system === lesson.system && number <= lesson.number,
+  );
+  const tasks = await loadTasks(lessons);
+  for (const language of courseLanguages(languages)) {
+    const named = (name: string) => (task: Task) => nameIn(task.name, language) === nameIn(name, language);
+    const task = tasks.filter(named(next.name)).find((each) => next.place.startsWith(pathOf(each, language)));
+    if (!task) continue;
+    const waiting: TaskDetails['waiting'] = [];
+    for (const { id, outcome } of results) {
+      const own = tasks.findLast(named(id));
+      if (!own || outcome.kind !== 'to-write' || outcome.name === id) continue;
+      if (await isWritten(pathOf(own, language), id, language))
+        waiting.push({ name: id, waitsFor: outcome.name });
+    }
+    // Other verdicts shouldn't wait for this module's syntax highlighter to load.
+    const { renderMarkdown } = await import('../output/markdown.ts');
+    const text = (page: Page) => renderMarkdown(inLanguage(task.text, language), page);
+    return { text, helpers: helpersOf(await apiOf(task, language), language), waiting };
+  }
+  return undefined;
+}
+
+async function isWritten(path: string, name: string, language: Language): Promise<boolean> {
+  const source = await readFile(path, 'utf8').catch(() => '');
+  const text = findDefinition(source, nameIn(name, language), language)?.text;
+  return text !== undefined && !NOT_IMPLEMENTED.test(text);
+}

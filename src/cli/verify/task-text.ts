@@ -1,0 +1,43 @@
+/** Lays out the function that a learner has to write next. */
+import type { ToWrite } from '../../verify/outcome.ts';
+import { inline } from '../output/inline.ts';
+import { type Page, paragraph } from '../output/paragraph.ts';
+import { heightOf, row, stacked } from '../output/rows.ts';
+import type { TaskDetails } from './task-details.ts';
+
+const INDENT = '  ';
+
+/**
+ * What to write, its task, and its helpers. Without room for all of it, the empty lines go.
+ * @param rows where to write it, and where to read about it. They come last unless the screen scrolls, so that they're always on it.
+ */
+export function taskToWrite(
+  { promise }: ToWrite,
+  details: TaskDetails | undefined,
+  rows: string[],
+  page: Page & { height: number; hasKeys?: boolean },
+): string[] {
+  const title = row('To write', inline(promise, page.paint), page);
+  if (!details) return [title, ...rows];
+  const waiting = details.waiting.map(({ name, waitsFor }) =>
+    row('Waiting', `Your ${name} can't be checked until you've written ${waitsFor}.`, page),
+  );
+  const task = [textLines(details, page), helperLines(details.helpers, page)];
+  const groups = page.hasKeys
+    ? [[title, ...rows, ...waiting], ...task]
+    : [[title], ...task, [...waiting, ...rows]];
+  const spacious = stacked(...groups);
+  return heightOf(spacious, page.width) <= page.height ? spacious : spacious.filter((line) => line !== '');
+}
+
+function textLines({ text }: TaskDetails, { paint, width }: Page): string[] {
+  const lines = text({ paint, width: width - INDENT.length }).split('\n');
+  return lines.map((line) => line && INDENT + line);
+}
+
+function helperLines(signatures: readonly string[], page: Page): string[] {
+  const lines = signatures.map((signature) =>
+    paragraph(INDENT + INDENT, page.paint.cyan(signature), page.width),
+  );
+  return lines.length === 0 ? [] : [INDENT + page.paint.bold('Helpers'), ...lines];
+}
