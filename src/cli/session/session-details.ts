@@ -1,10 +1,12 @@
 import { chapterPages } from '../../book/pages/list-pages.ts';
+import { loadTasks } from '../../course/derive/tasks.ts';
 import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { readResults } from '../../session/saved-results.ts';
+import { sameName } from '../../verify/functions/names.ts';
 import type { Standing } from '../../verify/outcome.ts';
 import { loadSuite, promisesOf } from '../../verify/suite.ts';
 import type { Context } from '../context.ts';
@@ -69,7 +71,7 @@ export async function renderChecks(session: number, context: Context): Promise<s
   return [heading, ...rows, ...notJudgedSection(open, context)];
 }
 
-/** The functions and checks of a session, in order, each with its last result; null if there's none, and perhaps why. */
+/** The functions and checks of a session, in the order in which dsc asks for them, each with its last result; null if there's none, and perhaps why. */
 async function checksOf(
   session: number,
   cwd: string,
@@ -77,7 +79,10 @@ async function checksOf(
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
   const progress = workspace ? await readProgress(workspace) : undefined;
-  const all = promisesOf(await loadSuite(trackOf(progress), session, progress?.languages[0]));
+  const suite = await loadSuite(trackOf(progress), session, progress?.languages[0]);
+  const tasks = suite.functions.length > 0 ? await loadTasks([await loadLesson(session)]) : [];
+  const asked = tasks.flatMap(({ name }) => suite.functions.filter(({ id }) => sameName(id, name)));
+  const all = [...new Set([...asked, ...promisesOf(suite)])];
   return all.map(({ id, promise, stage }) => {
     const saved = verdicts[id];
     const check = { id, promise, ...(stage && { stage: stage.number }) };

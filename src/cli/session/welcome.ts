@@ -58,9 +58,11 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
   lines.push(paint.bold('You write'));
   if (track.work === 'program') return [...lines, ...(await programLines(started, page)), ''];
   const [language] = courseLanguages(languages);
-  for (const [file, exercises] of Map.groupBy(lesson.exercises, (exercise) => exercise.file)) {
-    lines.push(`  ${join(here, language, exerciseFile(file, language))}`);
-    for (const { title } of exercises) lines.push(paragraph('    ', title, width));
+  // This is the order in which dsc asks for them, so a file can come up twice.
+  for (const [index, { file, title }] of lesson.exercises.entries()) {
+    const isSameFile = file === lesson.exercises[index - 1]?.file;
+    if (!isSameFile) lines.push(`  ${join(here, language, exerciseFile(file, language))}`);
+    lines.push(paragraph('    ', title, width));
   }
   return [...lines, ''];
 }

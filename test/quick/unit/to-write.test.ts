@@ -1,12 +1,18 @@
 import { readFile } from 'node:fs/promises';
+import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
 import { checkTasks } from '../../../scripts/course/tasks.ts';
 import { writesIn } from '../../../src/book/directives/write.ts';
 import { piecesOf } from '../../../src/book/pages/page.ts';
 import { terminalPage } from '../../../src/book/pages/terminal.ts';
+import type { Context } from '../../../src/cli/context.ts';
+import { renderChecks } from '../../../src/cli/session/session-details.ts';
+import { type Started, welcome } from '../../../src/cli/session/welcome.ts';
 import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
+import { loadTasks } from '../../../src/course/derive/tasks.ts';
 import { exerciseFile, LANGUAGES } from '../../../src/course/lessons/languages.ts';
 import { loadLessons } from '../../../src/course/lessons/sessions.ts';
+import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
@@ -72,6 +78,29 @@ test.each(LANGUAGES)("in %s, what dsc asks for leads through the book's tasks", 
     expect(places).toEqual((await Promise.all(inBook)).flat());
   }
 });
+
+test.each(lessons)(
+  'session $number lists its exercises and functions in the order in which dsc asks',
+  async (lesson) => {
+    const cwd = await temporaryFolder();
+    const context = { paint: new Chalk({ level: 0 }), width: Infinity, cwd } as Context;
+    const started = {
+      lesson,
+      languages: ['typescript'],
+      before: ['typescript'],
+      track: GUIDED,
+      here: '.',
+      notes: [],
+    };
+    const opening = await welcome({ ...started, written: { ignored: [] } } as unknown as Started, context);
+    const titles = lesson.exercises.map(({ title }) => `    ${title}`);
+    expect(opening.filter((line) => titles.includes(line))).toEqual(titles);
+
+    const names = (await loadTasks([lesson])).map(({ name }) => name);
+    const [, ...rows] = await renderChecks(lesson.number, context);
+    expect(rows.slice(0, names.length).map((row) => /\w+/.exec(row)![0])).toEqual(names);
+  },
+);
 
 test('a function that is left over from an earlier session comes first', async () => {
   const folder = await temporaryFolder();
