@@ -140,5 +140,7 @@ export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: bo
   const away = nodes.find((node) => node !== leader)!;
   const has = async ({ served }: Served) => (await cluster.log(away, served.version)).length > 0;
   await model.expectCatchUp(away, leader, BACKLOG, has);
-  trial.fact(`${nodes.length} nodes went through ${FAULTS} faults, and served ${model.size} requests`);
+  trial.fact(
+    `a test cluster of ${nodes.length} nodes went through ${FAULTS} faults, and served ${model.size} requests`,
+  );
 }

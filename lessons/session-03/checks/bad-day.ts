@@ -79,7 +79,7 @@ export const check: Check = {
       (await new Store(trial).local(away)).has(key),
     );
     trial.fact(
-      `${nodes.length} nodes in mode ${mode} went through ${FAULTS} faults, and served ${model.size} requests`,
+      `a test cluster of ${nodes.length} nodes in mode ${mode} went through ${FAULTS} faults, and served ${model.size} requests`,
     );
   },
 };

@@ -44,6 +44,8 @@ export const check: Check = {
     await cluster.leader();
     await cluster.expectFigure3();
     await elections.expectFair();
-    trial.fact(`${cluster.nodes.length} nodes went through ${FAULTS} faults, and then agreed on a leader`);
+    trial.fact(
+      `a test cluster of ${cluster.nodes.length} nodes went through ${FAULTS} faults, and then agreed on a leader`,
+    );
   },
 };

@@ -52,7 +52,7 @@ export const check: Check = {
     await cluster.applied(clients.acknowledged.at(-1)!.index);
     await cluster.expectFigure3();
     trial.fact(
-      `${cluster.nodes.length} nodes went through ${FAULTS} faults, and kept ${clients.acknowledged.length} commands`,
+      `a test cluster of ${cluster.nodes.length} nodes went through ${FAULTS} faults, and kept ${clients.acknowledged.length} commands`,
     );
   },
 };

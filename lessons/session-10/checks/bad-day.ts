@@ -63,7 +63,9 @@ export const check: Check = {
     if (trial.turnsOn('crowds', 12)) await letCrowdIn(trial, cluster);
     await silence(trial);
     for (const model of models) await model.expectAll(nodes);
-    trial.fact(`${nodes.length} nodes went through ${FAULTS} faults and ${operations} operations`);
+    trial.fact(
+      `a test cluster of ${nodes.length} nodes went through ${FAULTS} faults and ${operations} operations`,
+    );
   },
 };
 

@@ -20,36 +20,53 @@ import { courseEntries, courseFinished, entryAfter, offerFromScratch } from '../
 import { runDsc } from './foreground.ts';
 
 export interface Activity {
-  /** `step 1 of 5` */
-  place: string;
+  /** The short names of all steps, and this one's place among them, from 0. */
+  steps: string[];
+  at: number;
+  /** How many steps the learner has gone back from the first one that isn't done. */
+  stepsBack: number;
   title: string;
   lines(page: Page): string[];
   /** What Enter does. It needs the terminal, and can start another session. @throws UserError */
   enter?: { label: string; run(context: Context): Promise<void> };
-  /** Goes on to the next step. Absent in the last one. */
+  /** Records that this step is done. Absent in the last one. */
   skip?(): Promise<void>;
 }
 
 const ADDRESS = /\{(\w+)\}/g;
 
-/** The step where the learner is. Looking at it changes nothing, and starts no nodes. */
-export async function currentActivity(target: SessionTarget, context: Context): Promise<Activity> {
+/**
+ * The step where the learner is. Looking at it changes nothing, and starts no nodes.
+ * @param stepsBack see `Activity`
+ */
+export async function currentActivity(
+  target: SessionTarget,
+  stepsBack: number,
+  context: Context,
+): Promise<Activity> {
   const { workspace, lesson } = target;
-  const at = (await readProgress(workspace)).sessions[lesson.number]?.stepsDone ?? 0;
-  const steps = [useIt, breakIt, quiz, incidentStep(`session-${lesson.number}`)];
-  if ((await loadIncident(FINALE)).lesson.number === lesson.number) steps.push(incidentStep(FINALE));
-  const place = `step ${Math.min(at, steps.length) + 1} of ${steps.length + 1}`;
+  const steps = [
+    { name: 'use it', load: useIt },
+    { name: 'break it', load: breakIt },
+    { name: 'quiz', load: quiz },
+    { name: 'on call', load: incidentStep(`session-${lesson.number}`) },
+  ];
+  const hasFinale = (await loadIncident(FINALE)).lesson.number === lesson.number;
+  if (hasFinale) steps.push({ name: 'finale', load: incidentStep(FINALE) });
+  const done = (await readProgress(workspace)).sessions[lesson.number]?.stepsDone ?? 0;
+  const at = Math.max(0, Math.min(done, steps.length) - stepsBack);
+  const place = { steps: [...steps.map(({ name }) => name), "what's next"], at, stepsBack };
   const skip = async () => {
     await updateProgress(workspace, (progress) => {
-      sessionProgress(progress, lesson.number).stepsDone = at + 1;
+      sessionProgress(progress, lesson.number).stepsDone = Math.max(done, at + 1);
     });
   };
   const step = steps[at];
-  if (!step) return { place, ...(await nextSession(target, context)) };
-  return { place, skip, ...(await step(target, skip)) };
+  if (!step) return { ...place, ...(await nextSession(target, context)) };
+  return { ...place, skip, ...(await step.load(target, skip)) };
 }
 
-type Content = Omit<Activity, 'place' | 'skip'>;
+type Content = Pick<Activity, 'title' | 'lines' | 'enter'>;
 type Done = () => Promise<void>;
 
 async function useIt(target: SessionTarget, done: Done): Promise<Content> {

@@ -5,8 +5,9 @@ import { titleOf } from '../../course/workspace/track.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { renderError } from '../output/error.ts';
-import { paragraph } from '../output/paragraph.ts';
+import { paragraph, unbroken } from '../output/paragraph.ts';
 import { heightOf, stacked } from '../output/rows.ts';
+import type { Activity } from './after-pass.ts';
 import { damagePage, damageSentence } from './damage-text.ts';
 import { keysOf } from './keys.ts';
 import { goodNews, verdictLines } from './pages.ts';
@@ -18,12 +19,12 @@ const DAMAGE_LINES = 3;
 
 export function frameOf(state: LoopState, context: Context): Frame {
   const { judged, previous, activity, page, error, busy } = state.view;
+  const shown = judged ?? previous;
   const place = [
     state.target.track.incident === FINALE ? 'Finale' : `Session ${state.target.lesson.number}`,
-    judged && placeOf(judged),
-    activity?.place,
+    shown && placeOf(shown),
+    activity && `step ${activity.at + 1} of ${activity.steps.length}`,
   ];
-  const shown = judged ?? previous;
   const first = shown && firstToExplain(shown.result.results);
   const endsWithVerdict = first?.outcome.kind === (first?.stage ? 'to-build' : 'broken');
   const title = state.target.track.incident ? 'On call' : titleOf(state.target);
@@ -48,11 +49,18 @@ function bodyOf(state: LoopState, room: number, context: Context): string[] {
   return stacked(
     top,
     damage ? damageSentence(damage, context) : [],
+    activity ? [stepsLine(activity, context)] : [],
     activity ? [paint.bold(activity.title), ...activity.lines(context)] : [],
     ...[...new Set([...lastingNotes, ...notes])].map((note) => [paint.yellow(text(note))]),
     link ? [text(link)] : [],
     error ? [renderError(error, { paint, width, cwd, verbose, json: false })] : [],
   );
+}
+
+/** All steps after a pass, with the current one in brackets. */
+function stepsLine({ steps, at }: Activity, { paint, width }: Context): string {
+  const names = steps.map((name, index) => (index === at ? paint.bold(`[${name}]`) : name));
+  return paragraph('Steps: ', names.map(unbroken).join(' · '), width);
 }
 
 /** What the run has shown so far, and below that, the problem that the learner is working on. */

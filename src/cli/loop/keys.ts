@@ -110,6 +110,10 @@ function activityKeys(state: LoopState): Key[] {
   }
   if (activity?.skip)
     keys.push({ name: 's', does: 'skip', press: () => [{ type: 'skip-activity', activity }] });
+  if (activity && activity.at > 0) {
+    const stepsBack = activity.stepsBack + 1;
+    keys.push({ name: 'p', does: 'previous step', press: () => [{ type: 'load-activity', stepsBack }] });
+  }
   return keys;
 }
 

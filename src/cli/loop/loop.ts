@@ -158,11 +158,14 @@ class Loop {
       case 'load-activity':
         return this.#send({
           type: 'activity-loaded',
-          activity: await currentActivity(target, this.#context),
+          activity: await currentActivity(target, effect.stepsBack, this.#context),
         });
       case 'skip-activity':
         await effect.activity.skip?.();
-        return this.#perform({ type: 'load-activity' });
+        return this.#perform({
+          type: 'load-activity',
+          stepsBack: Math.max(0, effect.activity.stepsBack - 1),
+        });
       case 'take-hint': {
         // Hints depend on the results that the run saves.
         const hint = await this.#runs.run(() =>

@@ -120,8 +120,10 @@ export async function farewell(
     const stop = running ? [`Still running: ${running}. To stop, in the incident's folder: dsc stop`] : [];
     return [...stop, `To come back: dsc oncall ${track.incident}`];
   }
+  // Outside the course folder, npx would look for dsc in a registry.
+  const cd = cwd.startsWith(workspace) ? '' : `cd ${shellWord(shownPath(cwd, workspace))}, and then `;
   return [
-    ...(running ? [`Still running: ${running}. To stop: dsc stop`] : []),
-    `To continue: ${cwd.startsWith(workspace) ? '' : `cd ${shellWord(shownPath(cwd, workspace))}, and then `}npx dsc`,
+    ...(running ? [`Still running: ${running}. To stop: ${cd}npx dsc stop`] : []),
+    `To continue: ${cd}npx dsc`,
   ];
 }

@@ -17,7 +17,7 @@ import { emptyView } from './state.ts';
 const TYPING_STOPS_AFTER_MS = 2_000;
 
 const CHECKS_BEGIN =
-  'Next come the promises: what your nodes must always do, or never do. dsc first tries to break them in virtual time, a simulation that skips all waiting.';
+  "Next come the promises: what your nodes must always do, or never do. They're tested first in virtual time, a simulation that skips all waiting.";
 
 /** Cancels whatever is running. The new run begins as soon as that has cleaned up. */
 export function requestRun(state: LoopState, occasion: Occasion, news?: string): Effect[] {
@@ -62,7 +62,7 @@ export function onPlanned(state: LoopState, found: Snapshot): Effect[] {
       nodesRun: true,
       healed: [],
     };
-    return [{ type: 'load-activity' }];
+    return [{ type: 'load-activity', stepsBack: 0 }];
   }
 
   const stuck = plan.checks.findIndex(({ id }) => id === state.stuckAt);
@@ -113,7 +113,7 @@ export function onRunEnded(state: LoopState, result: VerifyResult | undefined): 
   }
   rememberFailure(state, result);
   const save: Effect = { type: 'save-last-run', run: { version: run.snapshot.version, result } };
-  if (result.passed && !result.incident) return [save, { type: 'load-activity' }];
+  if (result.passed && !result.incident) return [save, { type: 'load-activity', stepsBack: 0 }];
   view.busy = undefined;
   return [save];
 }

@@ -142,7 +142,7 @@ export type Effect =
   | { type: 'save-last-run'; run: LastRun }
   | { type: 'find-damage'; name: string; seed: number }
   | { type: 'read-session' }
-  | { type: 'load-activity' }
+  | { type: 'load-activity'; stepsBack: number }
   | { type: 'skip-activity'; activity: Activity }
   | { type: 'take-hint'; id: string }
   | { type: 'take-incident-hints'; wanted: 'seen' | 'next' }

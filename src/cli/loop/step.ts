@@ -93,7 +93,8 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
 function onSessionRead(state: LoopState, target: SessionTarget): Effect[] {
   const isSame =
     target.lesson.number === state.target.lesson.number && formatTrack(target) === formatTrack(state.target);
-  if (isSame) return state.view.activity ? [{ type: 'load-activity' }] : [];
+  const { activity } = state.view;
+  if (isSame) return activity ? [{ type: 'load-activity', stepsBack: activity.stepsBack }] : [];
   state.target = target;
   state.view = emptyView();
   return requestRun(state, 'arrived');

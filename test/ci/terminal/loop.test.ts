@@ -102,6 +102,10 @@ test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that t
   await second.shown('Press Enter to continue');
   second.type('\r');
   await second.shown('step 4 of 5');
+  second.type('p');
+  await second.shown('[quiz]');
+  second.type('s');
+  await second.shown('[on call]');
   second.type('q');
   await second.ended;
   expect(json(await dsc(['replay', '--list', '--json'], workspace)).runs).toHaveLength(1);
