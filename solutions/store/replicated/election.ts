@@ -67,12 +67,12 @@ export class Election {
 
   /** Becomes a follower of this leader or, if it's null, of the one it hears from next. */
   becomeFollower(leader: string | null): void {
-    const { role } = this.#state;
+    const { role, leader: followed } = this.#state;
     this.#state.role = 'follower';
     this.#state.leader = leader;
     if (leader !== null || role === 'leader') this.#waitForLeader();
     if (role === 'leader') this.#listener.deposed();
-    if (role !== 'follower') this.#traceRole();
+    if (role !== 'follower' || leader !== followed) this.#traceRole();
   }
 
   /** Message `RequestVote`: a candidate asks for this node's vote. */

@@ -64,14 +64,14 @@ class Election:
 
     def become_follower(self, leader: str | None) -> None:
         """Becomes a follower of this leader or, if it's None, of the one it hears from next."""
-        role = self._state.role
+        role, followed = self._state.role, self._state.leader
         self._state.role = "follower"
         self._state.leader = leader
         if leader is not None or role == "leader":
             self._wait_for_leader()
         if role == "leader":
             self._listener.deposed()
-        if role != "follower":
+        if role != "follower" or leader != followed:
             self._trace_role()
 
     async def on_request_vote(self, term: int, from_: str, data: Fields) -> Fields:
