@@ -144,7 +144,9 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
     'outlasts a slow heartbeat, but not a round trip': {
       settings: { ELECTION_MIN_MS: '400', ELECTION_MAX_MS: '500' },
     },
-    'raises only the longest timeout': { settings: { ELECTION_MAX_MS: '5000' } },
+    'outlasts a round trip only half of the time': {
+      settings: { ELECTION_MIN_MS: '400', ELECTION_MAX_MS: '800' },
+    },
     'uses nearly the same timeout on all nodes': {
       settings: { ELECTION_MIN_MS: '1000', ELECTION_MAX_MS: '1001' },
     },

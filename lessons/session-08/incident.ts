@@ -18,7 +18,7 @@ export const incident: Incident = {
 were up at the time, so what were they doing?
 
 For each batch, the scheduler asks a node for \`GET /status\`, and gives the job to the leader that it
-names. The cluster's settings are in \`settings.env\`.`,
+names.`,
   goal: 'a node names no leader, although all three can reach each other',
   examples: { Ask: 'call node2 GET /status' },
   settings: { HEARTBEAT_MS: '100', ELECTION_MIN_MS: '4000', ELECTION_MAX_MS: '6000', RPC_TIMEOUT_MS: '1000' },

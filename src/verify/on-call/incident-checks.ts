@@ -21,7 +21,7 @@ export const OUR_SCENARIO = 'our-scenario';
 export const YOUR_SCENARIO = 'your-scenario';
 export const OLD_SETTINGS = 'old-settings';
 
-const OURS_IS_HARMLESS = 'Our scenario does no harm';
+const OURS_IS_HARMLESS = 'Our scenario should do no harm';
 
 /** The services of a session's Compose file that start by default. */
 export async function usualNodes(lesson: Lesson): Promise<string[]> {
@@ -37,7 +37,7 @@ export async function planFor(
 ): Promise<ScenarioPlan> {
   return {
     id: YOUR_SCENARIO,
-    promise: 'Your scenario does no harm',
+    promise: 'Your scenario should do no harm',
     source,
     session: incident.lesson.number,
     nodes: incident.nodes ?? (await usualNodes(incident.lesson)),
@@ -61,19 +61,19 @@ export async function checksOfFix(incident: LoadedIncident, theirs: ScenarioPlan
   }
   for (const [index, variation] of variations.entries()) {
     const check = await checkOf(`${OUR_SCENARIO}-${index + 2}`, OURS_IS_HARMLESS, variation);
-    checks.push({ ...check, seeds: 1 });
+    // A poor choice of timeouts fails only with some seeds.
+    checks.push(isAboutSettings(incident) ? check : { ...check, seeds: 1 });
   }
   // A setting can keep every scenario from reaching a bug in the code.
-  const settings = { ...theirs.settings, ...(await innocentSettings(incident)) };
-  if (!isDeepStrictEqual(settings, theirs.settings)) {
-    const promise = "Our scenario does no harm with last night's settings";
+  const { settings } = await brokenDeployment(incident, 'typescript');
+  if (!isAboutSettings(incident) && !isDeepStrictEqual(settings, theirs.settings)) {
+    const promise = "Our scenario should do no harm with last night's settings";
     checks.push(await checkOf(OLD_SETTINGS, promise, { scenario }, settings));
   }
   return [...checks, ...(await loadChecks(incident.lesson.number))];
 }
 
-/** Last night's values of all settings, unless the cause is a setting. */
-async function innocentSettings(incident: LoadedIncident): Promise<ScenarioPlan['settings']> {
-  const isAboutSettings = incident.changes.some(({ isCause, settings }) => isCause && settings);
-  return isAboutSettings ? {} : (await brokenDeployment(incident, 'typescript')).settings;
+/** Whether the cause is a setting rather than code. */
+function isAboutSettings({ changes }: LoadedIncident): boolean {
+  return changes.some(({ isCause, settings }) => isCause && settings);
 }

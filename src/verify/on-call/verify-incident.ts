@@ -14,7 +14,7 @@ import { outcomeWords } from '../report/wording.ts';
 import type { VerifyResult } from '../result.ts';
 import { firstToExplain } from '../result.ts';
 import { judgeInOrder, resultOf } from '../run.ts';
-import type { IncidentReport, ScenarioPlan } from '../scenario/scenario-plan.ts';
+import type { IncidentReport, PlayedStep, ScenarioPlan } from '../scenario/scenario-plan.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import { showsHarm } from '../virtual/damage.ts';
 import { NARROWED, OLD_SETTINGS, REPRODUCED, YOUR_SCENARIO } from './incident-checks.ts';
@@ -118,9 +118,7 @@ export function describeReproduction({ kind, run }: Reproduction, { goal }: Load
       return `Reproduced: ${harm}.`;
     case 'harmless': {
       const problem = run.played?.find((step) => step.problem)?.problem;
-      const last = run.played?.at(-1);
-      const isUnseen = last && last.line > 0 && !last.isByClient && Object.keys(last.screens).length === 0;
-      const reminder = isUnseen ? ' No client has looked since your last step.' : '';
+      const reminder = isEndUnseen(run.played ?? []) ? ' No client has looked since your last step.' : '';
       return `Not reproduced yet. ${problem ?? `It counts once ${goal}.${reminder}`}`;
     }
     case 'unfair':
@@ -130,6 +128,13 @@ export function describeReproduction({ kind, run }: Reproduction, { goal }: Load
     case 'unfinished':
       return `Your scenario couldn't be played to its end. ${outcomeWords(run.outcome).join(' ')}`;
   }
+}
+
+/** Whether a scenario's last step is one that no client could have noticed. People in a chat always watch. */
+function isEndUnseen(played: readonly PlayedStep[]): boolean {
+  const last = played.at(-1);
+  if (!last || last.line === 0 || last.isByClient || Object.keys(last.screens).length > 0) return false;
+  return !played.some(({ endedAt = 0 }) => endedAt >= last.at);
 }
 
 function describeFix(
