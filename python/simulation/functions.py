@@ -6,9 +6,11 @@ import io
 import math
 import os
 import random
+import sys
 import traceback
 import warnings
 from collections.abc import Callable, Iterator, Sequence
+from types import FrameType
 from typing import Any
 
 from simulation.channel import Ended
@@ -94,10 +96,10 @@ class Performance:
         self._clock = clock
         self._output = output
         self._folder = os.getcwd() + os.sep
-        self._is_watched = test_case.get("isWatched", False)
-        self._steps: list[tuple[str, int | str, float]] = []
+        self._watched = test_case.get("watched")
+        self._steps: list[tuple[str, Any, float]] = []
         read: list[str] = []
-        self._values = Values(self._fake, read if self._is_watched else None)
+        self._values = Values(self._fake, read if self._watched else None)
         self._thrown_by_fakes: list[Exception] = []
         self._begun = 0
         self.last_s = next((call["at"] for call in reversed(self._calls) if "at" in call), 0) / 1000
@@ -111,6 +113,8 @@ class Performance:
 
     async def run(self) -> None:
         asyncio.get_running_loop().call_later(SET_BACK_AT_S, self._set_back)
+        if self._watched:
+            self._watch_timers(asyncio.get_running_loop())
         for name, value in self._given.items():
             self._values.give(name, self._values.make(value))
         running: list[asyncio.Task[None]] = []
@@ -140,16 +144,37 @@ class Performance:
             self._output.seek(0)
             self._output.truncate()
 
-    def _note(self, kind: str, index: int) -> None:
+    def _note(self, kind: str, what: object) -> None:
         self.note_prints()
-        self._steps.append((kind, index, self._now))
+        self._steps.append((kind, what, self._now))
+
+    def _watch_timers(self, loop: Any) -> None:
+        """Notes the timers that the function's file sets. All of asyncio's come down to `call_at`."""
+        real = loop.call_at
+        file = f"{self._watched}.py".replace("-", "_")
+
+        def call_at(when: float, *args: Any, **named: Any) -> Any:
+            called = sys._getframe()
+            while called.f_back and _is_in_asyncio(called.f_back):
+                called = called.f_back
+            if called.f_back and self._file_of(called.f_back) == file and math.isfinite(when):
+                self._note("timer", _timer_call(called, when - self._clock.now))
+            return real(when, *args, **named)
+
+        loop.call_at = call_at
+
+    def _file_of(self, frame: FrameType) -> str | None:
+        """A frame's file in the learner's folder. None for any other code."""
+        file = frame.f_code.co_filename
+        if not file.startswith(self._folder) or "site-packages" in file.split(os.sep):
+            return None
+        return file.removeprefix(self._folder).replace(os.sep, "/")
 
     def _place_of(self, error: BaseException) -> dict[str, Any] | None:
         """The innermost line of the learner's code that an error came through."""
         for frame, line in reversed(list(traceback.walk_tb(error.__traceback__))):
-            file = frame.f_code.co_filename
-            if file.startswith(self._folder) and "site-packages" not in file.split(os.sep):
-                return {"file": file.removeprefix(self._folder).replace(os.sep, "/"), "line": line}
+            if file := self._file_of(frame):
+                return {"file": file, "line": line}
         return None
 
     def _set_back(self) -> None:
@@ -163,7 +188,7 @@ class Performance:
         values, ended = self._values, self.outcome["calls"][index]
         function = find(values.given.get(call["of"], call["of"]), in_python(call["name"]))
         args = values.make_args(function, call["args"]) if callable(function) else []
-        if self._is_watched and inspect.isroutine(function):
+        if self._watched and inspect.isroutine(function):
             ended["parameters"] = parameter_names(function)
         self._note("begin", index)
         try:
@@ -234,6 +259,26 @@ class Performance:
         del recorded["isNeverAwaited"]
         await asyncio.sleep(ms / 1000)
         return self._give(answer)
+
+
+def _is_in_asyncio(frame: FrameType) -> bool:
+    return bool(frame.f_globals.get("__package__") == "asyncio")
+
+
+def _arguments_of(frame: FrameType) -> list[Any]:
+    """The values of a running function's positional parameters, without `self`."""
+    names = frame.f_code.co_varnames[: frame.f_code.co_argcount]
+    return [frame.f_locals.get(name) for name in names if name != "self"]
+
+
+def _timer_call(frame: FrameType, seconds: float) -> dict[str, Any]:
+    """Describes the call of an asyncio function that sets a timer."""
+    name, args = frame.f_code.co_name, _arguments_of(frame)
+    # `async with asyncio.timeout(...)` sets its timer only after that call has returned.
+    if name == "__aenter__":
+        name, args = "timeout", [seconds]
+    numbers = [each if isinstance(each, (int, float)) else None for each in args if each is not None]
+    return {"name": name, "args": numbers, "ms": max(0, seconds * 1000)}
 
 
 def _is_fitted(answer: dict[str, Any]) -> bool:

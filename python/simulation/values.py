@@ -178,6 +178,19 @@ class Values:
     def _make_method(self, value: dict[str, Any]) -> Any:
         return lambda *args: getattr(self.given[value["of"]], in_python(value["name"]))(*args)
 
+    def _make_spy(self, value: dict[str, Any]) -> Any:
+        first, *fields = value["of"].split(".")
+        owner = functools.reduce(find, map(in_python, fields), self.given[first])
+        name = in_python(value["name"])
+        real, record = find(owner, name), self._fake(value["name"], 0, [])
+
+        def spy(*args: Any, **named: Any) -> Any:
+            record(*args, **named)
+            return real(*args, **named)
+
+        setattr(owner, name, spy)
+        return spy
+
     def _make_dict(self, value: dict[str, Any], hint: Any) -> Any:
         hint = _without_none(hint)
         if (fields := _fields(hint)) is not None:

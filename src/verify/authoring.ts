@@ -44,6 +44,7 @@ export {
   method,
   resultsOf,
   type Special,
+  spy,
   systemError,
   type TestCase,
 } from './functions/test-case.ts';

@@ -9,6 +9,7 @@ import {
   fake,
   given,
   resultsOf,
+  spy,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { settings } from '../../session-04/functions/inputs.ts';
@@ -20,6 +21,7 @@ export const READS = 'store/replicated/reads';
 export const reading = (log: unknown[], leadership: Answer[] = []) => ({
   log: create('store/replicated/replication-log#ReplicationLog', journal, log),
   keyValues: create('store/replicated/key-values#KeyValues', given('log'), journal),
+  reaches: spy('keyValues.applied', 'reaches'),
   reads: create(
     'store/replicated/reads#Reads',
     given('keyValues'),

@@ -29,6 +29,8 @@ export class SimulatedProcess implements Owner {
   setBackMs = 0;
   /** How far its monotonic clock has jumped ahead of the world's, ms. */
   aheadMs = 0;
+  /** Called when its program sets a timer. `sleep` stands for the `setTimeout` that returns a promise. */
+  onTimer: ((name: 'sleep' | 'setTimeout' | 'setInterval', asked: unknown, ms: number) => void) | undefined;
   #isPaused = false;
   readonly #onEnd = new Set<() => void>();
   readonly #handles = new Set<() => void>();

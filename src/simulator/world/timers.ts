@@ -99,17 +99,21 @@ export function timersOf(process: SimulatedProcess) {
     const found = timer instanceof Timer ? timer : numbered.get(Number(timer));
     found?.close();
   };
+  const timerCalled =
+    (name: 'sleep' | 'setTimeout' | 'setInterval') =>
+    (callback: Callback, ms?: unknown, ...args: unknown[]) => {
+      process.onTimer?.(name, ms, delay(ms));
+      return start(callback, delay(ms), args, name === 'setInterval');
+    };
   const timers: Timers = {
-    setTimeout: (callback: Callback, ms?: unknown, ...args: unknown[]) =>
-      start(callback, delay(ms), args, false),
-    setInterval: (callback: Callback, ms?: unknown, ...args: unknown[]) =>
-      start(callback, delay(ms), args, true),
+    setTimeout: timerCalled('setTimeout'),
+    setInterval: timerCalled('setInterval'),
     setImmediate: (callback: Callback, ...args: unknown[]) => start(callback, IMMEDIATE_MS, args, false),
     clearTimeout: clear,
     clearInterval: clear,
     clearImmediate: clear,
   };
-  const promises = promisesOf(timers);
+  const promises = promisesOf({ ...timers, setTimeout: timerCalled('sleep') });
   // What `util.promisify` returns for them.
   Object.assign(timers.setTimeout, { [PROMISIFIED]: promises.setTimeout });
   Object.assign(timers.setImmediate, { [PROMISIFIED]: promises.setImmediate });

@@ -148,7 +148,9 @@ function escaped(accent: string): string {
 function formatNumber(value: number): string {
   const since = value - EPOCH;
   if (Math.abs(since) < NEAR_START_MS) return `start${since < 0 ? '' : '+'}${formatMs(since)}`;
-  return Object.is(value, -0) ? '-0' : String(Math.round(value * 100) / 100);
+  if (Object.is(value, -0)) return '-0';
+  // A time in seconds can be tiny, and must not look like 0.
+  return String(Math.abs(value) < 1 ? Number(value.toPrecision(3)) : Math.round(value * 100) / 100);
 }
 
 const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);

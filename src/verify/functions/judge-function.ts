@@ -7,7 +7,7 @@ import { stubsIn } from '../report/not-implemented.ts';
 import { type Finding, findViolation, type Pair } from './compare.ts';
 import type { FunctionDescription, Violation } from './function-check.ts';
 import { accountOf } from './story.ts';
-import { type CallResults, type Library, NotCallable, type TestCase } from './test-case.ts';
+import { type CallResults, type Library, NotCallable, type Step, type TestCase } from './test-case.ts';
 import type { TypeScriptLibrary } from './typescript-library.ts';
 
 /**
@@ -74,7 +74,7 @@ async function tellFinal(found: Found, { reference }: Judging): Promise<Countere
   if (found.unwritten) return tell(found, []);
   reference.reset();
   const ours = await reference
-    .perform([{ ...found.input.value, isWatched: true }])
+    .perform([{ ...found.input.value, watched: found.pair.check.file }])
     .catch(ignoreIfNotCallable);
   return tell(found, [{ calls: [], fakes: [] }, ...(ours ?? [])]);
 }
@@ -107,7 +107,7 @@ async function simplest(check: FunctionDescription, first: Found, judging: Judgi
   const watched: CallResults[] = [];
   for (const library of [judging.library, judging.reference]) {
     library.reset();
-    const performed = library.perform([{ ...found.input.value, isWatched: true }]);
+    const performed = library.perform([{ ...found.input.value, watched: check.file }]);
     watched.push((await performed.catch(ignoreIfNotCallable))?.[0] ?? { calls: [], fakes: [] });
   }
   return tell(found, watched);
@@ -150,6 +150,7 @@ function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly Ca
     const again = watched[0]?.calls[n];
     if (again?.thrownAt && again.threw?.error === ended.threw?.error) ended.thrownAt ??= again.thrownAt;
   }
+  if (seen.steps) seen.steps = withTimers(seen.steps, watched[0]?.steps ?? []);
   const context = { ...pair, fields, parameters, path: finding.path };
   const { rows = [], path: _, ...violation } = isFinal ? finding : findViolation(context)!;
   const { facts, story } = accountOf(violation, context);
@@ -170,6 +171,23 @@ function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly Ca
     ...(place && { place }),
     ...(unwritten && { unwritten }),
   };
+}
+
+/**
+ * Adds the timers of the watched run to the steps of the first one. The watched run's own steps won't do, because a
+ * watched record looks different when it's printed.
+ */
+function withTimers(steps: readonly Step[], watched: readonly Step[]): Step[] {
+  // Prints aside, both runs have the same steps. These are the timers before each, and after the last.
+  const timers: Step[][] = [[]];
+  for (const step of watched) {
+    if (step[0] === 'timer') timers.at(-1)!.push(step);
+    else if (step[0] !== 'print') timers.push([]);
+  }
+  const before = timers.values();
+  const next = () => before.next().value ?? [];
+  const merged = steps.flatMap((step) => (step[0] === 'print' ? [step] : [...next(), step]));
+  return [...merged, ...next()].sort(([, , one], [, , other]) => one - other);
 }
 
 /** Generates a few inputs at a time. Together, the two halves get the same ones as a single job would. */

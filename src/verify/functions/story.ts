@@ -12,6 +12,7 @@ import {
   ownCalls,
   type Step,
   type TestCase,
+  type TimerCall,
 } from './test-case.ts';
 
 /** No story has more events, even where there's room for any number of lines. */
@@ -201,6 +202,7 @@ function toldSteps({ shownBy, about }: Focus, { check, testCase, seen }: CallCon
   let isProbing = false;
   return (seen.steps ?? []).filter(([kind, what, at]) => {
     if (kind === 'print') return !isProbing && what.trim() !== '' && !STACK_FRAME.test(what);
+    if (kind === 'timer') return true;
     if (kind === 'fake') return !untold.has(seen.fakes[what]!.name);
     const call = testCase.calls[what]!;
     const isTold = own.has(call) && (what === shownBy || !call.probe);
@@ -242,6 +244,7 @@ function storyOf(where: Focus, context: StoryContext): StoryEvent[] {
     if (kind === 'print') return distance;
     // What earlier calls did matters much less than that they were made.
     if (position < began) return 8 * distance;
+    if (kind === 'timer') return distance;
     // What the code was told explains more than what it did next.
     const { returns, throws } = kind === 'fake' ? answerTo(seen.fakes[what]!, context) : {};
     return throws || holdsData(returns) || returns === false ? distance / 2 : 3 * distance;
@@ -311,6 +314,7 @@ function formatLine(
 ): [text: string, result: string] {
   const [kind, what] = step;
   if (kind === 'print') return [`it prints: ${what.slice(0, MAX_PRINTED)}`, ''];
+  if (kind === 'timer') return formatTimer(what, context);
   if (kind === 'fake') return formatFake(context.seen.fakes[what]!, context);
   const hasEnded = kind === 'end' || tookMs !== undefined;
   const end = hasEnded ? ` ${formatEnd(what, tookMs ?? 0, what === about, context)}` : '';
@@ -333,6 +337,11 @@ function formatEnd(index: number, tookMs: number, isWrong: boolean, context: Sto
   const fields = new Set(context.path);
   const value = isWrong ? formatBriefly(returned, { ...context, fields }) : formatOutput(returned, context);
   return `returns ${value}${later}`;
+}
+
+function formatTimer({ name, args, ms }: TimerCall, options: FormatOptions): [text: string, result: string] {
+  const texts = args.map((arg) => (arg === null ? '...' : formatValue(arg, options)));
+  return [`it calls ${name}(${texts.join(', ')})`, `, which sets a timer for ${formatValue(ms, options)} ms`];
 }
 
 function formatFake(call: FakeCall, context: StoryContext): [text: string, result: string] {

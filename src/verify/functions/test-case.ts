@@ -13,8 +13,11 @@ export interface TestCase {
   chance?: number;
   /** How far somebody sets the wall clock back right after the beginning, ms. */
   setBackMs?: number;
-  /** Set to find out what's only needed to explain a failure, because that's slow: `read` and `parameters`. */
-  isWatched?: true;
+  /**
+   * The function's file, without its extension. It's set to find out what's only needed to explain a failure, because
+   * that's slow: `read`, `parameters`, `types`, and the timers that this file sets.
+   */
+  watched?: string;
 }
 
 export interface Call {
@@ -55,7 +58,12 @@ export type Special =
    */
   | { $: 'fake'; name: string; serial: number; answers: Answer[] }
   /** A function that calls a method of a given object, which can be created later. */
-  | { $: 'method'; of: string; name: string };
+  | { $: 'method'; of: string; name: string }
+  /**
+   * Records the calls of a real method among those of the fakes, and lets it do its work.
+   * `of` leads from a given object to the method's: `keyValues.applied`.
+   */
+  | { $: 'spy'; of: string; name: string };
 
 export interface Answer {
   /** The first arguments, or parts of them. */
@@ -87,14 +95,26 @@ export interface CallResults {
   leftover?: { call: string; place: Place };
 }
 
-/** A call begins or ends, a fake is called, or a line is printed. Numbers are indexes, and `at` is in ms. */
+/**
+ * A call begins or ends, a fake is called, a timer is set, or a line is printed. Numbers are indexes, and `at` is in ms.
+ */
 export type Step =
   | [kind: 'begin' | 'end' | 'fake', index: number, at: number]
+  | [kind: 'timer', call: TimerCall, at: number]
   | [kind: 'print', line: string, at: number];
+
+/** A call of `sleep`, `setTimeout`, or the like. */
+export interface TimerCall {
+  name: string;
+  /** Anything but a number is null. */
+  args: (number | null)[];
+  /** How long the timer takes. */
+  ms: number;
+}
 
 export interface FakeCall {
   name: string;
-  /** Which fake it was. Several in one test case can have the same name. */
+  /** Which fake it was, or 0 for a spy. Several in one test case can have the same name. */
   serial: number;
   /** Ms since the test case began. */
   at: number;
@@ -161,6 +181,8 @@ export const fake = (name: string, ...answers: Answer[]): Special => ({
 });
 
 export const method = (of: string, name: string): Special => ({ $: 'method', of, name });
+
+export const spy = (of: string, name: string): Special => ({ $: 'spy', of, name });
 
 export function isSpecial(value: unknown): value is Special {
   return typeof value === 'object' && value !== null && '$' in value;

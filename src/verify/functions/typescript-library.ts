@@ -1,5 +1,13 @@
 import type { CompiledProgram, Program } from '../../simulator/index.ts';
-import { compile, drive, NodeProcess, type Place, placeOfError, World } from '../../simulator/index.ts';
+import {
+  compile,
+  currentPlaces,
+  drive,
+  NodeProcess,
+  type Place,
+  placeOfError,
+  World,
+} from '../../simulator/index.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
 import {
   type Answer,
@@ -185,6 +193,7 @@ class TestCaseRun {
 
   async run(): Promise<void> {
     const { given = {}, calls, setBackMs = 0 } = this.#testCase;
+    this.#process.onTimer = this.#testCase.watched ? this.#noteTimer : undefined;
     this.#process.setBackMs = 0;
     this.#process.after(SET_BACK_AT_MS, () => {
       this.#process.setBackMs = setBackMs;
@@ -235,6 +244,20 @@ class TestCaseRun {
     this.outcome.steps.push([kind, index, this.#now]);
   }
 
+  readonly #noteTimer: NodeProcess['onTimer'] = (name, asked, ms) => {
+    const [place] = currentPlaces();
+    // WebKit doesn't say where a call comes from, but no provided code sleeps in a test case.
+    const isOwn = place ? place.file === `${this.#testCase.watched}.ts` : name === 'sleep';
+    if (!isOwn) return;
+    const delay = typeof asked === 'number' ? asked : null;
+    this.notePrints();
+    this.outcome.steps.push([
+      'timer',
+      { name, args: name === 'sleep' ? [delay] : [null, delay], ms },
+      this.#now,
+    ]);
+  };
+
   get #now(): number {
     return this.#process.scheduler.now;
   }
@@ -261,7 +284,7 @@ class TestCaseRun {
     const target = (this.#given.get(of) ?? this.#find(of)) as Record<string, any>;
     if (!(name in target)) throw new NotCallable(`${of} has no ${name}`);
     const made = args.map((arg) => this.#make(arg));
-    if (this.#testCase.isWatched) ended.parameters = parametersOf(target[name]);
+    if (this.#testCase.watched) ended.parameters = parametersOf(target[name]);
     this.#note('begin', index);
     try {
       const returned = await (typeof target[name] === 'function' ? target[name](...made) : target[name]);
@@ -271,7 +294,7 @@ class TestCaseRun {
       const isBuiltIn = (error as Error)?.constructor === Reflect.get(globalThis, ended.threw.error);
       ended.crashed = isBuiltIn && !this.#thrownByFakes.has(error);
       // Mapping a stack to the learner's files is slow, and our own solution throws many errors on purpose.
-      const place = (ended.crashed || this.#testCase.isWatched) && placeOfError(error);
+      const place = (ended.crashed || this.#testCase.watched) && placeOfError(error);
       if (place && !this.#thrownByFakes.has(error)) ended.thrownAt = place;
     }
     this.#note('end', index);
@@ -319,7 +342,7 @@ class TestCaseRun {
     if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, this.#make(item)]));
     if (isSpecial(value)) return this.#instantiate(value);
     const made = mapFields(value, (item) => this.#make(item));
-    return this.#testCase.isWatched ? this.#watched(made) : made;
+    return this.#testCase.watched ? this.#watched(made) : made;
   }
 
   #instantiate(value: Special): unknown {
@@ -328,6 +351,7 @@ class TestCaseRun {
     if (value.$ === 'given') return this.#given.get(value.name);
     if (value.$ === 'system') return Object.assign(new Error(value.name), { code: value.name });
     if (value.$ === 'fake') return this.#fake(value);
+    if (value.$ === 'spy') return this.#spy(value);
     if (value.$ === 'method')
       return (...args: unknown[]) => (this.#given.get(value.of) as any)[value.name](...args);
     const [file, name] = value.class.split('#') as [string, string];
@@ -335,6 +359,19 @@ class TestCaseRun {
     if (typeof Class !== 'function') throw new NotCallable(`${file} has no ${name}`);
     const made = new Class(...value.args.map((arg) => this.#make(arg)));
     return Object.assign(made, value.set);
+  }
+
+  #spy({ of, name }: Extract<Special, { $: 'spy' }>): unknown {
+    const [first, ...fields] = of.split('.');
+    const owner = fields.reduce((object: any, field) => object?.[field], this.#given.get(first!));
+    const real = owner?.[name];
+    if (typeof real !== 'function') throw new NotCallable(`${of} has no ${name}`);
+    const record = this.#fake({ $: 'fake', name, serial: 0, answers: [] });
+    owner[name] = (...args: unknown[]) => {
+      record(...args);
+      return real.apply(owner, args);
+    };
+    return owner[name];
   }
 
   #fake({ name, serial, answers }: Extract<Special, { $: 'fake' }>): (...args: unknown[]) => unknown {
