@@ -27,6 +27,8 @@ LEAPS = 10
 AFTERWARD_S = 0.001
 # When somebody sets the wall clock back. By then, the first calls have begun.
 SET_BACK_AT_S = 0.001
+# How many of an error's innermost frames are kept. Endless recursion has a thousand.
+MAX_FRAMES = 10
 SEED = 1
 
 
@@ -170,12 +172,15 @@ class Performance:
             return None
         return file.removeprefix(self._folder).replace(os.sep, "/")
 
-    def _place_of(self, error: BaseException) -> dict[str, Any] | None:
-        """The innermost line of the learner's code that an error came through."""
+    def _frames_of(self, error: BaseException) -> list[dict[str, Any]]:
+        """The lines in the learner's folder that an error came through, innermost first."""
+        frames: list[dict[str, Any]] = []
         for frame, line in reversed(list(traceback.walk_tb(error.__traceback__))):
-            if file := self._file_of(frame):
-                return {"file": file, "line": line}
-        return None
+            if (file := self._file_of(frame)) and len(frames) < MAX_FRAMES:
+                frames.append({"file": file, "line": line})
+                if self._watched:
+                    frames[-1]["args"] = self._values.plain(_arguments_of(frame))
+        return frames
 
     def _set_back(self) -> None:
         self._clock.epoch -= self._set_back_s
@@ -204,8 +209,8 @@ class Performance:
             is_built_in = type(error).__module__ == "builtins"
             is_from_fake = any(error is each for each in self._thrown_by_fakes)
             ended["crashed"] = is_built_in and not is_from_fake
-            if not is_from_fake and (place := self._place_of(error)):
-                ended["thrownAt"] = place
+            if not is_from_fake:
+                ended["frames"] = self._frames_of(error)
         self._note("end", index)
         ended["at"] = self._now
         ended["args"] = [values.plain(arg) for arg in args]

@@ -63,7 +63,7 @@ export {
 export { compile, NodeProcess, onLeaving } from './node/node-process.ts';
 export { buildProgram, type Program } from './node/program.ts';
 export { standStill } from './node/real-work.ts';
-export { currentPlaces, placeOfError } from './node/stack-traces.ts';
+export { currentPlaces, placesOfError } from './node/stack-traces.ts';
 export { PythonProcess } from './python/process.ts';
 export type { Callable, Caller, PythonHost, PythonProgram } from './python/program.ts';
 export type { MakeNode, Recording, StateChange } from './runtime.ts';

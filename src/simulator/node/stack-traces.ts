@@ -34,17 +34,18 @@ export function currentPlaces(): Place[] {
   return calls.flatMap((call) => originOf(call) ?? []).map(({ file, line }) => ({ file, line }));
 }
 
-/** The innermost place in the learner's own code that an error came from. Undefined if its stack has none. */
-export function placeOfError(error: unknown): Place | undefined {
+/** The places in the learner's folder that an error came through, innermost first. */
+export function placesOfError(error: unknown): Place[] {
   const folders = [...programs.values()].map(({ program }) => program.folder + sep);
+  const places: Place[] = [];
   for (const [, path, line] of String((error as Error)?.stack).matchAll(
     /^ +at (?:\S+ \()?(.+\.[mc]?ts):(\d+):/gm,
   )) {
     const folder = folders.find((each) => path!.startsWith(each));
     const file = folder && path!.slice(folder.length).replaceAll(sep, '/');
-    if (file && !file.includes('node_modules/')) return { file, line: Number(line) };
+    if (file && !file.includes('node_modules/')) places.push({ file, line: Number(line) });
   }
-  return undefined;
+  return places;
 }
 
 /** Where a call is in the learner's files. Undefined for other code. */

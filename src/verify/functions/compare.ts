@@ -110,7 +110,7 @@ function only(fields: ReadonlySet<string>, value: unknown): unknown {
  * The first place where two values differ. undefined and null count as the same, because Python only has
  * None.
  */
-function findDifference(expected: any, seen: any): Difference | undefined {
+export function findDifference(expected: any, seen: any): Difference | undefined {
   if ((expected ?? null) === (seen ?? null)) return undefined;
   if (typeof expected === 'number' && typeof seen === 'number') {
     const grain = expected > EARLIEST_DATE ? DATE_GRAIN_MS : GRAIN;

@@ -19,6 +19,7 @@ import { explainCounterexample } from './explain-counterexample.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { lookUpHint, parseHints } from './hints.ts';
 import { type Counterexample, ignoreIfNotCallable, type Judging, judgeFunction } from './judge-function.ts';
+import { findProvidedCrash, type ProvidedCrash } from './provided-crash.ts';
 import { findSlip } from './slips.ts';
 import type { Library } from './test-case.ts';
 import { isPartOf, TwoVersions } from './two-versions.ts';
@@ -99,6 +100,19 @@ async function firstToFail(failed: FunctionCheck, found: Counterexample, inquiry
   return undefined;
 }
 
+/** A counterexample whose place is never a line of provided code that crashed. */
+interface Traced extends Counterexample {
+  providedCrash?: ProvidedCrash;
+}
+
+async function traceCrash(found: Counterexample, { versions, libraryWith }: Inquiry): Promise<Traced> {
+  const providedCrash = await findProvidedCrash(found, versions, libraryWith);
+  if (!providedCrash) return found;
+  const { place, facts } = providedCrash;
+  const account = { ...found.account, facts: [...facts, ...found.account.facts] };
+  return { ...found, place, account, providedCrash };
+}
+
 /** The mistake is in this function, or in provided code that it uses. */
 async function explainOwnMistake(
   check: FunctionCheck,
@@ -106,15 +120,16 @@ async function explainOwnMistake(
   inquiry: Inquiry,
 ): Promise<Explained> {
   const { functions, language, setup } = inquiry;
-  const { outcome, call } = explainCounterexample(check, found, language, setup);
+  const traced = await traceCrash(found, inquiry);
+  const { outcome, call } = explainCounterexample(check, traced, language, setup);
   const passesWith = async ({ file, text }: Swap) =>
     (await verdictWith(new Map([[file, text]]), check, found, inquiry)) === 'pass';
   const provided = await blameProvidedCode({ ...setup, languages: [language] }, functions, passesWith);
   if (provided) return { outcome: { ...outcome, blame: provided, hints: undefined }, call };
 
-  const slip = await slipIn(check, check, found, inquiry);
+  const slip = await slipIn(check, check, traced, inquiry);
   const blame = blameFunction(check, slip?.line, inquiry);
-  if (found.place && !slip?.line) blame.place = outcome.blame.place;
+  if (traced.place && !slip?.line) blame.place = outcome.blame.place;
   return { outcome: { ...outcome, blame, hints: slip?.hints ?? outcome.hints }, call };
 }
 
@@ -126,10 +141,11 @@ async function explainThroughCaller(
   inquiry: Inquiry,
 ): Promise<Explained> {
   const { language, setup, versions } = inquiry;
-  const { outcome, call } = explainCounterexample(caller, found, language, setup);
-  const crash = found.place?.file === exerciseFile(culprit.file, language) ? found.place.line : 0;
+  const traced = await traceCrash(found, inquiry);
+  const { outcome, call } = explainCounterexample(caller, traced, language, setup);
+  const crash = traced.place?.file === exerciseFile(culprit.file, language) ? traced.place.line : 0;
   const crashed = versions.fileOf(culprit, 'theirs').findLast(({ line }) => line <= crash);
-  const slip = await slipIn(culprit, caller, found, inquiry);
+  const slip = await slipIn(culprit, caller, traced, inquiry);
   const line = slip?.line ?? (crashed && isPartOf(crashed, culprit, language) ? crash : undefined);
   const hints = line === undefined ? undefined : slip?.hints;
   return { outcome: { ...outcome, blame: blameFunction(culprit, line, inquiry), hints }, call };
@@ -156,14 +172,9 @@ function blameFunction(
  * Looks for a common slip, such as a missing `await`, that explains the failure.
  * @param called the function that `found` is a counterexample for
  */
-async function slipIn(
-  culprit: FunctionCheck,
-  called: FunctionCheck,
-  found: Counterexample,
-  inquiry: Inquiry,
-) {
+async function slipIn(culprit: FunctionCheck, called: FunctionCheck, found: Traced, inquiry: Inquiry) {
   const { reference, versions, language } = inquiry;
-  const { testCase, outcome: seen, place } = found;
+  const { testCase, outcome: seen, place, providedCrash } = found;
   const [expected] = await reference.perform([testCase]);
   if (!expected) return undefined;
   const failsAlike = async (text: string) => {
@@ -178,7 +189,7 @@ async function slipIn(
   const slip = await findSlip(
     culprit,
     versions,
-    { testCase, seen, expected, hasCrashed: Boolean(place) },
+    { testCase, seen, expected, hasCrashed: Boolean(place), called: providedCrash?.called },
     failsAlike,
   );
   if (!slip) return undefined;

@@ -6,7 +6,7 @@ import type { Half } from '../pool/jobs.ts';
 import { stubsIn } from '../report/not-implemented.ts';
 import { type Finding, findViolation, type Pair } from './compare.ts';
 import type { FunctionDescription, Violation } from './function-check.ts';
-import { accountOf } from './story.ts';
+import { accountOf, type CallContext, thrownAtRow } from './story.ts';
 import { type CallResults, type Library, NotCallable, type Step, type TestCase } from './test-case.ts';
 import type { TypeScriptLibrary } from './typescript-library.ts';
 
@@ -44,8 +44,10 @@ export interface Counterexample extends Violation {
   testCase: TestCase;
   outcome: CallResults;
   account: Account;
+  /** What it takes to format more of its values. */
+  context: CallContext;
   /** The line that crashed or never ended, if that's what's wrong. */
-  place?: Place;
+  place?: Place | undefined;
   /** The exercise's id, if it isn't written yet. */
   unwritten?: string;
 }
@@ -148,7 +150,7 @@ function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly Ca
   );
   for (const [n, ended] of seen.calls.entries()) {
     const again = watched[0]?.calls[n];
-    if (again?.thrownAt && again.threw?.error === ended.threw?.error) ended.thrownAt ??= again.thrownAt;
+    if (again?.frames?.length && again.threw?.error === ended.threw?.error) ended.frames = again.frames;
   }
   if (seen.steps) seen.steps = withTimers(seen.steps, watched[0]?.steps ?? []);
   const context = { ...pair, fields, parameters, path: finding.path };
@@ -157,17 +159,16 @@ function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly Ca
   const endless = seen.calls.find((call) => call.endless)?.endless;
   const ended = seen.calls[Number(violation.about)];
   const ours = pair.expected.calls[Number(violation.about)];
-  const place = seen.leftover?.place || (endless !== true && endless) || (ended?.crashed && ended.thrownAt);
-  if (ended?.thrownAt && !place && !ours?.threw) {
-    const label = pair.language === 'python' ? 'Raised at' : 'Thrown at';
-    rows.push({ label, text: `${ended.thrownAt.file}:${ended.thrownAt.line}` });
-  }
+  const thrownAt = ended?.frames?.[0];
+  const place = seen.leftover?.place || (endless !== true && endless) || (ended?.crashed && thrownAt);
+  if (thrownAt && !place && !ours?.threw) rows.push(thrownAtRow(thrownAt, pair));
   const account = seen.leftover ? { facts: [], story: [] } : { facts: [...rows, ...facts], story };
   return {
     ...violation,
     testCase,
     outcome: seen,
     account,
+    context,
     ...(place && { place }),
     ...(unwritten && { unwritten }),
   };

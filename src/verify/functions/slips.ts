@@ -27,10 +27,17 @@ interface Evidence {
   expected: CallResults;
   /** Whether the failure is an error that a line of the learner's code ran into. */
   hasCrashed: boolean;
+  /** The provided function that this line called, if the error happened in there. */
+  called: string | undefined;
 }
 
 /** A hint, and the pattern that calls for it. Its named groups fill the hint's gaps, and have to pass the test. */
 type Sign = [key: `#${string}`, pattern: RegExp, test?: (groups: Record<string, string>) => unknown];
+
+const RECURSION: Sign = [
+  '#recursion',
+  /^(RecursionError|RangeError: Maximum call stack|InternalError: too much recursion)/,
+];
 
 /** Errors that leave no doubt, in the words of Python, V8, Firefox, and WebKit. */
 const CLEAR_ERRORS: Sign[] = [
@@ -44,7 +51,7 @@ const CLEAR_ERRORS: Sign[] = [
   ],
   ['#missing-new', /^TypeError: Class constructor (?<name>\w+)/],
   ['#wrong-arguments', /^TypeError: (?<name>\w+)[\w.]*\(\) (missing|takes|got)/],
-  ['#recursion', /^(RecursionError|RangeError: Maximum call stack|InternalError: too much recursion)/],
+  RECURSION,
 ];
 
 /** Errors that are often just the result of a slip in an earlier line. */
@@ -87,10 +94,13 @@ export async function findSlip(
 ): Promise<Slip | undefined> {
   const { threw } = evidence.seen.calls.find(({ crashed }) => crashed && evidence.hasCrashed) ?? {};
   const error = threw ? `${threw.error}: ${threw.message}` : '';
-  const clear = recognize(CLEAR_ERRORS, error);
+  const { called } = evidence;
+  // The other hints for errors are about the line that crashed, so they don't fit a line that only led there.
+  const clear = recognize(called ? [RECURSION] : CLEAR_ERRORS, error);
   if (clear) return { hint: clear };
   const source = await inSource(named, versions, evidence, failsAlike);
   if (source) return source;
+  if (called) return { hint: { key: '#provided-code', values: { name: called } } };
   const hint = threw ? recognize(OTHER_ERRORS, error) : inValues(named, versions, evidence);
   return hint && { hint };
 }

@@ -1,5 +1,6 @@
 /** Tells a function's failure: the values that it was called with, and the events around the violation. */
 import { inLanguage } from '../../course/derive/stub.ts';
+import type { Place } from '../../simulator/index.ts';
 import type { Account, Fact, StoryEvent } from '../outcome.ts';
 import { type FormatOptions, formatBriefly, formatError, formatValue, throwVerb } from './format-value.ts';
 import type { Facts, FunctionDescription, Violation } from './function-check.ts';
@@ -98,7 +99,7 @@ function callOf(
   context: CallContext,
   named?: readonly Fact[],
 ): { text: string; moved: Moved[] } {
-  const { testCase, language, parameters } = context;
+  const { testCase, language } = context;
   const { of, name, args } = testCase.calls[index]!;
   const texts = args.map((arg) => formatBriefly(arg, context));
   const moved: Moved[] = [];
@@ -108,10 +109,7 @@ function callOf(
     const object = isSpecial(arg) && arg.$ === 'given' ? testCase.given?.[arg.name] : undefined;
     if (isSpecial(object) && object.$ === 'data')
       moved[n] = { label: text, text: formatBriefly(object, context), value: object };
-    const label = formatName(
-      parameters?.[index]?.[n] || context.check.parameters?.[n] || `arg${n + 1}`,
-      language,
-    );
+    const label = parameterName(index, n, context);
     const isLong = texts.join(', ').length > ARGUMENTS_ROOM && text.length > label.length + LEAST_SAVING;
     if (!isLong && text === formatValue(arg, { language })) continue;
     if (holdsData(arg) && named?.every((each) => each.text !== text)) continue;
@@ -121,6 +119,11 @@ function callOf(
   // Without arguments, only its object says what a call is about: `bob1.silent_ms()`.
   const object = args.length === 0 && !of.includes('/') ? `${of}.` : '';
   return { text: `${formatName(object + name, language)}(${texts.join(', ')})`, moved: moved.flat() };
+}
+
+/** What a parameter of one of the test case's calls is called. */
+export function parameterName(call: number, n: number, { parameters, check, language }: CallContext): string {
+  return formatName(parameters?.[call]?.[n] || check.parameters?.[n] || `arg${n + 1}`, language);
 }
 
 /** Whether there's anything to learn from a value: it's more than fakes, or a record that's yet to be filled. */
@@ -155,6 +158,11 @@ export function accountOf({ expected, about, facts = {} }: Violation, context: C
     ],
     story: isInSentence ? [] : story,
   };
+}
+
+/** Says where an error comes from. */
+export function thrownAtRow({ file, line }: Place, { language }: FormatOptions): Fact {
+  return { label: language === 'python' ? 'Raised at' : 'Thrown at', text: `${file}:${line}` };
 }
 
 function factsOf(facts: Facts, options: FormatOptions): Fact[] {

@@ -134,8 +134,8 @@ export interface Ended {
   threw?: { error: string; message: string; [field: string]: any };
   /** Whether it threw one of the language's own errors, such as a TypeError, and not because a fake did. */
   crashed?: boolean;
-  /** The innermost line of the learner's code that the error came through. */
-  thrownAt?: Place;
+  /** The lines in the learner's folder that the error came through, innermost first. */
+  frames?: Frame[];
   /** When it ended, in ms since the test case began. */
   at?: number;
   /** Its arguments, as they were after the call. */
@@ -144,6 +144,12 @@ export interface Ended {
   parameters?: string[];
   /** Set if the call seems to run forever: where, if that's known. */
   endless?: Place | true;
+}
+
+/** A function that was running when an error was thrown. */
+export interface Frame extends Place {
+  /** Its arguments. Only Python knows them, and only in a watched test case. */
+  args?: unknown[];
 }
 
 /** The functions in a folder. */

@@ -25,7 +25,12 @@ export class TwoVersions {
 
   /** The statements of the file that a function is in. */
   fileOf(named: Named, whose: 'theirs' | 'ours'): Statement[] {
-    const text = this.#textOf(named, whose);
+    return this.statementsIn(exerciseFile(named.file, this.language), whose);
+  }
+
+  /** The statements of any file. Empty if there's no such file. */
+  statementsIn(path: string, whose: 'theirs' | 'ours'): Statement[] {
+    const text = this[whose].get(path) ?? '';
     const statements = this.#parsed.get(text) ?? readStatements(text, this.language);
     this.#parsed.set(text, statements);
     return statements;

@@ -5,7 +5,7 @@ import {
   drive,
   NodeProcess,
   type Place,
-  placeOfError,
+  placesOfError,
   World,
 } from '../../simulator/index.ts';
 import { seededRandom } from '../../stack/wire/random.ts';
@@ -231,12 +231,12 @@ class TestCaseRun {
   noteCrash(): void {
     const { output } = this.#process;
     const first = output.findLastIndex((line) => /^\w*Error\b/.test(line));
-    const thrownAt = first >= 0 && placeOfError({ stack: output.slice(first).join('\n') });
+    const frames = first < 0 ? [] : placesOfError({ stack: output.slice(first).join('\n') });
     const running = this.outcome.calls.slice(0, this.#begun).find(({ at }) => at === undefined);
-    if (!thrownAt || !running) return;
+    if (frames.length === 0 || !running) return;
     const [error, ...message] = output[first]!.split(': ');
     const threw = { error: `an uncaught ${error}`, message: message.join(': ') };
-    Object.assign(running, { threw, thrownAt, crashed: true, at: this.outcome.steps.at(-1)![2] });
+    Object.assign(running, { threw, frames, crashed: true, at: this.outcome.steps.at(-1)![2] });
   }
 
   #note(kind: 'begin' | 'end' | 'fake', index: number): void {
@@ -294,8 +294,8 @@ class TestCaseRun {
       const isBuiltIn = (error as Error)?.constructor === Reflect.get(globalThis, ended.threw.error);
       ended.crashed = isBuiltIn && !this.#thrownByFakes.has(error);
       // Mapping a stack to the learner's files is slow, and our own solution throws many errors on purpose.
-      const place = (ended.crashed || this.#testCase.watched) && placeOfError(error);
-      if (place && !this.#thrownByFakes.has(error)) ended.thrownAt = place;
+      const isNeeded = ended.crashed || this.#testCase.watched;
+      if (isNeeded && !this.#thrownByFakes.has(error)) ended.frames = placesOfError(error);
     }
     this.#note('end', index);
     ended.at = this.#now;

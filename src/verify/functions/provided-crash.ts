@@ -1,0 +1,128 @@
+/** Follows a crash in provided code back to the learner's line that called it. */
+import { findDefinition, type Sources } from '../../course/derive/our-versions.ts';
+import { exerciseFile } from '../../course/lessons/languages.ts';
+import type { Statement } from '../../course/source/statement.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
+import type { Place } from '../../simulator/index.ts';
+import type { Fact } from '../outcome.ts';
+import { findDifference } from './compare.ts';
+import { formatBriefly, formatValue } from './format-value.ts';
+import type { Counterexample } from './judge-function.ts';
+import { formatName } from './names.ts';
+import { withoutMaps } from './python-library.ts';
+import { parameterName, thrownAtRow } from './story.ts';
+import { type Frame, given, type Library } from './test-case.ts';
+import { isPartOf, type TwoVersions } from './two-versions.ts';
+
+export interface ProvidedCrash {
+  /** The learner's last line before the crash. Undefined if their code had already returned. */
+  place: Place | undefined;
+  /** The provided function that this line calls. */
+  called: string | undefined;
+  /** That call with its arguments, and where it crashed. */
+  facts: Fact[];
+}
+
+/** The learner's functions, with other texts in place of some files. */
+type LibraryWith = (changed: Sources) => Promise<Library>;
+
+/** @returns undefined unless the failure is a crash in a provided statement that the learner hasn't changed */
+export async function findProvidedCrash(
+  found: Counterexample,
+  versions: TwoVersions,
+  libraryWith: LibraryWith,
+): Promise<ProvidedCrash | undefined> {
+  const { crashed, frames = [] } = found.outcome.calls[Number(found.about)] ?? {};
+  const own = frames.findIndex((frame) => !isProvided(frame, versions));
+  if (!crashed || !frames[0] || own === 0) return undefined;
+  const thrownAt = thrownAtRow(frames[0], versions);
+  const callee = frames[own - 1];
+  const called = callee && statementAt(callee, versions)?.within[0];
+  if (!called) return { place: frames[own], called, facts: [thrownAt] };
+  const args = callee.args ?? (await argumentsInTypeScript(callee, called, found, versions, libraryWith));
+  return { place: frames[own], called, facts: [...callRows(called, args, found), thrownAt] };
+}
+
+function statementAt({ file, line }: Place, versions: TwoVersions): Statement | undefined {
+  return versions.statementsIn(file, 'theirs').findLast((statement) => statement.line <= line);
+}
+
+function isProvided(place: Place, versions: TwoVersions): boolean {
+  const { functions, language } = versions;
+  const statement = statementAt(place, versions);
+  if (!statement) return false;
+  const judged = functions.filter(({ file }) => exerciseFile(file, language) === place.file);
+  if (judged.some((each) => isPartOf(statement, each, language))) return false;
+  const isSame = ({ key, within }: Statement) => key === statement.key && within[0] === statement.within[0];
+  return versions.statementsIn(place.file, 'ours').some(isSame);
+}
+
+/**
+ * JavaScript's stack traces have no arguments. So the test case is repeated with a version of the function that adds
+ * them to the error.
+ * @returns undefined if that doesn't work
+ */
+async function argumentsInTypeScript(
+  { file }: Frame,
+  name: string,
+  { testCase, about }: Counterexample,
+  versions: TwoVersions,
+  libraryWith: LibraryWith,
+): Promise<unknown[] | undefined> {
+  const source = versions.theirs.get(file) ?? '';
+  const definition = versions.language === 'typescript' && findDefinition(source, name, 'typescript');
+  if (!definition) return undefined;
+  const head = versions.statementsIn(file, 'theirs').find(({ offset }) => offset >= definition.from);
+  // An arrow function has no `arguments`.
+  if (!head?.code.endsWith('{') || head.code.endsWith('=> {')) return undefined;
+  const start = head.offset + head.text.length;
+  const end = definition.to - 1;
+  const body = `try {${source.slice(start, end)}} catch (error) { error.passed = [...arguments]; throw error; }`;
+  let library: Library | undefined;
+  try {
+    library = await libraryWith(new Map([[file, source.slice(0, start) + body + source.slice(end)]]));
+    const [outcome] = await library.perform([testCase]);
+    return outcome?.calls[Number(about)]?.threw?.passed;
+  } catch (error) {
+    return rethrowIfBug(error);
+  } finally {
+    library?.reset();
+  }
+}
+
+/**
+ * The call that the learner's line made. A record that their function only passes on has its name, and a row with the
+ * fields that the function had changed by then.
+ */
+function callRows(name: string, args: readonly unknown[] | undefined, found: Counterexample): Fact[] {
+  const { testCase, outcome, context } = found;
+  const call = Number(found.about);
+  const changes: string[] = [];
+  const texts = args?.map((arg) => {
+    if (typeof arg === 'string' && Object.hasOwn(testCase.given ?? {}, arg))
+      return formatValue(given(arg), context);
+    const n = isRecord(arg) ? outcome.calls[call]!.args.findIndex((each) => isSame(each, arg)) : -1;
+    if (n < 0) return formatBriefly(arg, context);
+    const parameter = parameterName(call, n, context);
+    const before = withoutMaps(testCase.calls[call]!.args[n]) as Record<string, unknown>;
+    for (const [field, value] of Object.entries(arg as object)) {
+      if (!(field in before) || isSame(before[field], value)) continue;
+      const text = formatBriefly(value, context);
+      changes.push(`${parameter}.${formatName(field, context.language)} is ${text}`);
+    }
+    return parameter;
+  });
+  const row = { label: 'Your call', text: `${name}(${texts?.join(', ') ?? '...'})` };
+  if (changes.length === 0) return [row];
+  return [row, { label: 'By then', text: changes.join(', and ') }];
+}
+
+function isRecord(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** A test case's sets can have any order, and those of an outcome are sorted. */
+function isSame(one: unknown, other: unknown): boolean {
+  const sorted = (value: unknown) => (Array.isArray(value) ? value.toSorted() : value);
+  return !findDifference(sorted(one), sorted(other));
+}
