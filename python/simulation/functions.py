@@ -16,7 +16,7 @@ from typing import Any
 from simulation.channel import Ended
 from simulation.clock import Clock
 from simulation.entropy import Entropy
-from simulation.values import NotCallable, Values, find, in_python, includes, parameter_names
+from simulation.values import NotCallable, Types, Values, find, in_python, includes, parameter_names
 
 # A call that hasn't ended after this much virtual time, in s, never will.
 FOREVER_S = 30
@@ -62,6 +62,7 @@ class Functions:
             self._run(performance)
             self._running = None
             performance.note_prints()
+            performance.note_types()
 
     def print(self, text: str) -> None:
         """Takes what the program prints."""
@@ -102,6 +103,7 @@ class Performance:
         self._steps: list[tuple[str, Any, float]] = []
         read: list[str] = []
         self._values = Values(self._fake, read if self._watched else None)
+        self._types = Types()
         self._thrown_by_fakes: list[Exception] = []
         self._begun = 0
         self.last_s = next((call["at"] for call in reversed(self._calls) if "at" in call), 0) / 1000
@@ -145,6 +147,11 @@ class Performance:
             self._steps += [("print", line, self._now) for line in self._output.getvalue().splitlines()]
             self._output.seek(0)
             self._output.truncate()
+
+    def note_types(self) -> None:
+        """Adds the types of the values so far, if the test case is watched."""
+        if self._watched:
+            self.outcome["types"] = self._types.describe(self._folder)
 
     def _note(self, kind: str, what: object) -> None:
         self.note_prints()
@@ -201,6 +208,8 @@ class Performance:
             if asyncio.iscoroutine(returned) or asyncio.isfuture(returned):
                 returned = await returned
             ended["returned"] = values.plain(returned)
+            if self._watched:
+                self._types.note(returned, call["name"])
         except (NotCallable, Ended):
             raise
         except BaseException as error:
@@ -214,6 +223,8 @@ class Performance:
         self._note("end", index)
         ended["at"] = self._now
         ended["args"] = [values.plain(arg) for arg in args]
+        if self._watched:
+            self._types.note(args)
 
     def _fake(self, name: str, serial: int, answers: list[dict[str, Any]]) -> Callable[..., Any]:
         in_order = _in_order(answers)

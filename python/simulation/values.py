@@ -212,6 +212,44 @@ class Values:
         return value
 
 
+class Types:
+    """What JSON doesn't say about values. See `PythonTypes` in src/verify/functions/test-case.ts."""
+
+    def __init__(self) -> None:
+        self._dicts: set[tuple[str, ...]] = set()
+        self._collections: dict[str, str] = {}
+
+    def note(self, value: Any, holder: str = "", around: tuple[int, ...] = ()) -> None:
+        """Notes the collections in a value. `holder` names its field, or the function that returned it."""
+        if address_of(value) in around:
+            return
+        kind: Any = type(value)
+        inner: list[tuple[str, Any]] = []
+        if (fields := _fields(kind)) is not None:
+            inner = [(outside, getattr(value, name)) for name, outside, _, _ in fields]
+        elif isinstance(value, dict):
+            inner = [(str(key), item) for key, item in value.items()]
+            self._dicts.add(tuple(key for key, _ in inner))
+        elif isinstance(value, (list, tuple)):
+            inner = [("", item) for item in value]
+        if holder and kind in (dict, set, tuple):
+            self._collections[holder] = kind.__name__
+        for name, item in inner:
+            self.note(item, name, (*around, address_of(value)))
+
+    def describe(self, folder: str) -> dict[str, Any]:
+        """What has been noted, and the dataclasses of the modules in this folder."""
+        records = [("dict", list(keys)) for keys in sorted(self._dicts)]
+        for name, module in list(sys.modules.items()):
+            if not (getattr(module, "__file__", None) or "").startswith(folder):
+                continue
+            for kind in vars(module).values():
+                if isinstance(kind, type) and kind.__module__ == name and dataclasses.is_dataclass(kind):
+                    fields = [in_test_case(field.name) for field in dataclasses.fields(kind)]
+                    records.append((kind.__name__, fields))
+        return {"records": records, "collections": self._collections}
+
+
 def read_floats(fields: dict[str, Any]) -> Any:
     """For `json.loads`. JavaScript would write 1.0 as 1, so a test case has an object in its place."""
     return float(fields["value"]) if fields.get("$") == "float" else fields

@@ -68,7 +68,7 @@ export const session: FunctionDescription = {
       };
     }),
   rules,
-  facts: (testCase) => ({ ...weakRead.facts(testCase), SESSION_WAIT_MS: settings.sessionWaitMs }),
+  facts: (testCase) => ({ ...weakRead.facts(testCase), sessionWaitMs: settings.sessionWaitMs }),
   hintFor: (seen, expected, { calls }, [, index]) => {
     const [yours, ours] = [seen, expected].map(({ calls }) => calls[Number(index)]!) as [Ended, Ended];
     if (!yours.returned) return ours.returned ? '#gives-up-early' : undefined;

@@ -1,8 +1,15 @@
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Fact } from '../outcome.ts';
-import { type FormatOptions, formatError, formatValue, throwVerb } from './format-value.ts';
+import {
+  collectionIn,
+  type FormatOptions,
+  formatError,
+  formatField,
+  formatValue,
+  inFull,
+  throwVerb,
+} from './format-value.ts';
 import { type FunctionDescription, firstViolation, type Hint, type Violation } from './function-check.ts';
-import { formatName } from './names.ts';
 import { type CallContext, lastCallOf, titleOf } from './story.ts';
 import { type CallResults, type Ended, mapFields, resultsOf } from './test-case.ts';
 
@@ -132,7 +139,7 @@ export function findDifference(expected: any, seen: any): Difference | undefined
  * @param views the two values that were compared
  */
 function describe({ path }: Difference, views: readonly unknown[], pair: Pair): Finding {
-  const { testCase, language } = pair;
+  const { testCase } = pair;
   const isOfCall = path[0] === 'calls' && path.length > 1;
   const about = isOfCall ? Number(path[1]) : lastCallOf(pair);
   const start = partsBeforeResult(path);
@@ -140,7 +147,9 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
     views.map((view) => path.slice(0, end).reduce((value: any, key) => value?.[key], view));
   if (isOfCall) {
     const results = [pair.expected, pair.seen].map(({ calls }) => calls[about]?.returned);
-    const areShort = formatBoth(results, pair).every((text) => text.length <= WHOLE);
+    const areShort = formatBoth(results, pair, testCase.calls[about]?.name).every(
+      (text) => text.length <= WHOLE,
+    );
     if (path[2] !== 'returned' || path.length === start || areShort) return describeCall(about, pair);
   }
   // A view can sort or filter a list, so a position in it means nothing to the learner. The items are shown instead.
@@ -149,14 +158,14 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
   const isInItem = list >= 0 && inner === list && list < path.length - 1;
   const end = isInItem || list < 0 ? path.length : list;
   const call = titleOf(about, pair);
-  const outer = formatPlace(path.slice(start, list < 0 ? end : list), language);
+  const outer = formatPlace(path.slice(start, list < 0 ? end : list), pair);
   const whole = start === 0 ? outer : `${outer && `the field ${outer} in `}the result of ${call}`;
-  const place = isInItem ? `${formatPlace(path.slice(list + 1), language)} in an item of ${whole}` : whole;
+  const place = isInItem ? `${formatPlace(path.slice(list + 1), pair)} in an item of ${whole}` : whole;
   const isOnly = testCase.calls.filter(({ probe }) => !probe).length === 1;
   const moment = isOnly ? `after ${call}, ` : 'in the end, ';
   const when = start > 0 ? '' : moment;
   const values = valuesAt(end);
-  const [right, wrong] = formatBoth(values, pair);
+  const [right, wrong] = formatBoth(values, pair, holderAt(path.slice(0, end)));
   const found = { about: start > 0 ? about : undefined };
   if (right.length + wrong.length <= IN_SENTENCE) {
     const rows = isInItem ? rowsOf(formatBoth(valuesAt(list + 1), pair)) : [];
@@ -182,20 +191,28 @@ function partsBeforeResult(path: readonly string[]): number {
 }
 
 /** Fields are joined by dots. Some views name a place in words: `votedFor in what it wrote to disk`. */
-function formatPlace(path: readonly string[], language: FormatOptions['language']): string {
+function formatPlace(path: readonly string[], options: FormatOptions): string {
+  const { language } = options;
   const words = path.findLastIndex((part) => part.includes(' '));
-  const fields = path
-    .slice(words + 1)
-    .map((part) => formatName(part, language))
-    .join('.');
+  const parts = path.slice(words + 1).map((part, n, all) => {
+    if (collectionIn(holderAt(all.slice(0, n)), options) === 'dict') return `[${formatValue(part, options)}]`;
+    return (n === 0 ? '' : '.') + formatField(part, language);
+  });
+  const fields = parts.join('');
   const phrase = path[words];
   if (phrase === undefined) return fields;
-  const places = [fields, inLanguage(phrase, language), formatPlace(path.slice(0, words), language)];
+  const places = [fields, inLanguage(phrase, language), formatPlace(path.slice(0, words), options)];
   return places.filter(Boolean).join(' in ');
 }
 
-function formatBoth([right, wrong]: readonly unknown[], { language }: FormatOptions): [string, string] {
-  return [formatValue(right, { language }, wrong), formatValue(wrong, { language }, right)];
+/** The field at the end of a path. A view's key can be a path of its own: `node.inFlight`. */
+function holderAt(path: readonly string[]): string | undefined {
+  return path.at(-1)?.split('.').at(-1);
+}
+
+function formatBoth([right, wrong]: readonly unknown[], pair: Pair, holder?: string): [string, string] {
+  const options = { ...inFull(pair), holder };
+  return [formatValue(right, options, wrong), formatValue(wrong, options, right)];
 }
 
 function rowsOf([right, wrong]: readonly [string, string]): Fact[] {
@@ -220,13 +237,14 @@ function describeCall(about: number, pair: Pair): Finding {
   const { testCase, expected, seen } = pair;
   const right = expected.calls[about]!;
   const wrong = seen.calls[about]!;
-  const { at, probe } = testCase.calls[about]!;
+  const { name, at, probe } = testCase.calls[about]!;
   const began = at ?? expected.calls[about - 1]?.at ?? 0;
   // Code that gives up too early looks right if you don't know how long it waited.
   const isEarly = wrong.at !== undefined && right.at !== undefined && wrong.at < right.at - NOTICEABLE_MS;
   const when = ({ at = began }: Ended) => (isEarly ? ` after ${Math.round(at - began)} ms` : '');
-  const one = formatEnd(right, wrong, pair);
-  const other = formatEnd(wrong, right, pair);
+  const options = { ...inFull(pair), holder: name };
+  const one = formatEnd(right, wrong, options);
+  const other = formatEnd(wrong, right, options);
   const fits = one.text.length + other.text.length <= IN_SENTENCE;
   const isAlike = one.verb === other.verb && one.inShort === other.inShort;
   const shorten = ({ text, inShort }: typeof one, ifAlike: string) => {
@@ -244,11 +262,10 @@ function describeCall(about: number, pair: Pair): Finding {
 }
 
 /** How a call ended: the verb, what follows it, and a shorter way to say that. */
-function formatEnd({ returned, threw, at }: Ended, other: Ended, { language }: FormatOptions) {
+function formatEnd({ returned, threw, at }: Ended, other: Ended, options: FormatOptions) {
   if (at === undefined) return { verb: 'wait', text: 'forever', inShort: 'forever' };
-  if (threw)
-    return { verb: throwVerb({ language }), text: formatError(threw, { language }), inShort: threw.error };
-  const text = formatValue(returned, { language }, other.returned);
+  if (threw) return { verb: throwVerb(options), text: formatError(threw, options), inShort: threw.error };
+  const text = formatValue(returned, options, other.returned);
   const count =
     [returned, other.returned].every(Array.isArray) &&
     `${returned.length} item${returned.length === 1 ? '' : 's'}`;

@@ -2,7 +2,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import { EPOCH } from '../../simulator/index.ts';
 import { formatMs } from '../report/wording.ts';
 import { formatName } from './names.ts';
-import { isSpecial, type Special } from './test-case.ts';
+import { isSpecial, type PythonTypes, type Special } from './test-case.ts';
 
 const PYTHON_WORDS: Record<string, string> = {
   null: 'None',
@@ -15,12 +15,19 @@ export interface FormatOptions {
   language: Language;
   /** The fields that matter. A record that has some of them is shown without its others. By default, all do. */
   fields?: ReadonlySet<string> | undefined;
+  types?: PythonTypes | undefined;
+  /** The name of the field that holds the value, or of the function that returned it. */
+  holder?: string | undefined;
 }
+
+/** The same options, but every field matters. */
+export const inFull = (options: FormatOptions): FormatOptions => ({ ...options, fields: undefined });
+
+/** A record belongs to a class if they have at least this share of their fields in common. */
+const LEAST_LIKENESS = 0.4;
 
 /** Accents that are characters of their own. An e followed by one looks just like an é. */
 const COMBINING = /[\u0300-\u036f]/g;
-
-const CAMEL_CASE = /^[a-z][a-z\d]*(?:[A-Z][a-z\d]*)*$/;
 
 /** How many characters of a string are shown, and how many items of a list or a map. */
 const MAX_CHARACTERS = 48;
@@ -44,41 +51,83 @@ export function formatValue(value: unknown, options: FormatOptions, other?: any)
   if (typeof value === 'number') return formatNumber(value);
   if (typeof value !== 'object' || value === null)
     return (options.language === 'python' && PYTHON_WORDS[String(value)]) || String(value);
-  if (Array.isArray(value)) return formatList(value, options, other);
-  if (value instanceof Set) return formatSet(value, options, other);
   if (isSpecial(value)) return formatSpecial(value, options);
-  const all: [string, unknown][] = value instanceof Map ? [...value] : Object.entries(value);
+  if (value instanceof Set) return formatSet([...value], options, other);
+  if (!Array.isArray(value)) return formatRecord(value, options, other);
+  const collection = collectionIn(options.holder, options);
+  if (collection === 'set') return formatSet(value, options, other);
+  const list = formatList(value, options, other);
+  return collection === 'tuple' ? `(${list.slice(1, -1)}${value.length === 1 ? ',' : ''})` : list;
+}
+
+/** What a field holds in Python, or what a function returns, unless it's a list or no collection at all. */
+export function collectionIn(
+  holder = '',
+  { types }: FormatOptions,
+): PythonTypes['collections'][string] | undefined {
+  return types && Object.hasOwn(types.collections, holder) ? types.collections[holder] : undefined;
+}
+
+/** An object or a Map in TypeScript, and a dataclass or a dict in Python. */
+function formatRecord(value: object, options: FormatOptions, other: any): string {
+  const isMap = value instanceof Map;
+  const entries: [string, unknown][] = isMap ? [...value] : Object.entries(value);
+  const isDict = isMap || collectionIn(options.holder, options) === 'dict';
+  const dataclass = isDict ? undefined : dataclassOf(Object.keys(value), options);
+  // TypeScript's records can have fields that Python's don't, such as a message's type.
+  const all = entries.filter(([key]) => dataclass?.fields.includes(key) ?? true);
   const matter = all.filter(([key]) => options.fields?.has(key));
-  const shown = matter.length > 0 && !(value instanceof Map) ? matter : all;
+  const shown = matter.length > 0 && !isMap ? matter : all;
   const differs = shown.findIndex(([key, item]) => other && !isSame(item, other[key]));
   const fields = around(shown, differs, ([key, item]) => {
-    const name = formatKey(key, value instanceof Map ? 'typescript' : options.language);
-    const text = formatValue(item, options, other?.[key]);
+    const text = formatValue(item, { ...options, holder: key }, other?.[key]);
+    if (dataclass) return `${formatField(key, options.language)}=${text}`;
+    const name = options.language === 'typescript' && /^\w+$/.test(key) ? key : formatString(key);
     return isSpecial(item) && text === name ? name : `${name}: ${text}`;
   });
-  return `{${[...fields, ...(shown.length < all.length ? ['...'] : [])].join(', ')}}`;
+  const inside = [...fields, ...(shown.length < all.length ? ['...'] : [])].join(', ');
+  return dataclass ? `${dataclass.name}(${inside})` : `{${inside}}`;
+}
+
+/**
+ * The dataclass whose fields are most like these keys. Test cases and our solution's results have no classes, and a
+ * view can leave fields out, so the keys are all there is to go by.
+ * @returns undefined if none is close, or if a dict is closer
+ */
+function dataclassOf(keys: readonly string[], { types }: FormatOptions) {
+  const candidates = (types?.records ?? []).map(([name, fields]) => {
+    const common = keys.filter((key) => fields.includes(key)).length;
+    return { name, fields, likeness: common / (keys.length + fields.length - common) };
+  });
+  const close = candidates.filter(({ likeness }) => likeness >= LEAST_LIKENESS);
+  const [closest] = close.sort((a, b) => b.likeness - a.likeness);
+  return closest?.name === 'dict' ? undefined : closest;
 }
 
 /** Formats a value with all its fields if it's short, and otherwise with those that matter. */
 export function formatBriefly(value: unknown, options: FormatOptions): string {
-  const whole = formatValue(value, { language: options.language });
+  const whole = formatValue(value, inFull(options));
   return whole.length <= BRIEF ? whole : formatValue(value, options);
 }
 
-/** An error as it was thrown: `HttpError {status: 409, code: "lease_lost"}`, or `TypeError: x is not a function`. */
+/**
+ * An error as it was thrown: `TypeError: x is not a function`, or with fields, `HttpError {status: 409}` in TypeScript
+ * and `HttpError(status=409)` in Python.
+ */
 export function formatError(threw: { error: string; message: string }, options: FormatOptions): string {
   const { error, message, details: _, ...fields } = threw as Record<string, unknown> & typeof threw;
   if (Object.keys(fields).length === 0) return message ? `${error}: ${message}` : error;
   const shown = message ? fields : { ...fields, message };
-  return `${error} ${formatValue(shown, { language: options.language })}`;
+  if (options.language === 'typescript') return `${error} ${formatValue(shown, inFull(options))}`;
+  const types: PythonTypes = { records: [[error, Object.keys(shown)]], collections: {} };
+  return formatValue(shown, { language: 'python', types });
 }
 
 export const throwVerb = ({ language }: FormatOptions): string => (language === 'python' ? 'raise' : 'throw');
 
-function formatKey(key: string, language: Language): string {
-  if (language === 'python' && key === 'from') return 'from_';
-  if (CAMEL_CASE.test(key)) return formatName(key, language);
-  return /^\w+$/.test(key) ? key : formatString(key);
+/** A field's name in the learner's language. */
+export function formatField(name: string, language: Language): string {
+  return language === 'python' && name === 'from' ? 'from_' : formatName(name, language);
 }
 
 function formatSpecial(value: Special, options: FormatOptions): string {
@@ -90,10 +139,10 @@ function formatSpecial(value: Special, options: FormatOptions): string {
 }
 
 /** As each language prints it, so that it isn't mistaken for a list. */
-function formatSet(items: ReadonlySet<unknown>, options: FormatOptions, other: unknown): string {
-  const inBraces = `{${formatList([...items], options, other).slice(1, -1)}}`;
+function formatSet(items: unknown[], options: FormatOptions, other: unknown): string {
+  const inBraces = `{${formatList(items, options, other).slice(1, -1)}}`;
   if (options.language === 'typescript') return `Set ${inBraces}`;
-  return items.size > 0 ? inBraces : 'set()';
+  return items.length > 0 ? inBraces : 'set()';
 }
 
 function formatList(items: any[], options: FormatOptions, other: any): string {
@@ -103,7 +152,8 @@ function formatList(items: any[], options: FormatOptions, other: any): string {
     : Object.keys(items[0] ?? {}).some((key) => !['index', 'term'].includes(key) && options.fields?.has(key));
   if (terms && (options.fields || other) && !hasMoreToSay) return terms;
   const differs = Array.isArray(other) ? items.findIndex((item, n) => !isSame(item, other[n])) : 0;
-  const format = (item: unknown, n: number) => formatValue(item, options, other?.[n]);
+  const format = (item: unknown, n: number) =>
+    formatValue(item, { ...options, holder: undefined }, other?.[n]);
   return `[${around(items, differs < 0 ? items.length : differs, format).join(', ')}]`;
 }
 

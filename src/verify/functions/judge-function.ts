@@ -71,14 +71,25 @@ export async function judgeFunction(
   return found.isFinal ? tellFinal(found, judging) : simplest(check, found, judging);
 }
 
-/** The learner's code can't run this input again, but ours still shows its parameters' names, and the fields that matter. */
-async function tellFinal(found: Found, { reference }: Judging): Promise<Counterexample> {
+/**
+ * The learner's code can't run this input again, but ours still shows its parameters' names, and the fields that matter.
+ * A test case without calls is enough to learn the learner's classes.
+ */
+async function tellFinal(found: Found, { library, reference }: Judging): Promise<Counterexample> {
   if (found.unwritten) return tell(found, []);
-  reference.reset();
-  const ours = await reference
-    .perform([{ ...found.input.value, watched: found.pair.check.file }])
-    .catch(ignoreIfNotCallable);
-  return tell(found, [{ calls: [], fakes: [] }, ...(ours ?? [])]);
+  const { check, testCase } = found.pair;
+  return tell(found, [await watch(library, { calls: [] }, check), await watch(reference, testCase, check)]);
+}
+
+/** Carries out a test case in a new process, and finds out what it takes to explain it. */
+async function watch(
+  library: Library,
+  testCase: TestCase,
+  { file }: FunctionDescription,
+): Promise<CallResults> {
+  library.reset();
+  const outcomes = await library.perform([{ ...testCase, watched: file }]).catch(ignoreIfNotCallable);
+  return outcomes?.[0] ?? { calls: [], fakes: [] };
 }
 
 /** Looks for a smaller input that reveals a violation, too. */
@@ -106,13 +117,9 @@ async function simplest(check: FunctionDescription, first: Found, judging: Judgi
       (await firstFailing(check, [found.input], judging).catch(ignoreIfNotCallable)) ?? (await shrink(true));
   }
   if (found.isFinal) return tellFinal(found, judging);
-  const watched: CallResults[] = [];
-  for (const library of [judging.library, judging.reference]) {
-    library.reset();
-    const performed = library.perform([{ ...found.input.value, watched: check.file }]);
-    watched.push((await performed.catch(ignoreIfNotCallable))?.[0] ?? { calls: [], fakes: [] });
-  }
-  return tell(found, watched);
+  const { testCase } = found.pair;
+  const theirs = await watch(judging.library, testCase, check);
+  return tell(found, [theirs, await watch(judging.reference, testCase, check)]);
 }
 
 /** A violation has been found already, so it doesn't matter if other inputs can't be tried. */
@@ -153,7 +160,7 @@ function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly Ca
     if (again?.frames?.length && again.threw?.error === ended.threw?.error) ended.frames = again.frames;
   }
   if (seen.steps) seen.steps = withTimers(seen.steps, watched[0]?.steps ?? []);
-  const context = { ...pair, fields, parameters, path: finding.path };
+  const context = { ...pair, fields, parameters, path: finding.path, types: watched[0]?.types };
   const { rows = [], path: _, ...violation } = isFinal ? finding : findViolation(context)!;
   const { facts, story } = accountOf(violation, context);
   const endless = seen.calls.find((call) => call.endless)?.endless;

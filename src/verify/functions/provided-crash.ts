@@ -107,7 +107,7 @@ function callRows(name: string, args: readonly unknown[] | undefined, found: Cou
     const before = withoutMaps(testCase.calls[call]!.args[n]) as Record<string, unknown>;
     for (const [field, value] of Object.entries(arg as object)) {
       if (!(field in before) || isSame(before[field], value)) continue;
-      const text = formatBriefly(value, context);
+      const text = formatBriefly(value, { ...context, holder: field });
       changes.push(`${parameter}.${formatName(field, context.language)} is ${text}`);
     }
     return parameter;

@@ -2,7 +2,14 @@
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Place } from '../../simulator/index.ts';
 import type { Account, Fact, StoryEvent } from '../outcome.ts';
-import { type FormatOptions, formatBriefly, formatError, formatValue, throwVerb } from './format-value.ts';
+import {
+  type FormatOptions,
+  formatBriefly,
+  formatError,
+  formatValue,
+  inFull,
+  throwVerb,
+} from './format-value.ts';
 import type { Facts, FunctionDescription, Violation } from './function-check.ts';
 import { formatName, sameName } from './names.ts';
 import {
@@ -111,7 +118,7 @@ function callOf(
       moved[n] = { label: text, text: formatBriefly(object, context), value: object };
     const label = parameterName(index, n, context);
     const isLong = texts.join(', ').length > ARGUMENTS_ROOM && text.length > label.length + LEAST_SAVING;
-    if (!isLong && text === formatValue(arg, { language })) continue;
+    if (!isLong && !isMadeOfFakes(arg) && text === formatValue(arg, inFull(context))) continue;
     if (holdsData(arg) && named?.every((each) => each.text !== text)) continue;
     if (holdsData(arg)) moved[n] = { label, text, value: arg };
     texts[n] = label;
@@ -119,6 +126,12 @@ function callOf(
   // Without arguments, only its object says what a call is about: `bob1.silent_ms()`.
   const object = args.length === 0 && !of.includes('/') ? `${of}.` : '';
   return { text: `${formatName(object + name, language)}(${texts.join(', ')})`, moved: moved.flat() };
+}
+
+/** Whether a record stands in for an object with methods. */
+function isMadeOfFakes(value: unknown): boolean {
+  const fields = typeof value === 'object' && value !== null ? Object.values(value) : [];
+  return fields.length > 0 && fields.every((field) => isSpecial(field) && field.$ === 'fake');
 }
 
 /** What a parameter of one of the test case's calls is called. */
@@ -340,10 +353,10 @@ function formatEnd(index: number, tookMs: number, isWrong: boolean, context: Sto
   const { returned, threw } = context.seen.calls[index]!;
   const later = tookMs < 1 ? '' : ` after ${Math.round(tookMs)} ms`;
   if (threw) return `${throwVerb(context)}s ${formatError(threw, context)}${later}`;
-  // Python can't tell a function that returns None from one that returns nothing.
-  if ((returned ?? null) === null) return `returns nothing${later}`;
+  if (returned === undefined && context.language === 'typescript') return `returns nothing${later}`;
+  const options = { ...context, holder: context.testCase.calls[index]!.name };
   const fields = new Set(context.path);
-  const value = isWrong ? formatBriefly(returned, { ...context, fields }) : formatOutput(returned, context);
+  const value = isWrong ? formatBriefly(returned, { ...options, fields }) : formatOutput(returned, options);
   return `returns ${value}${later}`;
 }
 
@@ -377,9 +390,9 @@ function answerTo({ serial, answer = -1 }: FakeCall, { answers }: StoryContext):
 }
 
 /** Formats what the learner's code has produced, with all its fields. An argument that it passes on has its name. */
-function formatOutput(value: unknown, { language, moved }: StoryContext): string {
-  const argument = moved.find((each) => JSON.stringify(each.value) === JSON.stringify(value));
-  return argument?.label ?? formatValue(value, { language });
+function formatOutput(value: unknown, context: StoryContext): string {
+  const argument = context.moved.find((each) => JSON.stringify(each.value) === JSON.stringify(value));
+  return argument?.label ?? formatValue(value, inFull(context));
 }
 
 /** The answers of each fake, by its serial number. The list is empty if it only notes that it was called. */

@@ -91,8 +91,17 @@ export interface CallResults {
   steps?: Step[];
   /** The names of the fields that the code read in the test case's data. */
   read?: string[];
+  types?: PythonTypes;
   /** The first call that would have waited for someone to type, such as `breakpoint()`. It was skipped. */
   leftover?: { call: string; place: Place };
+}
+
+/** What JSON doesn't say about Python's values. Names are spelled as in TypeScript. */
+export interface PythonTypes {
+  /** The dicts that the calls took or returned, and then all dataclasses in the learner's folder. */
+  records: [name: string, fields: string[]][];
+  /** By the name of the field that holds one, or of the function that returns one. */
+  collections: Record<string, 'dict' | 'set' | 'tuple'>;
 }
 
 /**
