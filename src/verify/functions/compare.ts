@@ -10,8 +10,9 @@ import {
   throwVerb,
 } from './format-value.ts';
 import { type FunctionDescription, firstViolation, type Hint, type Violation } from './function-check.ts';
+import { formatName } from './names.ts';
 import { type CallContext, lastCallOf, titleOf } from './story.ts';
-import { type CallResults, type Ended, mapFields, resultsOf } from './test-case.ts';
+import { type CallResults, type Ended, type FakeCall, mapFields, resultsOf } from './test-case.ts';
 
 /** How much two results of a calculation can differ. */
 const GRAIN = 0.01;
@@ -41,8 +42,26 @@ export interface Pair extends CallContext {
   expected: CallResults;
 }
 
+/** The kinds of violations, in the order in which they're looked for. Each can hide those after it. */
+const KINDS = ['crash', 'never-awaited', 'rule', 'difference'] as const;
+
+/** What a violation is about, without the values that show it. */
+export interface Complaint {
+  kind: (typeof KINDS)[number];
+  /** The error and its line, the call that wasn't awaited, the rule, or where the values differ. */
+  subject: string;
+}
+
+/** Whether a change to the code has removed a complaint, given the one that the same test case leads to now. */
+export function isResolved(before: Complaint, now: Complaint): boolean {
+  if (now.kind === before.kind) return now.subject !== before.subject;
+  return KINDS.indexOf(now.kind) > KINDS.indexOf(before.kind);
+}
+
 /** A violation in the learner's language. */
 export interface Finding extends Violation {
+  /** Absent if the code didn't run to its end. */
+  complaint?: Complaint;
   /** The expected value and the learner's, already formatted, if they're too long for the sentence. */
   rows?: Fact[];
   /** Where the compared values differ. */
@@ -51,12 +70,21 @@ export interface Finding extends Violation {
 
 /** Says what's wrong with a result. @returns undefined if nothing is */
 export function findViolation(pair: Pair): Finding | undefined {
-  const { check, testCase, expected, seen, language } = pair;
+  const { expected, seen } = pair;
   const crash = seen.calls.findIndex(({ crashed }) => crashed);
   const threw = seen.calls[crash]?.threw;
   // If our solution passes on an error of the operating system, others can throw one of their own.
   const ours = expected.calls[crash]?.threw;
   if (threw && !(ours && ours.error in globalThis)) return describeCrash(crash, threw, pair);
+  const finding = findWrongResult(pair);
+  // Whatever goes wrong after a call that never began can be a mere consequence.
+  const neverAwaited = seen.fakes.find(({ isNeverAwaited }) => isNeverAwaited);
+  return finding && neverAwaited ? describeNeverAwaited(neverAwaited, pair) : finding;
+}
+
+/** Tries the rules, and then compares with our solution. */
+function findWrongResult(pair: Pair): Finding | undefined {
+  const { check, testCase, expected, seen, language } = pair;
   const view = check.view ?? (check.rules ? () => undefined : (outcome) => ({ calls: resultsOf(outcome) }));
   let views = [view(expected, testCase)];
   let difference: Difference | undefined;
@@ -66,6 +94,7 @@ export function findViolation(pair: Pair): Finding | undefined {
     if (violation)
       return {
         ...violation,
+        complaint: { kind: 'rule', subject: violation.rule! },
         expected: formatSentence(violation.expected, language),
         seen: formatSentence(violation.seen, language),
       };
@@ -83,7 +112,10 @@ export function findViolation(pair: Pair): Finding | undefined {
     difference ??= findDifference(all[0], all[1]);
     if (!difference) throw error;
   }
-  return difference && { ...describe(difference, views, pair), path: difference.path, hint };
+  if (!difference) return undefined;
+  const { path } = difference;
+  const complaint: Complaint = { kind: 'difference', subject: path.join('.') };
+  return { ...describe(difference, views, pair), complaint, path, hint };
 }
 
 /** A rule's words in the learner's language, with long strings shortened. */
@@ -225,11 +257,22 @@ function rowsOf([right, wrong]: readonly [string, string]): Fact[] {
 function describeCrash(about: number, threw: NonNullable<Ended['threw']>, pair: Pair): Finding {
   const error = formatError(threw, pair);
   const isShort = error.length <= IN_SENTENCE;
+  const line = pair.seen.calls[about]!.frames?.[0]?.line;
   return {
     about,
+    complaint: { kind: 'crash', subject: `${threw.error} ${line}` },
     expected: `${titleOf(about, pair)} shouldn't crash`,
     seen: `yours ${throwVerb(pair)}s ${isShort ? error : threw.error}`,
     rows: isShort ? [] : [{ label: 'Error', text: error }],
+  };
+}
+
+function describeNeverAwaited(call: FakeCall, { check, language }: Pair): Finding {
+  return {
+    about: call,
+    complaint: { kind: 'never-awaited', subject: call.name },
+    expected: `${check.id} should await its call of ${formatName(call.name, language)}`,
+    seen: "yours doesn't, so that call never begins",
   };
 }
 

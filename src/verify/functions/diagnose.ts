@@ -12,7 +12,7 @@ import { INPUTS } from '../pool/jobs.ts';
 import type { Swap } from '../pool/platform.ts';
 import { blameProvidedCode, hasChangedProvidedCode } from '../report/blame.ts';
 import { helpWith } from '../report/help.ts';
-import { violationWords } from '../report/wording.ts';
+import { isResolved } from './compare.ts';
 import { findCulprit } from './culprit.ts';
 import type { Explained } from './explain-counterexample.ts';
 import { explainCounterexample } from './explain-counterexample.ts';
@@ -130,7 +130,10 @@ async function explainOwnMistake(
   const slip = await slipIn(check, check, traced, inquiry);
   const blame = blameFunction(check, slip?.line, inquiry);
   if (traced.place && !slip?.line) blame.place = outcome.blame.place;
-  return { outcome: { ...outcome, blame, hints: slip?.hints ?? outcome.hints }, call };
+  // The general hint is about the task, so it would lead away from a crash or an endless loop.
+  const hasEnded = found.complaint !== undefined && found.complaint.kind !== 'crash';
+  const general = hasEnded ? check.hints : undefined;
+  return { outcome: { ...outcome, blame, hints: slip?.hints ?? outcome.hints ?? general }, call };
 }
 
 /** The culprit passes on its own, so only its caller shows the mistake. The caller's hints would lead away from it. */
@@ -177,20 +180,23 @@ async function slipIn(culprit: FunctionCheck, called: FunctionCheck, found: Trac
   const { testCase, outcome: seen, place, providedCrash } = found;
   const [expected] = await reference.perform([testCase]);
   if (!expected) return undefined;
-  const failsAlike = async (text: string) => {
+  const resolves = async (text: string) => {
+    // An endless loop isn't tried again. What its source shows is all there is to go by.
+    if (!found.complaint) return true;
     const again = await tryAgain(
       new Map([[exerciseFile(culprit.file, language), text]]),
       called,
       found,
       inquiry,
     );
-    return typeof again === 'object' && violationWords(again) === violationWords(found);
+    if (typeof again !== 'object') return again === 'pass';
+    return again.complaint !== undefined && isResolved(found.complaint, again.complaint);
   };
   const slip = await findSlip(
     culprit,
     versions,
-    { testCase, seen, expected, hasCrashed: Boolean(place), called: providedCrash?.called },
-    failsAlike,
+    { testCase, seen, expected, found, hasCrashed: Boolean(place), called: providedCrash?.called },
+    resolves,
   );
   if (!slip) return undefined;
   const texts = parseHints(await readFile(join(lessonsPath(), 'shared', 'slips.md'), 'utf8'));

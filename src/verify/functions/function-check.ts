@@ -66,8 +66,10 @@ export interface Violation {
   about?: number | FakeCall | undefined;
   /** The values that decide, if the sentence has no room for them. */
   facts?: Facts;
-  /** Without one, the failure shows no hint. The function's general hint is only for `dsc hint`. */
+  /** Only one whose premise holds in this very case. Without one, the failure shows the function's general hint. */
   hint?: Hint | undefined;
+  /** The name of the rule that's broken. `firstViolation` sets it. */
+  rule?: string;
 }
 
 /**
@@ -82,7 +84,7 @@ export type HintTexts = ReadonlyMap<string, Hints>;
 /**
  * Chooses the hint for a difference that the comparison has found.
  * @param path where the first difference is: `['effects', 'persist']`
- * @returns undefined unless one is sure to fit
+ * @returns undefined unless everything that a hint states or takes for granted is true in this case
  */
 export type HintFor = (
   seen: CallResults,
@@ -107,9 +109,9 @@ export function firstViolation<Subject extends unknown[]>(
   rules: Rules<Subject>,
   ...subject: Subject
 ): Violation | undefined {
-  for (const rule of Object.values(rules)) {
+  for (const [name, rule] of Object.entries(rules)) {
     const violation = rule(...subject);
-    if (violation) return violation;
+    if (violation) return { rule: name, ...violation };
   }
   return undefined;
 }

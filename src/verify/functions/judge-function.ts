@@ -5,7 +5,7 @@ import type { Account } from '../outcome.ts';
 import type { Half } from '../pool/jobs.ts';
 import { stubsIn } from '../report/not-implemented.ts';
 import { type Finding, findViolation, type Pair } from './compare.ts';
-import type { FunctionDescription, Violation } from './function-check.ts';
+import type { FunctionDescription } from './function-check.ts';
 import { accountOf, type CallContext, thrownAtRow } from './story.ts';
 import { type CallResults, type Library, NotCallable, type Step, type TestCase } from './test-case.ts';
 import type { TypeScriptLibrary } from './typescript-library.ts';
@@ -40,7 +40,7 @@ export interface Judging {
 }
 
 /** An input for which a function does something wrong, and what that is. */
-export interface Counterexample extends Violation {
+export interface Counterexample extends Omit<Finding, 'rows' | 'path'> {
   testCase: TestCase;
   outcome: CallResults;
   account: Account;

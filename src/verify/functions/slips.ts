@@ -3,6 +3,7 @@ import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile, languageOfFile } from '../../course/lessons/languages.ts';
 import type { Statement } from '../../course/source/statement.ts';
 import { readStatements } from '../../course/source/statements.ts';
+import type { Finding } from './compare.ts';
 import type { Hint } from './function-check.ts';
 import { sameName } from './names.ts';
 import type { CallResults, TestCase } from './test-case.ts';
@@ -14,8 +15,8 @@ export interface Slip {
   line?: number;
 }
 
-/** Tries a new text for the function's file. @returns whether the function still fails in exactly the same way */
-type FailsAlike = (text: string) => Promise<boolean>;
+/** Tries a new text for the function's file. @returns whether what the failure complains about is gone */
+type Resolves = (text: string) => Promise<boolean>;
 
 /** A hint with the values for its gaps. */
 type Recognized = Exclude<Hint, string>;
@@ -25,6 +26,7 @@ interface Evidence {
   testCase: TestCase;
   seen: CallResults;
   expected: CallResults;
+  found: Pick<Finding, 'complaint' | 'about' | 'hint'>;
   /** Whether the failure is an error that a line of the learner's code ran into. */
   hasCrashed: boolean;
   /** The provided function that this line called, if the error happened in there. */
@@ -41,6 +43,7 @@ const RECURSION: Sign = [
 
 /** Errors that leave no doubt, in the words of Python, V8, Firefox, and WebKit. */
 const CLEAR_ERRORS: Sign[] = [
+  ['#not-called', /^(Type|Attribute)Error: .*('(function|method)' object|object (function|method) can't)/],
   ['#shared-coroutine', /^RuntimeError: (coroutine is being awaited|cannot reuse already awaited)/],
   ['#not-awaitable', /^TypeError: .*(can't be used in 'await'|can't be awaited|a coroutine was expected)/],
   ['#changed-in-loop', /^RuntimeError: .* (changed size|changed|mutated) during iteration/],
@@ -50,7 +53,7 @@ const CLEAR_ERRORS: Sign[] = [
     /^TypeError: (Assignment to constant|invalid assignment to const|Attempted to assign to readonly)/,
   ],
   ['#missing-new', /^TypeError: Class constructor (?<name>\w+)/],
-  ['#wrong-arguments', /^TypeError: (?<name>\w+)[\w.]*\(\) (missing|takes|got)/],
+  ['#wrong-arguments', /^TypeError: ([\w.<>]+\.)??(?<name>\w+)(\.__init__)?\(\) (missing|takes|got)/],
   RECURSION,
 ];
 
@@ -72,13 +75,29 @@ const OTHER_ERRORS: Sign[] = [
   ['#out-of-range', /^IndexError/],
 ];
 
-/** How to correct a statement with a slip, well enough to see whether the failure has anything to do with it. */
+/** How to correct a statement with a slip, well enough to see whether that's what the failure is about. */
 const REPAIRS: Record<string, (text: string, values: Recognized['values']) => string> = {
   '#spelling': (text, { name, found }) => text.replaceAll(String(name), String(found)),
   '#power': (text) => text.replaceAll('^', '**'),
   '#missing-await': (text, { name }) => text.replace(new RegExp(`[\\w.#]*\\b${name}\\(`), 'await $&'),
   '#blocking-sleep': (text) => text.replace('time.sleep', 'await asyncio.sleep'),
-  '#seconds': (text) => text.replace(/sleep(\(.*\))/s, 'sleep($1 / 1000)'),
+  '#not-called': (text, { name }) => text.replace(new RegExp(`${name}\\b(?!\\()`), '$&()'),
+  '#seconds': (text) => text.replace(/\*\s*1_?000/, '').replace(/sleep(\(.*\))/s, 'sleep($1 / 1000)'),
+  '#ms-and-clock': (text, { found }) => text.replace(new RegExp(`[\\w.]*\\b${found}\\b`), '($& / 1000)'),
+  '#clock-in-seconds': (text) => text.replaceAll(/[\w.]*monotonic\(\)(?!\s*\*)/g, '($& * 1000)'),
+  '#wall-clock': (text) =>
+    text
+      .replaceAll(/Date\.now\(\)|new Date\(\)(\.getTime\(\))?/g, 'performance.now()')
+      .replaceAll('time.time()', 'time.monotonic()')
+      .replaceAll(/([\w.]*datetime)\.now\(/g, '$1.fromtimestamp(__import__("time").monotonic(), '),
+  '#set-of-letters': (text) => text.replace(/([sS]et)\(([\w.]*\.id)\)/, '$1([$2])'),
+  '#assignment': (text) => text.replace(/(?<![=!<>])=(?!=)/, '==='),
+  '#map-brackets': (text, { name }) =>
+    text
+      .replace(new RegExp(`${name}\\[([^\\]]*)\\]\\s*=(?!=)([^;]*)`), `${name}.set($1, $2)`)
+      .replace(new RegExp(`delete ([\\w.#]*${name})\\[([^\\]]*)\\]`), '$1.delete($2)')
+      .replace(new RegExp(`${name}\\[([^\\]]*)\\]`, 'g'), `${name}.get($1)`),
+  '#map-as-object': (text) => text.replace(/Object\.(keys|values|entries)\(([\w.#]*)\)/, '[...$2.$1()]'),
   '#milliseconds': (text) => text.replace(/[/*]\s*1_?000/, ''),
   '#size': (text, { name }) => text.replaceAll(`${name}.length`, `${name}.size`),
   '#for-in': (text) => text.replace(/\bin\b/, 'of'),
@@ -90,7 +109,7 @@ export async function findSlip(
   named: Named,
   versions: TwoVersions,
   evidence: Evidence,
-  failsAlike: FailsAlike,
+  resolves: Resolves,
 ): Promise<Slip | undefined> {
   const { threw } = evidence.seen.calls.find(({ crashed }) => crashed && evidence.hasCrashed) ?? {};
   const error = threw ? `${threw.error}: ${threw.message}` : '';
@@ -98,7 +117,7 @@ export async function findSlip(
   // The other hints for errors are about the line that crashed, so they don't fit a line that only led there.
   const clear = recognize(called ? [RECURSION] : CLEAR_ERRORS, error);
   if (clear) return { hint: clear };
-  const source = await inSource(named, versions, evidence, failsAlike);
+  const source = await inSource(named, versions, evidence, resolves);
   if (source) return source;
   if (called) return { hint: { key: '#provided-code', values: { name: called } } };
   const hint = threw ? recognize(OTHER_ERRORS, error) : inValues(named, versions, evidence);
@@ -120,7 +139,7 @@ async function inSource(
   named: Named,
   versions: TwoVersions,
   { testCase }: Evidence,
-  failsAlike: FailsAlike,
+  resolves: Resolves,
 ): Promise<Slip | undefined> {
   const { theirs, functions, language } = versions;
   const others = functions.filter((each) => each !== named && each.file === named.file);
@@ -132,23 +151,36 @@ async function inSource(
     );
   const given = new Set(versions.fileOf(named, 'ours').map(({ key }) => key));
   const signs = signsInSource(codeOf(statements), named, versions, testCase);
-  const found = statements.flatMap((statement) => {
-    const hint = given.has(statement.key) ? undefined : recognize(signs, statement.code);
-    return hint ? { ...statement, hint } : [];
-  });
+  const suspects = statements
+    .filter(({ key }) => !given.has(key))
+    .flatMap((statement) =>
+      signs
+        .flatMap((sign) => recognize([sign], statement.code) ?? [])
+        .map((hint) => ({ ...statement, hint })),
+    );
 
   const source = theirs.get(exerciseFile(named.file, language)) ?? '';
-  for (const { hint, line } of found) {
-    // The same slip can be in several statements. Repairing the last one first keeps the offsets valid.
-    let repaired = source;
-    for (const each of found.filter((other) => other.hint.key === hint.key).toReversed()) {
-      const text = REPAIRS[hint.key]?.(each.text, each.hint.values) ?? each.text;
-      repaired = repaired.slice(0, each.offset) + text + repaired.slice(each.offset + each.text.length);
+  for (const alike of Map.groupBy(suspects, ({ hint }) => hint.key).values()) {
+    // The same slip can be in several statements. Either one of them causes this failure, or it takes all of them.
+    const tries = [...alike.map((suspect) => [suspect]), ...(alike.length > 1 ? [alike] : [])];
+    for (const some of tries) {
+      const { hint, line } = some[0]!;
+      // If the complaint stays, this slip is a second bug. It gets its own screen once the first is fixed.
+      if (await resolves(repair(source, some))) return { hint, line };
     }
-    // If a repair changes nothing, this slip is a second bug. It gets its own screen once the first is fixed.
-    if (repaired === source || !(await failsAlike(repaired))) return { hint, line };
   }
   return undefined;
+}
+
+/** @param suspects statements of the source, in order, each with its slip */
+function repair(source: string, suspects: readonly (Statement & { hint: Recognized })[]): string {
+  let repaired = source;
+  // Repairing the last one first keeps the offsets valid.
+  for (const { text, offset, hint } of suspects.toReversed()) {
+    const better = REPAIRS[hint.key]!(text, hint.values);
+    repaired = repaired.slice(0, offset) + better + repaired.slice(offset + text.length);
+  }
+  return repaired;
 }
 
 function codeOf(statements: readonly Statement[]): string {
@@ -158,6 +190,10 @@ function codeOf(statements: readonly Statement[]): string {
 /** A call without `await` that's a whole statement, is part of a condition, or whose result is `kept` in a variable. */
 const BARE_CALL =
   /(?<=^((const |let )?((?<kept>\w+)|\{.*\}) = |(if|elif|while) (?!.*await).*|void )?(?!time\.|\.)[\w.#]*)\b(?<name>\w+)\((?!.*\.(then|catch)\()/;
+
+/** A name without parentheses that's tested, awaited, or thrown, or whose field is used. */
+const BARE_NAME =
+  /((?<=(await |not |!|if \(?|raise |throw )([\w.#]*\.)?)|(?=#?\w+\.(?!bind|call|apply)))(?<![\w#])(?<name>#?\w+)(?![\w(])/;
 
 /** The slips that a line can show. They depend on what the rest of the learner's code does, and on what ours does. */
 function signsInSource(their: string, named: Named, versions: TwoVersions, testCase: TestCase): Sign[] {
@@ -185,7 +221,11 @@ function signsInSource(their: string, named: Named, versions: TwoVersions, testC
   const needsAwait = (name = '') => name === 'sleep' || has(our, `await [\\w.#]*\\b${name}\\(`);
   const isAwaitedLater = (name: string) =>
     has(their, `(await|return|create_task|ensure_future|set\\().*\\b${name}\\b(?![,.])|\\b${name}\\.then`);
+  const isOnlyCalled = (name = '') =>
+    has(our, `(?<![\\w#])${name}\\(`) && !has(our + their, `(?<![\\w#])${name} = `);
+  const nameInMs = (code = '') => code.match(/\w+/g)?.find(isInMs);
   const signs: Sign[] = [
+    ['#not-called', BARE_NAME, ({ name }) => isOnlyCalled(name)],
     [
       '#wall-clock',
       /Date\.now\(|new Date\(\)|\btime\.time\(|datetime\.now\(/,
@@ -200,11 +240,9 @@ function signsInSource(their: string, named: Named, versions: TwoVersions, testC
       ['#spelling', /\b(?<name>_?[a-z]+[A-Z]\w*)/, respelled],
       ['#blocking-sleep', /\btime\.sleep\(/, () => has(our, 'await')],
       ['#seconds', /sleep\(.*\* ?1_?000\)/],
-      [
-        '#seconds',
-        /^(?!.*[/*]).*?(?<rest>(sleep\(|monotonic\(\) [-+<>]).*)/,
-        ({ rest }) => rest!.match(/\w+/g)!.some(isInMs),
-      ],
+      ['#seconds', /^(?!.*[/*]).*sleep\((?<rest>.*)/, ({ rest }) => nameInMs(rest)],
+      ['#ms-and-clock', /^(?!.*[/*]).*monotonic\(\) [-+<>](?<rest>.*)/, ({ rest }) => nameInMs(rest)],
+      ['#clock-in-seconds', /monotonic\(\)(?! \*)/, () => has(our, 'monotonic')],
       ...signs,
     ];
   return [
@@ -231,8 +269,12 @@ function signsInSource(their: string, named: Named, versions: TwoVersions, testC
 function inValues(
   named: Named,
   versions: TwoVersions,
-  { testCase, seen, expected }: Evidence,
+  { testCase, seen, expected, found }: Evidence,
 ): Hint | undefined {
+  if (found.complaint?.kind === 'never-awaited') return '#never-awaited';
+  // The lesson's hint is about what the failure says. A wrong result is the only thing that these can explain better.
+  const isAboutResult = found.complaint?.kind === 'difference' && found.about !== undefined;
+  if (found.hint && !isAboutResult) return undefined;
   if (
     JSON.stringify([seen.calls, seen.fakes], (_, value) =>
       typeof value === 'bigint' ? null : value,
