@@ -146,12 +146,13 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
       : isClockSetBack
         ? '#wrong-clock'
         : '#timeout-past-the-deadline';
+    const wrongLength = timeoutMs < rightMs ? '#short-timeout' : tooLong;
     return {
       expected: `the timeout of attempt ${number} should be ${Math.round(rightMs)} ms (${isUsual ? 'attemptTimeoutMs' : 'the time until the deadline'})`,
       seen: Number.isFinite(timeoutMs)
         ? `yours is ${Math.round(timeoutMs)} ms`
         : "yours isn't a finite number",
-      hint: timeoutMs < rightMs ? '#short-timeout' : tooLong,
+      hint: Number.isFinite(timeoutMs) ? wrongLength : undefined,
     };
   },
 };
@@ -201,12 +202,15 @@ const WITHOUT_A_REPLY: Rules<[Attempt, Sending]> = {
     if (at === undefined) return { expected, seen: 'yours waits forever' };
     return { expected, seen: 'yours returns', hint: '#made-up-reply' };
   },
-  'ends by the deadline': (_, { ended, deadlineMs }) =>
-    ended.at! > deadlineMs + 2 * GRAIN_MS && {
+  'ends by the deadline': ({ number, endedAt }, { ended, timing, deadlineMs }) => {
+    if (ended.at! <= deadlineMs + 2 * GRAIN_MS) return undefined;
+    const isPauseTooLong = ended.at! - endedAt > ceilingOf(number - 1, timing) + GRAIN_MS;
+    return {
       expected: `sendWithRetry should end by its deadline of ${deadlineMs} ms`,
       seen: `yours ends after ${Math.round(ended.at!)} ms`,
-      hint: '#out-of-time',
-    },
+      hint: isPauseTooLong ? { key: '#wrong-pause', values: { failures: number - 1 } } : '#out-of-time',
+    };
+  },
   'makes no pointless pause': ({ number, endedAt }, { ended, timing, deadlineMs }) =>
     endedAt + ceilingOf(number - 1, timing) / 2 > deadlineMs &&
     ended.at! > endedAt + 2 * GRAIN_MS && {

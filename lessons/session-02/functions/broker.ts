@@ -136,14 +136,14 @@ const hintFor: HintFor = (seen, expected, testCase, [part, call, ...path]) => {
   const index = Number(call);
   const { name, at, args } = testCase.calls[index]!;
   const [ours, yours] = [expected.calls[index]!, seen.calls[index]!];
-  if (yours.threw?.message === '') return '#empty-error';
+  if (yours.threw?.message === '' && yours.threw.code === ours.threw?.code) return '#empty-error';
   if (ours.threw?.code === 'id_conflict' && !yours.threw) return '#id-conflict';
   if (ours.threw?.code === 'lease_lost' && !yours.threw) return '#lease-lost';
-  if (yours.threw?.code === 'id_conflict') return '#lost-payload';
+  if (yours.threw?.code === 'id_conflict' && !ours.threw) return '#no-conflict';
   if (yours.threw?.code === 'lease_lost' && !ours.threw) {
     const isRepeat = testCase.calls
       .slice(0, index)
-      .some((other) => other.name === name && other.args[1] === args[1]);
+      .some((other, n) => other.name === name && other.args[1] === args[1] && !expected.calls[n]!.threw);
     return name === 'complete' && isRepeat ? '#repeated-report' : '#own-lease';
   }
   if (ours.threw || yours.threw) return undefined;
@@ -156,17 +156,31 @@ const hintFor: HintFor = (seen, expected, testCase, [part, call, ...path]) => {
     if (!yours.returned) return '#ready-task';
     return seen.calls.some(isTaken) ? '#taken-twice' : '#wrong-task';
   }
-  if (name === 'list' && ours.returned.length > yours.returned.length) return '#task-not-added';
-  const isHeld = ({ status }: any, n: number) =>
-    status === 'processing' && ours.returned[n]?.status !== status;
-  if (name === 'list' && yours.returned.some(isHeld)) return '#still-held';
+  const isOfAll = name === 'list' && args[0] === undefined;
+  if (isOfAll && ours.returned.length > yours.returned.length) return '#task-not-added';
   if (ours.returned?.added === false && path.at(-1) !== 'added') return '#known-task';
+  const [right, wrong] = [ours, yours].map(({ returned }) => taskIn(returned, path));
+  return right && wrong && hintForTask(right, wrong, path);
+};
+
+/** The task in a call's result. A list has several, so the path of the difference says which. */
+function taskIn(returned: any, path: readonly string[]): any {
+  if (!path[1]?.startsWith('task "')) return named(returned, 'task', 'added')?.task ?? returned;
+  return returned.find(({ id }: any) => path[1] === `task "${id}"`);
+}
+
+/** For a task that differs from ours, which shows what has happened to it. */
+function hintForTask(ours: any, yours: any, path: readonly string[]): Hint | undefined {
+  const hasFailed = ours.error !== undefined && ['pending', 'failed'].includes(ours.status);
+  const hasExpired = hasFailed && ours.error.startsWith('lease expired');
+  if (hasExpired && yours.status === 'processing') return '#still-held';
   const field = path.find((each) => Object.hasOwn(BY_FIELD, each));
   if (field) return BY_FIELD[field];
-  if (path.at(-1) === 'status') return name === 'fail' || name === 'list' ? '#wrong-status' : undefined;
-  if (path.at(-1) !== 'availableAt') return undefined;
-  return name === 'fail' ? '#wrong-pause' : name === 'list' ? '#available-at-once' : '#which-clock';
-};
+  if (path.at(-1) === 'status') return hasFailed ? '#wrong-status' : undefined;
+  if (path.at(-1) !== 'availableAt' || ours.status !== 'pending') return undefined;
+  if (!hasFailed) return '#which-clock';
+  return hasExpired ? '#available-at-once' : '#wrong-pause';
+}
 
 export const broker = {
   file: 'workqueue/broker',

@@ -12,8 +12,10 @@ export const merge: FunctionDescription = {
   promise: '`merge` keeps the later write, and all nodes keep the same one',
   chapter: 'data-store/05-cap-theorem.md#last-write-wins',
   testCases: mostly(entries, copies).map((args) => ({ calls: [{ of: MERGE, name: 'merge', args }] })),
-  hintFor: (_seen, _expected, { calls }) => {
+  hintFor: (seen, expected, { calls }) => {
     const [a, b] = calls[0]!.args as any[];
+    const [yours, ours] = [seen, expected].map((outcome) => outcome.calls[0]!.returned);
+    if (yours?.timestamp === ours.timestamp && yours.writer === ours.writer) return undefined;
     if (a.timestamp !== b.timestamp) return '#later-write';
     return a.writer === b.writer ? undefined : '#same-timestamp';
   },

@@ -59,14 +59,14 @@ interface Write {
 function writeOf(outcome: CallResults, testCase: TestCase): Write {
   const [ended, { returned: held }] = outcome.calls.slice(-2) as [Ended, Ended];
   const { value, deleted } = testCase.calls.at(-2)!.args[1] as any;
-  const [{ send }] = (testCase.given!.coordinator as any).args;
+  const [{ send }, { mode }] = (testCase.given!.coordinator as any).args;
   const owners = ownersIn(testCase);
   return {
     status: ended.threw?.status ?? 200,
     isSent: isSent(outcome),
     startsOver:
       isSent(outcome) && outcome.fakes.findLast(({ name }) => name === 'send')!.args[1].type === 'read',
-    isRefusable: owners.filter(({ read }) => read.throws).length >= owners.length / 2,
+    isRefusable: mode === 'cp' && owners.filter(({ read }) => read.throws).length >= owners.length / 2,
     isHasty: isHasty(outcome, testCase),
     holdsNew: held?.deleted === deleted && isDeepStrictEqual(held?.value, value),
     holdsOld: send.answers.some(({ returns }: Answer) => {
@@ -161,11 +161,12 @@ export const write: FunctionDescription = {
   },
   hintFor: (seen, expected, { calls }, path) => {
     const [yours, ours] = [seen, expected].map(({ calls }) => calls[Number(path[1])]!.threw);
-    if (yours && calls[0] === changeRing) return '#ring-is-changing';
-    if (seen.fakes.some(({ args }) => args[0] === NEWCOMER))
+    if (seen.calls[Number(path[1])]!.at === undefined) return undefined;
+    if (calls[0] === changeRing) return yours?.status === 504 ? '#ring-is-changing' : undefined;
+    if (seen.fakes.some(({ args }) => args[0] === NEWCOMER && args[1]?.type === 'write'))
       return { key: '#not-an-owner', values: { node: NEWCOMER } };
-    if (ours?.status === 503) return calls[0] === changeRing ? undefined : '#ask-first';
-    if (!yours && !isSent(seen)) return '#not-sent';
+    if (ours?.status === 503) return '#ask-first';
+    if (!isSent(seen)) return yours ? '#enough-respond' : '#not-sent';
     if (ours) return yours ? '#which-status' : '#too-few-confirm';
     if (yours) return '#enough-confirm';
     return path.at(-1) === 'version' ? '#wrong-version' : undefined;

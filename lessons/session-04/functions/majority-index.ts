@@ -15,7 +15,7 @@ export const majorityIndex: FunctionDescription = {
   hintFor: ({ calls: [ended] }, _expected, { calls }) => {
     const [stored, index] = [calls[0]!.args[0] as number[], ended!.returned];
     const values = { index, nodes: stored.length, count: stored.filter((each) => each >= index).length };
-    if (typeof index !== 'number') return undefined;
+    if (!Number.isInteger(index)) return undefined;
     return { key: values.count > stored.length / 2 ? '#later-entry' : '#no-majority', values };
   },
 };

@@ -118,6 +118,7 @@ export const observeTerm: FunctionDescription = {
     };
   },
   hintFor: (_seen, { fakes }, _testCase, [part]) => {
+    if (part === 'calls') return undefined;
     if (!fakes.some(({ name }) => name === 'append')) return '#known-term';
     return BY_PART[part!];
   },

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import {
   type Answer,
@@ -170,14 +171,16 @@ export const takeOver: FunctionDescription = {
   rules,
   untold: ['append'],
   facts: (testCase) => ({ log: ownLogOf(testCase) }),
-  hintFor: (seen, _expected, testCase, [where]) => {
+  hintFor: (seen, expected, testCase, [where]) => {
     const [, currentTerm, part] = testCase.calls[0]!.args as any[];
     if (part.term < currentTerm)
       return { key: '#old-leader', values: { sender: part.term, receiver: currentTerm } };
     const values = { index: part.prevIndex, term: part.prevTerm };
     if (!fits(testCase)) return { key: '#does-not-fit', values };
     if (where === 'calls') return seen.calls[0]!.returned === false ? { key: '#fits', values } : undefined;
-    return seen.calls.at(-1)!.returned.length < ownLogOf(testCase).length ? '#late-part' : undefined;
+    const [yours, ours] = [seen, expected].map(({ calls }) => calls.at(-1)!.returned);
+    const isUnchanged = isDeepStrictEqual(ours, ownLogOf(testCase));
+    return isUnchanged && yours.length < ours.length ? '#late-part' : undefined;
   },
   // If the disk is slow or full, it can also give up.
   view: (outcome, testCase) => {

@@ -106,7 +106,7 @@ const FOR_EACH_WRITE: Rules<[Write]> = {
       expected: 'write should return once its own entry is safe, even if other writes are waiting',
       seen: `yours returns ${Math.round(at! - index - takes.store - takes.isSafe)} ms later`,
       about: index,
-      hint: '#writes-wait',
+      hint: count > 1 ? '#writes-wait' : undefined,
     },
   'waits for the disk and the followers': ({ returned, at, index, takes, called }) => {
     const [skipped] =
@@ -178,11 +178,13 @@ export const write: FunctionDescription = {
   facts: ({ calls }) => ({
     meanwhile: calls.length === MANY ? `${MANY} clients write, 1 ms apart` : undefined,
   }),
-  hintFor: (seen, expected, _testCase, [part]) => {
-    const fails = ({ calls }: CallResults) => calls.some(({ threw }) => threw);
-    if (part === 'calls' && fails(expected)) return '#may-be-lost';
-    if (part === 'calls' && fails(seen)) return '#own-time-limit';
-    return '#wrong-entry';
+  hintFor: (seen, expected, testCase, [part, index]) => {
+    if (part === 'calls' && expected.calls[Number(index)]!.threw) return '#may-be-lost';
+    if (part === 'what it passed to append') return undefined;
+    if (part !== 'calls' || !seen.calls[Number(index)]!.threw) return '#wrong-entry';
+    const { at, takes, called } = writesOf(seen, testCase)[Number(index)]!;
+    const asked = called.get('isSafe')?.[Number(index)];
+    return asked && !isBefore(at!, asked.at + takes.isSafe) ? '#safe-write' : '#own-time-limit';
   },
   view: (outcome) => {
     // They can be called in any order, and more than once.

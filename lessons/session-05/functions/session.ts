@@ -1,19 +1,36 @@
 import * as fc from 'fast-check';
-import type { Call, Ended, FunctionDescription, Rules } from '../../../src/verify/authoring.ts';
+import type {
+  Call,
+  CallResults,
+  Ended,
+  FunctionDescription,
+  Hint,
+  Rules,
+  TestCase,
+} from '../../../src/verify/authoring.ts';
 import { GRACE_MS, log, settings } from '../../session-04/functions/inputs.ts';
 import { int } from '../../shared/inputs.ts';
 import { commit, readingWeakly, viewOfReads, weakRead } from './reads.ts';
+
+/** For code that has converted the time limit to another unit. */
+function hintForUnit({ fakes }: CallResults): Hint | undefined {
+  const ms = settings.sessionWaitMs;
+  const limits = fakes.filter(({ name }) => name === 'reaches').map(({ args }) => args[1]);
+  const limit = limits.find((each) => [ms / 1000, ms * 1000].includes(each));
+  return limit && { key: '#wrong-unit', values: { limit, ms } };
+}
+
+/** When the node has applied a read's token, ms. Infinity if it never does. */
+const caughtUpAt = ({ calls }: TestCase, token: number): number =>
+  calls.find(({ of, args }) => of === 'keyValues' && Number(args[0]) >= token)?.at ??
+  Number.POSITIVE_INFINITY;
 
 const rules: Rules = {
   'returns once the node has caught up': ({ calls }, testCase) => {
     const tardy = testCase.calls.find((call, index) => {
       const [, token] = call.args as [string, number];
-      const caughtUp = testCase.calls.find(({ of, args }) => of === 'keyValues' && Number(args[0]) >= token);
-      return (
-        call.of === 'reads' &&
-        caughtUp &&
-        Number(calls[index]!.at) > Math.max(call.at!, caughtUp.at!) + GRACE_MS
-      );
+      const dueAt = Math.max(call.at!, caughtUpAt(testCase, token));
+      return call.of === 'reads' && Number(calls[index]!.at) > dueAt + GRACE_MS;
     });
     if (!tardy) return undefined;
     return {
@@ -23,7 +40,8 @@ const rules: Rules = {
       hint: '#wrong-token',
     };
   },
-  'gives up in time': ({ calls }, testCase) => {
+  'gives up in time': (outcome, testCase) => {
+    const { calls } = outcome;
     const waited = testCase.calls.map((call, index) =>
       call.of === 'reads' ? Number(calls[index]!.at) - call.at! : 0,
     );
@@ -33,7 +51,7 @@ const rules: Rules = {
       expected: `session should leave a read to the leader after ${settings.sessionWaitMs} ms`,
       seen: `yours waits for ${Math.round(longest)} ms`,
       about: waited.indexOf(longest),
-      hint: '#waits-too-long',
+      hint: hintForUnit(outcome) ?? '#waits-too-long',
     };
   },
 };
@@ -69,13 +87,16 @@ export const session: FunctionDescription = {
     }),
   rules,
   facts: (testCase) => ({ ...weakRead.facts(testCase), sessionWaitMs: settings.sessionWaitMs }),
-  hintFor: (seen, expected, { calls }, [, index]) => {
+  hintFor: (seen, expected, testCase, [, index]) => {
     const [yours, ours] = [seen, expected].map(({ calls }) => calls[Number(index)]!) as [Ended, Ended];
-    if (!yours.returned) return ours.returned ? '#gives-up-early' : undefined;
-    const values = { token: calls[Number(index)]!.args[1] as number };
-    return !ours.returned || yours.returned.version < ours.returned.version
-      ? { key: '#too-old', values }
-      : undefined;
+    const token = testCase.calls[Number(index)]!.args[1] as number;
+    if (yours.threw) return undefined;
+    if (yours.at === undefined) return hintForUnit(seen) ?? '#waits-too-long';
+    if (!yours.returned) return ours.returned && (hintForUnit(seen) ?? '#gives-up-early');
+    const hasCaughtUp = caughtUpAt(testCase, token) <= yours.at + 1;
+    if (!ours.returned && hasCaughtUp) return hintForUnit(seen) ?? '#waits-too-long';
+    const isOlder = !ours.returned || yours.returned.version < ours.returned.version;
+    return isOlder ? { key: '#too-old', values: { token } } : undefined;
   },
   // No other node leads, so a leader that can't catch up can refuse right away.
   view: (outcome, testCase) => viewOfReads(outcome, testCase, 'cutOff' in testCase.given!),

@@ -77,7 +77,7 @@ function hintForMove({ of, name }: Call, shouldReturn: unknown, returned: unknow
   if (name === 'roomIds') return of === 'rooms' ? '#wrong-rooms' : '#connection-forgets';
   if (returned !== !shouldReturn) return undefined;
   if (name === 'join') return shouldReturn ? '#new-user' : '#known-user';
-  return shouldReturn ? '#last-window' : '#leave';
+  return shouldReturn ? '#last-window' : '#other-window';
 }
 
 /** How moves are judged and told. A wrong result usually comes from wrong members, so those are compared first. */

@@ -174,7 +174,12 @@ const rules: Rules = {
     if (!writeOf(testCase).throws || about < 0) return undefined;
     const expected = 'sequence should throw if the disk is full';
     if (calls[about]!.at === undefined)
-      return { expected, seen: 'yours waits forever', hint: '#stuck-after-error', about };
+      return {
+        expected,
+        seen: 'yours waits forever',
+        hint: about > 0 ? '#stuck-after-error' : undefined,
+        about,
+      };
     return { expected, seen: 'yours returns', hint: '#not-on-disk', about };
   },
   'returns only what is on disk': (outcome, testCase) => {

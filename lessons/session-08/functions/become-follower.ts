@@ -53,9 +53,12 @@ export const becomeFollower: FunctionDescription = {
     if (node.state !== 'follower' && !resetElectionTimer) delete view.effects.resetElectionTimer;
     return view;
   },
-  hintFor: (_seen, { calls: [right] }, testCase, [, field]) => {
+  hintFor: ({ calls: [ended] }, _expected, testCase, [, field]) => {
     if (field === 'persist') return hintForPersist(testCase);
-    if (field === 'votedFor') return right!.args[0].votedFor ? '#forgotten-vote' : '#old-vote';
-    return HINTS[field!];
+    if (field !== 'votedFor') return HINTS[field!];
+    const [before, term] = testCase.calls[0]!.args as [RaftNode, number];
+    const { votedFor } = ended!.args[0];
+    if (term > before.currentTerm) return votedFor === before.votedFor ? '#old-vote' : undefined;
+    return votedFor ? undefined : '#forgotten-vote';
   },
 };

@@ -21,7 +21,6 @@ const rules: Rules = {
     ended!.args.at(-1).send.some((each: any) => !each?.to || !each.data) && {
       expected: 'each item in effects.send should be a message, with a term, a sender, a receiver, and data',
       seen: 'yours has one without a receiver or without data',
-      hint: '#no-envelope',
       about: 0,
     },
   "doesn't ask for pre-votes": ({ calls: [ended] }, testCase) => {
@@ -31,8 +30,10 @@ const rules: Rules = {
     return (
       (send.some(isPreVote) || (send.length > 0 && isInOldTerm)) && {
         expected: 'onElectionTimeout should enter the next term before it asks the others',
-        seen: 'yours asks first, as in Pre-Vote, which belongs in a function of its own',
-        hint: '#pre-vote',
+        seen: send.some(isPreVote)
+          ? 'yours asks for pre-votes, which belongs in a function of its own'
+          : 'yours asks while it is still in the old one',
+        hint: send.some(isPreVote) ? '#pre-vote' : '#same-term',
         about: 0,
       }
     );

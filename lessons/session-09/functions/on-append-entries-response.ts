@@ -148,12 +148,17 @@ const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call
   if (!data.success && sent.prevLogIndex >= node.nextIndex.get(from)! && !isTooLow) return '#old-refusal';
   if (!data.success) return '#going-back';
   const [match, should] = [matchIndex[from], right!.args[0].matchIndex[from]];
-  if (match > should) return '#match-too-high';
-  if (match < should) return match < node.matchIndex.get(from)! ? '#match-lowered' : '#match-too-low';
+  const confirmed = sent.prevLogIndex + sent.entries.length;
+  if (match > should && match === node.log.length) return '#match-too-high';
+  if (match < should && confirmed < node.matchIndex.get(from)!) return '#match-lowered';
+  if (match !== should) return '#wrong-match';
   if (field === 'commitIndex' && ended!.args[0].commitIndex === node.commitIndex) return '#not-committed';
   if (field === 'nextIndex') return '#wrong-next-index';
-  if (field !== 'send') return undefined;
-  return ended!.args.at(-1).send.length === 0 ? '#nothing-sent' : '#wrong-message';
+  const [sends, shouldSend] = [ended, right].map((each) =>
+    each!.args.at(-1).send.some(({ to }: any) => to === from),
+  );
+  if (field !== 'send' || !shouldSend) return undefined;
+  return sends ? '#wrong-message' : '#nothing-sent';
 };
 
 export const onAppendEntriesResponse: FunctionDescription = {

@@ -120,11 +120,23 @@ const sentAgain = followerAndLeader.map(({ node, log }): TestCase => {
   };
 });
 
+/** Anything else in a log makes its length meaningless, and with it, the rest of the result. */
+const hasOnlyEntries: Rule = ({ calls: [ended] }) =>
+  ended!.args[0].log.some(Array.isArray) && {
+    expected: 'each item in node.log should be an entry',
+    seen: 'in yours, one is a list',
+    facts: { 'your log': ended!.args[0].log },
+    hint: '#list-in-log',
+  };
+
 /** Entries that the node has confirmed must never be gone from its disk, not even for a moment. */
 const keepsWhatMatches: Rule = ({ calls: [ended] }, { given }) => {
   if (!given) return undefined;
-  const again = ended!.args[0].log.find((entry: string | Entry) => {
-    return typeof entry !== 'string' && `entry ${entry.index} of term ${entry.term}` in given;
+  const { log } = ended!.args[0];
+  const again = log.find((entry: string | Entry) => {
+    if (typeof entry === 'string') return false;
+    const name = `entry ${entry.index} of term ${entry.term}`;
+    return name in given && !log.includes(name);
   });
   return (
     again && {
@@ -194,21 +206,33 @@ const HINTS: Record<string, Hint> = {
 };
 
 const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, testCase, [, field]) => {
-  const [before, { term }] = testCase.calls[0]!.args as [RaftNode, { term: number }];
+  const [before, { term, data }] = testCase.calls[0]!.args as [RaftNode, Message];
   if (term < before.currentTerm) return field === 'matchIndex' ? '#after-refusal' : '#old-leader';
   if (field === 'persist') return hintForPersist(testCase);
   if (['state', 'leader', 'resetElectionTimer'].includes(field!)) return '#leader-not-followed';
   if (!right!.returned.success && field === 'success') return '#logs-differ';
   if (!right!.returned.success && field !== 'conflictIndex') return '#after-refusal';
-  if (field !== 'log') return HINTS[field!];
-  const [log, should]: Entry[][] = [ended, right].map((each) => each!.args[0].log);
-  const wrong = log!.findIndex((entry, n) => entry?.index !== n + 1 || entry.term !== should![n]?.term);
-  if (wrong >= 0)
-    return before.log[wrong]?.term === log![wrong]?.term ? '#old-entry-kept' : '#entry-misplaced';
-  if (log!.length === should!.length) return undefined;
-  const isLost = before.log[log!.length]?.term === should![log!.length]!.term;
-  return isLost ? '#removes-too-much' : '#entries-missing';
+  const { log } = ended!.args[0];
+  if (field === 'log') return hintForLog(log, right!.args[0].log, before.log);
+  const end = data.prevLogIndex + data.entries.length;
+  const isEndOfLog = field === 'matchIndex' && ended!.returned.matchIndex === log.length && log.length > end;
+  return isEndOfLog ? { key: '#longer-log', values: { end } } : HINTS[field!];
 };
+
+/** For a log that's wrong after a success. */
+function hintForLog(
+  log: readonly Entry[],
+  should: readonly Entry[],
+  before: readonly Entry[],
+): Hint | undefined {
+  if (log.some((entry) => !Number.isInteger(entry?.index))) return undefined;
+  if (log.some((entry, n) => entry.index !== n + 1)) return '#entry-misplaced';
+  const wrong = log.findIndex((entry, n) => entry.term !== should[n]?.term);
+  if (wrong >= 0) return before[wrong]?.term === log[wrong]!.term ? '#old-entry-kept' : undefined;
+  if (log.length === should.length) return undefined;
+  const isLost = before[log.length]?.term === should[log.length]!.term;
+  return isLost ? '#removes-too-much' : '#entries-missing';
+}
 
 export const onAppendEntries: FunctionDescription = {
   id: 'onAppendEntries',
@@ -219,7 +243,7 @@ export const onAppendEntries: FunctionDescription = {
   parameters: ['node', 'message'],
   testCases: mostly(alsoInNewTerm(appendEntries), fc.oneof(sentAgain, replacing)),
   largest: allEntries,
-  rules: { 'keeps the entries that match': keepsWhatMatches },
+  rules: { 'has only entries in its log': hasOnlyEntries, 'keeps the entries that match': keepsWhatMatches },
   view: viewOfAppend,
   hintFor,
 };
