@@ -28,7 +28,7 @@ export const check: Check = {
   promise:
     'Whatever happens to nodes and links, no message is handled twice, and none that got a reply is missing',
   hints: [
-    'Several things went wrong, one after another. How many times did this message arrive, and with which id?',
+    'Follow one message through the timeline. How many times did it arrive, and with which id?',
     'Every attempt to send a message uses the same id, and the inbox remembers that id as soon as the first one arrives.',
   ],
   chapter: 'fundamentals/02-message-passing.md#duplicates',

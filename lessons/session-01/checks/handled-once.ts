@@ -10,7 +10,7 @@ export const check: Check = {
   promise:
     'A message is handled once, no matter how many copies arrive, even all at once, and all copies get the same response',
   hints: [
-    'Two copies can both look the id up before either one has remembered it.',
+    'Can two copies both look the id up before either one has remembered it?',
     'Look at receive: there must be no await between looking an id up and remembering it. Remember the promise of the reply (in Python, the task).',
   ],
   chapter: 'fundamentals/02-message-passing.md#duplicates',

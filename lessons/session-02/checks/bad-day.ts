@@ -21,7 +21,7 @@ export const check: Check = {
   id: 'bad-day',
   promise: 'Whatever producers and workers do, and whenever the broker dies, each task is where it belongs',
   hints: [
-    'A lot happened here. What was the last thing that touched this task?',
+    'What was the last thing that happened to the task before it went wrong?',
     'Follow the task in the timeline: who held it, until when, and what was on disk when the broker died?',
   ],
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',

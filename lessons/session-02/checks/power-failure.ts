@@ -7,7 +7,7 @@ export const check: Check = {
   id: 'power-failure',
   promise: 'At whatever moment the power fails, the broker still knows afterward what it has said',
   hints: [
-    'The broker had sent this response. What was on disk at that moment?',
+    'When the broker sends a response, what is on disk at that moment?',
     'Every response that reports a change has to wait for sync, even if another request made the change.',
   ],
   chapter: 'fundamentals/03-queue-system.md#write-before-you-promise',

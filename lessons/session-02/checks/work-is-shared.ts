@@ -9,7 +9,7 @@ export const check: Check = {
   id: 'work-is-shared',
   promise: 'Several workers share the tasks and work at the same time until the queue is empty',
   hints: [
-    'The whole system is running now. Where does an unfinished task get stuck: is it pending, or processing?',
+    'The whole system is running now. If a task is unfinished, where is it stuck: is it pending, or processing?',
     "dsc logs shows what each worker does, and GET /tasks shows each task's retries and error. The code of the workers is provided. It needs your lease, complete, and fail.",
   ],
   chapter: 'fundamentals/03-queue-system.md#workers',

@@ -24,7 +24,7 @@ export const check: Check = {
   id: 'bad-day',
   promise: 'Whatever happens to nodes and links, all nodes end up with the last write that was acknowledged',
   hints: [
-    'Several things went wrong, one after another. Which owner had the last write, and which one had something older?',
+    'Which owners had the last write of the key, and did any have something older?',
     'In mode cp, can two majorities have no node in common? In mode ap, does every owner keep the same one of two writes?',
   ],
   chapter: 'data-store/05-cap-theorem.md#risk',

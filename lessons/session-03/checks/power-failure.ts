@@ -9,7 +9,7 @@ export const check: Check = {
   id: 'power-failure',
   promise: 'At whatever moment the power fails, every write that got a 200 is there afterward',
   hints: [
-    'A majority of the owners had said yes. What was on their disks at that moment?',
+    'When a majority of the owners says yes, what is on their disks?',
     'An owner says yes only after sync, and the node that coordinates the write is an owner like any other.',
   ],
   chapter: 'data-store/05-cap-theorem.md#refuse',

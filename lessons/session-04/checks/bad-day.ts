@@ -8,7 +8,7 @@ export const check: Check = {
   promise:
     'Whatever happens to nodes and links, no acknowledged write is lost, and a healthy majority serves its clients',
   hints: [
-    'Several things went wrong, one after another. Which node forgot something, or acted on old news?',
+    'Follow the faults in the timeline. After one of them, did a node forget something, or act on old news?',
     'Find the entry in the timeline: which nodes had it on disk, and which leader came next?',
   ],
   chapter: 'data-store/06-replication.md#who-next',

@@ -13,7 +13,7 @@ export const check: Check = {
   id: 'power-failure',
   promise: 'At whatever moment the power fails, a majority has every acknowledged write on disk',
   hints: [
-    'The leader counted the nodes that have the entry. Was it on the disk of each, including its own?',
+    'When the leader counts the nodes that have an entry, is it on the disk of each, including its own?',
     'takeOver returns true only after log.sync, and write waits for leadership.store. Until then, the entry is only in memory.',
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',

@@ -8,7 +8,7 @@ export const check: Check = {
   promise:
     'Whatever happens to nodes and links, every level keeps its promise, and a healthy majority serves its clients',
   hints: [
-    "Several things went wrong, one after another. Which node responded, and what hadn't it heard about yet?",
+    "Which node responded, and was there anything that it hadn't heard about yet?",
     'For a strong read, look at what the leader confirms after the read arrives. For a session, look at how far the node has applied the log.',
   ],
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',

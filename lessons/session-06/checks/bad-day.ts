@@ -11,7 +11,7 @@ export const check: Check = {
   id: 'bad-day',
   promise: 'However users come and go, everyone in a room gets every message once, and sees who is there',
   hints: [
-    'A lot happened here. Which connection joined, left, or closed last?',
+    'Which connection joined, left, or closed last?',
     'A user is in a room as long as one of their connections is. What do join, leave, and onClose look at?',
   ],
   chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',

@@ -13,7 +13,7 @@ export const check: Check = {
   promise:
     "Whatever happens to the servers, a room's messages have one order, nobody misses any, and the right users are online",
   hints: [
-    'Several things went wrong, one after another. Which server numbered this message, and who already had it?',
+    'Follow one message through the timeline. Which server numbered it, and who got it?',
     "Show or acknowledge a message only once it's on disk, recognize repeated ones by their id, and continue where each reader left off.",
   ],
   chapter: 'real-time/10-chat-system.md#when-a-server-dies',

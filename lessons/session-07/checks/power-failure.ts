@@ -10,7 +10,7 @@ export const check: Check = {
   id: 'power-failure',
   promise: 'At whatever moment the power fails, every message that anyone has seen keeps its number',
   hints: [
-    'Someone had this message on their screen. What was on disk at that moment?',
+    'When a message appears on a screen, what is on disk at that moment?',
     'sequence must not return before room.sync is done, even for a message that it has already numbered.',
   ],
   chapter: 'real-time/10-chat-system.md#on-disk',

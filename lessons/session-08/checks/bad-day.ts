@@ -12,7 +12,7 @@ export const check: Check = {
   promise:
     'Whatever happens to nodes and links, no term has two leaders, and a healthy majority elects one and keeps it',
   hints: [
-    'Several things went wrong, one after another. Which node forgot something, or acted on old news?',
+    'Follow the faults in the timeline. After one of them, did a node forget something, or act on old news?',
     'Look at the votes in the timeline: who voted for whom, in which term, and what happened to that node in between?',
   ],
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',

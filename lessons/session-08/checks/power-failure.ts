@@ -11,7 +11,7 @@ export const check: Check = {
   id: 'power-failure',
   promise: 'At whatever moment of an election the power fails, every node still knows its term and its vote',
   hints: [
-    'The candidate had this vote. What was on the disk of the node that gave it?',
+    'When a candidate gets a vote, what is on the disk of the node that gave it?',
     'Set effects.persist whenever currentTerm or votedFor changes. The provided shell then writes them to disk before anything is sent.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',

@@ -12,7 +12,7 @@ export const check: Check = {
   id: 'bad-day',
   promise: 'Whatever happens to nodes and links, what was committed stays, and all logs end up the same',
   hints: [
-    'Several things went wrong, one after another. Which node forgot something, or acted on old news?',
+    'Follow the faults in the timeline. After one of them, did a node forget something, or act on old news?',
     'Find the entry in the timeline: which nodes had it on disk, who knew about that, and which leader came next?',
   ],
   chapter: 'consensus/14-log-replication.md#what-may-go-wrong',

@@ -14,7 +14,7 @@ export const check = step({
   id: 'follows-any-leader',
   promise: 'A follower takes and commits the right entries, whichever part of its log a leader sends',
   hints: [
-    'A message can repeat old entries, end before the committed ones, or be huge. Which was this one?',
+    'A message can repeat old entries, end before the committed ones, or be huge. Was this one any of those?',
     '',
   ],
   services: [SUBJECT],

@@ -25,8 +25,8 @@ export const check: Check = {
   promise:
     'Whatever happens to nodes and links, the store behaves like a single copy, and repeated requests take effect once',
   hints: [
-    'Several things went wrong, one after another. Which node forgot something, or acted on old news?',
-    "Which node sent the wrong response? What hadn't it heard about yet, and how could it have found out?",
+    'Follow the faults in the timeline. After one of them, did a node forget something, or act on old news?',
+    "Which node sent the wrong response? Was there anything that it hadn't heard about yet, and how could it have found out?",
   ],
   chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
   world: 'rough',
