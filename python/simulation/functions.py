@@ -183,11 +183,20 @@ class Performance:
         """The lines in the learner's folder that an error came through, innermost first."""
         frames: list[dict[str, Any]] = []
         for frame, line in reversed(list(traceback.walk_tb(error.__traceback__))):
-            if (file := self._file_of(frame)) and len(frames) < MAX_FRAMES:
+            if len(frames) == MAX_FRAMES:
+                break
+            if file := self._file_of(frame):
                 frames.append({"file": file, "line": line})
                 if self._watched:
-                    frames[-1]["args"] = self._values.plain(_arguments_of(frame))
+                    frames[-1]["args"] = [self._describe(each) for each in _arguments_of(frame)]
         return frames
+
+    def _describe(self, value: Any) -> Any:
+        """A value as JSON. One that has no such form, such as a function, goes by its name rather than as None."""
+        plain = self._values.plain(value)
+        if plain is None and value is not None:
+            return {"$": "given", "name": getattr(value, "__name__", type(value).__name__)}
+        return plain
 
     def _set_back(self) -> None:
         self._clock.epoch -= self._set_back_s

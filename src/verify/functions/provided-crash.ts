@@ -14,6 +14,10 @@ import { parameterName, thrownAtRow } from './story.ts';
 import { type Frame, given, type Library } from './test-case.ts';
 import { isPartOf, type TwoVersions } from './two-versions.ts';
 
+/** Code for a function's arguments. An outcome leaves out functions, so they go by their names. */
+const ARGUMENTS =
+  "[...arguments].map((each) => typeof each === 'function' ? { $: 'given', name: each.name } : each)";
+
 export interface ProvidedCrash {
   /** The learner's last line before the crash. Undefined if their code had already returned. */
   place: Place | undefined;
@@ -77,7 +81,7 @@ async function argumentsInTypeScript(
   if (!head?.code.endsWith('{') || head.code.endsWith('=> {')) return undefined;
   const start = head.offset + head.text.length;
   const end = definition.to - 1;
-  const body = `try {${source.slice(start, end)}} catch (error) { error.passed = [...arguments]; throw error; }`;
+  const body = `try {${source.slice(start, end)}} catch (error) { error.passed = ${ARGUMENTS}; throw error; }`;
   let library: Library | undefined;
   try {
     library = await libraryWith(new Map([[file, source.slice(0, start) + body + source.slice(end)]]));

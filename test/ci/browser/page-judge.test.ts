@@ -88,6 +88,16 @@ describe.for(Object.entries(PAGES))('in %s', ([, page]) => {
     },
   );
 
+  test("a crash in provided code shows the reader's call", async () => {
+    const file = 'consensus/replication.ts';
+    const replace = [['cutFrom(node.log,', 'cutFrom(undefined!,']] as const;
+    const code = await alteredCode({ session: 9, language: 'typescript', id: '', file, replace });
+    const { result } = await page.ask('verify', { ...code, seed: 1 });
+    const { blame, account } = outcomeAs('wrong-function', firstToExplain(result.results));
+    expect(blame.place).toContain(`${file}:`);
+    expect(account.facts).toContainEqual({ label: 'Your call', text: 'cutFrom(undefined, 1)' });
+  });
+
   test("a rejection that isn't handled ends its node", async () => {
     const problem = await firstProblem("void Promise.reject(new Error('lost'));", '', page);
     expect(outcomeAs('broken', problem).evidence[0]).toMatch(
