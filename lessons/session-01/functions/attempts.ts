@@ -150,7 +150,7 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
     return {
       expected: `the timeout of attempt ${number} should be ${Math.round(rightMs)} ms (${isUsual ? 'attemptTimeoutMs' : 'the time until the deadline'})`,
       seen: Number.isFinite(timeoutMs)
-        ? `yours is ${Math.round(timeoutMs)} ms`
+        ? `yours is ${timeoutMs < 1 ? Number(timeoutMs.toPrecision(2)) : Math.round(timeoutMs)} ms`
         : "yours isn't a finite number",
       hint: Number.isFinite(timeoutMs) ? wrongLength : undefined,
     };

@@ -163,7 +163,7 @@ export const write: FunctionDescription = {
     const [yours, ours] = [seen, expected].map(({ calls }) => calls[Number(path[1])]!.threw);
     if (seen.calls[Number(path[1])]!.at === undefined) return undefined;
     if (calls[0] === changeRing) return yours?.status === 504 ? '#ring-is-changing' : undefined;
-    if (seen.fakes.some(({ args }) => args[0] === NEWCOMER && args[1]?.type === 'write'))
+    if (seen.fakes.some(({ args }) => args[0] === NEWCOMER && args[1]?.type !== 'read'))
       return { key: '#not-an-owner', values: { node: NEWCOMER } };
     if (ours?.status === 503) return '#ask-first';
     if (!isSent(seen)) return yours ? '#enough-respond' : '#not-sent';

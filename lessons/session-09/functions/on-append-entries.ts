@@ -228,7 +228,7 @@ function hintForLog(
   if (log.some((entry) => !Number.isInteger(entry?.index))) return undefined;
   if (log.some((entry, n) => entry.index !== n + 1)) return '#entry-misplaced';
   const wrong = log.findIndex((entry, n) => entry.term !== should[n]?.term);
-  if (wrong >= 0) return before[wrong]?.term === log[wrong]!.term ? '#old-entry-kept' : undefined;
+  if (wrong >= 0) return before[wrong]?.term === log[wrong]!.term ? '#old-entry-kept' : '#entry-misplaced';
   if (log.length === should.length) return undefined;
   const isLost = before[log.length]?.term === should[log.length]!.term;
   return isLost ? '#removes-too-much' : '#entries-missing';

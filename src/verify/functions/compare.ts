@@ -260,7 +260,7 @@ function describeCrash(about: number, threw: NonNullable<Ended['threw']>, pair: 
   const line = pair.seen.calls[about]!.frames?.[0]?.line;
   return {
     about,
-    complaint: { kind: 'crash', subject: `${threw.error} ${line}` },
+    complaint: { kind: 'crash', subject: `${error} ${line}` },
     expected: `${titleOf(about, pair)} shouldn't crash`,
     seen: `yours ${throwVerb(pair)}s ${isShort ? error : threw.error}`,
     rows: isShort ? [] : [{ label: 'Error', text: error }],

@@ -81,7 +81,10 @@ const REPAIRS: Record<string, (text: string, values: Recognized['values']) => st
   '#power': (text) => text.replaceAll('^', '**'),
   '#missing-await': (text, { name }) => text.replace(new RegExp(`[\\w.#]*\\b${name}\\(`), 'await $&'),
   '#blocking-sleep': (text) => text.replace('time.sleep', 'await asyncio.sleep'),
-  '#not-called': (text, { name }) => text.replace(new RegExp(`${name}\\b(?!\\()`), '$&()'),
+  '#not-called': (text, { name, found }) => {
+    const call = found === 'async' && !text.includes('await') ? '(await $&())' : '$&()';
+    return text.replace(new RegExp(`([\\w.#]*\\.)?${name}\\b(?!\\()`), call);
+  },
   '#seconds': (text) => text.replace(/\*\s*1_?000/, '').replace(/sleep(\(.*\))/s, 'sleep($1 / 1000)'),
   '#ms-and-clock': (text, { found }) => text.replace(new RegExp(`[\\w.]*\\b${found}\\b`), '($& / 1000)'),
   '#clock-in-seconds': (text) => text.replaceAll(/[\w.]*monotonic\(\)(?!\s*\*)/g, '($& * 1000)'),
@@ -222,10 +225,11 @@ function signsInSource(their: string, named: Named, versions: TwoVersions, testC
   const isAwaitedLater = (name: string) =>
     has(their, `(await|return|create_task|ensure_future|set\\().*\\b${name}\\b(?![,.])|\\b${name}\\.then`);
   const isOnlyCalled = (name = '') =>
-    has(our, `(?<![\\w#])${name}\\(`) && !has(our + their, `(?<![\\w#])${name} = `);
-  const nameInMs = (code = '') => code.match(/\w+/g)?.find(isInMs);
+    has(our, `(?<![\\w#])${name}\\(`) && !has(our + their, `(?<![\\w#.])${name} = `);
+  const mixesClockWith = (code = '') =>
+    /^[^/*]*monotonic\(\)[^/*]*$/.test(code) && /\w+_ms\b(?!\()/.exec(code)?.[0];
   const signs: Sign[] = [
-    ['#not-called', BARE_NAME, ({ name }) => isOnlyCalled(name)],
+    ['#not-called', BARE_NAME, ({ name }) => isOnlyCalled(name) && (needsAwait(name) ? 'async' : 'plain')],
     [
       '#wall-clock',
       /Date\.now\(|new Date\(\)|\btime\.time\(|datetime\.now\(/,
@@ -240,9 +244,10 @@ function signsInSource(their: string, named: Named, versions: TwoVersions, testC
       ['#spelling', /\b(?<name>_?[a-z]+[A-Z]\w*)/, respelled],
       ['#blocking-sleep', /\btime\.sleep\(/, () => has(our, 'await')],
       ['#seconds', /sleep\(.*\* ?1_?000\)/],
-      ['#seconds', /^(?!.*[/*]).*sleep\((?<rest>.*)/, ({ rest }) => nameInMs(rest)],
-      ['#ms-and-clock', /^(?!.*[/*]).*monotonic\(\) [-+<>](?<rest>.*)/, ({ rest }) => nameInMs(rest)],
-      ['#clock-in-seconds', /monotonic\(\)(?! \*)/, () => has(our, 'monotonic')],
+      ['#seconds', /^(?!.*[/*]).*sleep\((?<rest>.*)/, ({ rest }) => rest!.match(/\w+/g)?.some(isInMs)],
+      // Such a mix can be repaired on either side, and the rest of the code decides which is right.
+      ['#ms-and-clock', /(?<code>.+)/, ({ code }) => mixesClockWith(code)],
+      ['#clock-in-seconds', /monotonic\(\)(?! \*)/, () => their.split('\n').some(mixesClockWith)],
       ...signs,
     ];
   return [
@@ -261,7 +266,7 @@ function signsInSource(their: string, named: Named, versions: TwoVersions, testC
       /(?<!\dArray.*)\.(sort|toSorted)\(\)/,
       () => has(our, '\\(a, b\\) => [ab] - [ab]\\b'),
     ],
-    ['#assignment', /^if \([\w.#]+ = /],
+    ['#assignment', /^if \([\w.#]+ =(?![=>])/],
     ...signs,
   ];
 }

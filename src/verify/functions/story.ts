@@ -362,7 +362,10 @@ function formatEnd(index: number, tookMs: number, isWrong: boolean, context: Sto
 
 function formatTimer({ name, args, ms }: TimerCall, options: FormatOptions): [text: string, result: string] {
   const texts = args.map((arg) => (arg === null ? '...' : formatValue(arg, options)));
-  return [`it calls ${name}(${texts.join(', ')})`, `, which sets a timer for ${formatValue(ms, options)} ms`];
+  return [
+    `it calls ${name}(${texts.join(', ')})`,
+    `, which sets a timer for ${formatValue(ms < 1 ? ms : Math.round(ms), options)} ms`,
+  ];
 }
 
 function formatFake(call: FakeCall, context: StoryContext): [text: string, result: string] {
