@@ -45,6 +45,17 @@ export const SLIPS: Record<Language, Slip[]> = {
       'return Message(node.current_term, node.id, message.from_, RequestVoteResponse(vote_granted))',
       'extra-envelope',
     ],
+    [5, 'strong', 'leadership.confirm()', 'self._leadership.confirm()', 'not-called'],
+    [5, 'strong', 'await leadership.confirm()', 'leadership.confirm', 'not-called'],
+    [5, 'strong', 'no_quorum("No majority confirms that this node still leads.")', 'no_quorum', 'not-called'],
+    [1, 'send_with_retry', 'time.monotonic() * 1000', 'time.monotonic()', 'ms-and-clock'],
+    [
+      9,
+      'on_append_entries',
+      'data.prev_log_index) != data',
+      'data.prev_log_index - 9) != data',
+      'provided-code',
+    ],
     // These lines look like slips, but the mistake is another one.
     [
       1,
@@ -63,7 +74,7 @@ export const SLIPS: Record<Language, Slip[]> = {
   ],
   typescript: [
     [5, 'strong', '(await leadership.confirm())', 'leadership.confirm()', 'missing-await'],
-    [8, 'becomeFollower', 'if (term > node.currentTerm)', 'if (node.currentTerm = term)', 'assignment'],
+    [5, 'isAcknowledged', "if (ack === 'one')", "if (ack = 'one')", 'assignment'],
     [8, 'onRequestVoteResponse', 'node.votes.size', 'Object.keys(node.votes).length', 'map-as-object'],
     [1, 'backoffMs', '2 ** failures', '(2 ^ failures)', 'power'],
     [1, 'backoffMs', 'timing.backoffMaxMs)', 'timing.backoff_max_ms)', 'spelling'],
@@ -88,6 +99,7 @@ export const SLIPS: Record<Language, Slip[]> = {
     [8, 'onElectionTimeout', 'const to of node.peers', 'const to in node.peers', 'for-in'],
     [8, 'onRequestVoteResponse', 'node.votes.size', 'node.votes.length', 'size'],
     [8, 'onRequestVoteResponse', 'node.votes.add', 'node.votes.push', 'not-a-function'],
+    [5, 'strong', 'leadership.confirm()', 'this.#leadership.confirm()', 'not-called'],
     [4, 'majorityIndex', '((a, b) => b - a)', '().reverse()', 'sorted-as-text'],
     // These lines look like slips, but the mistake is another one.
     [3, 'read', 'this.#best(replies.entries);', 'replies.entries[0];', undefined],

@@ -117,7 +117,7 @@ test('dsc hint is about the culprit, and shows our version of it only on request
   expect(report).toContain('dsc hint complete');
   expect(report).toContain('The mistake is in `complete`');
   expect(report).toContain(chapter.split('#')[1]);
-  expect(report).toContain('its entry still has a lease');
+  expect(report).toContain('No lease holds a completed task');
   const second = await run('hint');
   expect(second).toContain('Remove entry.lease');
   expect(second).toContain('dsc hint complete --solution');

@@ -1,6 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
-import { mutantsOf } from '../../../accuracy/alteration.ts';
+import { type Alteration, mutantsOf } from '../../../accuracy/alteration.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
+import { languageOfFile } from '../../../src/course/lessons/languages.ts';
+import { evidenceOf, violationWords } from '../../../src/verify/report/wording.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 
 afterAll(endSimulations);
@@ -11,7 +13,7 @@ test.each([
   [1, 'receive', 'forgets-an-empty-reply', 'counts as false'],
   [1, 'receive', 'copy-takes-over', 'What ended its wait?'],
   [2, 'enqueue', 'replaces-known-task', 'this request is a copy'],
-  [2, 'complete', 'complete-keeps-the-lease', 'still has a lease'],
+  [2, 'complete', 'complete-keeps-the-lease', 'Does your code end this one?'],
   [2, 'expireLeases', 'expiry-never-buries', 'above maxRetries'],
   [3, 'write', 'sloppy-quorum', "doesn't own the key"],
   [3, 'write', 'unconfirmed-tries-again', 'starts over'],
@@ -29,6 +31,102 @@ test.each([
     alteration,
   });
   expect(outcomeAs('wrong-function', results[0]).hints![0]).toContain(words);
+});
+
+/** How a function fails with these replacements in its file. */
+async function failureOf(session: number, only: string, file: string, replace: Alteration['replace']) {
+  const language = languageOfFile(file)!;
+  const alteration = { id: 'test', session, language, file, replace };
+  const { results } = await verifySolution({
+    session,
+    languages: [language],
+    runtime: 'simulated',
+    only,
+    alteration,
+  });
+  return outcomeAs('wrong-function', results[0]);
+}
+
+const REPLICATION = 'consensus/replication.py';
+const LOOP = '    for entry in data.entries:';
+
+// Each of these mistakes comes close to a hint whose premise it doesn't meet.
+test.each<[session: number, id: string, file: string, text: string, by: string, words: string]>([
+  [
+    9,
+    'on_append_entries',
+    REPLICATION,
+    LOOP,
+    '    node.log.append(data.entries)\n    for entry in []:',
+    'a whole list',
+  ],
+  [
+    9,
+    'on_append_entries',
+    REPLICATION,
+    ' + len(data.entries)',
+    ' + len(data.entries) + 1',
+    'Up to which entry',
+  ],
+  [
+    9,
+    'on_append_entries',
+    REPLICATION,
+    'log.append(entry)',
+    'log.append(entry.term)',
+    'When must a node refuse',
+  ],
+  [
+    9,
+    'on_append_entries_response',
+    REPLICATION,
+    '[peer] = match_index\n',
+    '[peer] = match_index + 9\n',
+    'Up to which entry',
+  ],
+  [4, 'write', 'store/replicated/write.py', 'if not await is_safe', 'if await is_safe', 'is_safe said'],
+  [5, 'session', 'store/replicated/reads.py', 'session_wait_ms)', 'session_wait_ms / 1000)', 'passes 0.3'],
+  [5, 'session', 'store/replicated/reads.ts', 'sessionWaitMs)', 'sessionWaitMs + 80)', 'waiting after that'],
+  [
+    2,
+    'enqueue',
+    'workqueue/broker.ts',
+    '!sameJson(known.task.payload, payload)',
+    'known.task.payload !== payload',
+    "isn't a conflict",
+  ],
+])('in session %i, the hint for %s in %s holds for %j as %j', async (session, id, file, text, by, words) => {
+  expect((await failureOf(session, id, file, [[text, by]])).hints![0]).toContain(words);
+});
+
+test('with several mistakes, each failure is about one of them, and fixing that one changes it', async () => {
+  const mistakes = [
+    {
+      replace: ['await attempt', 'attempt'],
+      says: 'should await',
+      shows: 'never awaits',
+      hint: 'without `await`',
+    },
+    {
+      replace: ['min(timing.attempt_timeout_ms, time_left)', 'timing.attempt_timeout_ms / 1000'],
+      says: 'the timeout of attempt 1',
+      shows: 'attempt(message, 0.05)',
+      hint: 'Your timeout is shorter',
+    },
+    {
+      replace: ['sleep(pause / 1000)', 'sleep(pause)'],
+      says: 'should begin',
+      shows: 'it calls sleep(',
+      hint: 'mixes up units',
+    },
+  ] as const;
+  for (const [fixed, { says, shows, hint }] of mistakes.entries()) {
+    const left = mistakes.slice(fixed).map(({ replace }) => replace);
+    const failure = await failureOf(1, 'send_with_retry', 'messaging/retry.py', left);
+    expect(violationWords(failure)).toContain(says);
+    expect(evidenceOf(failure).join('\n')).toContain(shows);
+    expect(failure.hints![0]).toContain(hint);
+  }
 });
 
 test("a merge that can't compare two copies of one write fails its own check", async () => {

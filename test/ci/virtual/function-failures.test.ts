@@ -1,10 +1,11 @@
 import { afterAll, expect, test } from 'vitest';
-import { type Alteration, mutantsOf, nameOf } from '../../../accuracy/alteration.ts';
+import { type Alteration, alter, mutantsOf, nameOf } from '../../../accuracy/alteration.ts';
 import { readCatches } from '../../../accuracy/results.ts';
 import { reportOf, SCREEN } from '../../../accuracy/screen.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
+import { solutionOf } from '../../../src/course/derive/derive-tree.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
-import { evidenceOf } from '../../../src/verify/report/wording.ts';
+import { evidenceOf, violationWords } from '../../../src/verify/report/wording.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 
 afterAll(endSimulations);
@@ -58,9 +59,15 @@ test.each([
     'consensus/commit.ts',
     'node: RaftNode): void {',
     'if (node.round >= 0) return;',
-    'matchIndex',
+    'matchIndex: {node2: ',
   ],
-  ['python', 'consensus/commit.py', 'for index in', 'if node.round >= 0: return\n    ', 'match_index'],
+  [
+    'python',
+    'consensus/commit.py',
+    'for index in',
+    'if node.round >= 0: return\n    ',
+    'match_index={"node2": ',
+  ],
 ] as const)(
   'in %s, the fields that either solution reads are shown',
   async (language, file, text, by, ours) => {
@@ -68,8 +75,8 @@ test.each([
     const only = language === 'python' ? 'advance_commit_index' : 'advanceCommitIndex';
     const { failure } = await screenOf(9, language, only, change(file, [text, replacement]));
     const node = failure.account.facts.find(({ label }) => label === 'node')!.text;
-    expect(node).toContain('round: 0');
-    expect(node).toContain(`${ours}: {node2: `);
+    expect(node).toMatch(/round(: |=)0/);
+    expect(node).toContain(ours);
     expect(node).not.toContain('votes');
   },
 );
@@ -92,6 +99,142 @@ test.each([
     ]);
   },
 );
+
+test.each([
+  {
+    language: 'python',
+    only: 'on_append_entries_response',
+    alteration: change('consensus/replication.py', [
+      '        hint = sent',
+      '        node.next_index[peer] = -9\n        send_append_entries(node, peer, effects)\n        hint = sent',
+    ]),
+    line: 'send_append_entries(node, peer, effects)',
+    rows: [
+      'Your call: send_append_entries(node, "node2", effects)',
+      'By then: node.next_index is {"node2": -9',
+      'Raised at: consensus/log.py:',
+    ],
+  },
+  {
+    language: 'typescript',
+    only: 'onAppendEntries',
+    alteration: change('consensus/replication.ts', [
+      'cutFrom(node.log, entry.index',
+      'cutFrom(undefined!, termAt',
+    ]),
+    line: 'cutFrom(undefined!',
+    rows: ['Your call: cutFrom(undefined, termAt)', 'Thrown at: consensus/log.ts:'],
+  },
+] as const)(
+  "in $language, a crash in provided code shows the learner's call",
+  async ({ language, only, alteration, line, rows }) => {
+    const { failure } = await screenOf(9, language, only, alteration);
+    const source = alter(alteration, (await solutionOf(language, 9)).get(alteration.file)!);
+    const number = source.split('\n').findIndex((each) => each.includes(line)) + 1;
+    expect(failure.blame.place).toMatch(new RegExp(`replication\\.\\w+:${number}$`));
+    for (const row of rows) expect(evidenceOf(failure).join('\n')).toContain(row);
+  },
+);
+
+test.each([
+  [
+    1,
+    'typescript',
+    'sendWithRetry',
+    'messaging/retry.ts',
+    'sleep(pause)',
+    'sleep(0.5)',
+    'sleep(0.5), which sets a timer for 1 ms',
+  ],
+  [
+    1,
+    'typescript',
+    'sendWithRetry',
+    'messaging/retry.ts',
+    'sleep(pause)',
+    'new Promise((r) => setTimeout(r, 2))',
+    'setTimeout(..., 2)',
+  ],
+  [
+    1,
+    'python',
+    'send_with_retry',
+    'messaging/retry.py',
+    'sleep(pause / 1000)',
+    'sleep(2)',
+    'sleep(2), which sets a timer for 2000 ms',
+  ],
+  [
+    5,
+    'typescript',
+    'session',
+    'store/replicated/reads.ts',
+    'sessionWaitMs)',
+    'sessionWaitMs / 1000)',
+    'reaches(1, 0.3)',
+  ],
+  [
+    5,
+    'python',
+    'session',
+    'store/replicated/reads.py',
+    'session_wait_ms)',
+    'session_wait_ms / 1000)',
+    'reaches(1, 0.3)',
+  ],
+] as const)(
+  'in session %i in %s, the story of %s shows its waits',
+  async (session, language, only, file, text, by, wait) => {
+    const { failure } = await screenOf(session, language, only, change(file, [text, by]));
+    expect(evidenceOf(failure).join('\n')).toContain(`it calls ${wait}`);
+  },
+);
+
+test.each([
+  [
+    1,
+    'send_with_retry',
+    'messaging/retry.py',
+    'return reply, attempts',
+    'return attempts, reply',
+    'returns (1, "ok")',
+  ],
+  [
+    5,
+    'eventual',
+    'store/replicated/reads.py',
+    'get(key)\n\n    async def session',
+    'get(key).value\n\n    async def session',
+    'Held(value=None, exists=False, version=0), yours returns None',
+  ],
+  [
+    5,
+    'is_acknowledged',
+    'store/replicated/acknowledge.py',
+    'leadership.is_on_all',
+    'leadership.is_on_majority',
+    'is_acknowledged(leadership, 1, "all")',
+  ],
+  [
+    8,
+    'on_election_timeout',
+    'consensus/election.py',
+    '{node.id}',
+    'set()',
+    'should be {"node1"}, yours is set()',
+  ],
+  [
+    9,
+    'on_append_entries_response',
+    'consensus/replication.py',
+    '[peer] = match_index\n',
+    '[peer] = 99\n',
+    'node.match_index["node2"] should be',
+  ],
+])("in session %i, the values of %s look like Python's", async (session, only, file, text, by, shown) => {
+  const { failure } = await screenOf(session, 'python', only, change(file, [text, by]));
+  expect([violationWords(failure), ...evidenceOf(failure)].join('\n')).toContain(shown);
+});
 
 test("an error that nobody catches is a crash, and isn't mistaken for a long wait", async () => {
   const by = "setTimeout(() => { throw new RangeError('late'); }); const known =";

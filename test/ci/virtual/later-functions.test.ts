@@ -34,7 +34,7 @@ const MISTAKES: Mistake[] = [
     file: 'consensus/commit.ts',
     replace: commitMiddle('sort().reverse()', 'Math.floor(node.clusterSize / 2)'),
     sentence: /node.commitIndex should be \d+, yours is \d+/,
-    nudge: /as numbers, or as text/,
+    nudge: /sort the indexes as text/,
   },
   {
     id: 'indexes sorted as numbers, but the wrong one taken',
@@ -67,7 +67,7 @@ const MISTAKES: Mistake[] = [
     file: 'consensus/election.ts',
     replace: [["'candidate';\n  node.leader = null;\n", "'candidate';\n"]],
     sentence: /node.leader should be null, yours is "node\d"/,
-    nudge: /Who leads the new one/,
+    nudge: /Who leads in this term/,
   },
   {
     id: 'a request without its message',

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { EPOCH } from '../../../src/simulator/index.ts';
 import { formatValue } from '../../../src/verify/functions/format-value.ts';
+import type { PythonTypes } from '../../../src/verify/functions/test-case.ts';
 
 const [typescript, python] = [{ language: 'typescript' }, { language: 'python' }] as const;
 
@@ -18,15 +19,30 @@ test('values that are not the same never look the same', () => {
     [logOf(1, 2), logOf(1, 2).with(1, { index: 2, term: 2, command: 'x' as never })],
   ];
   for (const [one, other] of pairs) {
-    const [first, second] = [formatValue(one, python, other), formatValue(other, python, one)];
+    const [first, second] = [formatValue(one, typescript, other), formatValue(other, typescript, one)];
     expect(first).not.toBe(second);
     expect(first.length).toBeLessThan(80);
   }
 });
 
-test('only names from the code are spelled as in Python', () => {
-  const value = { votedFor: null, from: 'node1', rooms: new Map([['myRoom', { R1: true }]]) };
-  expect(formatValue(value, python)).toBe('{voted_for: None, from_: "node1", rooms: {myRoom: {R1: True}}}');
+test("in Python, a dataclass's fields are respelled, but a dict's keys aren't", () => {
+  const types: PythonTypes = {
+    records: [
+      ['dict', ['clientId', 'votedFor']],
+      ['Vote', ['votedFor', 'from', 'rooms', 'pair']],
+    ],
+    collections: { pair: 'tuple' },
+  };
+  const format = (value: unknown) => formatValue(value, { ...python, types });
+  const rooms = new Map([['myRoom', { R1: true }]]);
+  expect(format({ type: 'vote', votedFor: null, from: 'node1', rooms, pair: [[1]] })).toBe(
+    'Vote(voted_for=None, from_="node1", rooms={"myRoom": {"R1": True}}, pair=([1],))',
+  );
+  expect(format({ clientId: 'c1', votedFor: 1 })).toBe('{"clientId": "c1", "votedFor": 1}');
+});
+
+test("a time in seconds doesn't look like 0", () => {
+  expect(formatValue([0.000314159, 12.3456], python)).toBe('[0.000314, 12.35]');
 });
 
 test('a log is a row of terms, unless more of its entries matters', () => {
