@@ -37,7 +37,7 @@ export function explainCounterexample(
   };
   // In a mixed cluster, only the function's own language counts.
   if (hint) outcome.hints = helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]);
-  if (place) outcome.hasCrashed = true;
+  if (place || found.complaint?.kind === 'crash') outcome.hasCrashed = true;
   if (found.outcome.leftover) outcome.hints = LEFTOVER;
   return { outcome, call: { testCase, language } };
 }
