@@ -27,7 +27,7 @@ function stepFor(who: string, text: string): string | undefined {
   const roundTripMs = /^needs (\d+) ms/.exec(text)?.[1];
   if (who === 'client') return text.startsWith('gets') ? undefined : text.replace(/^call .*/, '$& &');
   if (text === 'is down') return `restart ${who}`;
-  if (text === 'hangs' || text === 'is gone') return `pause ${who}`;
+  if (text === 'hangs' || text === 'has gone silent') return `pause ${who}`;
   if (text.startsWith('gets no reply')) return peers.length > 1 ? `isolate ${who}` : `cut ${peers[0]} ${who}`;
   if (roundTripMs) return `delay ${Number(roundTripMs) / 2}ms ${peers.length > 1 ? '' : peers[0]}`;
   return text.startsWith('gets replies') ? 'heal' : undefined;

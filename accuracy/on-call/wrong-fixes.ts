@@ -42,6 +42,15 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
         ['store/partitioned/journal.ts', 'if (deleted)', 'if (deleted && remembered.entries.size > 100)'],
       ],
     },
+    'keeps tombstones for ten days': {
+      typescript: [
+        [
+          'store/partitioned/journal.ts',
+          '{ deleted }] of remembered.entries) if (deleted)',
+          '{ deleted, timestamp }] of remembered.entries) if (deleted && Date.now() - timestamp > 864e6)',
+        ],
+      ],
+    },
     'keeps only the latest tombstone': {
       typescript: [
         [
@@ -127,6 +136,17 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
           `{ message, clientMessageId }: JournalRecord): void {
     this.#add(message, clientMessageId);
     for (const key of [...this.#known.keys()].slice(0, -100)) this.#known.delete(key);`,
+        ],
+      ],
+    },
+    'indexes only the last hour': {
+      typescript: [
+        [
+          'chat/numbered-room.ts',
+          '{ message }: JournalRecord): void {\n    this.log.append(message);',
+          `{ message, clientMessageId }: JournalRecord): void {
+    if (Date.now() - message.timestamp < 3_600_000) this.#add(message, clientMessageId);
+    else this.log.append(message);`,
         ],
       ],
     },

@@ -16,7 +16,7 @@ export const incident: Incident = {
 a job gets only one retry!
 
 The queue has a broker and worker1, and a lease lasts 2 s. The worker does one job at a time, and
-finishes it even if it has lost the lease. With \`data.op=sleep\`, a job takes \`data.ms\`. With
+keeps extending its lease while it works. With \`data.op=sleep\`, a job takes \`data.ms\`. With
 \`data.op=fail\`, it throws \`data.times\` times.`,
   goal: 'the broker shows a job that has failed twice, and is still being tried',
   examples: {

@@ -85,7 +85,6 @@ copies once a second.`,
         'kill node1',
         'call node3 DELETE /kim',
         'call node3 DELETE /lee',
-        'wait 20s',
         'restart node1 node2 node3',
         'call node1 GET /kim',
       ],
@@ -101,7 +100,8 @@ copies once a second.`,
       ],
       bulk: {
         afterLine: 3,
-        summary: '130 other accounts are opened, and then deleted',
+        summary: '130 other accounts are opened and deleted, and a month passes',
+        skipMs: 30 * 24 * 3_600_000,
         steps: Array.from({ length: 130 }, (_, n) => [
           `call node1 PUT /user-${n} value=active`,
           `call node1 DELETE /user-${n}`,
@@ -174,7 +174,8 @@ each other. Then heal, and read at node3.`,
   answer: `A deletion is stored as a tombstone, which wins against older values. Change 3 drops the
 tombstones whenever a node starts. If all nodes that know of a deletion forget it, the node that missed
 it seems to have a key that the others lack, and copies it back to them. A tombstone has to stay until
-every owner has it.`,
+every owner has it. Cassandra drops one after ten days instead, and relies on its operators to keep
+any node out that was away for longer.`,
   realCase: {
     shares: 'cause',
     text: `In 2013, Bitcask, Riak's storage engine, could drop a tombstone while it compacted files,

@@ -18,8 +18,8 @@ export const incident: Incident = {
   title: "I saved it, and it's not there",
   ticket: `I changed my address to Boston, and the next page showed the old one. Where will my package go?
 
-The shop reads three keys: \`profile\`, \`catalog\`, and \`stock\`. A table in the store gives each its
-consistency level. A scenario's client sends its session token back by itself, as a browser would.`,
+The shop reads three keys: \`profile\`, \`catalog\`, and \`stock\`. A scenario's client is one
+customer, and sends back what a browser would.`,
   goal: "a customer doesn't see the profile that they've just saved",
   examples: { Save: 'call node1 PUT /profile value=Boston', Read: 'call node3 GET /profile' },
   before: {

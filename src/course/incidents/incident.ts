@@ -62,7 +62,7 @@ export interface Variation {
   bulk?: Bulk;
 }
 
-/** Many requests in a scenario, which are shown as one step. */
+/** Many requests and a long time, which are shown as one step of a scenario. */
 export interface Bulk {
   /** The line of the scenario that they follow, from 1. */
   afterLine: number;
@@ -70,6 +70,8 @@ export interface Bulk {
   summary: string;
   /** Calls, or what people say. */
   steps: readonly string[];
+  /** How much virtual time is skipped afterward, ms. */
+  skipMs: number;
 }
 
 export interface Choice {

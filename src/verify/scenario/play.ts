@@ -1,5 +1,5 @@
 /** Goes through a scenario line by line, and notes what came of each step. */
-import type { Bulk, ClientCall, Harm, Seen } from '../../course/incidents/incident.ts';
+import type { Bulk, ChatUser, ClientCall, Harm, Seen } from '../../course/incidents/incident.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { Runner } from '../../scenario/runner.ts';
 import { type Line, withNames } from '../../scenario/scenario.ts';
@@ -15,8 +15,8 @@ const SETTLE_MS = 120;
 const WAIT_WITHIN_MS = 10_000;
 const LOOK_EVERY_MS = 50;
 
-/** How many of the latest messages on a person's screen are described. */
-const SHOWN_MESSAGES = 5;
+/** How many of the first messages on a person's screen are described, and how many of the last. */
+const MESSAGES_AT_EACH_END = 4;
 
 export class Play {
   /** The first harm that a client has seen. */
@@ -58,7 +58,7 @@ export class Play {
     await this.#finish();
   }
 
-  async #takeBulk({ summary, steps }: Bulk): Promise<void> {
+  async #takeBulk({ summary, steps, skipMs }: Bulk): Promise<void> {
     const played = this.#begin(0, summary);
     for (const text of steps) {
       const step = parseStep(text, this.#driver);
@@ -66,6 +66,7 @@ export class Play {
       const { call } = await this.#runner.perform(step);
       await (call ?? this.#trial.elapse(LOOK_EVERY_MS));
     }
+    this.#trial.virtual?.skip(skipMs);
     await this.#look(played);
   }
 
@@ -209,12 +210,19 @@ export class Play {
     }
     for (const { name, present, shown, unsent, goneMs } of (await this.#watch()).people) {
       const waiting = unsent.length > 0 ? `; "${unsent[0]}" isn't acknowledged yet` : '';
-      const latest = shown.slice(-SHOWN_MESSAGES).map(({ content }) => JSON.stringify(content));
-      const messages = (shown.length > SHOWN_MESSAGES ? '... ' : '') + (latest.join(' ') || 'no messages');
-      played.screens[name] =
-        goneMs > 0 ? 'is gone' : `sees ${present.join(', ') || 'no one'} online, and ${messages}${waiting}`;
+      const screen = `sees ${present.join(', ') || 'no one'} online, and ${describeMessages(shown)}${waiting}`;
+      const hasQuit = !(await this.#driver.screenOf(name));
+      const absence = hasQuit ? 'has closed the chat' : 'has gone silent';
+      played.screens[name] = goneMs > 0 ? absence : screen;
     }
   }
+}
+
+function describeMessages(shown: ChatUser['shown']): string {
+  const texts = shown.map(({ content }) => JSON.stringify(content));
+  const hidden = texts.length - 2 * MESSAGES_AT_EACH_END;
+  if (hidden > 1) texts.splice(MESSAGES_AT_EACH_END, hidden, `(${hidden} more)`);
+  return texts.join(' ') || 'no messages';
 }
 
 function noteResponse({ response, sentAt }: ClientCall, played: PlayedStep): void {
