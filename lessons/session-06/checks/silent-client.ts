@@ -50,9 +50,23 @@ export const check: Check = {
         `the silent connection of ${silent.who}, ${where}, is closed with 4001`,
       );
     }
+    await goesOfflineInBusyRoom(trial);
     trial.fact(`bob was offline ${silentMs} ms after his last ping; the timeout is ${TIMEOUT_MS} ms`);
   },
 };
+
+/** Sending to a client succeeds long after it's gone, so that's no sign of life. */
+async function goesOfflineInBusyRoom(trial: Trial): Promise<void> {
+  const room = trial.unique('hall');
+  const erin = await ChatClient.enter(trial, 'chat1', 'erin', room, { mayBeMissed: true });
+  await ChatClient.enter(trial, 'chat1', 'dave', room, { silent: true });
+  const talking = setInterval(() => erin.post(room, 'anyone?'), TIMEOUT_MS / 2);
+  try {
+    await erin.sees('dave', room, 'offline', `he sent nothing for ${TIMEOUT_MS} ms, while she kept writing`);
+  } finally {
+    clearInterval(talking);
+  }
+}
 
 /** A client that only sends pings must stay connected for several timeouts. */
 async function idleStays(trial: Trial, room: string): Promise<void> {

@@ -1,5 +1,5 @@
 /** Goes through a scenario line by line, and notes what came of each step. */
-import type { Bulk, ChatUser, ClientCall, Harm, Seen } from '../../course/incidents/incident.ts';
+import type { Bulk, ClientCall, Harm, Seen } from '../../course/incidents/incident.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { Runner } from '../../scenario/runner.ts';
 import { type Line, withNames } from '../../scenario/scenario.ts';
@@ -218,7 +218,7 @@ export class Play {
   }
 }
 
-function describeMessages(shown: ChatUser['shown']): string {
+function describeMessages(shown: readonly { content: string }[]): string {
   const texts = shown.map(({ content }) => JSON.stringify(content));
   const hidden = texts.length - 2 * MESSAGES_AT_EACH_END;
   if (hidden > 1) texts.splice(MESSAGES_AT_EACH_END, hidden, `(${hidden} more)`);

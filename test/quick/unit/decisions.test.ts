@@ -13,6 +13,7 @@ const READS: Readonly<Record<string, string>> = {
   'accuracy/figures.ts': 'the markers around the table that it writes',
   'accuracy/generated/statements.ts': 'source code',
   'accuracy/mutants/': 'anything, because these programs are wrong on purpose',
+  'accuracy/on-call/copy-timeline.ts': 'a timeline, because it plays a learner who copies one',
   'lessons/session-02/functions/broker.ts': "errors that the learner's code keeps with its tasks",
   'src/book/pages/callouts.ts': "headings of the book's pages",
   'src/book/directives/diagram': 'Mermaid',
