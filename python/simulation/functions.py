@@ -198,6 +198,14 @@ class Performance:
             return {"$": "given", "name": getattr(value, "__name__", type(value).__name__)}
         return plain
 
+    def _describe_result(self, value: Any) -> Any:
+        """A result as JSON. Errors and functions have no such form, but mustn't look like None."""
+        if isinstance(value, BaseException):
+            return "an error that was never raised"
+        if inspect.isroutine(value):
+            return "a function that was never called"
+        return self._values.plain(value)
+
     def _set_back(self) -> None:
         self._clock.epoch -= self._set_back_s
 
@@ -216,7 +224,7 @@ class Performance:
             returned = function(*args) if callable(function) else function
             if asyncio.iscoroutine(returned) or asyncio.isfuture(returned):
                 returned = await returned
-            ended["returned"] = values.plain(returned)
+            ended["returned"] = self._describe_result(returned)
             if self._watched:
                 self._types.note(returned, call["name"])
         except (NotCallable, Ended):

@@ -146,6 +146,9 @@ const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call
   if (!data.success && field !== 'nextIndex') return '#refusal-changes-more';
   const isTooLow = nextIndex[from] <= node.matchIndex.get(from)!;
   if (!data.success && sent.prevLogIndex >= node.nextIndex.get(from)! && !isTooLow) return '#old-refusal';
+  const isUnchanged =
+    matchIndex[from] === node.matchIndex.get(from) && nextIndex[from] === node.nextIndex.get(from);
+  if (isUnchanged && (field === 'matchIndex' || field === 'nextIndex')) return '#no-effect';
   if (!data.success) return '#going-back';
   const [match, should] = [matchIndex[from], right!.args[0].matchIndex[from]];
   const confirmed = sent.prevLogIndex + sent.entries.length;

@@ -226,12 +226,12 @@ function hintForLog(
   before: readonly Entry[],
 ): Hint | undefined {
   if (log.some((entry) => !Number.isInteger(entry?.index))) return undefined;
+  const staying = before.filter((entry, n) => entry.term === should[n]?.term);
+  if (staying.some(({ index }) => !log.some((entry) => entry.index === index))) return '#removes-too-much';
   if (log.some((entry, n) => entry.index !== n + 1)) return '#entry-misplaced';
   const wrong = log.findIndex((entry, n) => entry.term !== should[n]?.term);
   if (wrong >= 0) return before[wrong]?.term === log[wrong]!.term ? '#old-entry-kept' : '#entry-misplaced';
-  if (log.length === should.length) return undefined;
-  const isLost = before[log.length]?.term === should[log.length]!.term;
-  return isLost ? '#removes-too-much' : '#entries-missing';
+  return log.length === should.length ? undefined : '#entries-missing';
 }
 
 export const onAppendEntries: FunctionDescription = {

@@ -39,5 +39,5 @@ function helperLines(signatures: readonly string[], page: Page): string[] {
   const lines = signatures.map((signature) =>
     paragraph(INDENT + INDENT, page.paint.cyan(signature), page.width),
   );
-  return lines.length === 0 ? [] : [INDENT + page.paint.bold('Helpers'), ...lines];
+  return lines.length === 0 ? [] : [INDENT + page.paint.bold('You can use'), ...lines];
 }

@@ -277,6 +277,9 @@ function inValues(
   { testCase, seen, expected, found }: Evidence,
 ): Hint | undefined {
   if (found.complaint?.kind === 'never-awaited') return '#never-awaited';
+  const { returned } = seen.calls[Number(found.about)] ?? {};
+  if (/^an error that was never (thrown|raised)$/.test(typeof returned === 'string' ? returned : ''))
+    return '#returned-error';
   // The lesson's hint is about what the failure says. A wrong result is the only thing that these can explain better.
   const isAboutResult = found.complaint?.kind === 'difference' && found.about !== undefined;
   if (found.hint && !isAboutResult) return undefined;

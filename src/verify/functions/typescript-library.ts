@@ -288,7 +288,7 @@ class TestCaseRun {
     this.#note('begin', index);
     try {
       const returned = await (typeof target[name] === 'function' ? target[name](...made) : target[name]);
-      ended.returned = this.#plain(returned);
+      ended.returned = returned instanceof Error ? 'an error that was never thrown' : this.#plain(returned);
     } catch (error) {
       ended.threw = this.#describe(error);
       const isBuiltIn = (error as Error)?.constructor === Reflect.get(globalThis, ended.threw.error);

@@ -54,7 +54,8 @@ export function onAppendEntriesResponse(
   // - The leader commits any entries that it now can.
   // After a refusal:
   // - The refusal is ignored if nextIndex has already gone back since that request was sent.
-  // - Otherwise, nextIndex goes back by at least one: to conflictIndex, if the peer names one.
+  // - Otherwise, nextIndex goes back by at least one. If the peer names a conflictIndex, going straight
+  //   there saves round trips.
   // - Even then, nextIndex stays above matchIndex.
   // Unless the response is ignored, a peer that's still missing entries gets them at once. No other message
   // is sent.

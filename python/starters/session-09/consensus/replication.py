@@ -56,7 +56,8 @@ def on_append_entries_response(
     # - The leader commits any entries that it now can.
     # After a refusal:
     # - The refusal is ignored if next_index has already gone back since that request was sent.
-    # - Otherwise, next_index goes back by at least one: to conflict_index, if the peer names one.
+    # - Otherwise, next_index goes back by at least one. If the peer names a conflict_index, going straight
+    #   there saves round trips.
     # - Even then, next_index stays above match_index.
     # Unless the response is ignored, a peer that's still missing entries gets them at once. No other message
     # is sent.
