@@ -279,7 +279,7 @@ export const typescript: Mutant[] = [
   {
     id: 'takes-any-value',
     mistake: "doesn't check whether a write has a value",
-    chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',
+    chapter: 'promises/store.md#keys',
     file: CLIENT_API,
     replace: [
       ['const value = parseValue(request.body);', 'const value = (request.body as any)?.value ?? null;'],
@@ -333,7 +333,7 @@ export const typescript: Mutant[] = [
   {
     id: 'never-stops-comparing',
     mistake: 'when it stops, waits for a loop that was never told to end',
-    chapter: 'fundamentals/02-message-passing.md#stopping-politely',
+    chapter: 'promises/every-node.md#stopping',
     file: NODE,
     replace: [
       ['    this.#reconciler?.stop();\n', ''],
@@ -437,8 +437,8 @@ export const typescript: Mutant[] = [
     file: 'shared/forwarder.ts',
     replace: [
       [
-        "return await exchange(url, request, { 'x-forwarded-by': from, ...about }, this.#timeoutMs);",
-        "const send = () => exchange(url, request, { 'x-forwarded-by': from, ...about }, this.#timeoutMs);\n      return await send().catch(send);",
+        "return await exchange(url, request, { 'x-forwarded-by': from, ...about }, this.timeoutMs);",
+        "const send = () => exchange(url, request, { 'x-forwarded-by': from, ...about }, this.timeoutMs);\n      return await send().catch(send);",
       ],
     ],
   },
@@ -826,11 +826,11 @@ export const python: Mutant[] = [
     file: 'shared/forwarder.py',
     replace: [
       [
-        '            return await _exchange(self._config.peers[to], request, headers, self._timeout_ms)',
+        '            return await _exchange(self._config.peers[to], request, headers, self.timeout_ms)',
         `            try:
-                return await _exchange(self._config.peers[to], request, headers, self._timeout_ms)
+                return await _exchange(self._config.peers[to], request, headers, self.timeout_ms)
             except TimeoutError:
-                return await _exchange(self._config.peers[to], request, headers, self._timeout_ms)`,
+                return await _exchange(self._config.peers[to], request, headers, self.timeout_ms)`,
       ],
     ],
   },

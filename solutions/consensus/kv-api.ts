@@ -2,6 +2,7 @@ import type { Forwarder } from '../shared/forwarder.ts';
 import { HttpError } from '../shared/http-error.ts';
 import type { HttpAnswer, HttpRequest, Route } from '../shared/http-server.ts';
 import { anyField, objectBody } from '../shared/json-body.ts';
+import { type Reader, retryRead } from '../shared/retry-read.ts';
 import { parseAppended, parseClient, parseKey, parseLocal, parseValue } from './kv-request.ts';
 import type { Command } from './messages.ts';
 import type { Shell } from './shell.ts';
@@ -42,12 +43,13 @@ export function kvRoutes(shell: Shell, forwarder: Forwarder): Route[] {
   };
 
   // ANCHOR: raft-kv-get
-  const get = async (request: HttpRequest): Promise<HttpAnswer> => {
+  /** Resolves to undefined if only the leader can respond. */
+  const readHere = async (request: HttpRequest): Promise<HttpAnswer | undefined> => {
     const key = parseKey(request.params.key ?? '');
     if (!parseLocal(request.query)) {
       const led = node.state === 'leader';
       if (!(await shell.confirmRead())) {
-        if (!led) return forward(request);
+        if (!led) return undefined;
         throw noQuorum(`No majority confirmed in time that ${node.id} leads.`);
       }
     }
@@ -57,6 +59,9 @@ export function kvRoutes(shell: Shell, forwarder: Forwarder): Route[] {
     return { status: 404, body: { error: 'no_such_key', message, key, version: 0, servedBy: node.id } };
   };
   // ANCHOR_END: raft-kv-get
+
+  const reader: Reader = { readHere, forward, leader: () => node.leader, timeoutMs: forwarder.timeoutMs };
+  const get = (request: HttpRequest) => retryRead(reader, request);
 
   const put = async (request: HttpRequest): Promise<HttpAnswer> => {
     const key = parseKey(request.params.key ?? '');

@@ -12,12 +12,12 @@ const PASSED_ON = ['x-session-token', 'x-client-id', 'x-request-id'];
 export class Forwarder {
   readonly #config: Config;
   readonly #trace: Trace;
-  readonly #timeoutMs: number;
+  readonly timeoutMs: number;
 
   constructor(config: Config, trace: Trace, timeoutMs: number) {
     this.#config = config;
     this.#trace = trace;
-    this.#timeoutMs = timeoutMs;
+    this.timeoutMs = timeoutMs;
   }
 
   // ANCHOR: forward
@@ -37,7 +37,7 @@ export class Forwarder {
     try {
       const url = this.#config.peers.get(to) ?? '';
       const about = { 'x-message-id': id, 'x-message-from': from, 'x-cluster-id': clusterId };
-      return await exchange(url, request, { 'x-forwarded-by': from, ...about }, this.#timeoutMs);
+      return await exchange(url, request, { 'x-forwarded-by': from, ...about }, this.timeoutMs);
     } catch (error) {
       this.#trace.message('timeout', { ...message, summary: (error as Error).message });
       throw new HttpError(504, 'timeout', `${to} hasn't responded. It may have carried out the request.`);

@@ -9,6 +9,7 @@ from shared.forwarder import Forwarder
 from shared.http_error import HttpError
 from shared.http_server import HttpAnswer, HttpRequest, Route
 from shared.json_body import any_field, object_body
+from shared.retry_read import Reader, retry_read
 
 
 def kv_routes(shell: Shell, forwarder: Forwarder) -> list[Route]:
@@ -48,13 +49,14 @@ def kv_routes(shell: Shell, forwarder: Forwarder) -> list[Route]:
         return HttpAnswer(200, body)
 
     # ANCHOR: raft-kv-get
-    async def get(request: HttpRequest) -> HttpAnswer:
+    async def read_here(request: HttpRequest) -> HttpAnswer | None:
+        """Returns None if only the leader can respond."""
         key = parse_key(request.params["key"])
         if not parse_local(request.query):
             led = node.state == "leader"
             if not await shell.confirm_read():
                 if not led:
-                    return await forward(request)
+                    return None
                 raise _no_quorum(f"No majority confirmed in time that {node.id} leads.")
         held = state_machine.get(key)
         if held.exists:
@@ -69,6 +71,11 @@ def kv_routes(shell: Shell, forwarder: Forwarder) -> list[Route]:
         return HttpAnswer(404, missing)
 
     # ANCHOR_END: raft-kv-get
+
+    reader = Reader(read_here, forward, leader=lambda: node.leader, timeout_ms=forwarder.timeout_ms)
+
+    async def get(request: HttpRequest) -> HttpAnswer:
+        return await retry_read(reader, request)
 
     async def put(request: HttpRequest) -> HttpAnswer:
         key = parse_key(request.params["key"])

@@ -21,7 +21,7 @@ class Forwarder:
     def __init__(self, config: Config, trace: Trace, timeout_ms: float) -> None:
         self._config = config
         self._trace = trace
-        self._timeout_ms = timeout_ms
+        self.timeout_ms = timeout_ms
 
     # ANCHOR: forward
     async def forward(self, to: str, request: HttpRequest) -> HttpAnswer:
@@ -44,7 +44,7 @@ class Forwarder:
             cluster_id = self._config.cluster_id
             about = {"x-message-id": request_id, "x-message-from": sender, "x-cluster-id": cluster_id}
             headers = {"x-forwarded-by": sender, **about}
-            return await _exchange(self._config.peers[to], request, headers, self._timeout_ms)
+            return await _exchange(self._config.peers[to], request, headers, self.timeout_ms)
         except (TimeoutError, aiohttp.ClientError, ValueError) as error:
             message.summary = str(error)
             self._trace.message("timeout", message)

@@ -1,4 +1,5 @@
 import type { HttpAnswer, HttpRequest, Route } from '../../shared/http-server.ts';
+import { type Reader, retryRead } from '../../shared/retry-read.ts';
 import { parseKey, parseValue } from '../key-value.ts';
 import { isAcknowledged } from './acknowledge.ts';
 import type { Change } from './entry.ts';
@@ -40,7 +41,13 @@ export function clientRoutes(store: Store): Route[] {
     // @end
   };
 
-  const get = async (request: HttpRequest) => (await readKey(store, request)) ?? forward(request);
+  const reader: Reader = {
+    readHere: (request) => readKey(store, request),
+    forward,
+    leader: () => store.state.leader,
+    timeoutMs: store.forwarder.timeoutMs,
+  };
+  const get = (request: HttpRequest) => retryRead(reader, request);
 
   const put = async (request: HttpRequest) => {
     const key = parseKey(request.params.key ?? '');

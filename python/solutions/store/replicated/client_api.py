@@ -1,4 +1,5 @@
 from shared.http_server import HttpAnswer, HttpRequest, Route
+from shared.retry_read import Reader, retry_read
 from store.key_value import parse_key, parse_value
 from store.replicated.acknowledge import is_acknowledged
 from store.replicated.entry import Change
@@ -47,8 +48,15 @@ def client_routes(store: Store) -> list[Route]:
         # ~ return HttpAnswer(200, body)
         # @end
 
+    reader = Reader(
+        read_here=lambda request: read_key(store, request),
+        forward=forward,
+        leader=lambda: store.state.leader,
+        timeout_ms=store.forwarder.timeout_ms,
+    )
+
     async def get(request: HttpRequest) -> HttpAnswer:
-        return await read_key(store, request) or await forward(request)
+        return await retry_read(reader, request)
 
     async def put(request: HttpRequest) -> HttpAnswer:
         key = parse_key(request.params["key"])
