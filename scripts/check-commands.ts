@@ -122,7 +122,7 @@ function check(): string[] {
     const problem = problemOf(command);
     if (problem) problems.push(`${file}:${command.line}: ${command.text}\n  ${problem}`);
   };
-  for (const file of [...learnersPages(), ...filesLike('compose/*/README.md')]) {
+  for (const file of [...learnersPages(), ...filesLike('{compose,examples}/*/README.md')]) {
     for (const command of commandsOn(read(file))) judge(file, command);
   }
   for (const file of filesLike('lessons/*/chapters/*.yaml')) {

@@ -46,6 +46,10 @@ const LAYERS = {
       script('pip', 'exec python3 -m pip'),
     ]);
   },
+  async curl(root: string) {
+    const copy = 'cp --dereference /usr/bin/curl $(ldd /usr/bin/curl | grep -o "/[^ ]*" | grep -v ld-linux)';
+    await inUsrLocal(root, [`${copy} lib`, 'mv lib/curl bin']);
+  },
   golang: (root: string) =>
     inUsrLocal(root, [
       'mkdir go',
@@ -80,11 +84,12 @@ export async function lookAlikes(variables: Record<string, string>): Promise<Map
   const configs = {
     node: { Env, Entrypoint: ['docker-entrypoint.sh'], Cmd: ['node'] },
     python: { Env, Cmd: ['python3'] },
+    curl: { Env: [...Env, 'LD_LIBRARY_PATH=/usr/local/lib'], Entrypoint: ['curl'] },
     golang: { Env: [...Env, 'GOPATH=/go', 'GOTOOLCHAIN=local'], WorkingDir: '/go', Cmd: ['bash'] },
   };
   const platform = { os: 'linux', architecture: process.arch.replace('x64', 'amd64') };
   const created = '2026-01-01T00:00:00Z';
-  for (const name of ['node', 'python', 'golang'] as const) {
+  for (const name of ['node', 'python', 'golang', 'curl'] as const) {
     const layers = await Promise.all([layer('debian'), layer(name)]);
     const manifest = addJson('manifest', {
       layers: layers.map(({ body }) => add('layer.v1.tar+gzip', body)),

@@ -79,11 +79,13 @@ export class Rig {
     const PATH = [join(this.home, 'bin'), ...tools.map((path) => join(TOOLS_INSIDE, path)), SYSTEM_PATH].join(
       ':',
     );
+    // When Docker's own commands build, they ask the registry for a token themselves.
+    const SSL_CERT_FILE = join(this.#folder, 'cert.pem');
     const asLearner = ['setpriv', `--reuid=${LEARNER}`, `--regid=${LEARNER}`, '--clear-groups'];
     const inFolder = ['sh', '-c', 'umask 077 && cd "$0" && exec "$@"', cwd];
     return execa('nsenter', [...this.#namespaces(), ...asLearner, ...inFolder, ...words], {
       ...(streams as object),
-      env: { PATH, HOME: this.home, LANG: 'C.UTF-8', ...INDEX_VARIABLES, ...env },
+      env: { PATH, HOME: this.home, LANG: 'C.UTF-8', SSL_CERT_FILE, ...INDEX_VARIABLES, ...env },
       extendEnv: false,
       stdin: 'ignore',
       reject: false,

@@ -4,7 +4,17 @@ import { join } from 'node:path';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 /** The sources of dsc and the book, without build results. */
-const PARTS = ['bin', 'src', 'lessons', 'solutions', 'python/solutions', 'compose', 'book', 'package.json'];
+const PARTS = [
+  'bin',
+  'src',
+  'lessons',
+  'solutions',
+  'python/solutions',
+  'compose',
+  'examples',
+  'book',
+  'package.json',
+];
 
 /**
  * Copies this checkout, so that a test can break it. The caller removes the copy.

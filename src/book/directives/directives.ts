@@ -11,6 +11,7 @@ import { annotation } from './annotation.ts';
 import { code, fence, folded } from './code.ts';
 import { codeBlock, terminalBlock } from './code-block.ts';
 import { chapterOf, type Directive, type Use } from './directive.ts';
+import { example } from './example.ts';
 import { interviews, steps } from './on-call.ts';
 import { quiz } from './quiz.ts';
 import { plan, schedule } from './schedule.ts';
@@ -38,7 +39,8 @@ const objectives: Directive = {
  */
 const compose: Directive = {
   html: (use) => folded(`\`${composePath(use)}\``, codeBlock('yaml', composeFile(use))),
-  terminal: (use) => [`\`${composePath(use)}\``, fence('yaml', composeFile(use))].join('\n\n'),
+  // A terminal can't fold it, and the learner has the file.
+  terminal: (use) => `*The file is \`${composePath(use)}\` in your course folder.*`,
 };
 
 function composePath({ argument }: Use): string {
@@ -79,6 +81,7 @@ export const DIRECTIVES: Readonly<Record<string, Directive<string | Promise<stri
   code,
   compose,
   course,
+  example,
   incident,
   interviews,
   steps,

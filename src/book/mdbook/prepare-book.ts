@@ -30,6 +30,7 @@ const SOURCES = [
   'solutions',
   'python/solutions',
   'compose',
+  'examples',
   'book/transcripts',
 ];
 

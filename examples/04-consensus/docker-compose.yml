@@ -1,0 +1,3 @@
+# Runs our solution: docker compose up --build
+include:
+  - ../../compose/04-consensus/docker-compose.yml
