@@ -18,7 +18,9 @@ MAX_JSON_DEPTH = 500
 _NOT_BRACKETS = re.compile(r'"(?:[^"\\]++|\\.)*+"?|[^\[\]{}"]+')
 
 
-def start(clock: Callable[[], float], memory: Callable[[], int]) -> Callable[[str], str]:
+def start(
+    clock: Callable[[], float], memory: Callable[[], int], on_extension: Callable[[], object]
+) -> Callable[[str], str]:
     """Returns the function that handles requests. The arguments are the supervisor's."""
     # Pyodide has set up asyncio for the browser's event loop.
     asyncio.run = asyncio.runners.run
@@ -26,7 +28,7 @@ def start(clock: Callable[[], float], memory: Callable[[], int]) -> Callable[[st
     with warnings.catch_warnings(action="ignore"):
         asyncio.set_event_loop_policy(None)
     _limit_json_depth()
-    driver = Driver(Supervisor(clock, memory))
+    driver = Driver(Supervisor(clock, memory, on_extension))
 
     class MissingModules:
         def find_spec(self, name: str, *_: object) -> None:

@@ -18,13 +18,20 @@ SHARE_OF_SUSPECTS = 0.15
 class Supervisor:
     """Something has to call `look` every EVERY_S, or more often, with the frame that's running."""
 
-    def __init__(self, clock: Callable[[], float] = process_time, memory: Callable[[], int] = int) -> None:
+    def __init__(
+        self,
+        clock: Callable[[], float] = process_time,
+        memory: Callable[[], int] = int,
+        on_extension: Callable[[], object] = lambda: None,
+    ) -> None:
         """
         Args:
             clock: Reads the CPU time, in s. A browser has only real time.
             memory: Measures how many bytes are in use, if that's possible.
+            on_extension: Called again and again while a slow machine gets more time, so that dsc doesn't give up
+                on this thread before the line that's stuck can be named.
         """
-        self._clock, self._memory = clock, memory
+        self._clock, self._memory, self._on_extension = clock, memory, on_extension
         self._last_s = self._turn_s = 0.0
         self.suspects: set[object] = set()
         """The places where this program has been stuck."""
@@ -70,4 +77,7 @@ class Supervisor:
             began = self._clock()
             sum(1 for _ in range(COUNT))
             self._slowness = min((self._clock() - began) / LAPTOP_S, MAX_SLOWNESS)
-        return used_s > limit_s * max(1, self._slowness)
+        extended_s = limit_s * max(1, self._slowness)
+        if limit_s < used_s <= extended_s:
+            self._on_extension()
+        return used_s > extended_s

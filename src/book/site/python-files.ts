@@ -27,7 +27,7 @@ const COMPILER = `
 import importlib.util, marshal, sys
 sys.path.append("/lib/site-packages")
 from simulation.together.browser import start
-start(float, int)
+start(float, int, int)
 import encodings.idna, netrc
 loaded = {getattr(module, "__file__", None) for module in list(sys.modules.values())}
 # This header says that there's no source to compare with (PEP 552).

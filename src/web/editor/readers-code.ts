@@ -5,13 +5,17 @@ import type { ReadersCode } from '../judge/protocol.ts';
 import type { SiteTask, Starter } from './site-data.ts';
 import { load, save } from './storage.ts';
 
+/** How long the download of a session's code can take, ms. */
+const LOADS_WITHIN_MS = 60_000;
+
 const starters = new Map<string, Starter>();
 
 /** @throws Error with a sentence for the reader */
 export async function loadStarter(session: number, language: Language): Promise<Starter> {
   const url = `${path_to_root}assets/editor/${session}-${language}.json`;
   try {
-    if (!starters.has(url)) starters.set(url, await (await fetch(url, { cache: 'no-cache' })).json());
+    const options = { cache: 'no-cache', signal: AbortSignal.timeout(LOADS_WITHIN_MS) } as const;
+    if (!starters.has(url)) starters.set(url, await (await fetch(url, options)).json());
   } catch (cause) {
     throw new Error("The session's code couldn't be loaded. Check your connection, and try again.", {
       cause,

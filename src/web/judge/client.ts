@@ -3,6 +3,15 @@ import { whyUnsupported } from './support.ts';
 
 const NOT_LOADED = "The checks couldn't be loaded. Check your connection, and try again.";
 
+const STALLED =
+  'The checks have stopped making progress, which says nothing about your code. Check your connection, close other tabs, and try again.';
+
+/**
+ * A worker that's silent for this long is replaced, ms. The second one gets more time, in case the device is
+ * merely slow to start Python.
+ */
+const SILENT_MS = { first: 45_000, second: 150_000 };
+
 /** A worker that takes longer than this to drop a canceled request is replaced, ms. */
 const CANCELS_WITHIN_MS = 1_000;
 
@@ -18,6 +27,9 @@ export class JudgeClient {
   /** A timer for each canceled request that the worker hasn't let go of yet. */
   readonly #canceling = new Map<number, ReturnType<typeof setTimeout>>();
   #worker: Worker | undefined;
+  /** Fires if the worker stays silent while a request is waiting. */
+  #silence: ReturnType<typeof setTimeout> | undefined;
+  #attempt: keyof typeof SILENT_MS = 'first';
   #last = 0;
 
   /** @param folder where `judgeFiles` were put, ending in a slash */
@@ -56,8 +68,10 @@ export class JudgeClient {
     this.#waiting.set(id, { sent, take });
     signal?.addEventListener('abort', cancel);
     this.#send(sent);
+    if (this.#waiting.size === 1) this.#watchForSilence();
     return promise.finally(() => {
       this.#waiting.delete(id);
+      if (this.#waiting.size === 0) clearTimeout(this.#silence);
       signal?.removeEventListener('abort', cancel);
     });
   }
@@ -71,7 +85,18 @@ export class JudgeClient {
     this.#worker.postMessage(message);
   }
 
+  #watchForSilence(): void {
+    clearTimeout(this.#silence);
+    if (this.#waiting.size === 0) return;
+    this.#silence = setTimeout(() => {
+      if (this.#attempt === 'second') return this.#giveUp(STALLED);
+      this.#attempt = 'second';
+      this.#startOver();
+    }, SILENT_MS[this.#attempt]);
+  }
+
   #take(message: FromJudge): void {
+    this.#watchForSilence();
     if ('error' in message) {
       this.#giveUp(message.error);
     } else if ('canceled' in message) {
@@ -86,6 +111,7 @@ export class JudgeClient {
   #startOver(): void {
     this.#endWorker();
     for (const { sent } of this.#waiting.values()) this.#send(sent);
+    this.#watchForSilence();
   }
 
   /** A worker remembers the imports that failed, so the next request gets a new one. */

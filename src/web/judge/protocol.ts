@@ -64,4 +64,6 @@ export type FromJudge = { id: number } & (
   | { result: unknown }
   | { error: string }
   | { canceled: true }
+  /** Code is being judged, which has time limits of its own. */
+  | { judging: true }
 );

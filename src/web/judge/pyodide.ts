@@ -20,9 +20,14 @@ const realNow = performance.now.bind(performance);
 /**
  * Downloads and starts Python. Call it before this thread enters a simulated world.
  * @param onProgress gets the share that has been downloaded, 0 to 1
+ * @param onExtension called again and again while code gets more time because the device is slow
  * @throws if a file can't be loaded, or the browser can't run it
  */
-export async function loadPython(folder: URL, onProgress: (share: number) => void): Promise<PythonHost> {
+export async function loadPython(
+  folder: URL,
+  onProgress: (share: number) => void,
+  onExtension: () => void,
+): Promise<PythonHost> {
   const [files, loader] = await Promise.all([
     download(folder, onProgress),
     import(new URL('pyodide.js', folder).href) as Promise<{ loadPyodide: typeof loadPyodide }>,
@@ -42,7 +47,7 @@ export async function loadPython(folder: URL, onProgress: (share: number) => voi
       jsglobals: {},
       stdin: () => null,
     });
-    return new Pyodide(pyodide, new Uint8Array(await bytesOf('packages.zip')));
+    return new Pyodide(pyodide, new Uint8Array(await bytesOf('packages.zip')), onExtension);
   } finally {
     globalThis.fetch = realFetch;
   }
@@ -88,14 +93,14 @@ class Pyodide implements PythonHost, Driver {
   readonly #handle: (request: string) => string;
   #folder: string | undefined;
 
-  constructor(pyodide: PyodideAPI, packages: Uint8Array) {
+  constructor(pyodide: PyodideAPI, packages: Uint8Array, onExtension: () => void) {
     this.files = filesOf(pyodide.FS);
     this.files.write('/lib/site-packages', packages);
     pyodide.runPython('import sys; sys.path.append("/lib/site-packages")');
     const allocator = (pyodide as unknown as { _module: Allocator })._module;
     allocator._malloc_set_footprint_limit(MAX_BYTES);
     const { start } = pyodide.pyimport('simulation.together.browser');
-    this.#handle = start(() => realNow() / 1_000, memoryGauge(allocator));
+    this.#handle = start(() => realNow() / 1_000, memoryGauge(allocator), onExtension);
     pyodide.setInterruptBuffer(ticker());
   }
 

@@ -22,7 +22,7 @@ import {
   type Requests,
   type ToJudge,
 } from './protocol.ts';
-import { downloads, PageThread } from './threads.ts';
+import { downloads, isJudging, PageThread } from './threads.ts';
 
 type Handlers = {
   [Name in keyof Requests]: (
@@ -73,6 +73,9 @@ function replayOf({ events, recording }: JobResult, code: Code) {
   return eventsOf({ ...code, services, events, recording: recording! });
 }
 
+/** How often the page is told that code is still being judged, ms. */
+const JUDGING_EVERY_MS = 5_000;
+
 const queue = new Queue();
 const running = new Map<number, AbortController>();
 let current: number | undefined;
@@ -95,6 +98,7 @@ export function take(message: ToJudge): void {
   downloads.on('loading', onLoading);
   void queue.run(async () => {
     current = id;
+    const heartbeat = setInterval(() => isJudging() && send({ id, judging: true }), JUDGING_EVERY_MS);
     try {
       signal.throwIfAborted();
       await loadPack(session);
@@ -112,6 +116,7 @@ export function take(message: ToJudge): void {
       });
     } finally {
       current = undefined;
+      clearInterval(heartbeat);
       if (signal.aborted) send({ id, canceled: true });
       running.delete(id);
       downloads.off('loading', onLoading);

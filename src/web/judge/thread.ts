@@ -48,5 +48,9 @@ async function load(session: number, pythonFolder: string | undefined): Promise<
   await loadPack(session);
   if (!pythonFolder || python) return;
   const { loadPython } = await import('./pyodide.ts');
-  python = await loadPython(new URL(pythonFolder), (share) => send({ type: 'loading', share }));
+  python = await loadPython(
+    new URL(pythonFolder),
+    (share) => send({ type: 'loading', share }),
+    () => send({ type: 'pong' }),
+  );
 }

@@ -25,6 +25,10 @@ class Slot extends EventEmitter {
     this.hasPython = hasPython;
   }
 
+  get isJudging(): boolean {
+    return this.#work === 'judge';
+  }
+
   post(message: ToThread): void {
     if (!this.#worker) {
       this.#worker = new Worker(location.href, { type: 'module', name: 'thread' });
@@ -72,6 +76,9 @@ class Slot extends EventEmitter {
 }
 
 const slots: Slot[] = [];
+
+/** Whether any worker is running the reader's code. */
+export const isJudging = () => slots.some((slot) => slot.isJudging);
 
 export class PageThread extends EventEmitter implements Thread {
   #slot: Slot | undefined;

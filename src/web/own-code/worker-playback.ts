@@ -8,6 +8,9 @@ import type { Call, Code, Reply } from './worker.ts';
 /** How long the worker can be silent before its code counts as stuck, s. Time during which the computer sleeps doesn't count. */
 const STUCK_AFTER_S = 30;
 
+/** How long it can be silent while it loads, s. A slow device takes a minute to start Python. */
+const STALLED_AFTER_S = 150;
+
 const STUCK = `One of your nodes has been busy for ${STUCK_AFTER_S} seconds without a pause. Is there a loop that never ends?`;
 const NOT_LOADED =
   "The figure couldn't load what it needs to run your code. Check your connection, and try again.";
@@ -22,8 +25,8 @@ export class WorkerPlayback implements Playback {
   isBusy = false;
   readonly #worker: Worker;
   #tell = (_text: string) => {};
-  /** In s. Undefined while the worker loads, which can take any time. */
-  #silentFor: number | undefined;
+  #silentForS = 0;
+  #limit = { afterS: STALLED_AFTER_S, problem: NOT_LOADED };
   /** What to do with the replies, in the order of the calls. */
   readonly #waiting: ((reply: Reply) => void)[] = [];
 
@@ -35,13 +38,13 @@ export class WorkerPlayback implements Playback {
     this.#worker = new Worker(`${path_to_root}assets/clusters/worker.js`, { type: 'module' });
     this.#worker.onerror = () => report(NOT_LOADED, true);
     this.#worker.onmessage = ({ data }: MessageEvent<Reply | Problem | undefined>) => {
-      this.#silentFor &&= 0;
+      this.#silentForS = 0;
       if (!data) return;
       if ('problem' in data) report(data.problem, data.isFatal);
       else this.#waiting.shift()?.(data);
     };
     const watch = setInterval(() => {
-      if (this.#silentFor !== undefined && ++this.#silentFor > STUCK_AFTER_S) report(STUCK, true);
+      if (++this.#silentForS > this.#limit.afterS) report(this.#limit.problem, true);
     }, 1_000);
     signal.addEventListener('abort', () => {
       clearInterval(watch);
@@ -56,7 +59,8 @@ export class WorkerPlayback implements Playback {
 
   begin(...[plan, actions, tell]: Parameters<MakePlayback>): this {
     this.#tell = tell;
-    this.#silentFor = 0;
+    this.#silentForS = 0;
+    this.#limit = { afterS: STUCK_AFTER_S, problem: STUCK };
     void this.#call('begin', plan, actions);
     return this;
   }

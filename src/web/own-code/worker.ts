@@ -62,7 +62,8 @@ async function load({ code: { language, files, main }, system, python, solution 
   program = new Function(`return ${solution}`)();
   const texts = new Map(Object.entries(files));
   if (language === 'python') {
-    const host = await loadPython(new URL(python!), () => {}).catch(() =>
+    const sayAlive = () => reply(undefined);
+    const host = await loadPython(new URL(python!), sayAlive, sayAlive).catch(() =>
       stop("Python couldn't be loaded. Check your connection, and try again."),
     );
     const loaded = host.load(COURSE, system, texts);
