@@ -1,7 +1,7 @@
 /** What two systems share: the store from session 4 on, and Raft, both elect a leader that replicates a log. */
 import type { TimerView } from './display.ts';
 import { changeWords } from './key-value.ts';
-import { type Fields, type ParsedMessage, type Summary, words } from './message.ts';
+import { type Fields, type ParsedMessage, parseMessage, type Summary, words } from './message.ts';
 import type { NodeState } from './probe.ts';
 import type { Inside, Inspector } from './system.ts';
 
@@ -48,8 +48,7 @@ function requestWords(request: Fields): string {
 function responseWords(message: ParsedMessage): string {
   const { request, response } = message;
   const { term, data } = response;
-  if (request.type === 'RequestVote' || isPreVote(request))
-    return (data?.voteGranted ?? data?.granted) ? 'yes' : 'no';
+  if (request.type === 'RequestVote' || isPreVote(request)) return isGranted(response) ? 'yes' : 'no';
   if (request.type === 'LastLogIndex') return words`${data?.lastLogIndex} entries`;
   if (isRefused(message)) return words`no, term ${term}`;
   return request.data?.entries?.length > 0 ? 'stored' : '';
@@ -66,15 +65,51 @@ export function logIn(journal: readonly Fields[]): Fields[] {
 }
 
 /** What a figure shows and tells about elections. */
-export function electionsIn(inside: Inside): Pick<Inspector<unknown>, 'timers' | 'changeNote'> {
-  const majority = Math.floor(inside.services.length / 2) + 1;
+export function electionsIn(
+  inside: Inside,
+): Pick<Inspector<unknown>, 'timers' | 'responseNote' | 'changeNote'> {
+  const size = inside.services.length;
+  const majority = Math.floor(size / 2) + 1;
+  /** The votes so far, including those that candidates give themselves. */
+  const votes: { term: unknown; voter: string; candidate: string }[] = [];
+  const countOf = (candidate: string, term: unknown) =>
+    votes.filter((vote) => vote.candidate === candidate && vote.term === term).length;
+  const hasVoted = (voter: string, term: unknown) =>
+    votes.some((vote) => vote.voter === voter && vote.term === term);
   return {
     timers: (nodes) => nodes.flatMap((node) => electionTimerOf(node, inside) ?? []),
-    changeNote({ name, role: before }, { role, term }) {
-      if (role === 'candidate') return `${name} starts term ${term} and needs ${majority} votes`;
-      return before === 'leader' && role === 'follower' ? `${name} no longer leads` : undefined;
+
+    responseNote(sent) {
+      const { request, response } = parseMessage(sent);
+      if (request.type !== 'RequestVote' || !response.data) return undefined;
+      const { from: candidate, to: voter } = sent;
+      const { term } = request;
+      if (response.term > term) return `${voter} refuses ${candidate}: term ${term} is over`;
+      if (!isGranted(response))
+        return `${voter} refuses ${candidate}${hasVoted(voter, term) ? `: it has already voted in term ${term}` : ''}`;
+      const isDecided = countOf(candidate, term) >= majority;
+      if (!hasVoted(voter, term)) votes.push({ term, voter, candidate });
+      return isDecided ? undefined : `${voter} gives its one vote in term ${term} to ${candidate}`;
+    },
+
+    changeNote({ name, role: before, term: termBefore }, { role, term }) {
+      if (role === 'candidate') {
+        if (!hasVoted(name, term)) votes.push({ term, voter: name, candidate: name });
+        return `${name}'s timer has run out, so it starts term ${term} and needs ${majority} votes`;
+      }
+      if (role === 'leader' && before !== 'leader' && countOf(name, term) >= majority)
+        return `${name} has a majority of the ${size} votes, so it's the leader of term ${term}`;
+      if (role !== 'follower') return undefined;
+      if (before === 'candidate') return `${name} learns that it can't win, and becomes a follower`;
+      if (before !== 'leader') return undefined;
+      const why = term === termBefore ? "hasn't heard from a majority" : `learns of term ${term}`;
+      return `${name} ${why}, so it steps down`;
     },
   };
+}
+
+function isGranted({ data }: Fields): boolean {
+  return Boolean(data?.voteGranted ?? data?.granted);
 }
 
 /** A leader doesn't wait for an election, and a paused node's timer can't fire. */

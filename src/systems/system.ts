@@ -90,6 +90,8 @@ export interface Inspector<View> {
   isNews?(message: WireMessage): boolean;
   /** What a message means for the story, once its fate is known. */
   messageNotes?(message: WireMessage): Note[];
+  /** What a node's response means for the story, in a sentence, as soon as it's on its way. */
+  responseNote?(message: WireMessage): string | undefined;
   /** What a node's change means for the story, in a sentence. */
   changeNote?(before: NodeState, now: Partial<NodeState>): string | undefined;
 }

@@ -117,6 +117,8 @@ export class PageObserver {
       const isRead = each.event && each.event.respondedAt === respondedAt;
       each.event = isRead ? { ...each.event!, ...message } : this.#read(message);
       events.push(each.event);
+      const text = !isRead && respondedAt !== null && this.#inspector.responseNote?.(message);
+      if (text) events.push(noteEvent({ at: respondedAt, node: message.to, text }));
       if (outcome === 'waiting') continue;
       const notes = this.#inspector.messageNotes?.(message) ?? [];
       events.push(...notes.filter(({ node }) => !this.#isPaused(node)).map(noteEvent));

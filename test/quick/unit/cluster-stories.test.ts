@@ -56,7 +56,7 @@ test('majority: three of five elect a leader, and two never do', async () => {
   const run = await runTo(story, 4_000);
   expect(roles(run).slice(2)).toEqual(['node3 follower 2', 'node4 leader 2', 'node5 follower 2']);
   await run.goTo(8_000);
-  expect(told(run)).toContain('node1 no longer leads');
+  expect(told(run)).toContain("node1 hasn't heard from a majority, so it steps down");
   expect(told(run).filter((text) => / leads /.test(text))).toEqual([
     'node1 leads in term 1',
     'node4 leads in term 2',
@@ -75,6 +75,18 @@ test('raft-election: the node whose timer fires first leads, and after its death
   expect(roles(run)).toEqual(['node1 dead', 'node2 leader 2', 'node3 follower 2']);
 });
 
+test('first-election: each event has a sentence, and a read waits for the next leader', async () => {
+  const run = await runTo(await readStory('first-election'), 3_500);
+  expect(told(run).slice(-5)).toEqual([
+    'node1 is dead',
+    "node2's timer has run out, so it starts term 2 and needs 2 votes",
+    'node3 gives its one vote in term 2 to node2',
+    'node2 leads in term 2',
+    "node2 has a majority of the 3 votes, so it's the leader of term 2",
+  ]);
+  expect(heard(run).slice(1)).toEqual(['node3: PUT roof=straw: 504 timeout', 'node3: GET roof: 200 · tiles']);
+});
+
 test('split-vote: two candidates refuse each other, and the next term has a leader', async () => {
   const story = await readStory('split-vote');
   const run = await runTo(story, story.picture);
@@ -83,6 +95,7 @@ test('split-vote: two candidates refuse each other, and the next term has a lead
   expect(asked.map(({ node }) => node)).toEqual(['node3', 'node2']);
   expect(Math.round(asked[1]!.at - asked[0]!.at)).toBe(3);
   await run.goTo(3_400);
+  expect(told(run)).toContain('node2 refuses node3: it has already voted in term 2');
   expect(told(run).filter((text) => / leads /.test(text))).toEqual([
     'node1 leads in term 1',
     'node2 leads in term 3',
