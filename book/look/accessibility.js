@@ -31,3 +31,16 @@
     toggle.click();
   });
 })();
+
+// The first stop of the Tab key leads past the table of contents.
+(() => {
+  const main = document.querySelector('main');
+  if (!main) return;
+  main.id ||= 'text';
+  main.tabIndex = -1;
+  const link = document.createElement('a');
+  link.className = 'skip-link';
+  link.href = `#${main.id}`;
+  link.textContent = 'Skip to the text';
+  document.body.prepend(link);
+})();

@@ -73,10 +73,29 @@
     fontFamily: 'inherit',
   };
 
-  const drawn = drawAll();
-  // print.html prints 100 ms after it has loaded. This makes it wait for every diagram.
+  /** How far from the view a diagram has to be for Mermaid to be loaded. It's most of a chapter's download. */
+  const NEAR = '1500px';
+
+  /** @type {Promise<void> | undefined} */
+  let drawn;
+  const draw = () => (drawn ??= drawAll());
+
+  const observer = new IntersectionObserver(
+    (entries) => entries.some(({ isIntersecting }) => isIntersecting) && draw(),
+    { rootMargin: NEAR },
+  );
+  for (const figure of figures) observer.observe(figure);
+
+  // Printing waits for every diagram, also on print.html, which prints 100 ms after it has loaded.
   const print = window.print.bind(window);
-  window.print = () => drawn.finally(print);
+  window.print = () => draw().finally(print);
+  window.addEventListener('keydown', (event) => {
+    if (event.key !== 'p' || !(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    window.print();
+  });
+  // A browser's menu can't be made to wait. Until they're drawn, diagrams are printed in words.
+  window.addEventListener('beforeprint', draw);
 
   async function drawAll() {
     const { table, mermaid } = await openTable();

@@ -32,8 +32,10 @@ export async function read(
   return { page, complaints };
 }
 
-/** Waits until all diagrams on a page are drawn. */
-export const drawn = (page: Page) =>
-  page.waitForFunction(
+/** Has a page draw all its diagrams, as it does for printing. */
+export async function drawn(page: Page): Promise<void> {
+  await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
+  await page.waitForFunction(
     () => !document.querySelector('figure.diagram') || document.documentElement.dataset.diagrams === 'drawn',
   );
+}

@@ -33,6 +33,7 @@ export const buildRing: FunctionDescription = {
   hintFor: (seen, expected) => {
     const nodesIn = ({ calls }: CallResults) => [calls.at(-1)!.returned].flat().map((point) => point?.node);
     const [yours, ours] = [nodesIn(seen).sort(), nodesIn(expected).sort()];
+    if (yours.length === ours.length && yours.every((node) => node === undefined)) return '#no-node';
     if (!isDeepStrictEqual(yours, ours)) return '#wrong-points';
     return { key: '#wrong-hash', values: { text: `${ours[0]}#0`, hash: hash32(`${ours[0]}#0`) } };
   },

@@ -19,9 +19,13 @@ export const write: Directive = {
     const data = `data-session="${session}" data-function="${name}" data-file="${file}"${use.chapter ? '' : ' data-sample'}`;
     return [
       `<div class="task" id="${taskAnchor(name)}" ${data}>`,
-      languageTabs(
-        (language) =>
-          `<div class="task-text">\n\n${inWords(task, language, use)}\n\n${foldedSteps(task, language)}</div>`,
+      languageTabs((language) =>
+        [
+          '<div class="task-text">',
+          inWords(task, language, use),
+          `<div class="task-place">\n\n${placeOf(task, language, use)}\n\n</div>`,
+          `${foldedSteps(task, language)}</div>`,
+        ].join('\n\n'),
       ),
       `<a class="task-back" href="#${wordsOf(use.argument).from}">Back to the explanation</a>`,
       '</div>',
@@ -29,7 +33,8 @@ export const write: Directive = {
   },
   terminal: (use, { language }) => {
     const task = taskOf(use);
-    return task ? inWords(task, language, use).replace(/^/gm, '> ') : '';
+    if (!task) return '';
+    return `${inWords(task, language, use)}\n\n${placeOf(task, language, use)}`.replace(/^/gm, '> ');
   },
 };
 
@@ -71,13 +76,15 @@ function foldedSteps({ steps }: Task, language: Language): string {
   return `<details class="folded">\n<summary>Hint: the steps</summary>\n\n${inLanguage(steps, language)}\n\n</details>\n`;
 }
 
-function inWords(task: Task, language: Language, { argument, sources, chapter }: Use): string {
-  const { session, name, file, text } = task;
+function inWords({ name, text }: Task, language: Language, { argument }: Use): string {
+  const lines = [text, '', ...argument.split('\n').slice(1)];
+  return `**Now write \`${inLanguage(name, language)}\`**\n\n${inLanguage(lines.join('\n').trimEnd(), language)}`;
+}
+
+/** Where the function is on the reader's computer. The site shows an editor instead. */
+function placeOf(task: Task, language: Language, { sources, chapter }: Use): string {
+  const { session, file } = task;
   const isFirst = sources.tasks.find((each) => each.session === session) === task;
   const start = isFirst || !chapter ? ` (\`npx dsc start session-${session}\` puts it there)` : '';
-  return [
-    `**Now write \`${inLanguage(name, language)}\`**`,
-    inLanguage([text, '', ...argument.split('\n').slice(1)].join('\n').trimEnd(), language),
-    `It's in \`${language}/${exerciseFile(file, language)}\`${start}. Keep \`npx dsc\` running, and save the file to check it.`,
-  ].join('\n\n');
+  return `It's in \`${language}/${exerciseFile(file, language)}\`${start}. Keep \`npx dsc\` running, and save the file to check it.`;
 }

@@ -117,7 +117,19 @@ function isConstructor({ name }: Described): boolean {
 }
 
 function described({ name, signature, doc }: Declaration): Described {
-  return { name, signature, doc };
+  return { name, signature, doc: withoutTags(doc) };
+}
+
+/** Turns JSDoc's tags into sentences. */
+function withoutTags(doc: string): string {
+  const [text = '', ...tags] = doc.split(/\s*(?=@(?:param|returns|throws) )/);
+  const sentences = [text, ...tags].map((part) =>
+    part
+      .replace(/^@param (\S+)/, '`$1`:')
+      .replace(/^@returns/, 'Returns')
+      .replace(/^@throws/, 'Throws'),
+  );
+  return sentences.map((each) => (each.endsWith('.') || each === '' ? each : `${each}.`)).join(' ');
 }
 
 function entriesOf(file: string, sources: Sources, language: Language): InFile[] {

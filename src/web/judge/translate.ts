@@ -127,13 +127,14 @@ function unclosedBrace(text: string): string | undefined {
   const lines = text.split('\n');
   const depthOf = (line: string) => line.search(/\S/);
   for (const [n, line] of lines.entries()) {
-    if (!line.trimEnd().endsWith('{')) continue;
+    const opensBlock = line.trimEnd().endsWith('{') || line.split('{').length > line.split('}').length;
+    if (!opensBlock) continue;
     const after = lines.findIndex(
       (other, m) => m > n && other.trim() !== '' && depthOf(other) <= depthOf(line),
     );
     if (lines[after]?.[depthOf(line)] === '}') continue;
     const closed = lines.toSpliced(after < 0 ? lines.length : after, 0, '}').join('\n');
-    if (!throws(() => parse(withoutTypes(closed), SYNTAX))) return `${n + 1}:${line.trimEnd().length}`;
+    if (!throws(() => parse(withoutTypes(closed), SYNTAX))) return `${n + 1}:${line.lastIndexOf('{') + 1}`;
   }
   return undefined;
 }

@@ -17,6 +17,14 @@ import { PeopleList } from './people-list.ts';
 import { Player } from './player.ts';
 import type { Story } from './story.ts';
 
+export interface AddedPart {
+  /** Goes below the client's requests. */
+  verdict: HTMLElement;
+  /** Goes above the diagram. */
+  body: HTMLElement;
+  show(): void;
+}
+
 /** A cluster that runs in the page, with everything that a reader can see and do. */
 export class ClusterFigure {
   readonly body: HTMLElement;
@@ -27,6 +35,8 @@ export class ClusterFigure {
   readonly #autoplay: Story['autoplay'];
   readonly #people: Story['people'];
   readonly #ring = element('div', { class: 'cluster-drawing' });
+  /** The client's requests and what became of them. On a phone, they're right below the drawing. */
+  readonly #results = element('div', { class: 'cluster-results' });
   readonly #canvas = element('canvas', {
     role: 'img',
     'aria-label': 'The latest messages between the nodes, as a diagram',
@@ -69,7 +79,8 @@ export class ClusterFigure {
     this.#autoplay = autoplay;
     const list = Object.keys(people).length > 0 ? [new PeopleList(act, people)] : [];
     this.#parts = [nodes, ...list, faults, news, ...client];
-    const acts = element('div', { class: 'cluster-acts' }, faults.body, ...client.map(({ body }) => body));
+    this.#results.append(...client.map(({ body }) => body));
+    const acts = element('div', { class: 'cluster-acts' }, faults.body);
     // If the run goes on by itself, the first thing to do is to break it.
     const [above, below] = autoplay ? [acts, this.#controls.body] : [this.#controls.body, acts];
     this.body = element(
@@ -82,6 +93,7 @@ export class ClusterFigure {
         'div',
         { class: 'cluster-scene' },
         element('div', {}, this.#ring, news.body),
+        this.#results,
         element('div', { class: 'cluster-nodes' }, nodes.body, ...list.map(({ body }) => body)),
       ),
       below,
@@ -89,9 +101,10 @@ export class ClusterFigure {
     );
   }
 
-  /** Adds a part above the diagram. It's shown whenever the nodes have been asked what they know. */
-  add(part: { body: HTMLElement; show(): void }): void {
+  /** Adds a part. It's shown whenever the nodes have been asked what they know. */
+  add(part: AddedPart): void {
     this.#parts.push(part);
+    this.#results.append(part.verdict);
     this.#canvas.before(part.body);
     part.show();
   }

@@ -56,7 +56,8 @@ export function incidentDesk({ id, harm, fixed }: PageIncident): FigureAddition 
       judged = seen;
     };
     return {
-      body: element('div', { class: 'cluster-desk' }, form, verdict, soFar),
+      verdict,
+      body: element('div', { class: 'cluster-desk' }, form, soFar),
       show: () => void player.meanwhile(update),
     };
   };

@@ -2,7 +2,7 @@ import { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { MakePlayback, PlaybackState } from '../../observe/playback/playback.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import { element, partOf } from '../widgets/dom.ts';
-import { ClusterFigure } from './cluster-figure.ts';
+import { type AddedPart, ClusterFigure } from './cluster-figure.ts';
 import type { Player } from './player.ts';
 import { fragmentOf, lastMessage, parseFragment, retold } from './shared-moment.ts';
 import type { Story } from './story.ts';
@@ -13,7 +13,7 @@ export type FigureAddition = (figure: {
   run: ClusterRun;
   story: Story;
   Run: typeof ClusterRun;
-}) => { body: HTMLElement; show(): void };
+}) => AddedPart;
 
 /** The cluster that each figure shows. */
 const shown = new WeakMap<HTMLElement, ClusterFigure>();

@@ -52,12 +52,11 @@ export function write(target: Element, text: string): void {
 
 /** Shows only some of the buttons in a card. If that hides the focused one, the focus moves to the first one that's left. */
 export function showButtons(card: Element, isPossible: (each: HTMLButtonElement) => boolean): void {
-  let focusLost = false;
-  for (const each of card.querySelectorAll('button')) {
-    each.hidden = !isPossible(each);
-    if (each.hidden && document.activeElement === each) focusLost = true;
-  }
-  if (focusLost) card.querySelector<HTMLElement>('button:not([hidden])')?.focus();
+  const buttons = [...card.querySelectorAll('button')];
+  // A browser can take the focus away as soon as its button is hidden.
+  const focused = buttons.find((each) => each === document.activeElement);
+  for (const each of buttons) each.hidden = !isPossible(each);
+  if (focused?.hidden) buttons.find((each) => !each.hidden)?.focus();
 }
 
 /**

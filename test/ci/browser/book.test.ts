@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { drawn, read } from '../../support/read-book.ts';
 import { BOOK_URL, type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
+const ELECTION = 'consensus/13-raft-leader-election.html';
 const QUEUE = 'fundamentals/03-queue-system.html';
 const MESSAGES = 'fundamentals/02-message-passing.html';
 
@@ -70,11 +71,43 @@ describe('a diagram', () => {
     expect(dark.fill).not.toBe(light.fill);
   });
 
-  test('is the only reason for a page to load Mermaid', async () => {
-    const { page } = await read(book, 'reference/docker-setup.html');
-    await page.waitForLoadState('load');
-    expect(await page.evaluate(() => document.querySelectorAll('script[src*="mermaid"]').length)).toBe(0);
+  test('loads Mermaid only once it comes near', async () => {
+    const { page } = await read(book, ELECTION);
+    // By the second frame, the browser has reported what's near.
+    await page.evaluate(
+      () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
+    );
+    expect(await page.locator('script[src*="mermaid"]').count()).toBe(0);
+    await page.locator('figure.diagram').last().scrollIntoViewIfNeeded();
+    await page.locator('figure.diagram svg').last().waitFor();
   });
+
+  test('is drawn before Ctrl-P prints', async () => {
+    const { page } = await read(book, ELECTION);
+    await page.addInitScript(() => {
+      window.print = () => {
+        document.title = `${document.querySelectorAll('figure.diagram svg').length} drawn`;
+      };
+    });
+    await page.reload();
+    await page.keyboard.press('ControlOrMeta+p');
+    const diagrams = await page.locator('figure.diagram').count();
+    await expect.poll(() => page.title(), { timeout: 60_000 }).toBe(`${diagrams} drawn`);
+  });
+});
+
+test("Raft's rules fit on one sheet of paper", async () => {
+  // What the margins leave of US Letter, which is shorter than A4, px.
+  const viewport = { width: 687, height: 942 };
+  const { page } = await read(book, 'consensus/12-raft-algorithm.html', { viewport });
+  await page.emulateMedia({ media: 'print' });
+  expect((await page.locator('.callout.sheet').boundingBox())?.height).toBeLessThan(viewport.height);
+});
+
+test('the first stop of the Tab key leads past the table of contents', async () => {
+  const { page } = await read(book, ELECTION);
+  for (const key of ['Tab', 'Enter', 'Tab']) await page.keyboard.press(key);
+  expect(await page.locator('main :focus').count()).toBe(1);
 });
 
 describe('the tabs', () => {

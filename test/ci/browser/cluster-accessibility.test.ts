@@ -19,19 +19,41 @@ test("can be used with only the keyboard, and its keys don't turn pages", async 
   const page = await open(OLD_LEADER);
   await figure(page).getByRole('button', { name: 'Run', exact: true }).focus();
   const reached: string[] = [];
-  while (reached.at(-1) !== 'Write' && reached.length < 40) {
+  while (reached.at(-1) !== 'Heal' && reached.length < 40) {
     await page.keyboard.press('Tab');
     const name = () =>
       document.activeElement?.getAttribute('aria-label') ?? document.activeElement?.textContent ?? '';
     reached.push(await page.evaluate(name));
     if (reached.at(-1) === 'Time') await page.keyboard.press('End');
   }
-  for (const name of ['Back', 'Step', 'Time', 'Kill node1', 'Isolate node3', 'Kill the leader', 'Heal'])
+  for (const name of [
+    'Back',
+    'Step',
+    'Time',
+    'Write',
+    'Kill node1',
+    'Isolate node3',
+    'Kill the leader',
+    'Heal',
+  ])
     expect(reached).toContain(name);
   await expect.poll(() => seconds(page)).toBe(3.5);
-  await page.keyboard.press('Enter');
+  await figure(page).getByRole('button', { name: 'Write' }).press('Enter');
   await figure(page).locator('.cluster-calls li').first().waitFor();
   expect(page.url()).toContain(OLD_LEADER);
+  await page.context().close();
+});
+
+test("the focus stays with a node when a fault hides the node's button", async () => {
+  const page = await open(OLD_LEADER);
+  const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label'));
+  for (const [pressed, next] of [
+    ['Isolate node3', 'Kill node3'],
+    ['Kill node3', 'Restart node3'],
+  ] as const) {
+    await figure(page).getByRole('button', { name: pressed }).press('Enter');
+    await expect.poll(focused).toBe(next);
+  }
   await page.context().close();
 });
 

@@ -234,6 +234,18 @@ describe('an incident in a page', () => {
     expect(await verdictAfter(id, (await loadIncident(id)).scenario)).toContain('✔ Reproduced');
   });
 
+  test('on a phone, its controls, its drawing, the responses, and the verdict are on one screen', async () => {
+    const page = await book.browser.newPage({ viewport: { width: 390, height: 844 } });
+    onTestFinished(() => page.close());
+    await page.goto(`file://${join(book.folder, 'reference/on-call.html')}#cluster-session-4`);
+    const own = page.locator('#cluster-session-4');
+    await own.getByText('Not reproduced yet').waitFor();
+    const top = (await own.locator('.cluster-controls').boundingBox())!.y;
+    const verdict = (await own.locator('.cluster-verdict').boundingBox())!;
+    const linesOfLongVerdict = 5;
+    expect(verdict.y + linesOfLongVerdict * verdict.height - top).toBeLessThan(844);
+  });
+
   test("what breaks our code, too, doesn't count", async () => {
     const steps = ['call node1 PUT /ann value=1', 'restart node1 node2 node3 --wipe', 'call node1 GET /ann'];
     expect(await verdictAfter('session-3', steps)).toContain('proves nothing');

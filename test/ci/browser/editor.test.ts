@@ -231,3 +231,11 @@ test("the landing page's answer can move to another browser, and doesn't block s
   await replaceAll(task, 'export function onAppendEntries() {}');
   expect(await verify(task)).toMatch(/result of onAppendEntries.*Our code stands in for becomeFollower/s);
 });
+
+test("a task with an editor doesn't give the terminal's instructions", async () => {
+  const page = await newReader();
+  await page.goto(`${site.url}consensus/13-raft-leader-election.html`);
+  const instructions = page.getByText('save the file to check it');
+  expect(await instructions.count()).toBeGreaterThan(0);
+  expect(await instructions.filter({ visible: true }).count()).toBe(0);
+});

@@ -12,6 +12,7 @@ import type { NodesEvent } from '../../../src/observe/model/events.ts';
 import { seriousViolations, type Visit, visit } from '../../support/live-page.ts';
 import { MadeUpCluster } from '../../support/made-up-cluster.ts';
 import { madeUpEvents, madeUpMessage, type SystemKind } from '../../support/made-up-events.ts';
+import { drawn } from '../../support/read-book.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
 const CHAPTER = 'consensus/13-raft-leader-election.html';
@@ -74,7 +75,7 @@ test("it's also beside plain pages, which are replaced as soon as the book is bu
   const { page, complaints } = await visit(book.browser, `${plain.url}/${CHAPTER}`);
   try {
     await panel(page).getByText('Terms, votes, and logs').waitFor();
-    await page.locator('figure.diagram svg').first().waitFor();
+    await drawn(page);
     expect(await seriousViolations(page)).toEqual([]);
     await picture(page, 'plain');
     await symlink(book.folder, unbuilt);
@@ -131,7 +132,7 @@ describe('a link to a task', () => {
   ])("shows it in the course's language on a %s", async (name, viewport, theme, other) => {
     cluster.written = 'python';
     const page = await read({ viewport, theme }, CHAPTER + TASK);
-    await page.locator('figure.diagram svg').first().waitFor();
+    await drawn(page);
     cluster.begin(madeUpEvents('raft', Date.now()));
     if (viewport === LAPTOP) await panel(page).getByText('Terms, votes, and logs').waitFor();
     const task = page.locator(TASK);
@@ -282,18 +283,18 @@ describe('the panel', () => {
         { do: 'delay', args: ['500ms'] },
         { do: 'heal', args: [] },
       ]);
-    const drawn = () =>
+    const drawing = () =>
       page.locator('#live-panel canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
     const pause = page.getByRole('button', { name: 'Pause the diagram' });
     await pause.click();
     expect(await pause.getAttribute('aria-pressed')).toBe('true');
-    const frozen = await drawn();
+    const frozen = await drawing();
     cluster.tell(madeUpMessage(['node1', 'node2', 'node3'], 500, Date.now()));
     cluster.tell({ type: 'log', at: Date.now(), node: 'node1', text: 'the last line' });
     await page.getByText('the last line').waitFor();
-    expect(await drawn()).toBe(frozen);
+    expect(await drawing()).toBe(frozen);
     await pause.click();
-    await expect.poll(drawn).not.toBe(frozen);
+    await expect.poll(drawing).not.toBe(frozen);
   });
 });
 

@@ -62,6 +62,7 @@ test.for([
 
 test.for([
   ['if (failures > 1 {', '', /expected "\)"/, LINE],
+  ['if (failures > 1) { void 0;', '', /closing \} is missing/, LINE],
   ['const ceiling = 1;', '', /already been declared/, LINE],
   ['await sleep(1);', '', /await/, LINE],
   ['enum Kind { a }', '', /Use an object instead/, LINE],
