@@ -618,7 +618,7 @@ export const typescript: Mutant[] = [
   {
     id: 'stop-waits-for-workers',
     mistake: 'lets workers that wait for a task delay its shutdown',
-    chapter: 'fundamentals/03-queue-system.md#stopping-politely',
+    chapter: 'promises/every-node.md#stopping',
     file: 'workqueue/broker-server.ts',
     replace: [
       [
@@ -631,7 +631,7 @@ export const typescript: Mutant[] = [
   {
     id: 'no-signal-handler',
     mistake: "doesn't handle SIGTERM, which ends it in the middle of its work",
-    chapter: 'fundamentals/03-queue-system.md#stopping-politely',
+    chapter: 'promises/every-node.md#stopping',
     file: 'main.ts',
     replace: [[`of ['SIGTERM', 'SIGINT'] as const`, `of ['SIGINT'] as const`]],
   },

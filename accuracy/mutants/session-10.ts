@@ -486,7 +486,7 @@ export const typescript: Mutant[] = [
   {
     id: 'plain-object',
     mistake: 'keeps the keys in a plain object, where __proto__ is special',
-    chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',
+    chapter: 'promises/store.md#keys',
     file: 'consensus/state-machine.ts',
     replace: [
       ['return this.#held.get(key) ?? NOTHING;', 'return this.#held[key] ?? NOTHING;'],

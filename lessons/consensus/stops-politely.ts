@@ -12,7 +12,7 @@ export const leaderStopsPolitely: Check = {
     'What does a node have to finish before it can exit?',
     'The provided program lets requests finish and closes its files. What in your code could hold it up?',
   ],
-  chapter: 'fundamentals/02-message-passing.md#stopping-politely',
+  chapter: 'promises/every-node.md#stopping',
   services: NODES,
   settings: electing,
   live: 'a real process gets a real signal',

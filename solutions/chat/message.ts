@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 
+// ANCHOR: chat-message
 /** A message that a user sent to a room. */
 export interface ChatMessage {
   id: string;
@@ -11,6 +12,7 @@ export interface ChatMessage {
   /** Counts from 1 in its room, without gaps. This is the order that everyone sees. */
   sequenceNumber: number;
 }
+// ANCHOR_END: chat-message
 
 /**
  * A message that a client wants to send. If the same user sends it twice with the same `clientMessageId`, it
@@ -23,6 +25,7 @@ export interface Draft {
   clientMessageId: string;
 }
 
+// ANCHOR: presence
 /** Whether a user is in a room. */
 export interface Presence {
   userId: string;
@@ -31,6 +34,7 @@ export interface Presence {
   /** When the last heartbeat arrived, in epoch ms. */
   lastSeen: number;
 }
+// ANCHOR_END: presence
 
 /** @param timestamp epoch ms */
 export function newMessage(draft: Draft, sequenceNumber: number, timestamp: number): ChatMessage {

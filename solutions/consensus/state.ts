@@ -20,6 +20,7 @@ export interface VolatileState {
 }
 // ANCHOR_END: raft-state
 
+// ANCHOR: raft-node
 /** Everything the core knows about its node and the others. Only `step` changes it. */
 export interface RaftNode extends PersistentState, VolatileState {
   readonly id: string;
@@ -50,6 +51,7 @@ export interface RaftNode extends PersistentState, VolatileState {
   /** For a leader: reads that can't be served yet. */
   reads: PendingRead[];
 }
+// ANCHOR_END: raft-node
 
 /** A read that hasn't been served yet. */
 export interface PendingRead {

@@ -4,6 +4,7 @@ export type TaskStatus = 'pending' | 'processing' | 'completed' | 'failed';
 
 export const TASK_STATUSES: readonly TaskStatus[] = ['pending', 'processing', 'completed', 'failed'];
 
+// ANCHOR: task
 /** A task, as clients and workers see it. Times are in epoch ms. */
 export interface Task {
   id: string;
@@ -20,6 +21,7 @@ export interface Task {
   /** Why the last delivery failed. */
   error?: string;
 }
+// ANCHOR_END: task
 
 export interface RetryTiming {
   backoffBaseMs: number;

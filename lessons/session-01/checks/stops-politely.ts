@@ -13,7 +13,7 @@ export const check: Check = {
     "What does a node have to finish after the signal, and what doesn't it have to wait for?",
     'The provided main calls stop(). Is there a timer, a loop, or an endless retry in your code that nothing stops?',
   ],
-  chapter: 'fundamentals/02-message-passing.md#stopping-politely',
+  chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: NODES,
   settings: brisk,

@@ -14,7 +14,7 @@ export const check: Check = {
     "What does a broker have to finish before it can exit, and what doesn't it have to wait for?",
     'The provided program does this: stop releases the workers that are waiting, and closes the journal. What in your code could hold it up?',
   ],
-  chapter: 'fundamentals/03-queue-system.md#stopping-politely',
+  chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: ['broker'],
   settings: calm,

@@ -13,7 +13,7 @@ export const check: Check = {
     'A key arrives percent-encoded in the path. Should you hash it in that form? And which names are reserved?',
     'ownersOf gets the decoded key. hash takes its UTF-8 bytes, in both languages.',
   ],
-  chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',
+  chapter: 'promises/store.md#keys',
   services: NODES,
   settings: ring,
   async run(trial: Trial) {

@@ -21,7 +21,7 @@ export const check: Check = {
     'Which status tells the client that the bug is on its side?',
     'The provided code checks each request, and throws an HttpError with a status that fits. Any other error in your code becomes a 500.',
   ],
-  chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',
+  chapter: 'promises/store.md#keys',
   services: NODES,
   settings: ring,
   async run(trial: Trial) {

@@ -27,7 +27,7 @@ export const check: Check = {
     'Which status tells the client that the bug is on its side?',
     'The provided code checks each request, and throws an HttpError with a status that fits. Any other error in your code becomes a 500.',
   ],
-  chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',
+  chapter: 'promises/store.md#keys',
   services: NODES,
   settings: electing,
   worthKeeping: 'The routes are given; the check shows learners who change them what broke.',

@@ -11,7 +11,7 @@ export const check: Check = {
     'What does a node have to finish before it can exit?',
     'The provided program lets requests finish and closes the log. What in your code could hold it up?',
   ],
-  chapter: 'fundamentals/02-message-passing.md#stopping-politely',
+  chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: NODES,
   settings: electing,

@@ -13,7 +13,7 @@ export const check: Check = {
     'A client is waiting at a node that has to stop. How long can the client hold it up?',
     "Every wait has a limit: SESSION_WAIT_MS, REQUEST_TIMEOUT_MS. Don't wait in a loop of your own.",
   ],
-  chapter: 'fundamentals/02-message-passing.md#stopping-politely',
+  chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: NODES,
   settings: electing,

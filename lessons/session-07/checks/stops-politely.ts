@@ -14,7 +14,7 @@ export const check: Check = {
     'What does a server have to finish before it can exit?',
     'The provided server says goodbye, finishes the open requests, and closes the journal. What in your code could hold it up?',
   ],
-  chapter: 'fundamentals/02-message-passing.md#stopping-politely',
+  chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: SERVERS,
   settings: calm,

@@ -1,16 +1,16 @@
 page: consensus/12-raft-algorithm.md
-minutes: { concept: 10, diagram: 1, demo: 4, run: 1, quiz: 4 }
+minutes: { concept: 11, diagram: 1, demo: 4, exercise: 4, run: 1, quiz: 4 }
 
 objectives:
   terms: explain what a term is, what a node does when it hears of an earlier or a later one, and what a high term doesn't mean
-  map: find your way around the paper's figure 2, and name the messages and who sends them
+  map: find your way around Raft's rules, and name the messages and who sends them
   durable: list what must be on disk before a response leaves, and what breaks if it isn't
   time: say where Raft looks at a clock, and what wrong clocks can and can't do
 
 annotation:
   region: raft-state
   intro: >-
-    These are a node's fields, as in the paper's figure 2. For each one, decide: does it have to be on disk, or is memory enough?
+    These are a node's fields, as in the paper. For each one, decide: does it have to be on disk, or is memory enough?
     Then imagine that the node is killed and restarted.
   notes:
     - typescript: "currentTerm: number;"

@@ -32,7 +32,7 @@ export const check: Check = {
     'Does the node check the key, the body, and the headers before it acts? And can a key be any string?',
     'The provided code checks all requests, and refuses bad ones with a status that fits. Any other error in your code becomes a 500.',
   ],
-  chapter: 'data-store/04-data-partitioning.md#what-can-be-a-key',
+  chapter: 'promises/store.md#keys',
   services: NODES,
   settings: electing,
   worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',

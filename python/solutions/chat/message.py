@@ -3,6 +3,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 
+# ANCHOR: chat-message
 @dataclass(slots=True)
 class ChatMessage:
     """A message that a user sent to a room."""
@@ -17,6 +18,9 @@ class ChatMessage:
     """Counts from 1 in its room, without gaps. This is the order that everyone sees."""
 
 
+# ANCHOR_END: chat-message
+
+
 @dataclass(slots=True)
 class Draft:
     """A message that a client wants to send. If the same user sends it twice with the same
@@ -29,6 +33,7 @@ class Draft:
     client_message_id: str
 
 
+# ANCHOR: presence
 @dataclass(slots=True)
 class Presence:
     """Whether a user is in a room."""
@@ -38,6 +43,9 @@ class Presence:
     status: Literal["online", "offline"]
     last_seen: int
     """When the last heartbeat arrived, in epoch ms."""
+
+
+# ANCHOR_END: presence
 
 
 def new_message(draft: Draft, sequence_number: int, timestamp: int) -> ChatMessage:

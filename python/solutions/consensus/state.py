@@ -42,6 +42,7 @@ class PendingRead:
     """The first round whose responses can confirm that this node still leads."""
 
 
+# ANCHOR: raft-node
 @dataclass
 class RaftNode(PersistentState, VolatileState):
     """Everything the core knows about its node and the others. Only `step` changes it."""
@@ -71,6 +72,9 @@ class RaftNode(PersistentState, VolatileState):
     """For a leader: the latest round that each peer has responded to."""
     reads: list[PendingRead] = field(default_factory=list)
     """For a leader: reads that can't be served yet."""
+
+
+# ANCHOR_END: raft-node
 
 
 def create_state(

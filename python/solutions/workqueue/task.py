@@ -18,6 +18,7 @@ class TaskStatus(StrEnum):
 ABSENT = object()
 
 
+# ANCHOR: task
 @dataclass(slots=True)
 class Task:
     """A task, as clients and workers see it. Times are in epoch ms."""
@@ -35,6 +36,9 @@ class Task:
     result: Any = ABSENT
     error: str | None = None
     """Why the last delivery failed."""
+
+
+# ANCHOR_END: task
 
 
 @dataclass(slots=True)

@@ -17,6 +17,7 @@ import type { ReplicationSettings } from './settings.ts';
 /** A message between nodes can hold several values, and escaping makes them longer. */
 const MAX_RPC_BYTES = 8 * 1024 * 1024;
 
+// ANCHOR: store-node
 /** A node of the store, with its HTTP interface. */
 export class StoreNode {
   readonly id: string;
@@ -52,6 +53,7 @@ export class StoreNode {
   get data(): ReadonlyMap<string, Held> {
     return this.#replica?.keyValues.all ?? new Map();
   }
+  // ANCHOR_END: store-node
 
   /** Reads the journal, accepts requests, and waits for a leader. */
   async start(): Promise<void> {

@@ -3,25 +3,18 @@ import type { ClassActivity } from '../../course/lessons/lesson.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { Directive, Use } from './directive.ts';
 
-/** The most that a session can take, and what an incident takes, in minutes. */
+/** The most that a session can take, in minutes. */
 export const SESSION_MINUTES = 95;
-const INCIDENT_MINUTES = 15;
 
-/** The minutes of a class. They add up to 90, with the incident or without it. */
-const CLASS: readonly {
-  activity: ClassActivity | 'incident';
-  title: string;
-  alone: number;
-  withIncident: number;
-}[] = [
-  { activity: 'review', title: 'Review', alone: 5, withIncident: 5 },
-  { activity: 'concept', title: 'New concept', alone: 20, withIncident: 15 },
-  { activity: 'diagram', title: 'Diagram walkthrough', alone: 10, withIncident: 5 },
-  { activity: 'demo', title: 'Live code demo', alone: 15, withIncident: 10 },
-  { activity: 'exercise', title: 'Hands-on exercise', alone: 25, withIncident: 25 },
-  { activity: 'run', title: 'Run and test', alone: 10, withIncident: 10 },
-  { activity: 'incident', title: 'On call', alone: 0, withIncident: INCIDENT_MINUTES },
-  { activity: 'summary', title: 'Summary and preview', alone: 5, withIncident: 5 },
+/** The minutes of a class, which add up to 90. */
+const CLASS: readonly { activity: ClassActivity; title: string; minutes: number }[] = [
+  { activity: 'review', title: 'Review', minutes: 5 },
+  { activity: 'concept', title: 'New concept', minutes: 20 },
+  { activity: 'diagram', title: 'Diagram walkthrough', minutes: 10 },
+  { activity: 'demo', title: 'Live code demo', minutes: 15 },
+  { activity: 'exercise', title: 'Hands-on exercise', minutes: 25 },
+  { activity: 'run', title: 'Run and test', minutes: 10 },
+  { activity: 'summary', title: 'Summary and preview', minutes: 5 },
 ];
 
 /** `{{#schedule}}`: the sessions, and the minutes that each takes a reader. */
@@ -30,17 +23,14 @@ export const schedule: Directive = { html: sessionsTable, terminal: sessionsTabl
 /** `{{#plan 3}}`: the plan for teaching a session to a class. */
 export const plan: Directive = { html: planTable, terminal: planTable };
 
-function sessionsTable(use: Use): string {
-  const rows = use.sources.lessons.map(({ number, title }) => {
-    const { chapters, minutes, hasIncident } = timeOf(number, use);
+function sessionsTable({ sources }: Use): string {
+  const rows = sources.lessons.map(({ number, title }) => {
+    const chapters = sources.chapters.filter(({ session }) => session === number);
+    const minutes = chapters.reduce((sum, chapter) => sum + minutesOf(chapter), 0);
     const links = chapters.map((chapter) => `[${chapterNumber(chapter)}](${chapter.page})`).join(', ');
-    return `| ${number} | ${title} | ${links} | ${minutes} | ${hasIncident ? 'included' : 'homework'} |`;
+    return `| ${number} | ${title} | ${links} | ${minutes} |`;
   });
-  return [
-    '| no. | session | chapters | minutes | incident |',
-    '| ---: | --- | --- | ---: | --- |',
-    ...rows,
-  ].join('\n');
+  return ['| no. | session | chapters | minutes |', '| ---: | --- | --- | ---: |', ...rows].join('\n');
 }
 
 function planTable(use: Use): string {
@@ -49,21 +39,11 @@ function planTable(use: Use): string {
     use.report(`there is no session ${use.argument}`);
     return '';
   }
-  const { hasIncident } = timeOf(lesson.number, use);
-  const steps = { ...lesson.steps, incident: `\`dsc oncall ${lesson.number}\`` };
-  const rows = CLASS.map(({ activity, title, alone, withIncident }) => {
-    const minutes = hasIncident ? withIncident : alone;
-    return `| ${title} | ${minutes || 'at home'} | ${withNpx(steps[activity])} |`;
-  });
-  return ['| part | minutes | what |', '| --- | ---: | --- |', ...rows].join('\n');
-}
-
-/** A session includes its incident if its chapters leave the time for it. */
-function timeOf(session: number, { sources }: Use) {
-  const chapters = sources.chapters.filter((chapter) => chapter.session === session);
-  const alone = chapters.reduce((sum, chapter) => sum + minutesOf(chapter), 0);
-  const hasIncident = alone + INCIDENT_MINUTES <= SESSION_MINUTES;
-  return { chapters, hasIncident, minutes: hasIncident ? alone + INCIDENT_MINUTES : alone };
+  const rows = CLASS.map(
+    ({ activity, title, minutes }) => `| ${title} | ${minutes} | ${lesson.steps[activity]} |`,
+  );
+  const homework = `| On call | at home | \`dsc oncall ${lesson.number}\` |`;
+  return ['| part | minutes | what |', '| --- | ---: | --- |', ...rows, homework].map(withNpx).join('\n');
 }
 
 /** How many minutes a chapter takes in all. */

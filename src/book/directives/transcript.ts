@@ -3,8 +3,8 @@
  * - `$` is shown, with its output. It has to work in every shell.
  * - `+` is preparation, which appears only in the instructions for repeating it. It has to work in every shell, too.
  * - `%` is for `sh`, so readers get the line above it instead. A caption, `(Alice types: hello)`, is shown with the
- *   command's output. A comment, `# Wait until node2 leads.`, appears only in the instructions. Only a wait that's
- *   too short for a person to notice needs neither.
+ *   command's output. A comment, `# Wait until node2 leads.`, is an instruction. Among the shown steps, it appears
+ *   in parentheses. Only a wait that's too short for a person to notice needs neither.
  */
 export interface Transcript {
   name: string;
@@ -75,12 +75,13 @@ export function writeTranscript({ session, steps }: Transcript): string {
   return `# session ${session}\n${lines.join('\n')}\n`;
 }
 
-/** The steps that the book shows. */
+/** The steps that the book shows, and from the first of those on, what a reader does in between. */
 export function shownText({ steps }: Transcript): string {
-  return steps
-    .filter(({ shown }) => shown)
-    .flatMap(({ command, caption, output }) => [caption ?? `$ ${command}`, ...(output ? [output] : [])])
-    .join('\n');
+  const lines = steps.slice(steps.findIndex(({ shown }) => shown)).flatMap((step) => {
+    if (step.shown) return [step.caption ?? `$ ${step.command}`, step.output];
+    return step.instruction ? `(${step.instruction.replaceAll('`', '')})` : [];
+  });
+  return lines.filter(Boolean).join('\n');
 }
 
 /** Everything that a reader has to do to get the same output, as Markdown. */

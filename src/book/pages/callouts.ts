@@ -2,6 +2,7 @@
 const SECTIONS = [
   { heading: /^Predict first$/, kind: 'predict' },
   { heading: /^Going further\b/, kind: 'further' },
+  { heading: /^Raft on one sheet$/, kind: 'sheet' },
 ] as const;
 
 /** Titles for quotes that start with `[!NAME]`. */
@@ -52,7 +53,7 @@ export function titleQuotes(text: string): string {
 }
 
 /** The kind of callout that a section with this heading becomes; undefined for a normal section. */
-export function sectionKind(heading: string): 'predict' | 'further' | undefined {
+export function sectionKind(heading: string): (typeof SECTIONS)[number]['kind'] | undefined {
   return SECTIONS.find((section) => section.heading.test(heading))?.kind;
 }
 

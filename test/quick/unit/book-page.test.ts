@@ -155,6 +155,12 @@ describe('a transcript', () => {
     expect(writeTranscript(transcript)).toBe(told);
   });
 
+  test('shows a wait between its steps, but not one that only prepares them', () => {
+    const waits =
+      '# session 4\n# Wait for node1.\n% until a\n$ dsc a\n# Wait for node2.\n% until b\n$ dsc b\n';
+    expect(shownText(parseTranscript('x', waits))).toBe('$ dsc a\n(Wait for node2.)\n$ dsc b');
+  });
+
   test('is refused with file and line if it has no session, or output before the first command', () => {
     expect(() => parseTranscript('x', '$ a')).toThrow('book/transcripts/x.console:1: ');
     expect(() => parseTranscript('x', '# session 1\nout')).toThrow('book/transcripts/x.console:2: ');

@@ -25,6 +25,7 @@ from store.replicated.store import Store
 MAX_RPC_BYTES = 8 * 1024 * 1024
 
 
+# ANCHOR: store-node
 class StoreNode:
     """A node of the store, with its HTTP interface."""
 
@@ -53,6 +54,8 @@ class StoreNode:
     def data(self) -> Mapping[str, Held]:
         """This node's copy of the keys and values."""
         return self._replica.key_values.all if self._replica else {}
+
+    # ANCHOR_END: store-node
 
     async def start(self) -> None:
         """Reads the journal, accepts requests, and waits for a leader."""
