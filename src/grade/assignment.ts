@@ -12,6 +12,6 @@ export interface Assignment extends Suite {
 }
 
 export async function loadAssignment(lesson: Lesson, track: Track): Promise<Assignment> {
-  const tasks = track.work === 'functions' ? await loadTasks([lesson]) : [];
+  const tasks = track.hasExercises ? await loadTasks([lesson]) : [];
   return { ...(await loadSuite(track, lesson.number)), lesson, track, tasks };
 }

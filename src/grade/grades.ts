@@ -1,6 +1,8 @@
 /** A class's grades for one assignment. They're kept in `grades.json`, so that a second run can go on from there. */
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { incidentOf } from '../course/workspace/track.ts';
 import { readJson } from '../machine/files/files.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
@@ -50,12 +52,12 @@ export async function openGrades(
 ): Promise<Grades> {
   const { version } = JSON.parse(await readFile(packagePath('package.json'), 'utf8'));
   const session = lesson.number;
-  const fromScratch = track.work === 'program';
+  const fromScratch = track.kind === 'from-scratch';
   const grades: Grades = {
     version,
     session,
     fromScratch,
-    incident: track.incident,
+    incident: incidentOf(track),
     seeds: SEEDS,
     rubric,
     submissions: [],

@@ -31,8 +31,8 @@ export type Rubric = readonly Item[];
  * of them a bug breaks says little about the bug.
  */
 export function rubricOf({ track, tasks, functions, checks }: Assignment): Rubric {
-  if (track.work === 'fix') return FOR_AN_INCIDENT;
-  if (track.work === 'program') return checks.map(({ id, promise }) => ({ id, promise, points: 1 }));
+  if (track.kind === 'on-call') return FOR_AN_INCIDENT;
+  if (track.kind === 'from-scratch') return checks.map(({ id, promise }) => ({ id, promise, points: 1 }));
   const written = functions.filter(({ id }) => tasks.some(({ name }) => name === id));
   return [
     ...written.map(({ id, promise }) => ({ id, promise, points: POINTS_PER_FUNCTION })),

@@ -54,7 +54,8 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
   const { session, names } = await sessionAndNames(options, cwd);
   const { solution = false, all = false, seed = randomInt(DEEP), runtime } = options;
   const target = solution ? await solutionTarget(cwd, session) : await findTarget(cwd, session);
-  if (target.track.incident) return (await import('./on-call/plan-incident.ts')).planIncident(target);
+  if (target.track.kind === 'on-call')
+    return (await import('./on-call/plan-incident.ts')).planIncident(target);
   useLanguages(target, options.lang);
   if (!solution) requireCode(target);
 
@@ -119,14 +120,14 @@ async function sessionOf(check: string, cwd: string): Promise<string> {
  */
 export function useLanguages(target: SessionTarget, typed: string | undefined): void {
   if (!typed) return;
-  if (target.track.work !== 'program') target.languages = parseLanguages(typed);
+  if (target.track.hasProvidedCode) target.languages = parseLanguages(typed);
   else if (parseProgramLanguage(typed) !== target.languages[0]) throw otherLanguage(target, typed);
 }
 
 /** @throws UserError `no-code` if the learner hasn't started the session in these languages */
 export function requireCode(target: SessionTarget): void {
   const { languages, lesson, track } = target;
-  const isProgram = track.work === 'program';
+  const isProgram = !track.hasProvidedCode;
   for (const [index, language] of languages.entries()) {
     const folder = join(folderOfNode(target, index), isProgram ? '' : lesson.system);
     if (existsSync(folder)) continue;

@@ -89,7 +89,7 @@ export async function planIn(
   { workspace, lesson, track }: SessionTarget,
   source = '',
 ): Promise<ScenarioPlan> {
-  if (track.incident) {
+  if (track.kind === 'on-call') {
     const incident = await loadIncident(track.incident);
     return planFor(incident, source, await readSettings(workspace, incident));
   }

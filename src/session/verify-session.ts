@@ -153,9 +153,10 @@ class SessionRun {
         return nodes.stack.undisturbed('verify', () => this.#onLiveNodes(nodes, judge));
       },
     };
-    const verified = this.#plan.target.track.incident
-      ? await verifyOnCall(engine, this.#plan, client)
-      : await engine.verify(this.#plan, client);
+    const verified =
+      this.#plan.target.track.kind === 'on-call'
+        ? await verifyOnCall(engine, this.#plan, client)
+        : await engine.verify(this.#plan, client);
     if (!this.#isDelivered) await this.#deliverWithoutNodes(verified);
     return verified.result;
   }

@@ -145,12 +145,12 @@ export class Engine {
       languages: options.languages.filter(isCourseLanguage),
       workers,
       // An incident's code isn't our solution. Its seeds are fixed, and our own fix is tested with them.
-      ...(track.work !== 'fix' && { reference }),
+      ...(track.kind !== 'on-call' && { reference }),
       onFailure(job) {
         failed = job;
       },
     });
-    if (track.work === 'program' && whole && result.verdict === 'pass') {
+    if (track.kind === 'from-scratch' && whole && result.verdict === 'pass') {
       onEvent({ type: 'step', text: 'comparing with our solution' });
       const comparison = await compare(
         (job) => workers.judge(job, signal),

@@ -33,7 +33,7 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
     runtime: options.stack.runtimeName,
     patience,
     async judge(check) {
-      const keepsNodes = track.work === 'functions' && canFollow(previous, check);
+      const keepsNodes = track.hasExercises && canFollow(previous, check);
       const run = { ...options, patience, keepsNodes };
       const judgment = await (check.deepSeeds ? runBadDays(check, run, track) : runCheck(check, run));
       const isKept = judgment.outcome.kind === 'kept';

@@ -24,7 +24,7 @@ export async function loadSuite(
 ): Promise<Suite> {
   return {
     checks: track.suite === 'stages' ? await loadStages(session, comesFirst) : await loadChecks(session),
-    functions: track.work === 'functions' ? await loadFunctions(session, language) : [],
+    functions: track.hasExercises ? await loadFunctions(session, language) : [],
   };
 }
 

@@ -97,7 +97,7 @@ export class WorkspaceBackend implements PanelBackend {
     const progress = await readProgress(this.#workspace);
     const { session, languages } = progress;
     // A figure reads the nodes' files, whose format only the guided code is sure to have.
-    if (session === 0 || trackOf(progress).work === 'program') return undefined;
+    if (session === 0 || !trackOf(progress).hasProvidedCode) return undefined;
     const { system } = await loadLesson(session);
     const version = await codeVersion(codeFolder(this.#workspace, 'typescript'));
     return { system, session, hasTypeScript: languages.includes('typescript'), version };

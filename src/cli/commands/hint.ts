@@ -32,10 +32,10 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
     ? { session: await sessionMeant(workspace, options.check), id: options.check }
     : await firstFailing(workspace);
   if (!wanted) {
-    const { work } = trackOf(await readProgress(workspace));
+    const { hasProvidedCode } = trackOf(await readProgress(workspace));
     context.say(
       'No check failed in your last run.',
-      `Next: ${work === 'program' ? 'npx dsc' : 'dsc solution --diff'}`,
+      `Next: ${hasProvidedCode ? 'dsc solution --diff' : 'npx dsc'}`,
     );
     return ExitCode.ok;
   }

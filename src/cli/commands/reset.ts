@@ -14,7 +14,7 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
   const workspace = await requireWorkspace(context.cwd);
   const progress = await readProgress(workspace);
   const { session, languages } = progress;
-  const isWholeProgram = trackOf(progress).work === 'program';
+  const isWholeProgram = !trackOf(progress).hasProvidedCode;
   const number = chooseSession(options.session, session);
   const lesson = await loadLesson(number);
   if (!(await mayWriteFiles(workspace, options.yes, context))) return ExitCode.ok;

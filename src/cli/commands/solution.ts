@@ -23,7 +23,7 @@ export async function run(options: OptionsOf<'solution'>, context: Context): Pro
   const workspace = await requireWorkspace(context.cwd);
   const progress = await readProgress(workspace);
   const lesson = await loadLesson(chooseSession(options.session, progress.session));
-  if (options.diff && trackOf(progress).work === 'program') {
+  if (options.diff && !trackOf(progress).hasProvidedCode) {
     throw new UserError("Your program is your own design, so there's nothing to compare line by line.", {
       code: 'from-scratch',
       fix: `To read ours: dsc solution ${lesson.number}`,

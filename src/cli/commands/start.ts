@@ -68,7 +68,7 @@ export async function run(typed: OptionsOf<'start'>, context: Context): Promise<
   const earlier = nearest === undefined ? undefined : await readProgress(nearest);
   const fromScratch = Boolean(options.fromScratch || earlier?.fromScratch);
   const track = trackOf({ fromScratch, incident: earlier?.incident });
-  if (track.work === 'program' && options.brought) {
+  if (track.kind === 'from-scratch' && options.brought) {
     throw new UserError("Code from the book can't go into a program from scratch.", {
       code: 'work-from-scratch',
       why: 'Its functions need the provided code of the guided sessions.',
@@ -84,7 +84,7 @@ export async function run(typed: OptionsOf<'start'>, context: Context): Promise<
   const directory =
     found ?? (around ? join(around, FROM_SCRATCH_FOLDER) : await chooseDirectory(options, context));
   const chosen =
-    track.work === 'program'
+    track.kind === 'from-scratch'
       ? [await chooseProgramLanguage(options, directory, lesson, earlier, context)]
       : await chooseLanguages(options, earlier, context);
   const languages = courseLanguages(chosen);
@@ -172,9 +172,10 @@ async function startInWorkspace(
       },
     });
     context.signal.throwIfAborted();
-    const onCall = track.incident
-      ? await (await import('../../session/play-scenario.ts')).planIn(target)
-      : undefined;
+    const onCall =
+      track.kind === 'on-call'
+        ? await (await import('../../session/play-scenario.ts')).planIn(target)
+        : undefined;
     const nodes = onCall?.nodes ?? stack.services;
     progress.step(`starting ${nodes.join(', ')}`);
     await stack.run(nodes, onCall ? { ...onCall.settings, ...settings } : {}, {

@@ -1,7 +1,7 @@
 /** Turns the loop's state into what the terminal shows. */
 
 import { FINALE } from '../../course/incidents/incidents.ts';
-import { titleOf } from '../../course/workspace/track.ts';
+import { incidentOf, titleOf } from '../../course/workspace/track.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { renderError } from '../output/error.ts';
@@ -21,13 +21,13 @@ export function frameOf(state: LoopState, context: Context): Frame {
   const { judged, previous, activity, page, error, busy } = state.view;
   const shown = judged ?? previous;
   const place = [
-    state.target.track.incident === FINALE ? 'Finale' : `Session ${state.target.lesson.number}`,
+    incidentOf(state.target.track) === FINALE ? 'Finale' : `Session ${state.target.lesson.number}`,
     shown && placeOf(shown),
     activity && `step ${activity.at + 1} of ${activity.steps.length}`,
   ];
   const first = shown && firstToExplain(shown.result.results);
   const endsWithVerdict = first?.outcome.kind === (first?.stage ? 'to-build' : 'broken');
-  const title = state.target.track.incident ? 'On call' : titleOf(state.target);
+  const title = state.target.track.kind === 'on-call' ? 'On call' : titleOf(state.target);
   return {
     title: `${place.filter(Boolean).join(', ')} · ${title}`,
     body: (room) => bodyOf(state, room, context),

@@ -2,6 +2,7 @@
 
 import { replayAddress } from '../../book/server/served-book.ts';
 import { FINALE } from '../../course/incidents/incidents.ts';
+import { incidentOf } from '../../course/workspace/track.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import { causeOf } from '../../verify/outcome.ts';
 import type { CheckResult } from '../../verify/result.ts';
@@ -20,7 +21,7 @@ export interface Key {
 
 /** The keys that apply right now, in the order in which they're shown. */
 export function keysOf(state: LoopState): Key[] {
-  if (state.target.track.incident) return onCallKeys(state);
+  if (state.target.track.kind === 'on-call') return onCallKeys(state);
   const { view } = state;
   const { judged, page } = view;
   const check = judged && firstToExplain(judged.result.results);
@@ -66,7 +67,7 @@ function onCallKeys(state: LoopState): Key[] {
   if (page) keys.push({ name: 'b', does: 'your scenario', press: () => closePage(state) });
   if (judged?.result.passed) {
     add('a', 'our answer', { about: 'answer' });
-    if (state.target.track.incident === FINALE) add('e', 'the end', { about: 'ending' });
+    if (incidentOf(state.target.track) === FINALE) add('e', 'the end', { about: 'ending' });
   }
   add('i', 'the incident', { about: 'ticket' });
   add('n', 'last night', { about: 'last-night' });

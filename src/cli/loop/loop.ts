@@ -214,7 +214,7 @@ class Loop {
     const code = (await loadLessons()).flatMap((lesson) =>
       LANGUAGES.map((language) => track.codeFolder(lesson, language)),
     );
-    const onCall = track.incident ? [SCENARIO_FILE, SETTINGS_FILE] : [];
+    const onCall = track.kind === 'on-call' ? [SCENARIO_FILE, SETTINGS_FILE] : [];
     const folders = [...new Set(code), 'compose', ...onCall].map((name) => join(workspace, name));
     const progressFiles = [MANIFEST_FILE, LOG_FILE].map((name) => join(workspace, name));
     const listener: FolderListener = {
@@ -228,7 +228,7 @@ class Loop {
       },
       polls: (why) => this.#send({ type: 'polling', why }),
     };
-    return watchFolders([...folders, ...progressFiles], listener, track.work === 'program');
+    return watchFolders([...folders, ...progressFiles], listener, !track.hasProvidedCode);
   }
 
   /** Shows the loop until Ctrl-C, or until an effect leaves it. */
@@ -319,7 +319,7 @@ class Loop {
     };
     const verify = () => verifySession(this.#engine, plan, client);
     // On call, no live nodes run, so every change is a save.
-    if (!plan.target.track.incident) this.#saves.beginRun();
+    if (plan.target.track.kind !== 'on-call') this.#saves.beginRun();
     const result = await this.#try(
       () => withLock(workspace, 'verify', verify, { waitMs: WAIT_FOR_OTHERS_MS, signal }),
       signal,

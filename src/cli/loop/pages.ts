@@ -116,7 +116,7 @@ export async function farewell(
 ): Promise<string[]> {
   const [nodes, book] = await Promise.all([openStack(home).catch(rethrowIfBug), findServer(workspace)]);
   const running = [...(nodes ? ['your nodes'] : []), ...(book ? ['the book'] : [])].join(' and ');
-  if (track.incident) {
+  if (track.kind === 'on-call') {
     const stop = running ? [`Still running: ${running}. To stop, in the incident's folder: dsc stop`] : [];
     return [...stop, `To come back: dsc oncall ${track.incident}`];
   }

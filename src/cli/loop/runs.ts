@@ -35,7 +35,7 @@ export function beginDueRun(state: LoopState): Effect[] {
   state.view = emptyView();
   if (last && !last.result.incident && firstToExplain(last.result.results)) state.view.previous = last;
   if (due.news) state.view.news.push({ text: due.news, isGood: false });
-  if (due.occasion !== 'arrived' || !state.target.track.incident) return [{ type: 'plan' }];
+  if (due.occasion !== 'arrived' || state.target.track.kind !== 'on-call') return [{ type: 'plan' }];
   const content = { name: 'incident', about: 'ticket' } as const;
   state.view.page = { content, lines: [] };
   return [{ type: 'load-page', content }, { type: 'plan' }];
@@ -150,12 +150,16 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
       // The function that was just edited gets its line at once. The others share one.
       if (result.id === ids[0]) tell(worksWords(working));
       else if (working.length === plan.functions.length) tell(worksWords(working.slice(1)));
-      if (working.length === plan.functions.length && plan.checks.length > 0 && !plan.target.track.incident)
+      if (
+        working.length === plan.functions.length &&
+        plan.checks.length > 0 &&
+        plan.target.track.kind !== 'on-call'
+      )
         view.news.push({ text: CHECKS_BEGIN, isGood: false });
       break;
     }
     case 'act-finished':
-      if (event.result.verdict !== 'pass' || run.isResumed || plan.target.track.incident) break;
+      if (event.result.verdict !== 'pass' || run.isResumed || plan.target.track.kind === 'on-call') break;
       tell(`${where}, your nodes kept their promises.`);
       if (event.result.runtime === 'simulated') view.busy = 'Live nodes are next, once you stop typing.';
       break;

@@ -63,7 +63,7 @@ function lastRunFile(workspace: string): string {
 const taskNames = new Map<number, string[]>();
 
 async function ownFunctions({ lesson, languages, track }: SessionTarget): Promise<FunctionCheck[]> {
-  if (track.work === 'program') return [];
+  if (!track.hasProvidedCode) return [];
   const all = await loadFunctions(lesson.number, courseLanguages(languages)[0]);
   const names = taskNames.get(lesson.number) ?? (await loadTasks([lesson])).map(({ name }) => name);
   taskNames.set(lesson.number, names);

@@ -1,10 +1,12 @@
 /** What there is to read during an incident. */
+
 import { join } from 'node:path';
 import { describeChanges } from '../../course/incidents/deployment.ts';
 import { loadIncident } from '../../course/incidents/incidents.ts';
 import { answerText, ticketText } from '../../course/incidents/texts.ts';
 import { courseLanguages } from '../../course/lessons/languages.ts';
 import { deliverChanges, hasChanges, LAST_NIGHT_FILE } from '../../course/workspace/incident-files.ts';
+import { requireIncident } from '../../course/workspace/track.ts';
 import { readText } from '../../machine/files/files.ts';
 import { STEP_NOTES, STEPS } from '../../scenario/usage.ts';
 import type { IncidentHints } from '../../session/on-call/incident-hints.ts';
@@ -30,7 +32,7 @@ export async function documentLines(
   target: SessionTarget,
   page: Page,
 ): Promise<string[]> {
-  const incident = await loadIncident(target.track.incident!);
+  const incident = await loadIncident(requireIncident(target.track));
   const render = (markdown: string) => [renderMarkdown(markdown, page)];
   const [language] = courseLanguages(target.languages);
   switch (document.about) {

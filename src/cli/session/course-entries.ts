@@ -68,7 +68,7 @@ export function offerFromScratch(
   { lesson, track }: SessionTarget,
 ): string | undefined {
   const sessions = entries.filter(({ system }) => system === lesson.system);
-  if (track.work === 'program' || sessions.at(-1)?.number !== lesson.number) return undefined;
+  if (track.kind === 'from-scratch' || sessions.at(-1)?.number !== lesson.number) return undefined;
   return `dsc start session-${sessions[0]!.number} --from-scratch`;
 }
 
@@ -76,7 +76,7 @@ export function offerFromScratch(
 export async function courseFinished({ cwd, paint }: Pick<Context, 'cwd' | 'paint'>): Promise<string[]> {
   const workspace = await requireWorkspace(cwd);
   const progress = await readProgress(workspace);
-  const hasBuiltItAll = trackOf(progress).work === 'program';
+  const hasBuiltItAll = trackOf(progress).kind === 'from-scratch';
   const rows = hasBuiltItAll
     ? []
     : [

@@ -49,14 +49,14 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
     paint.dim(paragraph('', [formatTrack(started), notes.join(' ')].filter(Boolean).join(' · '), width)),
     '',
   ];
-  for (const note of track.work === 'functions' ? await languageNotes(started) : [])
+  for (const note of track.kind === 'guided' ? await languageNotes(started) : [])
     lines.push(paragraph('', note, width), '');
   for (const line of written.ignored) lines.push(paint.yellow(paragraph('', describeIgnored(line), width)));
   if (written.ignored.length > 0) lines.push('');
   if (stack) lines.push(...nodeLines(stack, started, page), '');
-  if (track.work === 'fix') return lines;
+  if (track.kind === 'on-call') return lines;
   lines.push(paint.bold('You write'));
-  if (track.work === 'program') return [...lines, ...(await programLines(started, page)), ''];
+  if (track.kind === 'from-scratch') return [...lines, ...(await programLines(started, page)), ''];
   const [language] = courseLanguages(languages);
   // This is the order in which dsc asks for them, so a file can come up twice.
   for (const [index, { file, title }] of lesson.exercises.entries()) {

@@ -47,7 +47,9 @@ async function verifyAndPrint(
 ): Promise<VerifyResult> {
   const progress = await ProgressLine.create(context, options.json);
   const checklist =
-    isForPeople(options) && !plan.target.track.incident ? new Checklist(plan, progress, context) : undefined;
+    isForPeople(options) && plan.target.track.kind !== 'on-call'
+      ? new Checklist(plan, progress, context)
+      : undefined;
   const onEvent = (event: SessionEvent) => {
     switch (event.type) {
       case 'preparing':
@@ -60,7 +62,7 @@ async function verifyAndPrint(
       case 'not-saved':
         return showError(event.error, context, options.json);
       case 'check-started':
-        if (plan.target.track.incident && context.isTTY) return progress.step(event.promise);
+        if (plan.target.track.kind === 'on-call' && context.isTTY) return progress.step(event.promise);
         return checklist ? checklist.show(event) : progress.stop();
       default:
         return checklist ? checklist.show(event) : progress.stop();

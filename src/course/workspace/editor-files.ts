@@ -8,20 +8,21 @@ import type { Track } from './track.ts';
 import type { GivenFile } from './write-files.ts';
 
 /** Settings for editors and git. @param languages those of the folder's code */
-export async function editorFiles({ work }: Track, languages: readonly Language[]): Promise<GivenFile[]> {
+export async function editorFiles(track: Track, languages: readonly Language[]): Promise<GivenFile[]> {
   // Every folder has a package.json, because that's where npx finds the dsc command.
   const manifest = { name: 'dsc-course', private: true, type: 'module' };
   const optional: Record<string, string> = {};
   if (languages.includes('typescript')) {
     Object.assign(manifest, await nodeDependencies());
-    const sources = work === 'program' ? { exclude: ['backups'] } : { include: ['typescript'] };
+    const sources = !track.hasProvidedCode ? { exclude: ['backups'] } : { include: ['typescript'] };
     optional['tsconfig.json'] = json({ ...TSCONFIG, ...sources });
   }
   if (languages.includes('python')) {
-    optional['pyproject.toml'] =
-      work === 'program' ? pyproject().replace(/^.*"python"\]\n/gm, '') : pyproject();
+    optional['pyproject.toml'] = !track.hasProvidedCode
+      ? pyproject().replace(/^.*"python"\]\n/gm, '')
+      : pyproject();
   }
-  if (work === 'functions') {
+  if (track.hasExercises) {
     // These let VS Code debug `dsc verify --debug`.
     const configurations = languages.map((language) => LAUNCH[language]);
     optional['.vscode/launch.json'] = json({ version: '0.2.0', configurations });

@@ -48,15 +48,14 @@ const NEXT_FROM_SCRATCH =
   'Run `npx dsc` in this folder to see what to build next. `npx dsc book from-scratch` explains the rest.';
 
 /** @param has whether the folder has a file or folder with this name */
-export function readme({ work }: Track, has: (name: string) => boolean): string {
+export function readme(track: Track, has: (name: string) => boolean): string {
   const rows = CONTENTS.flatMap(([names, purpose]) => {
     const present = names.filter((name) => has(name.replace('/', '')));
     return present.length > 0 ? `| \`${present.join('`, `')}\` | ${purpose} |` : [];
   });
   const table = ['| where | what |', '| --- | --- |', ...rows].join('\n');
-  const parts =
-    work === 'program'
-      ? ['# My distributed systems, from scratch', NEXT_FROM_SCRATCH, table, BACKUPS]
-      : ['# My distributed systems course', table, BACKUPS, COMMANDS];
+  const parts = !track.hasProvidedCode
+    ? ['# My distributed systems, from scratch', NEXT_FROM_SCRATCH, table, BACKUPS]
+    : ['# My distributed systems course', table, BACKUPS, COMMANDS];
   return `${parts.join('\n\n')}\n`;
 }

@@ -74,7 +74,7 @@ export async function scaffold(
   const used = await languagesIn(workspace, track, chosen);
   const files = await filesOf([...parts.values()], progress, used, source);
   // An incident brings its own README.
-  if (track.work !== 'fix') files.push(readmeOf(workspace, track, lesson, files, used));
+  if (track.kind !== 'on-call') files.push(readmeOf(workspace, track, lesson, files, used));
 
   await mkdir(stateFolder(workspace), { recursive: true });
   const backup = new Backup(workspace);
@@ -82,7 +82,7 @@ export async function scaffold(
     for (const path of track.workPaths(lesson, languages)) await backup.move(path);
   }
   const written = await writeFiles(workspace, files, backup);
-  if (track.work === 'program') {
+  if (!track.hasProvidedCode) {
     const language = languageOf(chosen, 0);
     written.created.push(...(await writeEmptyProgram(workspace, lesson.system, language)));
   } else {
@@ -169,10 +169,9 @@ async function languagesIn(
   track: Track,
   added: readonly AnyLanguage[] = [],
 ): Promise<Language[]> {
-  const present =
-    track.work === 'program'
-      ? (await loadLessons()).map(({ system }) => programLanguage(workspace, system))
-      : LANGUAGES.filter((language) => existsSync(codeFolder(workspace, language)));
+  const present = !track.hasProvidedCode
+    ? (await loadLessons()).map(({ system }) => programLanguage(workspace, system))
+    : LANGUAGES.filter((language) => existsSync(codeFolder(workspace, language)));
   const all = [...present, ...added];
   // A program that dsc doesn't recognize might still run on Node, and import our packages.
   if (all.includes('other')) all.push('typescript');
@@ -188,7 +187,7 @@ function readmeOf(
   used: readonly Language[],
 ): GivenFile {
   const coming = ['.dsc', ...files.map(({ path }) => path.split('/')[0])];
-  if (track.work === 'program') coming.push(lesson.system);
+  if (!track.hasProvidedCode) coming.push(lesson.system);
   if (used.includes('typescript')) coming.push('node_modules');
   if (used.includes('python')) coming.push('.venv');
   const has = (name: string) => coming.includes(name) || existsSync(join(workspace, name));
@@ -207,8 +206,8 @@ async function filesOf(
   const furthest = Math.max(...Object.values(setUpFor), ...parts.map(({ lesson }) => lesson.number));
   const files: GivenFile[] = [];
   for (const { lesson, language } of parts) {
-    if (track.work === 'functions') files.push(...(await codeFiles(source, lesson, language, furthest)));
-    if (track.incident) files.push(...(await incidentFiles(track.incident, language)));
+    if (track.hasExercises) files.push(...(await codeFiles(source, lesson, language, furthest)));
+    if (track.kind === 'on-call') files.push(...(await incidentFiles(track.incident, language)));
     files.push(...(await composeFiles(source, lesson)));
   }
   files.push(...(await editorFiles(track, used)));

@@ -5,13 +5,32 @@ import type { Lesson } from '../lessons/lesson.ts';
 import { FROM_SCRATCH_PAGE } from '../lessons/sessions.ts';
 import { isEmptyProgram, programLanguage } from './empty-programs.ts';
 
-export interface Track {
+export type Track = GuidedTrack | FromScratchTrack | OnCallTrack;
+
+/** The learner writes functions inside our program. */
+interface GuidedTrack extends TrackRules {
+  kind: 'guided';
+}
+
+/** The learner writes the whole program. */
+interface FromScratchTrack extends TrackRules {
+  kind: 'from-scratch';
+}
+
+/** The learner fixes a bug in a colleague's version of our program. */
+interface OnCallTrack extends TrackRules {
+  kind: 'on-call';
+  /** The incident's id. */
+  incident: string;
+}
+
+interface TrackRules {
   /** What headings add to a session's title. Empty for the default track. */
   label: string;
-  /** What the learner writes: functions inside our program, which are also judged on their own, a whole program, or a fix for a colleague's. */
-  work: 'functions' | 'program' | 'fix';
-  /** On call, the id of the incident. */
-  incident?: string;
+  /** Whether the program is based on our solution, so that parts of the two can be compared and swapped. */
+  hasProvidedCode: boolean;
+  /** Whether there are functions to write, which are also judged on their own. */
+  hasExercises: boolean;
   /** Stages are the checks plus a few smaller steps, each with a number and its section of the contract. */
   suite: 'checks' | 'stages';
   /** A deep search tries more bad days, with more kinds of faults. */
@@ -31,8 +50,10 @@ export interface Track {
 }
 
 export const GUIDED: Track = {
+  kind: 'guided',
   label: '',
-  work: 'functions',
+  hasProvidedCode: true,
+  hasExercises: true,
   suite: 'checks',
   search: 'ordinary',
   simulation: 'required',
@@ -44,8 +65,10 @@ export const GUIDED: Track = {
 };
 
 export const FROM_SCRATCH: Track = {
+  kind: 'from-scratch',
   label: 'from scratch',
-  work: 'program',
+  hasProvidedCode: false,
+  hasExercises: false,
   suite: 'stages',
   search: 'deep',
   simulation: 'optional',
@@ -65,9 +88,10 @@ export const ON_CALL_PAGE = 'reference/on-call.md';
 export function onCall(incident: string): Track {
   return {
     ...GUIDED,
-    label: 'on call',
-    work: 'fix',
+    kind: 'on-call',
     incident,
+    label: 'on call',
+    hasExercises: false,
     firstPage: () => ON_CALL_PAGE,
     workPaths: (_lesson, languages) => [...languages, 'settings.env'],
   };
@@ -83,6 +107,20 @@ export function trackOf({
 } = {}): Track {
   if (incident) return onCall(incident);
   return fromScratch ? FROM_SCRATCH : GUIDED;
+}
+
+/** The id of the track's incident. Undefined unless it's on call. */
+export function incidentOf(track: Track): string | undefined {
+  return track.kind === 'on-call' ? track.incident : undefined;
+}
+
+/**
+ * The same, for code that runs only in an incident's folder.
+ * @throws Error on any other track, which is a bug in dsc
+ */
+export function requireIncident(track: Track): string {
+  if (track.kind !== 'on-call') throw new Error(`The ${track.kind} track has no incident.`);
+  return track.incident;
 }
 
 /** A session's title, for screens that have to show which track it's about. */

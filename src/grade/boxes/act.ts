@@ -208,7 +208,7 @@ async function unpack(request: ActRequest, { workspace }: Box): Promise<SessionT
   const chosen = language ?? 'typescript';
   const folder = join(workspace, track.codeFolder(lesson, chosen));
   await writeTree(folder, new Map(files.map(([path, content]) => [path, Buffer.from(content, 'base64')])));
-  if (track.work === 'program') {
+  if (!track.hasProvidedCode) {
     // Any of them could be a script, and uploads lose their permissions.
     await Promise.all(files.map(([path]) => chmod(join(folder, path), 0o755)));
     // Uploads often lose hidden files, and the provided Dockerfiles copy this one.
@@ -243,7 +243,7 @@ async function onLiveNodes(
 /** @returns what `buildCode` returns @throws NodeDidNotStart with what the compiler printed */
 async function buildAs(user: number, target: SessionTarget): Promise<string | undefined> {
   const source = folderOfNode(target, 0);
-  if (target.track.work === 'functions') return undefined;
+  if (target.track.hasExercises) return undefined;
   const home = join(target.workspace, 'built');
   await mkdir(home);
   await chown(home, user, user);

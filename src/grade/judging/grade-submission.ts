@@ -45,8 +45,8 @@ function rank(grade: Grade, rubric: Rubric): number {
 async function gradeCopy(copy: Copy, { assignment, rubric, run, isBusy }: Grader): Promise<Grade> {
   const judge = new Judge(run, isBusy);
   try {
-    if (assignment.track.work === 'functions') return await gradeGuided(copy, assignment, judge);
-    if (assignment.track.work === 'fix') return await gradeOnCall(copy.program, judge);
+    if (assignment.track.kind === 'guided') return await gradeGuided(copy, assignment, judge);
+    if (assignment.track.kind === 'on-call') return await gradeOnCall(copy.program, judge);
     const stages = assignment.checks.filter((check) => rubric.some(({ id }) => id === check.id));
     return await gradeFromScratch(copy.program, stages, judge);
   } catch (error) {

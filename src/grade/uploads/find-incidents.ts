@@ -1,10 +1,12 @@
 /** Finds the work on an incident in an upload. */
+
 import { posix } from 'node:path';
 import { SETTINGS_FILE } from '../../course/incidents/deployment.ts';
 import { incidentIds } from '../../course/incidents/incidents.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import { LANGUAGES } from '../../course/lessons/languages.ts';
 import { incidentFiles, SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
+import { requireIncident } from '../../course/workspace/track.ts';
 import type { Assignment } from '../assignment.ts';
 import {
   type Copy,
@@ -29,7 +31,7 @@ export async function findIncidents(
   { track }: Assignment,
   noteVersions: NoteVersions,
 ): Promise<Copy[]> {
-  const id = track.incident!;
+  const id = requireIncident(track);
   const others = (await incidentIds()).filter((each) => each !== id);
   const scenarios = [...files.keys()].filter(
     (path) => posix.basename(path).replace(COPY_NUMBER, '') === SCENARIO_FILE,

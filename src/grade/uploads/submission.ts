@@ -25,10 +25,10 @@ export async function readSubmission(
   const { lesson, track } = assignment;
   const unpacked = await unpack(await upload.list(), noteVersions);
   const { find, wanted } = {
-    functions: { find: findExercises, wanted: `exercises of session ${lesson.number}` },
-    program: { find: findPrograms, wanted: `folder with a Dockerfile for ${lesson.system}` },
-    fix: { find: findIncidents, wanted: `${SCENARIO_FILE} for this incident` },
-  }[track.work];
+    guided: { find: findExercises, wanted: `exercises of session ${lesson.number}` },
+    'from-scratch': { find: findPrograms, wanted: `folder with a Dockerfile for ${lesson.system}` },
+    'on-call': { find: findIncidents, wanted: `${SCENARIO_FILE} for this incident` },
+  }[track.kind];
   const all = await find(unpacked, assignment, noteVersions);
   if (all.length === 0) {
     const names = [...unpacked.files.keys()];

@@ -1,7 +1,9 @@
 /** The hints for the phase that a learner is in. */
+
 import { loadIncident } from '../../course/incidents/incidents.ts';
 import { courseLanguages } from '../../course/lessons/languages.ts';
 import { sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
+import { requireIncident } from '../../course/workspace/track.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { FaultLines } from '../../scenario/fault-lines.ts';
 import type { Engine } from '../../verify/engine.ts';
@@ -45,7 +47,7 @@ async function hintsOfPhase(
   engine: Engine,
   signal: AbortSignal,
 ): Promise<{ phase: Diagnosis['phase']; all: readonly string[] }> {
-  const incident = await loadIncident(track.incident!);
+  const incident = await loadIncident(requireIncident(track));
   const [language] = courseLanguages(languages);
   const scenario = await readScenario(folder, incident).catch((error: unknown) => {
     if (!(error instanceof UserError)) throw error;

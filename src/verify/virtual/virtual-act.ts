@@ -135,7 +135,7 @@ async function confirmed(
   const shortest = await shrink(failed, (job) => workers.judge(job, signal));
   for (const { job, result } of new Set([shortest, failed])) {
     if (!(await reference.passes(job, options))) continue;
-    if (!isFirst || track.work === 'program' || result.outcome.kind !== 'broken') return result;
+    if (!isFirst || !track.hasProvidedCode || result.outcome.kind !== 'broken') return result;
     const { blameFile } = await import('../report/blame.ts');
     const code = await prepareCode(options, workers.platform);
     const blame = await blameFile(code, (swap) => reference.passesWith(swap, job, options));
