@@ -1,11 +1,15 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import {
+  type RandomChoices,
+  type RandomFault,
+  randomFaultsOn,
+  type Trial,
+} from '../../src/verify/authoring.ts';
 import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
 import { silence, slowDown } from './swarm.ts';
 
 /** What can happen to individual requests between two nodes. */
 const MISHAPS = ['lose-request', 'lose-response', 'hold-request', 'hold-response'] as const;
 const MAX_MISHAPS = 4;
-const LOSS = 0.3;
 const MAX_DELAY_MS = 150;
 /** How long to wait when asking a node whether it leads, ms. It may be paused. */
 const IMPATIENCE_MS = 20;
@@ -108,21 +112,15 @@ export class Nemesis {
 
   #kinds(): Kind[] {
     const trial = this.#trial;
-    const { faults, wire } = trial;
+    const { wire } = trial;
     const { ownPath = '/' } = this.#options;
     const times = () => 1 + below(this.#dice, MAX_MISHAPS);
-    const ofNodes: Kind[] = [
-      [() => this.#kill(this.#node()), 'crashes'],
-      [() => this.#restart()],
-      [() => this.#cutPower(), 'power failures'],
-      [() => faults.pause(this.#node()), 'pauses'],
-    ];
+    const drawn = ({ draw, feature }: RandomFault): Kind => [() => this.#inject(draw), feature];
+    const ofNodes = randomFaultsOn('nodes')
+      .map(drawn)
+      .toSpliced(1, 0, [() => this.#restart()], [() => this.#cutPower(), 'power failures']);
     const ofLinks: Kind[] = [
-      [() => faults.isolate(this.#node()), 'partitions'],
-      [() => faults.partition(this.#halves()), 'partitions'],
-      [() => faults.cut(...this.#link()), 'partitions'],
-      [() => faults.loss(LOSS, this.#node()), 'bad links'],
-      [() => faults.delay(this.#dice.random() * MAX_DELAY_MS, this.#node()), 'bad links'],
+      ...randomFaultsOn('links').map(drawn),
       [() => this.#heal()],
       [() => this.#heal()],
       [() => wire.trap({ ...this.#ends(), action: oneOf(this.#dice, MISHAPS), times: times() }), 'bad links'],
@@ -131,6 +129,17 @@ export class Nemesis {
     const kinds = [...ofNodes, ...(this.#nodes.length > 1 ? ofLinks : [[() => this.#heal()] satisfies Kind])];
     if (!trial.isDeep || !trial.virtual) return kinds;
     return [...kinds, [() => this.#slowDown(this.#node())], [() => silence(trial), 'long silences']];
+  }
+
+  #inject(draw: RandomFault['draw']): Promise<unknown> {
+    const choices: RandomChoices = {
+      node: () => this.#node(),
+      link: () => this.#link(),
+      halves: () => this.#halves(),
+      delayMs: () => this.#dice.random() * MAX_DELAY_MS,
+    };
+    const fault = draw(choices);
+    return fault.kind === 'kill' ? this.#kill(fault.node) : this.#trial.faults.inject(fault);
   }
 
   /** Whether this step takes place. If so, it gets its own random numbers. */

@@ -75,14 +75,7 @@ export class Runner {
         break;
       case 'lose-reply':
         if (deed.to === CLIENT) this.#unheard.set(deed.from, deed.path);
-        else
-          await driver.trap({
-            from: deed.to,
-            to: deed.from,
-            path: deed.path,
-            action: 'lose-response',
-            times: 1,
-          });
+        else await driver.trap(trapFor(deed));
         break;
       case 'say':
         this.#said.push(deed);
@@ -146,6 +139,11 @@ export class Runner {
     if (token > Number(this.#token ?? 0)) this.#token = String(token);
     return call;
   }
+}
+
+/** What loses the next reply from one node to another. */
+export function trapFor({ from, to, path }: Deed & { kind: 'lose-reply' }): Trap {
+  return { from: to, to: from, path, action: 'lose-response', times: 1 };
 }
 
 /** The name of the node or the person that can no longer be heard. */

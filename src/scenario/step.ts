@@ -1,4 +1,4 @@
-/** The language of scenarios, and of the book's stories. Its words are those of `dsc chaos` and `dsc call`, plus a few. */
+/** The language of scenarios, and of the book's stories. `dsc chaos` runs one of its steps. */
 import { nearest } from '../machine/nearest.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { parseDuration } from '../stack/faults/duration.ts';
@@ -53,12 +53,20 @@ const WORD = /\{.*|(?:"[^"]*"|'[^']*'|\S)+/g;
 
 /** @throws UserError that says what's wrong with the line, and suggests what was meant */
 export function parseStep(line: string, cast: Cast): Step {
-  const [verb = '', ...words] = (line.match(WORD) ?? []).map(withoutQuotes);
+  return parseWords((line.match(WORD) ?? []).map(withoutQuotes), cast, line);
+}
+
+/**
+ * The same for words that a shell has already separated.
+ * @param line as it was typed, because a chat message keeps its quotes
+ */
+export function parseWords([verb = '', ...words]: readonly string[], cast: Cast, line = ''): Step {
   const everyone = [...cast.nodes, ...cast.people];
   if (isFaultKind(verb)) return { kind: 'fault', fault: parseFault(verb, words, everyone) };
   /** Reads all of these words as names. */
   const named = (names: readonly string[], read: (typed: FaultArguments) => Step, some = words) => {
-    const typed = new FaultArguments(verb, some, names);
+    const usage = `${verb} ${STEP_ARGUMENTS[verb as keyof typeof STEP_ARGUMENTS]}`.trim();
+    const typed = new FaultArguments(usage, some, names);
     const step = read(typed);
     typed.end();
     return step;

@@ -1,4 +1,14 @@
 import { FAULTS } from '../stack/faults/fault.ts';
+import { STEP_ARGUMENTS } from './step.ts';
+
+/** The steps that break or repair live nodes, with their arguments, and what they do. */
+export const LIVE_STEPS = {
+  ...FAULTS,
+  'lose-reply': { args: STEP_ARGUMENTS['lose-reply'], does: 'lose the next reply' },
+  restart: { args: STEP_ARGUMENTS.restart, does: 'kill these nodes at once, and start them' },
+  resume: { args: STEP_ARGUMENTS.resume, does: 'let a paused node continue' },
+  heal: { args: STEP_ARGUMENTS.heal, does: 'undo everything except kills' },
+};
 
 /** The steps of a scenario, each with what it does, for the help, the loop, and the book. */
 export const STEPS: readonly (readonly [step: string, does: string])[] = [
@@ -8,13 +18,9 @@ export const STEPS: readonly (readonly [step: string, does: string])[] = [
   ['wait 2s', 'let time pass'],
   ['wait for leader', 'until a node leads, and a majority hears it'],
   ['wait for message <from> <to>', 'until one arrives; you can add a text in it'],
-  ...Object.entries(FAULTS).map(([kind, { args, does }]) => [`${kind} ${args}`, does] as const),
-  ['lose-reply <from> <to>', 'lose the next reply; you can add its path'],
+  ...Object.entries(LIVE_STEPS).map(([verb, { args, does }]) => [`${verb} ${args}`.trim(), does] as const),
   ['timeout <node>', 'fire its election timer now (virtual time)'],
   ['power-cut', 'all nodes crash and restart (virtual time)'],
-  ['restart <node...> [--wipe]', 'kill these nodes at once, and start them'],
-  ['resume <node>', 'let a paused node continue'],
-  ['heal', 'undo everything except kills'],
 ];
 
 export const STEP_NOTES =

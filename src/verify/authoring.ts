@@ -2,6 +2,7 @@
 
 export type { Change, ClientCall, Edits, Harm, Incident } from '../course/incidents/incident.ts';
 export type { Lesson } from '../course/lessons/lesson.ts';
+export { type RandomChoices, type RandomFault, randomFaultsOn } from '../stack/faults/fault.ts';
 export { chatClient } from '../systems/chat/client.ts';
 export { describeFrame, runs } from '../systems/chat/frames.ts';
 export { isPreVote } from '../systems/replicated-log.ts';

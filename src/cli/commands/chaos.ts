@@ -41,11 +41,11 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
     await stack.undisturbed('chaos random', random);
     return ExitCode.ok;
   }
-  const { did, fault } = await inject();
+  const { did, revert } = await inject();
   say(did);
-  if (!fault) return ExitCode.ok;
+  if (!revert) return ExitCode.ok;
   await sleep(lastsMs, signal);
-  await stack.faults.undo(fault);
+  await revert();
   say('Undone.');
   return ExitCode.ok;
 }

@@ -106,7 +106,8 @@ export function itemHelp({ command }: { command: Command }): string {
 export function faultHelp({ command }: { command: Command }): string {
   const faults = Object.entries(CHAOS_USAGE);
   const items = faults.map(([name, { args, does }]) => [`${name} ${args}`, does] as const);
-  return `\nFaults:\n${helpItems(command, items)}`;
+  const roles = 'Instead of a node, you can name "leader" or "follower".';
+  return `\nFaults:\n${helpItems(command, items)}\n\n${new Help().boxWrap(roles, helpWidth())}`;
 }
 
 /** What follows the options of `dsc scenario`. */

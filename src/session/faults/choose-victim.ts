@@ -57,8 +57,11 @@ export async function chooseVictim(stack: Stack, { number, withoutLeader }: Less
   return victim(first.name, `and all nodes are equal, ${firstOne}`);
 }
 
-/** If several nodes say that they lead, the highest term counts: an old leader might not know that it was replaced. */
-/** Waits for an election that is under way. @throws UserError `no-leader` */
+/**
+ * Waits for an election that's under way. If several nodes say that they lead, the highest term counts, because an old
+ * leader might not know that it was replaced.
+ * @throws UserError `no-leader`
+ */
 export async function findLeader(stack: Stack, session: number): Promise<Victim> {
   const deadline = performance.now() + ELECTED_WITHIN_MS;
   for (;;) {
@@ -95,6 +98,22 @@ export async function findLeader(stack: Stack, session: number): Promise<Victim>
   );
 }
 
+/**
+ * The first follower in the latest term, as in a scenario.
+ * @throws UserError `no-follower`
+ */
+export async function findFollower(stack: Stack): Promise<string> {
+  const termOf = ({ health }: NodeStatus) => Number(health?.term ?? 0);
+  const followers = (await stack.status()).filter(({ health }) => health?.role === 'follower');
+  const [follower] = followers.sort((one, other) => termOf(other) - termOf(one));
+  if (follower) return follower.name;
+  throw new UserError('No node is a follower right now.', {
+    code: 'no-follower',
+    fix: 'dsc status shows the nodes and their roles.',
+    exitCode: ExitCode.inconclusive,
+  });
+}
+
 interface Room {
   roomId: string;
   sequenceNumber: number;
@@ -121,7 +140,7 @@ function isRunning({ state }: NodeStatus): boolean {
 
 /** It's neither the machine's fault nor a wrong command: the situation that the fault needs didn't arise. */
 function noLeader(why: string, fix: string): UserError {
-  return new UserError("There's no leader to kill right now.", {
+  return new UserError("There's no leader right now.", {
     code: 'no-leader',
     why,
     fix,

@@ -11,7 +11,8 @@ import type {
   PassingFault,
   PredictionQuestion,
 } from '../../verify/predictions/prediction.ts';
-import { chooseFault } from './inject-fault.ts';
+import { readChaosStep } from './chaos-step.ts';
+import { expectAlive } from './inject-fault.ts';
 
 export interface FaultToPredict {
   stack: Stack;
@@ -37,9 +38,6 @@ export interface PredictableFault {
 /** Long enough for an election. */
 const LASTS_MS = 5_000;
 
-/** What `dsc chaos` can do besides injecting a single fault. */
-const NO_FAULT = new Set(['heal', 'restart', 'resume', 'random']);
-
 /**
  * Finds the questions to ask about a fault.
  * @param signal aborts the measurement
@@ -51,16 +49,18 @@ export async function predictFault<T>(
   signal: AbortSignal,
   use: (fault: PredictableFault) => Promise<T>,
 ): Promise<T> {
-  if (NO_FAULT.has(name)) {
+  const read = name === 'random' ? undefined : await readChaosStep(stack, lesson, name, args);
+  if (read?.step.kind !== 'fault') {
     throw new UserError(`There's nothing to predict about ${name}.`, {
       code: 'nothing-to-predict',
-      why: '--predict is for a single fault.',
+      why: '--predict is for a single fault that lasts a while.',
       fix: `dsc chaos pause ${stack.services[0]} --predict`,
       exitCode: ExitCode.usage,
     });
   }
-  const { fault, did } = await chooseFault(stack, lesson, name, args);
-  const { nodes, words } = definitionOf(fault);
+  const { fault } = read.step;
+  await expectAlive(stack, fault);
+  const { nodes, words, did } = definitionOf(fault);
   const cluster = new LiveProbe(stack, nodes(fault), lastsMs, signal);
   let injected: InjectedFault | undefined;
   let lasting = Promise.resolve();
@@ -82,7 +82,7 @@ export async function predictFault<T>(
     if (!prediction) throw notReady(lesson.number);
     return await use({
       what: `${words(fault)}, for ${lastsMs / 1000} s`,
-      did,
+      did: read.choice?.did ?? did(fault),
       questions: prediction.questions,
       measure: () => stack.undisturbed('chaos --predict', () => prediction.measure(passing)),
     });

@@ -1,5 +1,5 @@
 import { sleep } from '../../machine/wait.ts';
-import type { Fault } from '../../stack/faults/fault.ts';
+import { definitionOf, type RandomChoices, randomFaultsOn } from '../../stack/faults/fault.ts';
 import type { Stack } from '../../stack/stack.ts';
 
 /** The shortest and longest time for a fault, ms: enough for timeouts, but short enough to see recoveries. */
@@ -20,25 +20,40 @@ export async function randomFaults(
   signal: AbortSignal,
 ): Promise<void> {
   const deadline = performance.now() + forMs;
-  const pick = <T>(list: readonly T[]): T => list[Math.floor(random() * list.length)]!;
-  const links = (await stack.wireResponds()) ? (['isolate', 'delay', 'loss'] as const) : [];
+  const hasLinks = stack.services.length > 1 && (await stack.wireResponds());
+  const kinds = [...randomFaultsOn('nodes'), ...(hasLinks ? randomFaultsOn('links') : [])];
+  const choices = choicesAmong(stack.services, random);
   while (performance.now() < deadline && !signal.aborted) {
-    const node = pick(stack.services);
-    const kind = pick(['kill', 'pause', ...links] as const);
+    const drawn = pick(kinds, random).draw(choices);
     const lastsMs = SHORTEST_MS + random() * (LONGEST_MS - SHORTEST_MS);
-    say(`${kind} ${node} for ${(lastsMs / 1000).toFixed(1)} s`);
-    const fault = await stack.faults.inject(randomly(kind, node, random));
+    say(`${definitionOf(drawn).words(drawn)} for ${(lastsMs / 1000).toFixed(1)} s`);
+    const fault = await stack.faults.inject(drawn);
     await sleep(Math.min(lastsMs, deadline - performance.now()), signal);
     await stack.faults.undo(fault);
     await sleep(Math.min(500, deadline - performance.now()), signal);
   }
 }
 
-function randomly(
-  kind: 'kill' | 'pause' | 'isolate' | 'delay' | 'loss',
-  node: string,
-  random: () => number,
-): Fault {
-  if (kind === 'delay') return { kind, ms: 200 + random() * 800, node };
-  return kind === 'loss' ? { kind, share: 0.3, node } : { kind, node };
+function choicesAmong(nodes: readonly string[], random: () => number): RandomChoices {
+  const others = (node: string) => nodes.filter((other) => other !== node);
+  const link = (): [string, string] => {
+    const from = pick(nodes, random);
+    return [from, pick(others(from), random)];
+  };
+  return {
+    node: () => pick(nodes, random),
+    link,
+    halves() {
+      const [inside, outside] = link();
+      const group = others(outside).filter((node) => node === inside || random() < 0.5);
+      return [group, nodes.filter((node) => !group.includes(node))];
+    },
+    // Long enough for a person to notice.
+    delayMs: () => 200 + random() * 800,
+  };
+}
+
+/** @param list not empty */
+function pick<T>(list: readonly T[], random: () => number): T {
+  return list[Math.floor(random() * list.length)]!;
 }

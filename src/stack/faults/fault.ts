@@ -28,6 +28,23 @@ type Effect<F> =
     }
   | { rules: (fault: F, nodes: readonly string[]) => DirectedRule[] };
 
+/** The random values for one fault. */
+export interface RandomChoices {
+  node(): string;
+  /** Two different nodes. */
+  link(): [from: string, to: string];
+  /** All nodes, in two groups. */
+  halves(): string[][];
+  delayMs(): number;
+}
+
+/** A kind of fault that bad days and `dsc chaos random` can draw. */
+export interface RandomFault<F = Fault> {
+  /** The group of faults that a deep seed turns on or off together. */
+  feature: string;
+  draw: (choose: RandomChoices) => F;
+}
+
 /** Everything that dsc knows about one kind of fault. */
 type Definition<F> = Effect<F> & {
   /** Creates the fault from its values, in the order that checks pass them: `faults.loss(0.3, 'node2')`. */
@@ -45,7 +62,12 @@ type Definition<F> = Effect<F> & {
   did: (fault: F) => string;
   /** How to undo it, ending in a command. */
   undone: (fault: F) => string;
+  /** Absent if it's never drawn at random. */
+  random?: RandomFault<F>;
 };
+
+/** The share of messages that a random `loss` drops. */
+const RANDOM_LOSS = 0.3;
 
 const HEAL = () => 'Undo: dsc chaos heal';
 
@@ -61,6 +83,7 @@ const KINDS = {
     words: ({ node }) => `${node} killed`,
     did: ({ node }) => `${node} was killed (SIGKILL).`,
     undone: ({ node }) => `Bring it back with: dsc chaos restart ${node}`,
+    random: { feature: 'crashes', draw: (choose) => ({ kind: 'kill', node: choose.node() }) },
     inject: ({ node }, runtime) => runtime.kill(node),
     undo: ({ node }, _, start) => start(node),
   },
@@ -74,6 +97,7 @@ const KINDS = {
     words: ({ node }) => `${node} paused`,
     did: ({ node }) => `${node} is paused: it keeps its connections, but doesn't respond.`,
     undone: ({ node }) => `Undo: dsc chaos resume ${node}`,
+    random: { feature: 'pauses', draw: (choose) => ({ kind: 'pause', node: choose.node() }) },
     inject: ({ node }, runtime) => runtime.pause(node),
     undo: ({ node }, runtime) => runtime.resume(node),
   },
@@ -103,6 +127,7 @@ const KINDS = {
     words: ({ node }) => `${node} isolated`,
     did: ({ node }) => `No messages pass between ${node} and the others, but you can still call it.`,
     undone: HEAL,
+    random: { feature: 'partitions', draw: (choose) => ({ kind: 'isolate', node: choose.node() }) },
     rules: ({ node }, nodes) => links(nodes, node).map((link) => ({ ...link, cut: true })),
   },
   /** Nodes in different groups can't reach each other. A node outside the groups can reach all of them. */
@@ -126,6 +151,7 @@ const KINDS = {
     did: ({ groups }) =>
       `${groups.map((group) => group.join(', ')).join('  |  ')}: no messages pass between them.`,
     undone: HEAL,
+    random: { feature: 'partitions', draw: (choose) => ({ kind: 'partition', groups: choose.halves() }) },
     rules: ({ groups }) =>
       groups.flatMap((group) => {
         const others = groups.filter((other) => other !== group).flat();
@@ -142,6 +168,13 @@ const KINDS = {
     words: ({ from, to }) => `${from} cut off from ${to} (one way)`,
     did: ({ from, to }) => `Nothing that ${from} sends reaches ${to}.`,
     undone: HEAL,
+    random: {
+      feature: 'partitions',
+      draw(choose) {
+        const [from, to] = choose.link();
+        return { kind: 'cut', from, to };
+      },
+    },
     rules: ({ from, to }) => [{ from, to, cut: true }],
   },
   /**
@@ -161,6 +194,10 @@ const KINDS = {
     words: (fault) => `${percent(fault.share)} of the messages ${between(fault)} lost`,
     did: (fault) => `${percent(fault.share)} of the messages ${between(fault)} get lost.`,
     undone: HEAL,
+    random: {
+      feature: 'bad links',
+      draw: (choose) => ({ kind: 'loss', share: RANDOM_LOSS, node: choose.node() }),
+    },
     rules: ({ share, node, other }, nodes) =>
       links(nodes, node, other).map((link) => ({ ...link, loss: share })),
   },
@@ -179,6 +216,10 @@ const KINDS = {
     words: (fault) => `messages ${between(fault)} delayed by ${Math.round(fault.ms)} ms`,
     did: (fault) => `Every message ${between(fault)} takes ${Math.round(fault.ms)} ms longer.`,
     undone: HEAL,
+    random: {
+      feature: 'bad links',
+      draw: (choose) => ({ kind: 'delay', ms: choose.delayMs(), node: choose.node() }),
+    },
     rules: ({ ms, node, other }, nodes) =>
       links(nodes, node, other).map((link) => ({ ...link, delayMs: ms })),
   },
@@ -186,6 +227,14 @@ const KINDS = {
 
 /** The arguments of each kind of fault in `dsc chaos`, and what the fault does. */
 export const FAULTS: Readonly<Record<FaultKind, { readonly args: string; readonly does: string }>> = KINDS;
+
+/** The kinds that can be drawn at random, in the order of the table, which decides what a seed draws. */
+export function randomFaultsOn(target: 'nodes' | 'links'): RandomFault[] {
+  return Object.values(KINDS).flatMap((definition) => {
+    const affects = 'rules' in definition ? 'links' : 'nodes';
+    return 'random' in definition && affects === target ? definition.random : [];
+  });
+}
 
 /** The definition of this fault's kind. */
 export function definitionOf(fault: Fault): Definition<Fault> {

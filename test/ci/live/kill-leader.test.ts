@@ -85,3 +85,20 @@ test("it waits for an election that's under way, but not for one without a major
   expect(exitCode).toBe(ExitCode.inconclusive);
   expect(JSON.parse(stderr).error.why).toContain('1 of 3');
 });
+
+test('dsc chaos runs a step of a scenario, with its roles', async () => {
+  const { run, dead } = await start(4, '--solution');
+  const said = async (step: string) => json(await run(`chaos ${step} --json`)).did;
+  const [, leader, follower] = /^The next reply from (\w+) to (\w+) for \/roof will/.exec(
+    await said('lose-reply leader follower /roof'),
+  )!;
+  const write = async () => (await run(`call ${follower} PUT /roof value=tiles`)).stdout;
+  expect(await write()).toContain('-> 504');
+  expect(await write()).toContain('-> 200');
+  expect(await said('kill leader')).toMatch(`${leader}, the leader of term`);
+  expect(await dead()).toEqual([leader]);
+  await said('restart all');
+  expect(await dead()).toEqual([]);
+  for (const step of ['power-cut', 'lose-reply node1 client'])
+    expect((await run(`chaos ${step}`)).stderr).toContain('only in a scenario');
+});

@@ -1,0 +1,68 @@
+/** Reads what follows `dsc chaos` as a step of a scenario. */
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { ROLES } from '../../scenario/scenario.ts';
+import { CLIENT, type Deed, parseWords } from '../../scenario/step.ts';
+import { LIVE_STEPS } from '../../scenario/usage.ts';
+import type { Stack } from '../../stack/stack.ts';
+import { CHAOS_USAGE } from './chaos-usage.ts';
+import { chooseVictim, findFollower, findLeader } from './choose-victim.ts';
+
+export interface ChaosStep {
+  step: Extract<Deed, { kind: 'fault' | 'lose-reply' | 'restart' | 'resume' | 'heal' }>;
+  /** If dsc has chosen the node to kill: a sentence that says which and why, and what to try next. */
+  choice?: { did: string; tryNow?: string };
+}
+
+const ROLE = new RegExp(String.raw`(?<![\w/-])(${ROLES.join('|')})(?![\w-])`, 'g');
+
+/**
+ * @param name the step's first word
+ * @throws UserError if there's no such step, if it needs a scenario, or if no node has the role that it names
+ */
+export async function readChaosStep(
+  stack: Stack,
+  lesson: Lesson,
+  name: string,
+  args: readonly string[],
+): Promise<ChaosStep> {
+  if (name === 'kill-leader' || (name === 'kill' && args.join() === 'leader')) {
+    const { node, ...choice } = await chooseVictim(stack, lesson);
+    return { step: { kind: 'fault', fault: { kind: 'kill', node } }, choice };
+  }
+  if (name === 'timeout' || name === 'power-cut') throw needsScenario(`Only virtual time has "${name}".`);
+  if (!Object.hasOwn(LIVE_STEPS, name)) throw unknownFault(name);
+  const words = lesson.withoutLeader ? args : await withNodesForRoles(args, stack, lesson);
+  const step = parseWords([name, ...words], { nodes: stack.services, people: [] }) as ChaosStep['step'];
+  if (step.kind === 'lose-reply' && step.to === CLIENT)
+    throw needsScenario("Your own requests don't go through the wire, so it can't lose their replies.");
+  return { step };
+}
+
+async function withNodesForRoles(args: readonly string[], stack: Stack, lesson: Lesson): Promise<string[]> {
+  const nodes = new Map<string, string>();
+  for (const role of new Set(args.join(' ').match(ROLE))) {
+    const node =
+      role === 'leader' ? (await findLeader(stack, lesson.number)).node : await findFollower(stack);
+    nodes.set(role, node);
+  }
+  return args.map((word) => word.replace(ROLE, (role) => nodes.get(role) ?? role));
+}
+
+function needsScenario(why: string): UserError {
+  return new UserError('That step works only in a scenario.', {
+    code: 'needs-scenario',
+    why,
+    fix: 'dsc scenario --help',
+    exitCode: ExitCode.usage,
+  });
+}
+
+function unknownFault(name: string): UserError {
+  return new UserError(`There's no fault called ${name}.`, {
+    code: 'unknown-fault',
+    why: `The faults are ${Object.keys(CHAOS_USAGE).join(', ')}.`,
+    fix: 'dsc chaos kill node2',
+    exitCode: ExitCode.usage,
+  });
+}
