@@ -149,7 +149,7 @@ function openBoxes(jobs: readonly Job[], grading: Grading): Promise<Boxes> {
   const { assignment, program, usesContainers, additions, report, warn, signal } = grading;
   if (!usesContainers) return processes(program, hasFile(jobs, '.py'), report);
   const needed = COMPILERS.filter((language) => hasFile(jobs, MANIFESTS[language]));
-  const compilers = !assignment.track.hasProvidedCode ? needed : [];
+  const compilers = assignment.track.hasProvidedCode ? [] : needed;
   return containers(program, { compilers, additions, report, warn, signal });
 }
 

@@ -42,7 +42,7 @@ export async function requireNoConflicts(target: SessionTarget): Promise<void> {
   const lessons = await loadLessons();
   const { shipped } = await readProgress(workspace);
   const exercises = lessons.flatMap((each) => exercisePaths(each, courseLanguages(languages)));
-  const systems = !track.hasProvidedCode ? [] : lessons.map(({ system }) => system);
+  const systems = track.hasProvidedCode ? lessons.map(({ system }) => system) : [];
   const others = systems.filter((system) => system !== lesson.system);
   const files = foldersOfNodes(target).flatMap((folder) => sourceFiles(folder, others));
   for (const file of [...files, composeFile]) {

@@ -124,9 +124,9 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
   if (!name || options.solution || options.seeds !== undefined) {
     throw new UserError('That only works for one of your functions, without --seeds and --solution.', {
       code: 'usage',
-      fix: !target.track.hasProvidedCode
-        ? `From scratch, dsc judges only whole nodes: dsc simulate ${target.lesson.number}`
-        : `dsc list ${target.lesson.number} shows the functions.`,
+      fix: target.track.hasProvidedCode
+        ? `dsc list ${target.lesson.number} shows the functions.`
+        : `From scratch, dsc judges only whole nodes: dsc simulate ${target.lesson.number}`,
       exitCode: ExitCode.usage,
     });
   }

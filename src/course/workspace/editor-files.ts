@@ -14,13 +14,13 @@ export async function editorFiles(track: Track, languages: readonly Language[]):
   const optional: Record<string, string> = {};
   if (languages.includes('typescript')) {
     Object.assign(manifest, await nodeDependencies());
-    const sources = !track.hasProvidedCode ? { exclude: ['backups'] } : { include: ['typescript'] };
+    const sources = track.hasProvidedCode ? { include: ['typescript'] } : { exclude: ['backups'] };
     optional['tsconfig.json'] = json({ ...TSCONFIG, ...sources });
   }
   if (languages.includes('python')) {
-    optional['pyproject.toml'] = !track.hasProvidedCode
-      ? pyproject().replace(/^.*"python"\]\n/gm, '')
-      : pyproject();
+    optional['pyproject.toml'] = track.hasProvidedCode
+      ? pyproject()
+      : pyproject().replace(/^.*"python"\]\n/gm, '');
   }
   if (track.hasExercises) {
     // These let VS Code debug `dsc verify --debug`.

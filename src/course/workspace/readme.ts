@@ -54,8 +54,8 @@ export function readme(track: Track, has: (name: string) => boolean): string {
     return present.length > 0 ? `| \`${present.join('`, `')}\` | ${purpose} |` : [];
   });
   const table = ['| where | what |', '| --- | --- |', ...rows].join('\n');
-  const parts = !track.hasProvidedCode
-    ? ['# My distributed systems, from scratch', NEXT_FROM_SCRATCH, table, BACKUPS]
-    : ['# My distributed systems course', table, BACKUPS, COMMANDS];
+  const parts = track.hasProvidedCode
+    ? ['# My distributed systems course', table, BACKUPS, COMMANDS]
+    : ['# My distributed systems, from scratch', NEXT_FROM_SCRATCH, table, BACKUPS];
   return `${parts.join('\n\n')}\n`;
 }

@@ -169,9 +169,9 @@ async function languagesIn(
   track: Track,
   added: readonly AnyLanguage[] = [],
 ): Promise<Language[]> {
-  const present = !track.hasProvidedCode
-    ? (await loadLessons()).map(({ system }) => programLanguage(workspace, system))
-    : LANGUAGES.filter((language) => existsSync(codeFolder(workspace, language)));
+  const present = track.hasProvidedCode
+    ? LANGUAGES.filter((language) => existsSync(codeFolder(workspace, language)))
+    : (await loadLessons()).map(({ system }) => programLanguage(workspace, system));
   const all = [...present, ...added];
   // A program that dsc doesn't recognize might still run on Node, and import our packages.
   if (all.includes('other')) all.push('typescript');
