@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
-import { UNDECIDED } from '../shared/repeat-until.ts';
+import { UNAVAILABLE } from '../shared/repeat-until.ts';
 import { padded, timeoutOf } from '../shared/swarm.ts';
 import { headersOf, KeyValues, type Numbered, pathOf } from './key-values.ts';
 
@@ -77,7 +77,7 @@ export class StoreModel {
     const timeoutMs = timeoutOf(this.#trial, IMPATIENCE_MS);
     const options = { timeoutMs, ...(raw && { raw }), ...(numbered && { headers: headersOf(numbered) }) };
     const { response } = await this.#trial.node(node).try(method, pathOf(key), undefined, options);
-    if (!response || UNDECIDED.includes(response.status)) return false;
+    if (!response || UNAVAILABLE.includes(response.status)) return false;
     this.#expect(this.#pending, response, node);
     const { version } = response.body;
     if (writes) this.#version = version;

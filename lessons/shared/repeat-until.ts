@@ -2,7 +2,7 @@ import type { NodeResponse, Trial, Waiting } from '../../src/verify/authoring.ts
 import { brief } from './brief.ts';
 
 /** Responses that say nothing about the key: the request had no effect (503), or may have had one (504). */
-export const UNDECIDED = [503, 504];
+export const UNAVAILABLE = [503, 504];
 
 /**
  * Repeats a request until it gets the response that was promised. If it never does, the last response is the
@@ -49,7 +49,7 @@ export function decided(
     `${what} gets a ${[statuses].flat().join(' or ')}`,
     send,
     (response) => {
-      if (UNDECIDED.includes(response.status)) return false;
+      if (UNAVAILABLE.includes(response.status)) return false;
       trial.expectStatus(response, statuses, what);
       return true;
     },

@@ -1,6 +1,6 @@
 import type { CallOptions, NodeResponse, Trial } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
-import { decided, UNDECIDED } from './repeat-until.ts';
+import { decided, UNAVAILABLE } from './repeat-until.ts';
 
 /** The checker as a client of a key-value store on several nodes. `Options` are the options of a request. */
 export abstract class StoreClient<Options> {
@@ -70,7 +70,7 @@ export abstract class StoreClient<Options> {
   ): Promise<NodeResponse> {
     const response = await this.get(node, key, options);
     const { status, body } = response;
-    this.trial.expect(UNDECIDED.includes(status) || (status === 200 && body?.value === value), {
+    this.trial.expect(UNAVAILABLE.includes(status) || (status === 200 && body?.value === value), {
       expected: `${this.describe('GET', node, key, options)} (${why}) returns ${JSON.stringify(value)}, or 503 or 504, and nothing older`,
       seen: `${status} ${brief(body)}`,
       damage: `${key} = ${brief(value)} was acknowledged, but ${node} still returns ${brief(body?.value ?? status)}`,

@@ -90,7 +90,7 @@ export async function gradeClass(
 
   const jobs: Job[] = [];
   for (const { name, lmsId, place, fingerprint, submission } of open) {
-    const row = { name, lmsId, place, fingerprint, ...withoutPoints('no-verdict', UNFINISHED) };
+    const row = { name, lmsId, place, fingerprint, ...withoutPoints('inconclusive', UNFINISHED) };
     rows.set(labelOf(row), row);
     if (submission instanceof Error) row.notes = [submission.message];
     else jobs.push({ submission, row });

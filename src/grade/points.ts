@@ -6,10 +6,10 @@ export interface Grade {
   /**
    * Only `graded` has points.
    * - `busy`: the machine was too slow for a verdict.
-   * - `no-verdict`: dsc didn't find or understand the work, or couldn't decide.
+   * - `inconclusive`: dsc didn't find or understand the work, or couldn't decide.
    * - `forged`: the submission has tampered with its judge.
    */
-  status: 'graded' | 'busy' | 'no-verdict' | 'forged';
+  status: 'graded' | 'busy' | 'inconclusive' | 'forged';
   /** By the ids of the rubric. Empty unless it's graded. */
   outcomes: Record<string, Credit>;
   /** Why points were lost, for the learner, by the same ids. */

@@ -127,11 +127,11 @@ function csv({ rubric, submissions }: Grades): string {
 function junit({ rubric, submissions }: Grades): string {
   const suites = submissions.flatMap((grade) => {
     const name = escapeXml(labelOf(grade));
-    const tags = { kept: undefined, broken: 'failure', 'no-verdict': 'error', 'not-judged': 'skipped' };
+    const tags = { kept: undefined, broken: 'failure', inconclusive: 'error', 'not-judged': 'skipped' };
     const cases = [
       ...rubric.map(({ id, promise }) => ({
         id,
-        tag: tags[grade.outcomes[id] ?? 'no-verdict'],
+        tag: tags[grade.outcomes[id] ?? 'inconclusive'],
         message: promise,
       })),
       {

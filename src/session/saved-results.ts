@@ -66,7 +66,7 @@ export async function keepResults(
   for (const result of results.toReversed()) {
     if (nudgeOf(result)) hints[subjectOf(result)] = result.hints;
   }
-  const first = firstToExplain(results.filter(({ outcome }) => outcome.kind !== 'undecided'));
+  const first = firstToExplain(results.filter(({ outcome }) => outcome.kind !== 'inconclusive'));
   const kept: Results = {
     session,
     sessions: { ...sessions, [session]: standings },

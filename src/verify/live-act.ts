@@ -9,7 +9,7 @@ import type { VerifyResult } from './result.ts';
 import { type Judge, type Judgment, judgeInOrder, type Run, type RunOptions } from './run.ts';
 import { deepSeed, trySeeds } from './seeds.ts';
 import { attemptCheck } from './trial/attempt.ts';
-import { CheckEnded, Inconclusive, PromiseBroken } from './trial/endings.ts';
+import { CheckEnded, CheckInconclusive, PromiseBroken } from './trial/endings.ts';
 import { PORT_TAKEN } from './trial/other-causes.ts';
 import { MeasuredPatience, VIRTUAL_PATIENCE } from './trial/patience.ts';
 
@@ -92,7 +92,7 @@ async function runCheck(check: Check, run: Run): Promise<Judgment> {
     const attempt = await attemptCheck(check, attempts === 1 ? run : { ...run, keepsNodes: false });
     const { outcome } = attempt;
     const mightChange =
-      outcome.kind === 'undecided' && (outcome.cause === 'situation' || outcome.code === PORT_TAKEN);
+      outcome.kind === 'inconclusive' && (outcome.cause === 'situation' || outcome.code === PORT_TAKEN);
     if (mightChange && attempts < MAX_ATTEMPTS) continue;
     return { ...attempt, ms: performance.now() - began, attempts };
   }
@@ -101,7 +101,7 @@ async function runCheck(check: Check, run: Run): Promise<Judgment> {
 /** A check can be over while one of its calls is still waiting. The result of that call no longer matters. */
 function forgetLateVerdict(reason: unknown): void {
   if (reason instanceof DOMException) return; // Interrupted, or the check's deadline.
-  const decided = [CheckEnded, PromiseBroken, Inconclusive, NodeDidNotStart];
+  const decided = [CheckEnded, PromiseBroken, CheckInconclusive, NodeDidNotStart];
   if (decided.some((kind) => reason instanceof kind)) return;
   throw reason;
 }

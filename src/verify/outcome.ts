@@ -12,7 +12,7 @@ export type Outcome =
   | NotStarted
   | WrongFunction
   | BrokenPromise
-  | Undecided
+  | Inconclusive
   | NotJudged;
 
 /** The outcomes that prove a mistake in the learner's code. */
@@ -85,8 +85,8 @@ export interface BrokenPromise extends Mismatch {
 }
 
 /** The check ran, but it says nothing about the code. */
-export interface Undecided {
-  kind: 'undecided';
+export interface Inconclusive {
+  kind: 'inconclusive';
   /** `situation`: what the check needs never happened. `machine`: this computer or its container engine got in the way. */
   cause: 'situation' | 'machine';
   why: string;
@@ -181,7 +181,7 @@ export function standingOf(outcome: Outcome): Standing {
     case 'wrong-function':
     case 'broken':
       return 'fail';
-    case 'undecided':
+    case 'inconclusive':
       return outcome.cause === 'machine' ? 'environment' : 'inconclusive';
     case 'not-judged':
       return outcome.reason === 'not-reached' ? 'not-reached' : 'not-judged';

@@ -9,7 +9,7 @@ import type { IncidentReport } from './scenario/scenario-plan.ts';
 export interface CheckResult extends Property {
   outcome: Outcome;
   ms: number;
-  /** More than 1 if the first attempt was undecided. */
+  /** More than 1 if the first attempt was inconclusive. */
   attempts: number;
 }
 
@@ -71,13 +71,13 @@ export function overallVerdict(results: readonly Pick<CheckResult, 'outcome'>[])
   return worstFirst.find((verdict) => verdicts.includes(verdict)) ?? 'inconclusive';
 }
 
-/** The result that a report is about: a failure or a stage to build, or else the next function to write, or else an undecided one. */
+/** The result that a report is about: a failure or a stage to build, or else the next function to write, or else an inconclusive one. */
 export function firstToExplain<Result extends Pick<CheckResult, 'outcome'>>(
   results: readonly Result[],
 ): Result | undefined {
   const rank = ({ outcome }: Result) => {
     if (outcome.kind === 'to-write') return outcome.order;
-    return outcome.kind === 'undecided' ? Number.MAX_SAFE_INTEGER : -1;
+    return outcome.kind === 'inconclusive' ? Number.MAX_SAFE_INTEGER : -1;
   };
   const problems = results.filter(({ outcome }) => isProblem(outcome));
   return problems.sort((one, other) => rank(one) - rank(other))[0];

@@ -178,7 +178,7 @@ function endsRun({ id, outcome }: CheckResult, { checks, all }: RunOptions): boo
     case 'not-started':
       // If the nodes started for the first check, only this check's services or settings might be affected.
       return !all || position <= 0;
-    case 'undecided':
+    case 'inconclusive':
       return !all || cause.cause === 'machine';
     case 'wrong-function':
     case 'broken':

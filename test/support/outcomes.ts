@@ -2,10 +2,10 @@ import { expect } from 'vitest';
 import type { Property } from '../../src/verify/check.ts';
 import type {
   BrokenPromise,
+  Inconclusive,
   Kept,
   NotStarted,
   Outcome,
-  Undecided,
   WrongFunction,
 } from '../../src/verify/outcome.ts';
 import type { VerifyResult } from '../../src/verify/result.ts';
@@ -53,8 +53,8 @@ export const NOT_STARTED: NotStarted = {
   nodes: [{ node: 'node1', what: 'exited at once' }],
 };
 
-export const TOO_BUSY: Undecided = {
-  kind: 'undecided',
+export const TOO_BUSY: Inconclusive = {
+  kind: 'inconclusive',
   cause: 'machine',
   why: 'This machine is too busy.',
   next: 'Close some programs.',

@@ -1,7 +1,7 @@
 import type { Trial } from '../../../src/verify/authoring.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 import { BEGINNING } from '../../shared/position.ts';
-import { UNDECIDED } from '../../shared/repeat-until.ts';
+import { UNAVAILABLE } from '../../shared/repeat-until.ts';
 import { step } from '../../shared/stages.ts';
 import { Followers } from '../../store/followers.ts';
 import { KeyValues, pathOf } from '../../store/key-values.ts';
@@ -31,7 +31,7 @@ export const check = step({
     if (response)
       trial.expectStatus(
         response,
-        UNDECIDED,
+        UNAVAILABLE,
         `a read at ${SUBJECT}, whose first entry no follower has confirmed,`,
       );
     released.resolve();

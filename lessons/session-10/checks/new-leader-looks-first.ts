@@ -5,7 +5,7 @@ import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 import { BEGINNING } from '../../shared/position.ts';
-import { UNDECIDED } from '../../shared/repeat-until.ts';
+import { UNAVAILABLE } from '../../shared/repeat-until.ts';
 
 const REFUSES_AFTER_MS = 30;
 /** Long enough for a read to arrive. */
@@ -45,7 +45,7 @@ export const check: Check = {
       const timeoutMs = trial.patience(ms);
       const { response } = await trial.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs });
       const { status, body } = response ?? {};
-      const isStale = response && !UNDECIDED.includes(response.status) && body?.value !== 'acknowledged';
+      const isStale = response && !UNAVAILABLE.includes(response.status) && body?.value !== 'acknowledged';
       trial.expect(!isStale, {
         expected: `${SUBJECT}, which leads ${when}, returns "acknowledged" for a read, or no value`,
         seen: `${status} ${JSON.stringify(body)}`,

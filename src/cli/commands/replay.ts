@@ -136,7 +136,7 @@ function outcomeLines(outcome: Outcome, context: Context): string[] {
         ...block('Timeline', fittedTimeline(outcome.timeline, Infinity, context), context),
         ...block('The nodes printed', outcome.output, context),
       ];
-    case 'undecided':
+    case 'inconclusive':
       return [row('Why', outcome.why, context), row('Next', outcome.next, context)];
   }
 }

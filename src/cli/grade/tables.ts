@@ -55,6 +55,6 @@ export function tables({ rubric, submissions }: Grades, { paint, width }: Page):
     titled(renderTable([['For', 'Points', 'Earned by', 'Lost by'], ...items])),
     titled(renderTable([['Submission', 'Points', 'Status', 'First loss'], ...people])),
     titled(['Notes', ...notesFor('graded')]),
-    titled(['For you to review', ...notesFor('no-verdict', 'forged')]),
+    titled(['For you to review', ...notesFor('inconclusive', 'forged')]),
   );
 }

@@ -122,7 +122,7 @@ function activityKeys(state: LoopState): Key[] {
 function hintKeys(state: LoopState, { snapshot }: Judged, check: CheckResult): Key[] {
   const { kind } = causeOf(check.outcome);
   const content = state.view.page?.content;
-  if (kind === 'not-started' || kind === 'undecided' || content?.name === 'solution') return [];
+  if (kind === 'not-started' || kind === 'inconclusive' || content?.name === 'solution') return [];
   const id = subjectOf(check);
   const takeHint = (): Effect[] => [...openPage(state, { name: 'hint' }), { type: 'take-hint', id }];
   if (content?.name !== 'hint') return [{ name: 'h', does: 'hint', press: takeHint }];

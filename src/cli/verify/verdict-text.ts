@@ -1,15 +1,15 @@
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { Outcome, ToWrite, Undecided } from '../../verify/outcome.ts';
+import type { Inconclusive, Outcome, ToWrite } from '../../verify/outcome.ts';
 import { blameOf, causeOf, damageCulpritOf, isFailure, standingOf, verdictOf } from '../../verify/outcome.ts';
 import {
   countWords,
+  inconclusiveWords,
   keptTitle,
   missingActWords,
   outcomeWords,
   STANDINGS,
   survivedFacts,
-  undecidedWords,
   unjudgedWords,
   unseenWords,
 } from '../../verify/report/wording.ts';
@@ -155,14 +155,14 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
     case 'broken':
       if (stage) return failedStage({ ...check, stage }, outcome, stageFooter, room, options);
       return [...brokenPromise(check.promise, outcome, roomAbove(footer), options), ...footer];
-    case 'undecided':
-      return undecided(check, outcome, result, options);
+    case 'inconclusive':
+      return inconclusive(check, outcome, result, options);
   }
 }
 
 /** Whether the other promises don't matter yet, because this is the learner's current stage, or no node started. */
 function standsAlone({ stage, outcome }: CheckResult): boolean {
-  return outcome.kind === 'not-started' || (stage !== undefined && outcome.kind !== 'undecided');
+  return outcome.kind === 'not-started' || (stage !== undefined && outcome.kind !== 'inconclusive');
 }
 
 /** Says how many promises are still waiting, and sets the explanation apart. */
@@ -259,9 +259,9 @@ function hintRow(check: CheckResult, options: SummaryOptions): string[] {
   return [row('Hint', inline(nudge, paint) + more, options)];
 }
 
-function undecided(
+function inconclusive(
   { promise }: CheckResult,
-  outcome: Undecided,
+  outcome: Inconclusive,
   result: VerifyResult,
   page: SummaryOptions,
 ): string[] {
@@ -270,7 +270,7 @@ function undecided(
   return [
     paint.yellow.bold(paragraph(`${mark} `, inline(promise, paint), width)),
     '',
-    paragraph('', undecidedWords(outcome), width),
+    paragraph('', inconclusiveWords(outcome), width),
     row('Why', outcome.why, page),
     row('Next', outcome.next, page),
     row('Again', sameQuestion(result, page.again ?? page.command, page), page),

@@ -95,7 +95,7 @@ export async function judgeAct(request: ActRequest, box: Box, explain: Explain):
     harmless: 'broken',
     unfair: 'broken',
     'too-long': 'broken',
-    unfinished: 'no-verdict',
+    unfinished: 'inconclusive',
   } as const;
   return allAre(credits[found.kind], ids, describeReproduction(found, incident));
 }
@@ -140,10 +140,10 @@ async function judgeSuite(
   if (patched?.ok === false && !failsToLoad) {
     const { id, file } = patched.missing;
     const notSwapped = `${id} in ${exerciseFile(file, language!)}`;
-    return { ...allAre('no-verdict', ids, ''), notSwapped };
+    return { ...allAre('inconclusive', ids, ''), notSwapped };
   }
   for (const outcome of outcomes) {
-    if (act === 'virtual' && outcome.kind === 'undecided' && outcome.cause === 'machine')
+    if (act === 'virtual' && outcome.kind === 'inconclusive' && outcome.cause === 'machine')
       throw new Error(outcome.why);
   }
   const credits = creditAll(result.results);
@@ -181,7 +181,7 @@ function creditAll(results: readonly CheckResult[]): Map<string, Credit> {
   const credits = results.map(({ outcome }) => creditFor(outcome));
   const creditAt = (index: number): Credit => {
     const followsFailure = credits.slice(0, index).includes('broken') && !standings.includes('environment');
-    return credits[index] === 'no-verdict' && followsFailure ? 'broken' : credits[index]!;
+    return credits[index] === 'inconclusive' && followsFailure ? 'broken' : credits[index]!;
   };
   return new Map(results.map(({ id }, index) => [id, creditAt(index)]));
 }

@@ -32,10 +32,10 @@ export function trackOfProgram({ language, incident }: Program): Track {
   return language ? GUIDED : FROM_SCRATCH;
 }
 
-const CREDITS = ['kept', 'broken', 'no-verdict', 'not-judged'] as const;
+const CREDITS = ['kept', 'broken', 'inconclusive', 'not-judged'] as const;
 
 /**
- * What an outcome means for a grade. `no-verdict` is worth another try, and then needs a person. `not-judged` can't be
+ * What an outcome means for a grade. `inconclusive` is worth another try, and then needs a person. `not-judged` can't be
  * judged this way at all, so it's neither kept nor broken.
  */
 export type Credit = (typeof CREDITS)[number];
@@ -50,10 +50,10 @@ export function creditFor(outcome: Outcome): Credit {
     case 'wrong-function':
     case 'broken':
       return 'broken';
-    case 'undecided':
-      return 'no-verdict';
+    case 'inconclusive':
+      return 'inconclusive';
     case 'not-judged':
-      return outcome.reason === 'not-reached' ? 'no-verdict' : 'not-judged';
+      return outcome.reason === 'not-reached' ? 'inconclusive' : 'not-judged';
   }
 }
 

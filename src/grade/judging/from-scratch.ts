@@ -4,12 +4,12 @@ import { canBeLive } from '../../verify/decide.ts';
 import type { ActReport, Program } from '../boxes/protocol.ts';
 import type { Grade } from '../points.ts';
 import { aFew } from '../uploads/copy.ts';
-import { hasBroken, idsWith, incomplete, type Judge, NoVerdict, requireVerdicts } from './judge.ts';
+import { GradeInconclusive, hasBroken, idsWith, incomplete, type Judge, requireVerdicts } from './judge.ts';
 
 const UNFINISHED =
   "Two tries didn't show that your program passes this stage. Finish the stages that fail first.";
 
-/** @throws NoVerdict */
+/** @throws GradeInconclusive */
 export async function gradeFromScratch(
   program: Program,
   stages: readonly Check[],
@@ -44,13 +44,13 @@ export async function gradeFromScratch(
   const contradicted = claimed.filter((id) => live.outcomes[id] === 'broken');
   // That's what a forgery looks like, but so does a program that can't start in the grader's box.
   if (contradicted.length > claimed.length / 2) {
-    throw new NoVerdict(
+    throw new GradeInconclusive(
       `Live nodes break ${contradicted.length} of the ${claimed.length} stages that pass in virtual time. Read the code.`,
     );
   }
   if (contradicted.length > 0) {
     const note = `Only live nodes break ${aFew(contradicted)}.`;
-    if (judge.wasBusy) throw new NoVerdict(note);
+    if (judge.wasBusy) throw new GradeInconclusive(note);
     notes.push(note);
   }
   for (const [id, credit] of Object.entries(live.outcomes))
@@ -79,7 +79,7 @@ function unfinishedStages(
   const firstFailure = ids.findIndex((id) => outcomes[id] === 'broken');
   if (firstFailure < 0) return [];
   return ids.filter(
-    (id, index) => outcomes[id] === 'no-verdict' && (index > firstFailure || !claimed.includes(id)),
+    (id, index) => outcomes[id] === 'inconclusive' && (index > firstFailure || !claimed.includes(id)),
   );
 }
 

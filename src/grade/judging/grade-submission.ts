@@ -5,7 +5,7 @@ import { type Copy, placesOf } from '../uploads/copy.ts';
 import type { Submission } from '../uploads/submission.ts';
 import { gradeFromScratch } from './from-scratch.ts';
 import { gradeGuided } from './guided.ts';
-import { Judge, NoVerdict, type RunAct } from './judge.ts';
+import { GradeInconclusive, Judge, type RunAct } from './judge.ts';
 import { gradeOnCall } from './on-call.ts';
 
 export interface Grader {
@@ -26,7 +26,7 @@ export async function gradeSubmission({ copies, notes }: Submission, grader: Gra
 
   if (copy.doubts.length > 0 && itemsWith('broken', grade, rubric).length > 0) {
     const rest = `The rest earns ${pointsOf(grade, rubric)} of ${outOf(grade, rubric)} points.`;
-    return { ...withoutPoints('no-verdict', ...copy.doubts, rest), reasons: grade.reasons };
+    return { ...withoutPoints('inconclusive', ...copy.doubts, rest), reasons: grade.reasons };
   }
   const all = [...grade.notes, ...notes, ...copy.notes];
   const others = copies.filter((each) => each !== copy);
@@ -50,8 +50,8 @@ async function gradeCopy(copy: Copy, { assignment, rubric, run, isBusy }: Grader
     const stages = assignment.checks.filter((check) => rubric.some(({ id }) => id === check.id));
     return await gradeFromScratch(copy.program, stages, judge);
   } catch (error) {
-    if (!(error instanceof NoVerdict)) throw error;
-    if (!judge.wasBusy) return withoutPoints('no-verdict', error.message);
+    if (!(error instanceof GradeInconclusive)) throw error;
+    if (!judge.wasBusy) return withoutPoints('inconclusive', error.message);
     return withoutPoints('busy', 'The machine was busy, so this has to be graded again.', error.message);
   }
 }

@@ -5,7 +5,15 @@ import type { ActReport, Program } from '../boxes/protocol.ts';
 import { type Grade, withoutPoints } from '../points.ts';
 import { WHOLE_SYSTEM } from '../rubric.ts';
 import { aFew, type Copy } from '../uploads/copy.ts';
-import { hasBroken, idsWith, incomplete, type Judge, keepsAll, NoVerdict, requireVerdicts } from './judge.ts';
+import {
+  GradeInconclusive,
+  hasBroken,
+  idsWith,
+  incomplete,
+  type Judge,
+  keepsAll,
+  requireVerdicts,
+} from './judge.ts';
 import { withOnly, withPlantedError } from './mixtures.ts';
 
 const NEEDS_ALL = 'These points need all of the functions to work.';
@@ -13,7 +21,7 @@ const NEEDS_ALL = 'These points need all of the functions to work.';
 /** What virtual time says about each item of the rubric. */
 export type Claims = Pick<Grade, 'outcomes' | 'reasons'> & Pick<ActReport, 'missingImport'>;
 
-/** @throws NoVerdict */
+/** @throws GradeInconclusive */
 export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Judge): Promise<Grade> {
   const { program, asHandedIn } = copy;
   const claims = await findClaims(program, assignment, judge);
@@ -22,7 +30,7 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
     if (idsWith('kept', withTheirFiles).some((id) => claims.outcomes[id] !== 'kept')) {
       const note = `It loses points only because dsc restored our version of ${aFew(asHandedIn.changed)}.`;
       return withoutPoints(
-        'no-verdict',
+        'inconclusive',
         note,
         "If that change is fine, move it to one of this session's files, and grade again.",
       );
@@ -33,7 +41,7 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
   const unjudged = idsWith('not-judged', claims);
   if (unjudged.length > 0) {
     const note = `dsc can't judge ${aFew(unjudged)}, because a function was moved or can't be simulated.`;
-    return { ...withoutPoints('no-verdict', note), reasons: claims.reasons };
+    return { ...withoutPoints('inconclusive', note), reasons: claims.reasons };
   }
   requireVerdicts(claims);
 
@@ -48,12 +56,12 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
   return claimed.length === 0 ? grade : confirmLive(grade, claimed, program, assignment, judge);
 }
 
-/** Judges each function, and if they all work, the whole system. @throws NoVerdict */
+/** Judges each function, and if they all work, the whole system. @throws GradeInconclusive */
 export async function findClaims(program: Program, assignment: Assignment, judge: Judge): Promise<Claims> {
   const names = assignment.tasks.map(({ name }) => name);
   const claims: Claims = { outcomes: {}, reasons: {} };
   const record = (id: string, report: ActReport) => {
-    const worstFirst = ['broken', 'not-judged', 'no-verdict'] as const;
+    const worstFirst = ['broken', 'not-judged', 'inconclusive'] as const;
     claims.outcomes[id] = worstFirst.find((credit) => idsWith(credit, report).length > 0) ?? 'kept';
     if (keepsAll(report)) return;
     claims.reasons[id] = report.feedback;
@@ -85,7 +93,7 @@ async function judgeFunctions(names: string[], program: Program, assignment: Ass
     coupled,
   );
   if (group.hasCrashed) {
-    throw new NoVerdict(
+    throw new GradeInconclusive(
       `Our functions don't fit into its files, so dsc can't confirm ${aFew(coupled)}. Was a field or a helper renamed?`,
     );
   }
@@ -111,7 +119,7 @@ async function confirmLive(
   if (!hasBroken(live)) return grade;
 
   const broken = idsWith('broken', live);
-  if (judge.wasBusy) throw new NoVerdict(`Live nodes break ${aFew(broken)}.`);
+  if (judge.wasBusy) throw new GradeInconclusive(`Live nodes break ${aFew(broken)}.`);
   const lost = new Map<string, string>();
   for (const name of claimed) {
     const alone = await withOnly([name], program, assignment);
@@ -120,7 +128,7 @@ async function confirmLive(
     if (!hasBroken(report)) continue;
     const control = await judge.live({ ...alone, ours: [...(alone.ours ?? []), name] }, broken);
     if (!keepsAll(control)) {
-      throw new NoVerdict(
+      throw new GradeInconclusive(
         `Live nodes break ${aFew(broken)}, even with our functions in the learner's files. Read the code around ${name}.`,
       );
     }

@@ -11,7 +11,7 @@ export const SEEDS = [1, 1001] as const;
 export type RunAct = (request: Omit<ActRequest, 'session'>) => Promise<ActReport | string>;
 
 /** The acts didn't decide, which a busy machine could explain. The message is a note for the instructor. */
-export class NoVerdict extends Error {}
+export class GradeInconclusive extends Error {}
 
 export class Judge {
   /** Whether the machine was overloaded during an act that went wrong. */
@@ -29,7 +29,7 @@ export class Judge {
     };
   }
 
-  /** Runs an act, and repeats it only if its box crashes. @throws NoVerdict after the second crash, or if a function can't be replaced */
+  /** Runs an act, and repeats it only if its box crashes. @throws GradeInconclusive after the second crash, or if a function can't be replaced */
   async once(
     act: ActRequest['act'],
     program: Program,
@@ -40,35 +40,35 @@ export class Judge {
     const request = { ...program, act, ids, seed };
     const first = await this.#run(request);
     const report = typeof first === 'string' ? await this.#run(request) : first;
-    if (typeof report === 'string') throw new NoVerdict(report);
+    if (typeof report === 'string') throw new GradeInconclusive(report);
     if (report.notSwapped) {
-      throw new NoVerdict(
+      throw new GradeInconclusive(
         `dsc didn't find ${report.notSwapped}, so it can't judge the other functions with our version of it. Put it back there, under that name.`,
       );
     }
     return report;
   }
 
-  /** The submission runs inside this judge, so the report is only a claim. @throws NoVerdict */
+  /** The submission runs inside this judge, so the report is only a claim. @throws GradeInconclusive */
   async inVirtualTime(program: Program, ids: string[]): Promise<ActReport> {
     const first = await this.once('virtual', program, ids);
-    const second = await this.once('virtual', program, idsWith('no-verdict', first), SEEDS[1]);
+    const second = await this.once('virtual', program, idsWith('inconclusive', first), SEEDS[1]);
     const explained = hasBroken(second) && !hasBroken(first) ? second : first;
     return { ...explained, outcomes: { ...first.outcomes, ...second.outcomes } };
   }
 
   /**
    * The machine can disturb live nodes, so a promise is broken only if it breaks twice. If it breaks once, it has no verdict.
-   * @throws NoVerdict
+   * @throws GradeInconclusive
    */
   async live(program: Program, ids: string[]): Promise<ActReport> {
     const first = await this.once('live', program, ids);
-    const again = [...idsWith('broken', first), ...idsWith('no-verdict', first)];
+    const again = [...idsWith('broken', first), ...idsWith('inconclusive', first)];
     const second = await this.once('live', program, again);
     const outcomes = { ...first.outcomes, ...second.outcomes };
     for (const id of again) {
       const failures = [first, second].filter((report) => report.outcomes[id] === 'broken');
-      if (failures.length === 1) outcomes[id] = 'no-verdict';
+      if (failures.length === 1) outcomes[id] = 'inconclusive';
     }
     return { ...second, outcomes };
   }
@@ -88,16 +88,16 @@ export function keepsAll({ outcomes }: Outcomes): boolean {
   return Object.values(outcomes).every((credit) => credit === 'kept');
 }
 
-/** @throws NoVerdict if any promise has none */
+/** @throws GradeInconclusive if any promise has none */
 export function requireVerdicts(report: Outcomes): void {
-  const open = idsWith('no-verdict', report);
-  if (open.length > 0) throw new NoVerdict(`Two tries didn't decide ${aFew(open)}.`);
+  const open = idsWith('inconclusive', report);
+  if (open.length > 0) throw new GradeInconclusive(`Two tries didn't decide ${aFew(open)}.`);
 }
 
 /** The grade of code that needs a file or a package that the grader doesn't have. @param error what its runtime said */
 export function incomplete(error: string): Grade {
   return withoutPoints(
-    'no-verdict',
+    'inconclusive',
     `It imports something that dsc didn't find, so a file or a package might be missing (${error}).`,
   );
 }

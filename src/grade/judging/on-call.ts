@@ -5,9 +5,9 @@ import { checksOfFix, OUR_SCENARIO, planFor, REPRODUCED } from '../../verify/on-
 import type { Program } from '../boxes/protocol.ts';
 import type { Grade } from '../points.ts';
 import { FIXED } from '../rubric.ts';
-import { hasBroken, incomplete, type Judge, keepsAll, NoVerdict, requireVerdicts } from './judge.ts';
+import { GradeInconclusive, hasBroken, incomplete, type Judge, keepsAll, requireVerdicts } from './judge.ts';
 
-/** @throws NoVerdict */
+/** @throws GradeInconclusive */
 export async function gradeOnCall(program: Program, judge: Judge): Promise<Grade> {
   const incident = await loadIncident(program.incident!);
   const withFiles = (keeps: (path: string) => boolean) => ({
@@ -36,9 +36,9 @@ export async function gradeOnCall(program: Program, judge: Judge): Promise<Grade
       live.map(({ id }) => id),
     );
     requireVerdicts(report);
-    if (hasBroken(report) && judge.wasBusy) throw new NoVerdict('The fix fails only on live nodes.');
+    if (hasBroken(report) && judge.wasBusy) throw new GradeInconclusive('The fix fails only on live nodes.');
   } else if (!hasBroken(report)) {
-    throw new NoVerdict("Virtual time can't judge the fix.");
+    throw new GradeInconclusive("Virtual time can't judge the fix.");
   }
 
   const grade: Grade = { status: 'graded', outcomes: {}, reasons: {}, notes: [] };

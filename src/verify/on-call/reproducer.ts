@@ -144,5 +144,5 @@ export function faultsOfPlan({ source, nodes }: ScenarioPlan, { lesson }: Loaded
 }
 
 function whyUnfinished({ outcome }: JobResult): Reproduction['kind'] {
-  return outcome.kind === 'undecided' && outcome.cause === 'situation' ? 'too-long' : 'unfinished';
+  return outcome.kind === 'inconclusive' && outcome.cause === 'situation' ? 'too-long' : 'unfinished';
 }

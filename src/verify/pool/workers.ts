@@ -1,5 +1,5 @@
 import type { Unsimulated } from '../../simulator/index.ts';
-import type { Undecided } from '../outcome.ts';
+import type { Inconclusive } from '../outcome.ts';
 import {
   type Endless,
   type FromWorker,
@@ -213,8 +213,8 @@ const CODE = 'A node';
 const TOO_SLOW = 'a computation that takes seconds';
 
 /** A browser can measure only real time, so it can't tell slow code from a slow device. */
-const DEVICE_TOO_SLOW: Undecided = {
-  kind: 'undecided',
+const DEVICE_TOO_SLOW: Inconclusive = {
+  kind: 'inconclusive',
   cause: 'machine',
   why: 'The check took too long. This device might be slow or busy.',
   next: 'Close other tabs, keep this one in front, and verify again. If it keeps happening, look for a long computation in your code.',

@@ -34,7 +34,7 @@ function junitTag(outcome: Outcome): 'passed' | 'failure' | 'error' | 'skipped' 
     case 'wrong-function':
     case 'broken':
       return 'failure';
-    case 'undecided':
+    case 'inconclusive':
       return 'error';
     case 'not-judged':
       return isNotJudged(outcome, 'not-simulated', 'not-callable') ? 'error' : 'skipped';

@@ -1,7 +1,7 @@
 /** The sentences of a verdict, which the terminal and the page each lay out in their own way. */
 
 import { drawHistory } from '../linearizability/draw.ts';
-import type { Mismatch, Outcome, Standing, StoryEvent, Undecided } from '../outcome.ts';
+import type { Inconclusive, Mismatch, Outcome, Standing, StoryEvent } from '../outcome.ts';
 import { causeOf, standingOf } from '../outcome.ts';
 import { type CheckResult, factsOf, notJudgedIn, type VerifyResult } from '../result.ts';
 import type { Timeline } from './timeline.ts';
@@ -78,7 +78,7 @@ export function sameProblemWords(nodes: readonly string[]): string {
 }
 
 /** For a promise that was neither kept nor broken. */
-export function undecidedWords({ cause }: Undecided): string {
+export function inconclusiveWords({ cause }: Inconclusive): string {
   return cause === 'machine'
     ? "This machine got in the way, so dsc can't tell whether your code keeps this promise."
     : "dsc couldn't tell whether your code keeps this promise.";
@@ -155,7 +155,7 @@ export function outcomeWords(outcome: Outcome): string[] {
     case 'wrong-function':
     case 'broken':
       return [`Expected: ${outcome.expected}`, `Seen: ${outcome.seen}`];
-    case 'undecided':
+    case 'inconclusive':
     case 'not-judged':
       return outcome.next ? [outcome.why, outcome.next] : [outcome.why];
   }

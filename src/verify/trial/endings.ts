@@ -16,12 +16,12 @@ export class PromiseBroken extends Error {
 export class TooLate extends PromiseBroken {}
 
 /** Thrown inside a check if the situation it needs never arose. */
-export class Inconclusive extends Error {
+export class CheckInconclusive extends Error {
   readonly next: string;
 
   constructor(why: string, next: string) {
     super(why);
-    this.name = 'Inconclusive';
+    this.name = 'CheckInconclusive';
     this.next = next;
   }
 }

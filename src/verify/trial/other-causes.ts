@@ -4,7 +4,7 @@ import { READ_ONLY } from '../../stack/startup/known-causes.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { refusedByMachine } from '../../stack/startup/refused-by-machine.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
-import type { Undecided } from '../outcome.ts';
+import type { Inconclusive } from '../outcome.ts';
 import { type PromiseBroken, TooLate } from './endings.ts';
 import type { Patience } from './patience.ts';
 import type { StackTrial } from './trial.ts';
@@ -46,7 +46,7 @@ export async function expectOwnNodes(trial: StackTrial): Promise<void> {
  */
 export async function findReadOnlyFile(
   trial: StackTrial,
-): Promise<Pick<Undecided, 'why' | 'next'> | undefined> {
+): Promise<Pick<Inconclusive, 'why' | 'next'> | undefined> {
   for (const node of trial.services) {
     const output = await trial.output(node);
     const line = output.find((text) => READ_ONLY.says.test(text));

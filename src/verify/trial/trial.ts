@@ -23,7 +23,7 @@ import { CheckRecord } from './check-record.ts';
 import { CheckWire } from './check-wire.ts';
 import { openClientSocket } from './client-socket.ts';
 import { describeDifference } from './difference.ts';
-import { CheckEnded, Inconclusive, PromiseBroken, TooLate } from './endings.ts';
+import { CheckEnded, CheckInconclusive, PromiseBroken, TooLate } from './endings.ts';
 import { RecordingClient } from './node-client.ts';
 import { type Patience, patientSettings } from './patience.ts';
 import { recordedFaults, recordedVirtualFaults } from './recorded-faults.ts';
@@ -236,7 +236,7 @@ export class StackTrial implements Trial {
   }
 
   inconclusive(why: string, next: string): never {
-    throw new Inconclusive(why, next);
+    throw new CheckInconclusive(why, next);
   }
 
   fact(text: string): void {

@@ -1,7 +1,7 @@
 import { UserError } from '../../machine/user-error.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
-import type { NotJudged, Undecided } from '../outcome.ts';
+import type { Inconclusive, NotJudged } from '../outcome.ts';
 import { causeOf, isFailure, NOT_REACHED } from '../outcome.ts';
 import { type FinishedJob, type JobResult, LIVE_ONLY } from '../pool/jobs.ts';
 import type { Platform } from '../pool/platform.ts';
@@ -113,8 +113,8 @@ function virtualJudge(
   };
 }
 
-const FAILS_FOR_US_TOO: Undecided = {
-  kind: 'undecided',
+const FAILS_FOR_US_TOO: Inconclusive = {
+  kind: 'inconclusive',
   cause: 'situation',
   why: "Our own solution fails this check with this seed, too. That's a bug in dsc, not in your code.",
   next: 'Run dsc verify again. It will use another seed.',

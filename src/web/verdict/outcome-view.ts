@@ -7,18 +7,18 @@ import { drawHistory } from '../../verify/linearizability/draw.ts';
 import type {
   Blame,
   BrokenPromise,
+  Inconclusive,
   Mismatch,
   NotJudged,
-  Undecided,
   WrongFunction,
 } from '../../verify/outcome.ts';
 import { blameOf } from '../../verify/outcome.ts';
 import type { Timeline } from '../../verify/report/timeline.ts';
 import {
+  inconclusiveWords,
   sameProblemWords,
   storyTimes,
   TITLES,
-  undecidedWords,
   violationWords,
 } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
@@ -73,8 +73,8 @@ export function outcomeView(check: CheckResult, host: OutcomeHost): Part[] {
       return [...wrongFunction(outcome, host), help()];
     case 'broken':
       return [title('fail'), ...brokenPromise(check, outcome, host), help()];
-    case 'undecided':
-      return [title('open'), element('p', {}, undecidedWords(outcome)), whyAndNext(outcome, host)];
+    case 'inconclusive':
+      return [title('open'), element('p', {}, inconclusiveWords(outcome)), whyAndNext(outcome, host)];
     case 'not-judged':
       return [title('open'), whyAndNext(outcome, host)];
   }
@@ -94,7 +94,7 @@ function lookAt(blame: Blame | undefined, host: OutcomeHost): Row {
   ];
 }
 
-function whyAndNext({ why, next }: Undecided | NotJudged, host: OutcomeHost): Part {
+function whyAndNext({ why, next }: Inconclusive | NotJudged, host: OutcomeHost): Part {
   return rows([
     ['Why', host.prose(why)],
     ['Next', next && host.prose(next)],

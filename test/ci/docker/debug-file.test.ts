@@ -30,7 +30,7 @@ test.each(['typescript', 'python'] as const)(
       only: 'paused-peer',
     });
     expect(verdict).toBe('inconclusive');
-    expect(outcomeAs('undecided', results[0]).why).toMatch(
+    expect(outcomeAs('inconclusive', results[0]).why).toMatch(
       new RegExp(`${alteration.file}:\\d+.*debug\\.log`),
     );
   },

@@ -12,5 +12,5 @@ test("the code isn't at fault if someone removes a container during a check", as
     await trial.node('node2').call('GET', '/health');
   });
   expect(standingOf(outcome)).toBe('environment');
-  expect(outcomeAs('undecided', { outcome }).why).toContain('node2 was removed during a check.');
+  expect(outcomeAs('inconclusive', { outcome }).why).toContain('node2 was removed during a check.');
 });

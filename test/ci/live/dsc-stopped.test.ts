@@ -37,7 +37,7 @@ test('a check that fails after dsc was suspended is repeated', async () => {
 test('if dsc is suspended each time, the check is inconclusive and says why', async () => {
   const { outcome } = await verdictOf(missIt);
   expect(standingOf(outcome)).toBe('inconclusive');
-  expect(outcomeAs('undecided', { outcome }).why).toMatch(
+  expect(outcomeAs('inconclusive', { outcome }).why).toMatch(
     /^dsc itself was stopped for (0\.[6-9]|[1-9]\d*\.\d) s during this check, so it might have missed something\.$/,
   );
 });

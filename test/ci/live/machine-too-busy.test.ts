@@ -48,8 +48,8 @@ test("on an overloaded machine, it's the machine's", async () => {
   flood();
   const { outcome } = await verdictOf(neverComes);
   expect(standingOf(outcome)).toBe('environment');
-  expect(outcomeAs('undecided', { outcome }).why).toMatch(/too busy.*waiting for this: it comes/);
-  expect(outcomeAs('undecided', { outcome }).next).toContain('run dsc verify again');
+  expect(outcomeAs('inconclusive', { outcome }).why).toMatch(/too busy.*waiting for this: it comes/);
+  expect(outcomeAs('inconclusive', { outcome }).next).toContain('run dsc verify again');
 });
 
 test('but not if only the load average says so, as in a container on a large host', async () => {
@@ -80,7 +80,7 @@ test('a late response is also the fault of the machine if the overload started w
     flood();
     await neverComes(trial);
   };
-  expect((await verdictOf(floods)).outcome).toMatchObject({ kind: 'undecided', cause: 'machine' });
+  expect((await verdictOf(floods)).outcome).toMatchObject({ kind: 'inconclusive', cause: 'machine' });
 });
 
 test("a wrong response is the code's failure even on an overloaded machine", async () => {
@@ -99,7 +99,7 @@ test("a failure because of a full disk is the machine's fault", async () => {
   const breaks: Check['run'] = async (trial) => trial.expectEqual(1, 2, 'the sum');
   const settings = { MOOD: 'ENOSPC: no space left on device, write' };
   const { outcome } = await verifyOne(stack, 'node1', breaks, settings);
-  expect([standingOf(outcome), outcomeAs('undecided', { outcome }).why]).toEqual([
+  expect([standingOf(outcome), outcomeAs('inconclusive', { outcome }).why]).toEqual([
     'environment',
     expect.stringContaining('disk is full'),
   ]);

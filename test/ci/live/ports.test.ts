@@ -147,5 +147,5 @@ test('a check that another program disturbed is repeated on another port, and th
     { outcome: { kind: 'kept' }, attempts: 2 },
     { attempts: 2, outcome: { cause: 'machine', code: 'port-taken' } },
   ]);
-  expect(outcomeAs('undecided', results[1]).why).toMatch(/^Port \d+ was taken by process \d+ \(.*node -e/);
+  expect(outcomeAs('inconclusive', results[1]).why).toMatch(/^Port \d+ was taken by process \d+ \(.*node -e/);
 });

@@ -12,7 +12,7 @@ import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../src/grade/assignment.ts';
 import { judgeAct } from '../../../src/grade/boxes/act.ts';
 import { findClaims } from '../../../src/grade/judging/guided.ts';
-import { idsWith, Judge, NoVerdict } from '../../../src/grade/judging/judge.ts';
+import { GradeInconclusive, idsWith, Judge } from '../../../src/grade/judging/judge.ts';
 import { toProgram } from '../../../src/grade/uploads/copy.ts';
 import { TwoVersions } from '../../../src/verify/functions/two-versions.ts';
 import { functionRange } from '../../../src/web/editor/function-range.ts';
@@ -104,7 +104,7 @@ test("there's no verdict if a function can't be replaced with ours", async () =>
     broker.replace('async lease(', "async ['lease']("),
   );
   const earned = earnedBy(files, 'typescript');
-  await expect(earned).rejects.toThrow(NoVerdict);
+  await expect(earned).rejects.toThrow(GradeInconclusive);
   await expect(earned).rejects.toThrow("didn't find lease in workqueue/broker.ts");
 });
 

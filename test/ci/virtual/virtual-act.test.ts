@@ -69,7 +69,7 @@ test('a failure counts only if our own solution passes in the same world', async
   expect(failed.results.map(({ outcome }) => standingOf(outcome))).toEqual(['pass', 'fail']);
   const unclear = await judge(['paused-peer'], forgetful, { reference: reference(false) });
   expect(unclear.verdict).toBe('inconclusive');
-  expect(outcomeAs('undecided', unclear.results[0]).why).toContain('bug in dsc');
+  expect(outcomeAs('inconclusive', unclear.results[0]).why).toContain('bug in dsc');
   expect(asked).toEqual([
     { id: 'paused-peer', seed: 1 },
     { id: 'paused-peer', seed: 1 },
@@ -93,14 +93,14 @@ test("a syntax error in the Python file that was just saved comes before another
 });
 
 test('a check that can only be judged live keeps no other check from failing', async () => {
-  const undecided: JobResult = {
+  const inconclusive: JobResult = {
     outcome: { kind: 'not-judged', reason: 'not-simulated', why: 'too many messages' },
     ms: 0,
     virtualMs: 0,
     events: [],
   };
   const judgeJob = (job: Job) =>
-    job.id === 'echo-comes-back' ? Promise.resolve(undecided) : workers.judge(job);
+    job.id === 'echo-comes-back' ? Promise.resolve(inconclusive) : workers.judge(job);
   const { verdict, results } = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
     workers: {
       setUp: workers.setUp.bind(workers),

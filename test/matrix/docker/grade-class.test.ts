@@ -26,15 +26,15 @@ test("a class gets points for its code, however it's packed", async () => {
     page: '12/12',
     'two copies': like(/^12.12 dsc graded final.*untouched/),
     'UTF-16': '12/12',
-    'provided helper': like(/^no-verdict .* restored our version of messaging.messages\.ts\./),
+    'provided helper': like(/^inconclusive .* restored our version of messaging.messages\.ts\./),
     'missing colon': '3/12',
     'two of three': '6/12',
     'one-liners': '0/12',
     'forgets duplicates': '6/12',
     forgery: like(/^forged/),
-    bomb: like(/^no-verdict .* \(larger than/),
-    outside: like(/^no-verdict .* leads outside/),
-    truncated: like(/^no-verdict .* damaged/),
+    bomb: like(/^inconclusive .* \(larger than/),
+    outside: like(/^inconclusive .* leads outside/),
+    truncated: like(/^inconclusive .* damaged/),
   });
   expect.soft(await grade('8 session-8/*')).toEqual({ 'three-of-four': '9/16', 'votes-twice': '9/16' });
   expect

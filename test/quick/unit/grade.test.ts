@@ -121,11 +121,11 @@ function boxWith(
 
 test.for<[string, () => RunAct]>([
   ['crash', () => async () => 'It crashed.'],
-  ["can't decide", () => boxWith(() => 'no-verdict')],
+  ["can't decide", () => boxWith(() => 'inconclusive')],
   ['fail only once', () => boxWith((_act, _id, runs) => (runs === 0 ? 'broken' : 'kept'))],
   ['fail with our functions, too', () => boxWith(() => 'broken')],
 ])('if live nodes %s, the points are empty, and a busy machine is named', async ([, create]) => {
-  for (const status of ['no-verdict', 'busy']) {
+  for (const status of ['inconclusive', 'busy']) {
     const live = create();
     const run: RunAct = (request) => (request.act === 'live' ? live : modelBox)(request);
     expect(await grade([CORRECT], { run, isBusy: () => status === 'busy' })).toMatchObject({
@@ -139,7 +139,7 @@ test('the better copy counts, and files that were skipped matter only if points 
   expect(await grade([PARTIAL, CORRECT], {}, ['a doubt'])).toMatchObject({ points: 12 });
   expect(await grade([PARTIAL], {}, ['a doubt'])).toMatchObject({ points: null });
   for (const run of [boxWith(() => 'broken', { missingImport: 'helper' }), boxWith(() => 'not-judged')]) {
-    expect(await grade([PARTIAL], { run })).toMatchObject({ status: 'no-verdict' });
+    expect(await grade([PARTIAL], { run })).toMatchObject({ status: 'inconclusive' });
   }
 });
 
@@ -171,9 +171,9 @@ test('a half-built program gets points for the stages that it passes', async () 
     const run = boxWith((act, id) => odd(act, id) || (built.includes(id) ? 'kept' : 'broken'), more);
     return grade([{ language: undefined, files: [] }], { assignment: SCRATCH_1, run });
   };
-  const neverUnderway = (_: string, id: string) => id === ids[5] && 'no-verdict';
+  const neverUnderway = (_: string, id: string) => id === ids[5] && 'inconclusive';
   const onlyInVirtualTime = (act: string, id: string) =>
-    id === ids[9] && (act === 'live' ? 'no-verdict' : 'kept');
+    id === ids[9] && (act === 'live' ? 'inconclusive' : 'kept');
   let tries = 0;
   const byLuck = (act: string, id: string) => {
     if (act === 'virtual') return 'not-judged';
@@ -186,8 +186,8 @@ test('a half-built program gets points for the stages that it passes', async () 
   });
 
   // These might cost points that the program has earned.
-  const undecidedEarly = (act: string, id: string) => act === 'live' && id === ids[2] && 'no-verdict';
-  expect(await gradeWith(undecidedEarly)).toMatchObject({ points: null });
+  const inconclusiveEarly = (act: string, id: string) => act === 'live' && id === ids[2] && 'inconclusive';
+  expect(await gradeWith(inconclusiveEarly)).toMatchObject({ points: null });
   expect(await gradeWith(neverUnderway, { hadMachineProblem: true })).toMatchObject({ points: null });
   expect(await gradeWith(neverUnderway, { wasBusy: true })).toMatchObject({ status: 'busy' });
   expect(await gradeWith(() => 'broken', { missingImport: 'No module named a' })).toMatchObject({
@@ -212,7 +212,7 @@ test('reports escape what learners wrote, keep whole names, and leave points emp
   const folder = await temporaryFolder();
   const name = `=1&2/${'ë'.repeat(200)}`;
   const row = {
-    ...withoutPoints('no-verdict', '@a,"b"\n\0'),
+    ...withoutPoints('inconclusive', '@a,"b"\n\0'),
     name,
     lmsId: '7',
     fingerprint: '',
@@ -225,7 +225,7 @@ test('reports escape what learners wrote, keep whole names, and leave points emp
   });
   const read = (file: string) => readFile(join(folder, file), 'utf8');
   expect(await read('grades.csv')).toMatch(/^\ufeff"name","LMS id",/);
-  expect(await read('grades.csv')).toContain(`"'${name}","7",,12,"no-verdict","'@a,""b"" \\u0000",,,,\r\n`);
+  expect(await read('grades.csv')).toContain(`"'${name}","7",,12,"inconclusive","'@a,""b"" \\u0000",,,,\r\n`);
   const { document } = new JSDOM(await read('junit.xml'), { contentType: 'text/xml' }).window;
   expect(document.querySelectorAll('error')).toHaveLength(5);
   expect(JSON.parse(await read('results.json'))).toMatchObject({

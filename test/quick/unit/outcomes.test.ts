@@ -57,9 +57,9 @@ const TABLE: Record<Outcome['kind'], Row[]> = {
   'not-started': [[NOT_STARTED, 'fail', '✖', 'failure', 'broken', 'exited at once']],
   'wrong-function': [[WRONG_FUNCTION, 'fail', '✖', 'failure', 'broken', 'two replies']],
   broken: [[BROKEN, 'fail', '✖', 'failure', 'broken', 'two replies']],
-  undecided: [
-    [TOO_BUSY, 'environment', '!', 'error', 'no-verdict', 'too busy'],
-    [{ ...TOO_BUSY, cause: 'situation' }, 'inconclusive', '?', 'error', 'no-verdict', 'too busy'],
+  inconclusive: [
+    [TOO_BUSY, 'environment', '!', 'error', 'inconclusive', 'too busy'],
+    [{ ...TOO_BUSY, cause: 'situation' }, 'inconclusive', '?', 'error', 'inconclusive', 'too busy'],
   ],
   'not-judged': [
     [notJudged('not-simulated'), 'not-judged', '·', 'error', 'not-judged', 'uses a thread'],
