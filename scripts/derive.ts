@@ -1,12 +1,14 @@
 /**
  * Writes the files that are derived from the solutions: the files in each starter that learners edit, and the
  * web pages that servers in both languages use. Also writes how many minutes each chapter takes, estimated
- * from its page, and the figures in accuracy/README.md. With `--check`, writes nothing, and fails if a file is
+ * from its page, the figures in accuracy/README.md, and the commands' names. With `--check`, writes nothing, and fails if a file is
  * outdated.
  */
+
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
 import { FIGURES_PAGE, withCurrentFigures } from '../accuracy/figures.ts';
+import { buildProgram } from '../src/cli/program/program.ts';
 import { deriveTree, solutionFiles } from '../src/course/derive/derive-tree.ts';
 import { LANGUAGES } from '../src/course/lessons/languages.ts';
 import { availableSessions, sessionFolder } from '../src/course/lessons/sessions.ts';
@@ -58,8 +60,16 @@ async function present(): Promise<Map<string, string>> {
   return files;
 }
 
+/** The book and the panel need these names, but can't import the CLI. */
+function commandNames(): string {
+  const names = buildProgram(async () => {}).commands.map((command) => `  '${command.name()}',\n`);
+  return `/** Derived from src/cli/program/program.ts by \`npm run derive\`. */\nexport const COMMAND_NAMES = [\n${names.sort().join('')}];\n`;
+}
+
 const [want, have] = [await wanted(), await present()];
-const partlyDerived = new Map(await withMeasuredMinutes()).set(FIGURES_PAGE, await withCurrentFigures());
+const partlyDerived = new Map(await withMeasuredMinutes())
+  .set(FIGURES_PAGE, await withCurrentFigures())
+  .set('src/observe/model/command-names.ts', commandNames());
 for (const [path, content] of partlyDerived) {
   want.set(path, content);
   have.set(path, await readFile(packagePath(path), 'utf8'));

@@ -2,10 +2,9 @@ import { CommanderError } from 'commander';
 import { cacheNotice } from '../machine/files/cache-folder.ts';
 import { pruneCache } from '../machine/files/prune-cache.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
-import type { CommandName } from '../observe/model/with-npx.ts';
 import { type Context, changed, processContext } from './context.ts';
 import { BrokenPipe } from './program/interruption.ts';
-import { buildProgram, type Dispatch, type OptionsOf } from './program/program.ts';
+import { buildProgram, type CommandName, type Dispatch, type OptionsOf } from './program/program.ts';
 import { mentionOtherVersion } from './session/upgrade.ts';
 
 /**
@@ -16,33 +15,6 @@ const INTERRUPTED = new Set(['ExitPromptError', 'AbortError', BrokenPipe.name]);
 
 /** These commands ask about an upgrade themselves, or don't use the course folder. */
 const SAYS_NO_VERSION = new Set<CommandName>(['start', 'next', 'reset', 'completion', 'grade']);
-
-/** A command's code is imported only when it runs, which keeps startup fast. */
-const MODULES = {
-  book: () => import('./commands/book.ts'),
-  call: () => import('./commands/call.ts'),
-  chaos: () => import('./commands/chaos.ts'),
-  chat: () => import('./commands/chat.ts'),
-  completion: () => import('./commands/completion.ts'),
-  doctor: () => import('./commands/doctor.ts'),
-  grade: () => import('./commands/grade.ts'),
-  hint: () => import('./commands/hint.ts'),
-  list: () => import('./commands/list.ts'),
-  logs: () => import('./commands/logs.ts'),
-  next: () => import('./commands/next.ts'),
-  oncall: () => import('./commands/oncall.ts'),
-  quiz: () => import('./commands/quiz.ts'),
-  replay: () => import('./commands/replay.ts'),
-  reset: () => import('./commands/reset.ts'),
-  scenario: () => import('./commands/scenario.ts'),
-  simulate: () => import('./commands/simulate.ts'),
-  solution: () => import('./commands/solution.ts'),
-  start: () => import('./commands/start.ts'),
-  status: () => import('./commands/status.ts'),
-  stop: () => import('./commands/stop.ts'),
-  top: () => import('./commands/top.ts'),
-  verify: () => import('./commands/verify.ts'),
-};
 
 /** These are about the learner's own code, so they're different in an incident's folder. */
 const ABOUT_OWN_CODE: readonly CommandName[] = [
@@ -57,20 +29,10 @@ const ABOUT_OWN_CODE: readonly CommandName[] = [
 
 type RunCommand<Name extends CommandName> = (options: OptionsOf<Name>, context: Context) => Promise<ExitCode>;
 
-const COMMANDS: { [Name in CommandName]: () => Promise<{ run: RunCommand<Name> }> } = MODULES;
-
-/** The options that a command's `run` takes, but that aren't declared, and the other way around. */
-type Mismatch<
-  Name extends CommandName,
-  Taken = Parameters<Awaited<ReturnType<(typeof MODULES)[Name]>>['run']>[0],
-> = Exclude<keyof Taken, keyof OptionsOf<Name>> | Exclude<keyof OptionsOf<Name>, keyof Taken>;
-
-// TypeScript lets optional properties differ, so a type written by hand could have a flag that never does anything.
-MODULES satisfies {
-  [Name in CommandName]: [Mismatch<Name>] extends [never]
-    ? unknown
-    : `run must take OptionsOf<'${Name}'>, but differs in: ${Mismatch<Name> & string}`;
-};
+/** A command's code is imported only when it runs, which keeps startup fast. */
+function loadCommand<Name extends CommandName>(name: Name): Promise<{ run: RunCommand<Name> }> {
+  return import(`./commands/${name}.ts`);
+}
 
 /**
  * Runs the command that was typed.
@@ -85,7 +47,7 @@ export async function main(argv: readonly string[], given: Context = processCont
   const dispatch: Dispatch = async (command, options) => {
     const isJson = 'json' in options && options.json;
     await beforeCommand(context, { saysVersion: !SAYS_NO_VERSION.has(command) && !isJson });
-    const { run } = await COMMANDS[command]();
+    const { run } = await loadCommand(command);
     exitCode = (await runOnCall(command, options, context)) ?? (await run(options, context));
   };
   try {

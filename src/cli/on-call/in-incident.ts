@@ -2,13 +2,13 @@
 
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import type { CommandName } from '../../observe/model/with-npx.ts';
 import { takeIncidentHints } from '../../session/on-call/incident-hints.ts';
 import { findTarget, type SessionTarget } from '../../session/session-target.ts';
 import { Engine } from '../../verify/engine.ts';
 import { LOCAL } from '../../verify/local/platform.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
+import type { CommandName } from '../program/program.ts';
 import { documentLines } from './documents.ts';
 
 /** The commands that work as usual, each with the options that it can have. */

@@ -1,39 +1,10 @@
 import { type Command, Help, type HelpConfiguration } from 'commander';
-import type { CommandName } from '../../observe/model/with-npx.ts';
 import { STEP_NOTES, STEPS } from '../../scenario/usage.ts';
 import { CHAOS_USAGE } from '../../session/faults/chaos-usage.ts';
 import { asTyped } from '../output/as-typed.ts';
 
-const ESSENTIALS = [
-  ['', 'start or continue the course; it leads you through'],
-  ['start [session]', 'start your nodes, or go to another session'],
-  ['verify', 'check your code once'],
-  ['book', 'open the book where you are'],
-  ['stop', 'stop your nodes'],
-] as const;
-
-/** In two columns, the first half is about the course, and the second half is about the nodes. */
-const OTHERS: Record<Exclude<CommandName, 'start' | 'verify' | 'book' | 'stop'>, string> = {
-  list: 'sessions and progress',
-  next: 'start the next session',
-  hint: 'help with a failure',
-  quiz: "this session's questions",
-  oncall: 'find a hidden bug',
-  solution: 'our code, or a diff',
-  reset: 'start a session over',
-  grade: 'points for a class',
-  doctor: 'check this machine',
-  completion: 'for bash, zsh, and fish',
-  top: 'your cluster, live',
-  status: 'which nodes are running',
-  logs: 'what the nodes print',
-  call: 'send a node a request',
-  chat: 'talk in your chat',
-  chaos: 'break something, or heal it',
-  scenario: 'play faults from a file',
-  replay: 'a failure, step by step',
-  simulate: 'a hundred bad days',
-};
+/** The commands that the overview shows first, as it shows them. */
+const ESSENTIALS = { start: 'start [session]', verify: 'verify', book: 'book', stop: 'stop' };
 
 /** What follows the options of `dsc verify`. */
 export const EXIT_CODES = `
@@ -79,17 +50,21 @@ export const WRAPPED_HELP: HelpConfiguration = {
 /** `dsc --help`. It fits on one screen of 80 by 24. */
 export function overview(this: Command): string {
   const dsc = asTyped('dsc help').replace('help', '');
-  const others = helpItems(this, Object.entries(OTHERS)).split('\n');
+  const summaries = new Map(this.commands.map((command) => [command.name(), command.summary()]));
+  const essentials = Object.entries(ESSENTIALS).map(
+    ([name, words]) => [dsc + words, summaries.get(name) ?? ''] as const,
+  );
+  const others = helpItems(
+    this,
+    [...summaries].filter(([name]) => !(name in ESSENTIALS)),
+  ).split('\n');
   const half = Math.ceil(others.length / 2);
   const columns = others.slice(0, half).map((left, row) => left.padEnd(39) + (others[half + row] ?? ''));
   const say = (text: string) => new Help().boxWrap(text, helpWidth());
   return [
     say('Understand distributed systems by breaking them.'),
     '\nAll you need:',
-    helpItems(
-      this,
-      ESSENTIALS.map(([words, does]) => [dsc + words, does]),
-    ),
+    helpItems(this, [[dsc, 'start or continue the course; it leads you through'], ...essentials]),
     '\nMore commands:',
     ...(helpWidth() >= 80 ? columns : others),
     '',

@@ -1,8 +1,9 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
-import type { CommandName } from '../../observe/model/with-npx.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { EXIT_CODES, faultHelp, helpWidth, itemHelp, overview, stepHelp, WRAPPED_HELP } from './help.ts';
+
+export type CommandName = Declared['command'];
 
 /** A command's arguments and options by name, as this file declares them. */
 export type OptionsOf<Name extends CommandName> = MayBeUndefined<
@@ -13,7 +14,8 @@ export type OptionsOf<Name extends CommandName> = MayBeUndefined<
 export type Dispatch = <Name extends CommandName>(command: Name, options: OptionsOf<Name>) => Promise<void>;
 
 /**
- * Defines the command line. The commands' own code is imported only when they run.
+ * Declares every command, in the order of `dsc --help`. Types, help, and completion follow from these declarations. A
+ * command's code is the function `run` in `commands/<name>.ts`.
  * @param output where `--help` goes; by default, to this process's streams
  */
 export function buildProgram(
@@ -36,23 +38,24 @@ export function buildProgram(
   program.helpInformation = overview;
   const add = adderFor(program, dispatch);
   addCourseCommands(add);
-  addClusterCommands(add);
   addOtherCommands(add);
+  addClusterCommands(add);
   program.helpCommand('help [command]', 'show how to use a command');
   return program;
 }
 
 function addCourseCommands(add: Add) {
   return [
-    add('list [session]', "your progress, or one session's checks", 'dsc list 3').option(
-      '--json',
-      'print JSON',
-    ),
-    add(
-      'start [session]',
-      "set up a session's files and start its nodes (default: this session)",
-      'dsc start session-1 --lang py',
-    )
+    add('list [session]', {
+      summary: 'sessions and progress',
+      description: "your progress, or one session's checks",
+      example: 'dsc list 3',
+    }).option('--json', 'print JSON'),
+    add('start [session]', {
+      summary: 'start your nodes, or go to another session',
+      description: "set up a session's files and start its nodes (default: this session)",
+      example: 'dsc start session-1 --lang py',
+    })
       .addOption(languageOption())
       .addHelpText(
         'after',
@@ -70,8 +73,16 @@ function addCourseCommands(add: Add) {
       .addOption(settingOption('change a setting of the nodes, such as MODE=ap'))
       .option('--no-book', "don't serve the book beside your nodes")
       .option('--json', 'print JSON'),
-    add('next', 'start the next session', 'dsc next').option('--yes', 'skip all questions'),
-    add('verify [session] [check...]', 'check your nodes while faults hit them', 'dsc verify --all')
+    add('next', {
+      summary: 'start the next session',
+      description: 'start the next session',
+      example: 'dsc next',
+    }).option('--yes', 'skip all questions'),
+    add('verify [session] [check...]', {
+      summary: 'check your code once',
+      description: 'check your nodes while faults hit them',
+      example: 'dsc verify --all',
+    })
       .aliases(['test', 'run', 'check'])
       .addHelpText('after', EXIT_CODES)
       .addOption(
@@ -100,11 +111,16 @@ function addCourseCommands(add: Add) {
       .option('--live', 'only on live nodes')
       .option('--seed <n>', 'repeat the random choices of an earlier run', wholeNumber)
       .option('--repeat <n>', 'run this many times and print the pass rate', wholeNumber),
-    add('hint [check]', 'a nudge, then where to look, and then the steps', 'dsc hint').option(
-      '--solution',
-      'show our version of just this function',
-    ),
-    add('book [chapter]', 'open the book where you are, or at a chapter', 'dsc book --terminal')
+    add('hint [check]', {
+      summary: 'help with a failure',
+      description: 'a nudge, then where to look, and then the steps',
+      example: 'dsc hint',
+    }).option('--solution', 'show our version of just this function'),
+    add('book [chapter]', {
+      summary: 'open the book where you are',
+      description: 'open the book where you are, or at a chapter',
+      example: 'dsc book --terminal',
+    })
       .option('--terminal', 'read it here')
       .option('--with-solution', 'in the terminal, also show the code that you write')
       .addOption(languageOption())
@@ -112,55 +128,79 @@ function addCourseCommands(add: Add) {
       .option('--port <n>', 'where to serve it (default: the same as last time)', portNumber)
       .option('--no-open', 'only print the address')
       .addOption(new Option('--until-stop', 'end with dsc stop').hideHelp()),
-    add('quiz [chapter]', "this session's unanswered quizzes, or one chapter's", 'dsc quiz')
+    add('quiz [chapter]', {
+      summary: "this session's questions",
+      description: "this session's unanswered quizzes, or one chapter's",
+      example: 'dsc quiz',
+    })
       .option('--answers <letters>', 'grade these answers, one letter per question')
       .option('--json', 'print JSON'),
-    add('oncall [session]', "get from a customer's complaint to a colleague's bug", 'dsc oncall 4')
+    add('oncall [session]', {
+      summary: 'find a hidden bug',
+      description: "get from a customer's complaint to a colleague's bug",
+      example: 'dsc oncall 4',
+    })
       .addHelpText('after', '\nEach session has an incident. After the last one: dsc oncall finale')
       .option('--lang <language>', 'ts or py (default: as in your course folder)')
       .option('--json', 'print JSON'),
-    add('solution [session]', 'write the complete solution to a folder', 'dsc solution --diff')
+    add('solution [session]', {
+      summary: 'our code, or a diff',
+      description: 'write the complete solution to a folder',
+      example: 'dsc solution --diff',
+    })
       .option('--diff', 'show how it differs from your files')
       .addOption(languageOption())
       .option('--out <folder>', 'where to write it (default: .dsc/solution)'),
-    add('reset [session]', 'back up your code and start a session over', 'dsc reset session-1').option(
-      '--yes',
-      'skip all questions',
-    ),
+    add('reset [session]', {
+      summary: 'start a session over',
+      description: 'back up your code and start a session over',
+      example: 'dsc reset session-1',
+    }).option('--yes', 'skip all questions'),
   ] as const;
 }
 
 function addClusterCommands(add: Add) {
   return [
-    add('status', 'which nodes are running, and what they report', 'dsc status').option(
-      '--json',
-      'print JSON',
-    ),
-    add('top', 'see your cluster live, and break it with a key', 'dsc top').option(
-      '--json',
-      'print a line of JSON per event',
-    ),
-    add('logs [node]', 'what the nodes print', 'dsc logs node1 -f').option(
-      '-f, --follow',
-      'continue until Ctrl-C',
-    ),
-    add(
-      'call <node> <method> <path> [items...]',
-      'send a request to a node',
-      'dsc call node1 POST /send to=node2 type=add data.n:=1',
-    )
+    add('top', {
+      summary: 'your cluster, live',
+      description: 'see your cluster live, and break it with a key',
+      example: 'dsc top',
+    }).option('--json', 'print a line of JSON per event'),
+    add('status', {
+      summary: 'which nodes are running',
+      description: 'which nodes are running, and what they report',
+      example: 'dsc status',
+    }).option('--json', 'print JSON'),
+    add('logs [node]', {
+      summary: 'what the nodes print',
+      description: 'what the nodes print',
+      example: 'dsc logs node1 -f',
+    }).option('-f, --follow', 'continue until Ctrl-C'),
+    add('call <node> <method> <path> [items...]', {
+      summary: 'send a node a request',
+      description: 'send a request to a node',
+      example: 'dsc call node1 POST /send to=node2 type=add data.n:=1',
+    })
       .addHelpText('after', itemHelp)
       .option('-d, --data <body>', 'send exactly this body')
       .option('--only <field...>', 'show only these fields of the response')
       .option('--repeat <n>', 'send it n times; "{n}" in it becomes 1, 2, 3, ...', wholeNumber)
       .option('--every <time>', 'with --repeat: at this pace, without waiting for responses')
       .option('--json', 'print JSON'),
-    add('chat', 'talk in one of your chat rooms', 'dsc chat --user alice --room general --node chat2')
+    add('chat', {
+      summary: 'talk in your chat',
+      description: 'talk in one of your chat rooms',
+      example: 'dsc chat --user alice --room general --node chat2',
+    })
       .requiredOption('--user <name>', 'who you are')
       .requiredOption('--room <name>', 'the room to join')
       .option('--node <server>', 'the server to connect to (default: the first one)')
       .option('--json', 'print JSON'),
-    add('chaos <fault> [args...]', 'break something, or heal it', 'dsc chaos kill node2')
+    add('chaos <fault> [args...]', {
+      summary: 'break something, or heal it',
+      description: 'break something, or heal it',
+      example: 'dsc chaos kill node2',
+    })
       .addHelpText('after', faultHelp)
       .option('--seed <n>', 'repeat the random choices of an earlier run', wholeNumber)
       .option('--for <time>', 'undo it after this time: 5s, 500ms')
@@ -170,20 +210,38 @@ function addClusterCommands(add: Add) {
       .option('--wipe', "with restart: delete the node's data first")
       .addOption(settingOption('with restart: change a setting, such as MODE=ap').conflicts('predict'))
       .option('--json', 'print JSON'),
-    add(
-      'scenario <file>',
-      'play faults and requests on your nodes, in virtual time',
-      'dsc scenario steps.txt',
-    )
+    add('scenario <file>', {
+      summary: 'play faults from a file',
+      description: 'play faults and requests on your nodes, in virtual time',
+      example: 'dsc scenario steps.txt',
+    })
       .addHelpText('after', stepHelp)
       .option('--live', 'use your running nodes instead')
       .option('--seed <n>', 'for other random choices (default: 1)', wholeNumber)
       .option('--json', 'print JSON'),
-    add('replay [run]', 'go through a failed check again, step by step', 'dsc replay')
+    add('replay [run]', {
+      summary: 'a failure, step by step',
+      description: 'go through a failed check again, step by step',
+      example: 'dsc replay',
+    })
       .option('--check <id>', 'this check (default: the first that failed)')
       .option('--list', 'list the recorded runs')
       .option('--json', 'print JSON'),
-    add('stop', 'stop the nodes', 'dsc stop')
+    add('simulate [session] [function]', {
+      summary: 'a hundred bad days',
+      description: "give your nodes bad days, or see what a function's bug does",
+      example: 'dsc simulate 2 --seeds 1000',
+    })
+      .option('--seeds <n>', 'how many bad days (default: 100)', wholeNumber)
+      .option('--seed <n>', 'the first seed; without --seeds, only this one', wholeNumber)
+      .addOption(languageOption())
+      .option('--solution', "simulate the course's solution instead of your code")
+      .option('--json', 'print JSON'),
+    add('stop', {
+      summary: 'stop your nodes',
+      description: 'stop the nodes',
+      example: 'dsc stop',
+    })
       .option('--all', 'your nodes in every course folder on this machine')
       .option('--json', 'print JSON'),
   ] as const;
@@ -191,21 +249,11 @@ function addClusterCommands(add: Add) {
 
 function addOtherCommands(add: Add) {
   return [
-    add(
-      'simulate [session] [function]',
-      "give your nodes bad days, or see what a function's bug does",
-      'dsc simulate 2 --seeds 1000',
-    )
-      .option('--seeds <n>', 'how many bad days (default: 100)', wholeNumber)
-      .option('--seed <n>', 'the first seed; without --seeds, only this one', wholeNumber)
-      .addOption(languageOption())
-      .option('--solution', "simulate the course's solution instead of your code")
-      .option('--json', 'print JSON'),
-    add(
-      'grade <session> <submission...>',
-      "give points for learners' code, which runs in containers",
-      'dsc grade 1 submissions.zip',
-    )
+    add('grade <session> <submission...>', {
+      summary: 'points for a class',
+      description: "give points for learners' code, which runs in containers",
+      example: 'dsc grade 1 submissions.zip',
+    })
       .addHelpText(
         'after',
         '\nName the download from Canvas, Moodle, or Blackboard,\nor a folder or file for each learner.\nA second run grades only what has changed or has no verdict yet.\nThe exit code is 0 whatever the points are, or 5 if some are left empty.',
@@ -228,14 +276,18 @@ function addOtherCommands(add: Add) {
       )
       .option('--no-container', "only on a machine that's thrown away afterward")
       .option('--json', 'print JSON'),
-    add('doctor', 'check this machine, and clean up after a crash', 'dsc doctor')
+    add('doctor', {
+      summary: 'check this machine',
+      description: 'check this machine, and clean up after a crash',
+      example: 'dsc doctor',
+    })
       .option('--prepare', 'download all that the course needs, and check that it works offline')
       .option('--json', 'print JSON'),
-    add(
-      'completion <shell>',
-      'a script that completes commands: bash, zsh, fish',
-      'dsc completion bash >> ~/.bashrc',
-    ),
+    add('completion <shell>', {
+      summary: 'for bash, zsh, and fish',
+      description: 'a script that completes commands: bash, zsh, fish',
+      example: 'dsc completion bash >> ~/.bashrc',
+    }),
   ] as const;
 }
 
@@ -292,16 +344,24 @@ type WordsOf<Usage extends string> = Usage extends `${infer First} ${infer Rest}
         ? Record<Name, string>
         : { command: Usage };
 
-type Add = <Usage extends CommandName | `${CommandName} ${string}`>(
-  usage: Usage,
-  description: string,
-  example: string,
-) => Command<[], WordsOf<Usage>>;
+interface CommandHelp {
+  /** A few words, for `dsc --help`. */
+  summary: string;
+  /** For the command's own help, and for completion. */
+  description: string;
+  example: string;
+}
+
+/** @param usage the command's name and its arguments: `logs [node]` */
+type Add = <Usage extends string>(usage: Usage, help: CommandHelp) => Command<[], WordsOf<Usage>>;
 
 /** The commands that it adds get their arguments by name, like their options. */
 function adderFor(program: Command, dispatch: Dispatch): Add {
-  return <Usage extends string>(usage: Usage, description: string, example: string) => {
-    const command = program.command(usage as string).description(description);
+  return <Usage extends string>(usage: Usage, { summary, description, example }: CommandHelp) => {
+    const command = program
+      .command(usage as string)
+      .summary(summary)
+      .description(description);
     command.addHelpText('after', `\nExample:\n  ${asTyped(example)}`).action(async () => {
       const options: Record<string, unknown> = { ...command.opts() };
       for (const [index, argument] of command.registeredArguments.entries()) {

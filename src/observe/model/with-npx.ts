@@ -1,38 +1,8 @@
-/**
- * dsc's commands. They're named here because the book and the panel need them, too. The compiler makes sure that the
- * CLI declares and runs exactly these.
- */
-const COMMANDS = [
-  'book',
-  'call',
-  'chaos',
-  'chat',
-  'completion',
-  'doctor',
-  'grade',
-  'hint',
-  'list',
-  'logs',
-  'next',
-  'oncall',
-  'quiz',
-  'replay',
-  'reset',
-  'scenario',
-  'simulate',
-  'solution',
-  'start',
-  'status',
-  'stop',
-  'top',
-  'verify',
-] as const;
-
-export type CommandName = (typeof COMMANDS)[number];
+import { COMMAND_NAMES } from './command-names.ts';
 
 /** Matches commands, such as "dsc verify", but not prose, such as "dsc couldn't tell". */
 const SUGGESTION = new RegExp(
-  String.raw`(?<=^|[\s"'(\`]|\x1b\[\d+m)(?<!npx\s|\.tgz\s)dsc(?="|\s(?:--help|help|${COMMANDS.join('|')})(?![\w-]))`,
+  String.raw`(?<=^|[\s"'(\`]|\x1b\[\d+m)(?<!npx\s|\.tgz\s)dsc(?="|\s(?:--help|help|${COMMAND_NAMES.join('|')})(?![\w-]))`,
   'gm',
 );
 

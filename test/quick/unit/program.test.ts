@@ -1,7 +1,14 @@
+import { readFile } from 'node:fs/promises';
 import { expect, expectTypeOf, test } from 'vitest';
-import { buildProgram, commandLine, commandWords, type OptionsOf } from '../../../src/cli/program/program.ts';
+import {
+  buildProgram,
+  type CommandName,
+  commandLine,
+  commandWords,
+  type OptionsOf,
+} from '../../../src/cli/program/program.ts';
 import { loadLessons } from '../../../src/course/lessons/sessions.ts';
-import type { CommandName } from '../../../src/observe/model/with-npx.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
 
 async function typed(line: string): Promise<[string, object] | undefined> {
   let called: [string, object] | undefined;
@@ -145,5 +152,12 @@ test('every command has a description and an example', () => {
     command.outputHelp();
     expect(command.description(), command.name()).not.toBe('');
     expect(help).toContain(`Example:\n  dsc ${command.name()}`);
+  }
+});
+
+test("every command has its file, whose function takes that command's options", async () => {
+  for (const command of buildProgram(async () => {}).commands) {
+    const code = await readFile(packagePath('src/cli/commands', `${command.name()}.ts`), 'utf8');
+    expect(code).toMatch(new RegExp(`export async function run\\(\\s*[^)]*: OptionsOf<'${command.name()}'>`));
   }
 });
