@@ -4,7 +4,7 @@ import { GUIDED } from '../src/course/workspace/track.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../src/stack/session-stack.ts';
 import type { Check, Property } from '../src/verify/check.ts';
-import { verifyLive } from '../src/verify/live-act.ts';
+import { verifyLive } from '../src/verify/live-phase.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import type { VerifyResult } from '../src/verify/result.ts';
@@ -15,7 +15,7 @@ import {
   type SimulatedOptions,
   unlessSimulated,
   verifySimulated,
-} from '../src/verify/virtual/virtual-act.ts';
+} from '../src/verify/virtual/virtual-phase.ts';
 import { type Solution, withCode } from './solution.ts';
 
 export interface VerifySolutionOptions extends Solution {

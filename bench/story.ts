@@ -1,4 +1,4 @@
-/** Measures how long "see it break" takes, compared with the session's act in virtual time. Both start new threads. */
+/** Measures how long "see it break" takes, compared with the session's phase in virtual time. Both start new threads. */
 import { mutantsOf, nameOf } from '../accuracy/alteration.ts';
 import { readCatches } from '../accuracy/results.ts';
 import { withCode } from '../accuracy/solution.ts';
@@ -26,7 +26,7 @@ interface Search {
 export async function measureStory(): Promise<string[]> {
   const rows = await eachSession(async (session, lang) => {
     const language = lang === 'ts' ? 'typescript' : 'python';
-    const actMs = await withCode({ session, languages: [language] }, timeVirtualAct);
+    const phaseMs = await withCode({ session, languages: [language] }, timeVirtualPhase);
     const searches: Search[] = [];
     for (const { alteration, name } of await sampleBugs(session, language)) {
       const solution = { session, languages: [language], alteration } as const;
@@ -34,12 +34,15 @@ export async function measureStory(): Promise<string[]> {
     }
     const found = searches.filter(({ showsHarm }) => showsHarm).map(({ ms }) => ms);
     const notFound = searches.filter(({ showsHarm }) => !showsHarm).map(({ ms }) => ms);
-    return [seconds(actMs), summary(found, actMs), summary(notFound, actMs)];
+    return [seconds(phaseMs), summary(found, phaseMs), summary(notFound, phaseMs)];
   });
   return [
     'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer. If it finds no harm, it has tried all of its runs.',
     '',
-    ...table(['the act in virtual time', 'harm found: median (ratio <= 1), and longest', 'not found'], rows),
+    ...table(
+      ['the phase in virtual time', 'harm found: median (ratio <= 1), and longest', 'not found'],
+      rows,
+    ),
   ];
 }
 
@@ -63,20 +66,23 @@ async function search(code: Code, name: string): Promise<Search> {
 }
 
 /** `4 bugs: 3.4 s (0.86), 13.1 s` @param times ms */
-function summary(times: number[], actMs: number): string {
+function summary(times: number[], phaseMs: number): string {
   if (times.length === 0) return 'none';
   const count = times.length === 1 ? '1 bug' : `${times.length} bugs`;
-  const ratio = (median(times) / actMs).toFixed(2);
+  const ratio = (median(times) / phaseMs).toFixed(2);
   return `${count}: ${seconds(median(times))} (${ratio}), ${seconds(Math.max(...times))}`;
 }
 
 /** @returns ms */
-async function timeVirtualAct(code: Code): Promise<number> {
+async function timeVirtualPhase(code: Code): Promise<number> {
   const suite = await loadSuite(GUIDED, code.lesson.number, code.languages[0]);
   const engine = new Engine(LOCAL);
   const began = performance.now();
   const target = { ...code, track: GUIDED };
-  await engine.verify({ ...suite, target, seed: SEED, acts: 'virtual', whole: true, all: false }, { signal });
+  await engine.verify(
+    { ...suite, target, seed: SEED, phases: 'virtual', whole: true, all: false },
+    { signal },
+  );
   const ms = performance.now() - began;
   await engine.close();
   return ms;

@@ -36,9 +36,9 @@ export async function measureVerify(hasDocker: boolean): Promise<string[]> {
   });
   const columns = [
     'untouched starter, <= 2 s',
-    'first act, <= 3 s (py: 8 s)',
+    'first phase, <= 3 s (py: 8 s)',
     'both acts on processes, <= 10 s',
-    'both acts in Docker, <= 18 s',
+    'both phases in Docker, <= 18 s',
   ];
   return [
     `The median of ${RUNS} runs; a single run in the last column. A † means that other machines kept taking CPU time from this one.`,

@@ -10,11 +10,11 @@ import { COMPILERS } from '../stack/docker/grading-image.ts';
 import type { Report } from '../stack/runtime.ts';
 import { loadChecks } from '../verify/load-checks.ts';
 import type { Assignment } from './assignment.ts';
-import { type Boxes, containers, processes, runAct } from './boxes/boxes.ts';
+import { type Boxes, containers, processes, runPhase } from './boxes/boxes.ts';
 import { BUSY_SLOWNESS } from './boxes/protocol.ts';
 import { type Grades, isFinal, openGrades, type Row } from './grades.ts';
 import { gradeSubmission } from './judging/grade-submission.ts';
-import { keepsAll, type RunAct, SEEDS } from './judging/judge.ts';
+import { keepsAll, type RunPhase, SEEDS } from './judging/judge.ts';
 import { withoutPoints } from './points.ts';
 import { writeReports } from './reports.ts';
 import { type Course, type Enrolled, enroll, type RosterLine, requireOnePersonEach } from './roster.ts';
@@ -109,12 +109,12 @@ export async function gradeClass(
 
 async function gradeAll(jobs: readonly Job[], boxes: Boxes, grades: Grades, grading: Grading): Promise<void> {
   const { assignment, rubric, output, report, signal } = grading;
-  /** All acts of the returned function share one limit, which begins now. */
-  const within = (seconds: number): RunAct => {
+  /** All phases of the returned function share one limit, which begins now. */
+  const within = (seconds: number): RunPhase => {
     const limit = new AbortController();
     setTimeout(() => limit.abort(`It was stopped after ${seconds} s.`), seconds * 1000).unref();
     return (request) =>
-      runAct(boxes, { ...request, session: assignment.lesson.number }, limit.signal, signal);
+      runPhase(boxes, { ...request, session: assignment.lesson.number }, limit.signal, signal);
   };
   report('trying our own solution');
   await requireWorkingBoxes(jobs, assignment, within(TIMEOUT.selfTest));
@@ -154,11 +154,15 @@ function openBoxes(jobs: readonly Job[], grading: Grading): Promise<Boxes> {
 }
 
 /** A box that can't run our solution would make every learner's code look wrong. @throws UserError `grader-broken` */
-async function requireWorkingBoxes(jobs: readonly Job[], { lesson }: Assignment, run: RunAct): Promise<void> {
+async function requireWorkingBoxes(
+  jobs: readonly Job[],
+  { lesson }: Assignment,
+  run: RunPhase,
+): Promise<void> {
   const ids = (await loadChecks(lesson.number)).slice(0, 1).map(({ id }) => id);
   for (const language of hasFile(jobs, '.py') ? LANGUAGES : (['typescript'] as const)) {
     const ours = toProgram(language, await solutionOf(language, lesson.number));
-    const found = await run({ ...ours, act: 'virtual', ids, seed: SEEDS[0] });
+    const found = await run({ ...ours, phase: 'virtual', ids, seed: SEEDS[0] });
     if (typeof found !== 'string' && keepsAll(found)) continue;
     throw new UserError("dsc can't judge its own solution here, so it hasn't graded anyone.", {
       code: 'grader-broken',

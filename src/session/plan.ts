@@ -80,7 +80,7 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
   }
   const checks = suite.checks.filter(({ id }) => whole || names.includes(id));
   const functions = suite.functions.filter((each) => whole || names.some((name) => isCalled(each, name)));
-  return { target, solution, functions, checks, whole, all, seed, runtime, acts: actsOf(options) };
+  return { target, solution, functions, checks, whole, all, seed, runtime, phases: phasesOf(options) };
 }
 
 async function sessionAndNames({ session, check, only = [] }: PlanOptions, cwd: string) {
@@ -93,7 +93,7 @@ async function sessionAndNames({ session, check, only = [] }: PlanOptions, cwd: 
   return { session: await sessionOf(firstName, cwd), names };
 }
 
-function actsOf({ live, simulated }: PlanOptions): Plan['acts'] {
+function phasesOf({ live, simulated }: PlanOptions): Plan['phases'] {
   if (live) return 'live';
   return simulated ? 'virtual' : 'both';
 }

@@ -17,7 +17,7 @@ import { scenarioCheck, venueOf } from '../verify/scenario/scenario-check.ts';
 import type { PlayedStep, ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
 import { attemptCheck } from '../verify/trial/attempt.ts';
 import { MeasuredPatience } from '../verify/trial/patience.ts';
-import { unlessAborted } from '../verify/virtual/virtual-act.ts';
+import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
 import { installPackages } from './packages.ts';
 import { requireStack, type SessionTarget } from './session-target.ts';
 

@@ -55,7 +55,7 @@ export interface SessionClient {
   onEvent(event: SessionEvent): void;
   /** Called as soon as the result is known, before it's saved and the nodes are restored. */
   onResult(result: SessionResult): Promise<void> | void;
-  /** How long to wait between a pass in virtual time and the live act, ms. Default: 0. */
+  /** How long to wait between a pass in virtual time and the live phase, ms. Default: 0. */
   liveDelayMs?: number;
   /** If it's set, nodes that this run starts are left running, and the client has to remove them. */
   adoptNodes?(stack: Stack): void;
@@ -113,8 +113,8 @@ async function prepareFolder(target: SessionTarget, { signal, onEvent }: Session
 /** An empty program's failure needs no confirmation, so the first screen doesn't wait for live nodes. */
 function withoutNeedlessNodes(plan: SessionPlan): SessionPlan {
   const { workspace, lesson, track, languages } = plan.target;
-  const isSimulated = plan.acts === 'both' && languages.every(isCourseLanguage);
-  return isSimulated && track.isEmpty(workspace, lesson) ? { ...plan, acts: 'virtual' } : plan;
+  const isSimulated = plan.phases === 'both' && languages.every(isCourseLanguage);
+  return isSimulated && track.isEmpty(workspace, lesson) ? { ...plan, phases: 'virtual' } : plan;
 }
 
 /** Delivers the recent changes as soon as the scenario is narrowed down. */
@@ -217,7 +217,7 @@ class SessionRun {
     const { result } = verified;
     if (solution) return this.#deliver({ result, run: undefined, nodesRun: false, healed: [] });
     const stack = await unlessDockerFails(openStack(target.home));
-    const run = result.acts.length > 0 ? await recordVirtual(verified, target) : undefined;
+    const run = result.phases.length > 0 ? await recordVirtual(verified, target) : undefined;
     return this.#deliver({ result, run, nodesRun: stack !== undefined, healed: [] });
   }
 

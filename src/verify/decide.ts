@@ -15,13 +15,13 @@ export interface Wanted {
   checks: readonly Check[];
   /** Whether these are all of the session's promises. */
   whole: boolean;
-  acts: 'both' | 'virtual' | 'live';
+  phases: 'both' | 'virtual' | 'live';
   /** Whether to continue after a promise that isn't kept. */
   all: boolean;
 }
 
 /** What's left for live nodes to do. */
-export interface LiveAct {
+export interface LivePhase {
   checks: readonly Check[];
   /** Whether the code has passed in virtual time, so that the learner already has good news. */
   canWait: boolean;
@@ -38,14 +38,14 @@ export function canBeLive({ canRun }: Check): boolean {
 }
 
 /**
- * Decides what follows the act in virtual time.
+ * Decides what follows the phase in virtual time.
  * @param virtual its result; undefined if it was left out
  * @returns undefined if live nodes aren't used, so that the result in virtual time counts
  */
-export function decideLiveAct(wanted: Wanted, virtual: VerifyResult | undefined): LiveAct | undefined {
+export function decideLivePhase(wanted: Wanted, virtual: VerifyResult | undefined): LivePhase | undefined {
   const possible = wanted.checks.filter(canBeLive);
   if (!virtual) return { checks: possible, canWait: false };
-  if (wanted.acts === 'virtual' || hasProblem(virtual)) return undefined;
+  if (wanted.phases === 'virtual' || hasProblem(virtual)) return undefined;
   // If the nodes can't be simulated, live nodes get all they can judge. Otherwise, only the checks that need them.
   const isSimulated = wanted.checks.every((check) => isKept(virtual, check));
   const needed = isSimulated ? possible.filter(({ live }) => live !== undefined) : possible;
@@ -89,16 +89,16 @@ export function withoutFailures(virtual: VerifyResult, gap: NotJudged): VerifyRe
 }
 
 /**
- * Combines the two acts into the result that every report is made from. Only this function passes a session.
- * @throws RangeError if both acts were left out
+ * Combines the two phases into the result that every report is made from. Only this function passes a session.
+ * @throws RangeError if both phases were left out
  */
 export function conclude(
   wanted: Wanted,
   virtual: VerifyResult | undefined,
   live: VerifyResult | undefined,
 ): VerifyResult {
-  const lastAct = live ?? virtual;
-  if (!lastAct) throw new RangeError('a result needs at least one act');
+  const lastPhase = live ?? virtual;
+  if (!lastPhase) throw new RangeError('a result needs at least one phase');
   const { track, languages } = wanted.target;
   const results = [...wanted.functions, ...wanted.checks].map((promise) => {
     const result = decidingResult(resultIn(virtual, promise), resultIn(live, promise), track);
@@ -110,15 +110,15 @@ export function conclude(
     return { ...result, outcome: isStuck ? NOT_REACHED : notShownLive(promise) };
   });
   const verdict = overallVerdict(results);
-  const acts = [virtual, live].flatMap((act) => act?.acts ?? []);
+  const phases = [virtual, live].flatMap((phase) => phase?.phases ?? []);
   const needLive = live ? [] : wanted.checks.filter((check) => check.live && isKept(virtual, check));
   return {
-    ...lastAct,
+    ...lastPhase,
     verdict,
     passed: wanted.whole && verdict === 'pass' && virtual !== undefined && live !== undefined,
-    ms: acts.reduce((sum, { ms }) => sum + ms, 0),
+    ms: phases.reduce((sum, { ms }) => sum + ms, 0),
     results,
-    acts,
+    phases,
     needLive: needLive.map(({ id }) => id),
     notSimulated: virtual && notJudgedIn(virtual).find(({ reason }) => reason === 'not-simulated')?.why,
     ...(virtual?.comparison && { comparison: virtual.comparison }),
@@ -139,7 +139,7 @@ function notShownLive({ liveCannotShow = 'what takes hundreds of runs' }: Partia
   return { kind: 'not-judged', reason: 'not-live', why: `Live nodes can't show ${liveCannotShow}.` };
 }
 
-/** If a promise belongs to both acts, the live one decides, unless it has nothing to add. */
+/** If a promise belongs to both phases, the live one decides, unless it has nothing to add. */
 function decidingResult(
   virtual: CheckResult | undefined,
   live: CheckResult | undefined,
@@ -152,12 +152,12 @@ function decidingResult(
   return live;
 }
 
-function resultIn(act: VerifyResult | undefined, { id }: Property): CheckResult | undefined {
-  return act?.results.find((result) => result.id === id);
+function resultIn(phase: VerifyResult | undefined, { id }: Property): CheckResult | undefined {
+  return phase?.results.find((result) => result.id === id);
 }
 
-function isKept(act: VerifyResult | undefined, promise: Property): boolean {
-  return resultIn(act, promise)?.outcome.kind === 'kept';
+function isKept(phase: VerifyResult | undefined, promise: Property): boolean {
+  return resultIn(phase, promise)?.outcome.kind === 'kept';
 }
 
 function hasProblem({ results }: VerifyResult): boolean {

@@ -4,8 +4,8 @@ import { isCourseLanguage } from '../course/lessons/languages.ts';
 import type { Track } from '../course/workspace/track.ts';
 import type { Stack } from '../stack/stack.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
-import type { LiveAct, Wanted } from './decide.ts';
-import { checkToConfirm, conclude, decideLiveAct, simulationGap, withoutFailures } from './decide.ts';
+import type { LivePhase, Wanted } from './decide.ts';
+import { checkToConfirm, conclude, decideLivePhase, simulationGap, withoutFailures } from './decide.ts';
 import type { FunctionCheck } from './functions/function-check.ts';
 import type { JobResult } from './pool/jobs.ts';
 import type { AnyCode, Platform } from './pool/platform.ts';
@@ -14,7 +14,7 @@ import type { VerifyResult } from './result.ts';
 import type { RunOptions, VerifyEvent } from './run.ts';
 import { compare } from './virtual/benchmark.ts';
 import { Reference } from './virtual/reference.ts';
-import { unlessAborted, unlessSimulated, verifySimulated } from './virtual/virtual-act.ts';
+import { unlessAborted, unlessSimulated, verifySimulated } from './virtual/virtual-phase.ts';
 
 /** The code to judge, and the track whose rules apply. */
 export interface Target extends AnyCode {
@@ -35,11 +35,11 @@ export interface Client {
   signal: AbortSignal;
   onEvent?(event: VerifyEvent): void;
   /**
-   * Provides live nodes, passes them to `judge`, and cleans up. Without it, there's no live act.
+   * Provides live nodes, passes them to `judge`, and cleans up. Without it, there's no live phase.
    * @returns what `judge` returns
    * @throws NodeDidNotStart if the code doesn't build
    */
-  withNodes?(judge: (stack: Stack) => Promise<VerifyResult>, act: LiveAct): Promise<VerifyResult>;
+  withNodes?(judge: (stack: Stack) => Promise<VerifyResult>, phase: LivePhase): Promise<VerifyResult>;
 }
 
 export interface Verified {
@@ -48,7 +48,7 @@ export interface Verified {
   failed: JobResult | undefined;
 }
 
-type ActOptions = RunOptions & Target & Plan;
+type PhaseOptions = RunOptions & Target & Plan;
 
 /** Runs one plan at a time, and keeps its threads for the next. */
 export class Engine {
@@ -57,7 +57,7 @@ export class Engine {
   #reference: Reference;
   readonly #cleanups: (() => Promise<void>)[] = [];
 
-  /** @param workers threads that are already starting. By default, the first act in virtual time starts some. */
+  /** @param workers threads that are already starting. By default, the first phase in virtual time starts some. */
   constructor(platform: Platform, workers?: Workers) {
     this.#platform = platform;
     this.#workers = workers;
@@ -65,7 +65,7 @@ export class Engine {
   }
 
   /**
-   * Judges the code in virtual time, and then on live nodes if `decideLiveAct` or `checkToConfirm` says so.
+   * Judges the code in virtual time, and then on live nodes if `decideLivePhase` or `checkToConfirm` says so.
    * @throws the signal's reason if it aborts; UserError if the code or the machine can't be prepared
    */
   async verify(plan: Plan, { signal, onEvent = () => {}, withNodes }: Client): Promise<Verified> {
@@ -76,28 +76,28 @@ export class Engine {
       return result;
     };
     const doubted = virtual && checkToConfirm(plan, virtual, failed);
-    const act = doubted ? { checks: [doubted], canWait: false } : decideLiveAct(plan, virtual);
-    if (!act || !withNodes || plan.acts === 'virtual') {
+    const phase = doubted ? { checks: [doubted], canWait: false } : decideLivePhase(plan, virtual);
+    if (!phase || !withNodes || plan.phases === 'virtual') {
       const result = conclude(plan, virtual, undefined);
       if (doubted) result.unconfirmed = doubted.id;
       return { result: finish(result), failed };
     }
 
-    const { notBuilt, verifyLive } = await import('./live-act.ts');
+    const { notBuilt, verifyLive } = await import('./live-phase.ts');
     const judge = async (stack: Stack) => {
-      const live = await verifyLive({ ...options, checks: act.checks, stack });
+      const live = await verifyLive({ ...options, checks: phase.checks, stack });
       if (!virtual || !doubted || live.verdict !== 'pass') return finish(conclude(plan, virtual, live));
       const gap = simulationGap(doubted);
       onEvent({ type: 'warning', text: gap.why });
       const trusted = withoutFailures(virtual, gap);
-      const { checks } = decideLiveAct(plan, trusted) ?? act;
+      const { checks } = decideLivePhase(plan, trusted) ?? phase;
       return finish(conclude(plan, trusted, await verifyLive({ ...options, checks, stack })));
     };
     try {
-      return { result: await withNodes(judge, act), failed: undefined };
+      return { result: await withNodes(judge, phase), failed: undefined };
     } catch (error) {
       if (!(error instanceof NodeDidNotStart)) throw error;
-      const live = await notBuilt(error, { ...options, checks: act.checks });
+      const live = await notBuilt(error, { ...options, checks: phase.checks });
       return { result: finish(conclude(plan, virtual, live)), failed: undefined };
     }
   }
@@ -119,12 +119,12 @@ export class Engine {
     for (const cleanup of this.#cleanups) await cleanup();
   }
 
-  /** @returns undefined if the plan leaves this act out */
-  async #inVirtualTime(options: ActOptions): Promise<Verified | undefined> {
+  /** @returns undefined if the plan leaves this phase out */
+  async #inVirtualTime(options: PhaseOptions): Promise<Verified | undefined> {
     // If the code can't be simulated anyway, asking only for live nodes leaves nothing out.
     const impossible = await unlessSimulated(options, this.#platform);
     if (impossible) return { result: impossible, failed: undefined };
-    if (options.acts === 'live') return undefined;
+    if (options.phases === 'live') return undefined;
     try {
       return await this.#simulate(options);
     } catch (error) {
@@ -135,7 +135,7 @@ export class Engine {
     }
   }
 
-  async #simulate(options: ActOptions): Promise<Verified> {
+  async #simulate(options: PhaseOptions): Promise<Verified> {
     const { workers } = this;
     const reference = this.#reference;
     const { track, whole, signal, onEvent } = options;

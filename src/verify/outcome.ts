@@ -100,7 +100,7 @@ export interface NotJudged {
   kind: 'not-judged';
   /**
    * - `not-reached`: the run ended earlier.
-   * - `left-out`: the learner chose an act that can't judge it.
+   * - `left-out`: the learner chose a phase that can't judge it.
    * - `not-simulated`: the code does something that can't be simulated.
    * - `not-callable`: the function can't be called on its own, usually because it was moved.
    * - `platform`: this operating system can't do it.

@@ -14,7 +14,7 @@ export interface CheckResult extends Property {
 }
 
 /** Part of a run, either in virtual time or on live nodes. */
-export interface Act {
+export interface Phase {
   runtime: string;
   /** How many promises were judged. */
   checks: number;
@@ -29,14 +29,14 @@ export interface VerifyResult {
   seed: number;
   /** About what was asked for, which can be less than the session. */
   verdict: Verdict;
-  /** Whether the session is passed: both acts ran, and every promise was kept that can be judged for this program here. */
+  /** Whether the session is passed: both phases ran, and every promise was kept that can be judged for this program here. */
   passed: boolean;
   ms: number;
   /** The factor by which waiting was extended because this machine is busy or slow; 1 on an idle one. */
   patience: number;
   /** One for each promise that was asked for, in order. */
   results: CheckResult[];
-  acts: Act[];
+  phases: Phase[];
   /** The ids of promises that were kept in virtual time, but also need live nodes, which didn't run. */
   needLive: string[];
   /** Why the code can't be simulated, if it can't. */

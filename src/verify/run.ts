@@ -14,7 +14,7 @@ import { type CheckResult, overallVerdict, type VerifyResult } from './result.ts
 import type { Patience } from './trial/patience.ts';
 
 export type VerifyEvent =
-  /** An act begins. */
+  /** A phase begins. */
   | {
       type: 'started';
       session: number;
@@ -31,8 +31,8 @@ export type VerifyEvent =
   | NoteEvent
   /** Work between checks, in a few lowercase words. */
   | { type: 'step'; text: string }
-  | { type: 'act-finished'; result: VerifyResult }
-  /** The last event, with the result of both acts together. */
+  | { type: 'phase-finished'; result: VerifyResult }
+  /** The last event, with the result of both phases together. */
   | { type: 'finished'; result: VerifyResult };
 
 /** The options for a run of checks, on simulated or live nodes. */
@@ -124,10 +124,10 @@ export async function judgeInOrder<Judged extends Property>(
     ms,
     patience: patience.factor,
     results,
-    acts: [{ runtime, checks: judged.length, ms }],
+    phases: [{ runtime, checks: judged.length, ms }],
     needLive: [],
   };
-  onEvent({ type: 'act-finished', result });
+  onEvent({ type: 'phase-finished', result });
   return result;
 }
 

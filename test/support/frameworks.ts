@@ -53,8 +53,8 @@ export async function verify(course: string, ...words: string[]) {
 }
 
 /** Where a run judged at least one check. */
-export function runtimesOf({ acts }: VerifyResult): string[] {
-  return acts.filter(({ checks }) => checks > 0).map(({ runtime }) => runtime);
+export function runtimesOf({ phases }: VerifyResult): string[] {
+  return phases.filter(({ checks }) => checks > 0).map(({ runtime }) => runtime);
 }
 
 /** Only lists the packages, as in a clone of a learner's repository. Installing them is up to dsc. */

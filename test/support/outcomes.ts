@@ -78,7 +78,7 @@ export function madeUpResult(
     ms: 1,
     patience: 1,
     results,
-    acts: [],
+    phases: [],
     needLive: [],
     ...more,
   };

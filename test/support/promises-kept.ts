@@ -8,12 +8,12 @@ import { outcomeAs } from './outcomes.ts';
 /** The session that tests run on other platforms. Its nodes use their disks, and its functions use the clock. */
 export const SESSION = 2;
 
-/** Both acts, without Docker. With this seed, a function notices a timer that fires early. */
+/** Both phases, without Docker. With this seed, a function notices a timer that fires early. */
 export const VERIFY = ['verify', String(SESSION), '--runtime', 'process', '--seed', '162172', '--json'];
 
-/** How many promises a run kept in each act. Expects that it left none out. */
+/** How many promises a run kept in each phase. Expects that it left none out. */
 export function promisesKept(run: Run): { all: number; simulated: number; live: number } {
-  const { results, acts } = json(run) as VerifyResult;
+  const { results, phases } = json(run) as VerifyResult;
   expect(results.filter(({ outcome }) => outcome.kind !== 'kept')).toEqual([]);
   expect(
     outcomeAs(
@@ -21,7 +21,7 @@ export function promisesKept(run: Run): { all: number; simulated: number; live: 
       results.find(({ id }) => id === 'torn-record'),
     ).facts.join(),
   ).toContain('half a record');
-  return { all: results.length, simulated: acts[0]!.checks, live: acts[1]!.checks };
+  return { all: results.length, simulated: phases[0]!.checks, live: phases[1]!.checks };
 }
 
 /** The same for our solution on this machine, as it is. */

@@ -6,7 +6,7 @@ import { GUIDED } from '../../src/course/workspace/track.ts';
 import { ProcessRuntime } from '../../src/stack/process/runtime.ts';
 import { Stack } from '../../src/stack/stack.ts';
 import type { Check } from '../../src/verify/check.ts';
-import { verifyLive } from '../../src/verify/live-act.ts';
+import { verifyLive } from '../../src/verify/live-phase.ts';
 import type { CheckResult } from '../../src/verify/result.ts';
 import { writeSmallCluster } from './small-cluster.ts';
 

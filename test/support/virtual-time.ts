@@ -13,7 +13,7 @@ import type { Setup } from '../../src/verify/pool/jobs.ts';
 import { type Code, prepare } from '../../src/verify/pool/prepare.ts';
 import type { Workers } from '../../src/verify/pool/workers.ts';
 import type { VerifyResult } from '../../src/verify/result.ts';
-import { verifySimulated } from '../../src/verify/virtual/virtual-act.ts';
+import { verifySimulated } from '../../src/verify/virtual/virtual-phase.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 interface Options {

@@ -1,5 +1,5 @@
 /**
- * The program that runs in a grader's box. It reads an `ActRequest`, and prints an `ActReport`. Its arguments are an
+ * The program that runs in a grader's box. It reads a `PhaseRequest`, and prints a `PhaseReport`. Its arguments are an
  * empty folder and, if it's root, the id of the user that live nodes run as.
  */
 
@@ -9,9 +9,9 @@ import { createInterface } from 'node:readline';
 import { Chalk } from 'chalk';
 import { formatLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { Box } from '../../grade/boxes/act.ts';
-import { judgeAct } from '../../grade/boxes/act.ts';
-import type { ActReport, ActRequest } from '../../grade/boxes/protocol.ts';
+import type { Box } from '../../grade/boxes/phase.ts';
+import { judgePhase } from '../../grade/boxes/phase.ts';
+import type { PhaseReport, PhaseRequest } from '../../grade/boxes/protocol.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { VerifyResult } from '../../verify/result.ts';
@@ -28,23 +28,27 @@ judge().then(
   (error: Error) => process.stderr.write(`${error.message}\n`, () => process.exit(ExitCode.environment)),
 );
 
-async function judge(): Promise<ActReport> {
+async function judge(): Promise<PhaseReport> {
   const lines = on(input, 'line');
   // The first line doesn't count, because some engines put the body of dockerode's own request there.
   await lines.next();
   const [line] = (await lines.next()).value!;
-  const request: ActRequest = JSON.parse(line);
-  return judgeAct(request, box, (result, lesson) => feedbackFor(result, lesson, request));
+  const request: PhaseRequest = JSON.parse(line);
+  return judgePhase(request, box, (result, lesson) => feedbackFor(result, lesson, request));
 }
 
 /** What `dsc verify` would tell the learner. */
-function feedbackFor(result: VerifyResult, lesson: Lesson, { act, language, incident }: ActRequest): string {
+function feedbackFor(
+  result: VerifyResult,
+  lesson: Lesson,
+  { phase, language, incident }: PhaseRequest,
+): string {
   const lang = language && formatLanguages([language]);
   const typed = { session: String(lesson.number), lang };
   const lines = explainResult(result, lesson, {
     ...plainPage({ paint: new Chalk({ level: 0 }), width: 80, cwd: box.workspace }),
     command: commandLine('verify', typed),
-    again: commandLine('verify', act === 'live' ? { ...typed, live: true } : typed),
+    again: commandLine('verify', phase === 'live' ? { ...typed, live: true } : typed),
     flags: { lang },
     // An incident's folder has none of those commands.
     hasKeys: incident !== undefined,

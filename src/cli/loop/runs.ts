@@ -69,7 +69,7 @@ export function onPlanned(state: LoopState, found: Snapshot): Effect[] {
   const isResumed = occasion === 'saved' && plan.whole && stuck > 0;
   state.run = { phase: 'judging', occasion, snapshot, isResumed };
   if (!isResumed) return [verify(plan, occasion)];
-  return [verify({ ...plan, checks: plan.checks.slice(stuck), whole: false, acts: 'live' }, occasion)];
+  return [verify({ ...plan, checks: plan.checks.slice(stuck), whole: false, phases: 'live' }, occasion)];
 }
 
 export function onResult({ run, view }: LoopState, delivered: Delivered): Effect[] {
@@ -122,12 +122,12 @@ export function onRunEnded(state: LoopState, result: VerifyResult | undefined): 
 export function showRunEvent({ run, view }: LoopState, event: SessionEvent): void {
   if (run.phase !== 'judging') return;
   const { plan } = run.snapshot;
-  const { runtime, ids, working } = view.act;
+  const { runtime, ids, working } = view.phase;
   const where = runtime === 'simulated' ? 'In virtual time' : 'On live nodes';
   const tell = (text: string) => view.news.push({ text, isGood: true });
   switch (event.type) {
     case 'started':
-      view.act = {
+      view.phase = {
         runtime: event.runtime,
         ids: event.checks.map(({ id }) => id),
         working: [],
@@ -158,7 +158,7 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
         view.news.push({ text: CHECKS_BEGIN, isGood: false });
       break;
     }
-    case 'act-finished':
+    case 'phase-finished':
       if (event.result.verdict !== 'pass' || run.isResumed || plan.target.track.kind === 'on-call') break;
       tell(`${where}, your nodes kept their promises.`);
       if (event.result.runtime === 'simulated') view.busy = 'Live nodes are next, once you stop typing.';
@@ -194,20 +194,20 @@ function reusablePass(
   { plan, version, lastRun }: Snapshot,
   { seed, runtime }: LoopState['options'],
 ): VerifyResult | undefined {
-  const isUsual = plan.whole && plan.acts === 'both' && seed === undefined && runtime === undefined;
+  const isUsual = plan.whole && plan.phases === 'both' && seed === undefined && runtime === undefined;
   const isSameCode = version !== undefined && lastRun?.version === version;
   return isUsual && isSameCode && lastRun.result.passed ? lastRun.result : undefined;
 }
 
 function rememberFailure(
   state: LoopState,
-  { verdict, seed, notSimulated, acts, results }: VerifyResult,
+  { verdict, seed, notSimulated, phases, results }: VerifyResult,
 ): void {
   // A run that the machine stopped doesn't show that the bug is gone.
   if (verdict !== 'environment') state.seed = verdict === 'fail' ? seed : undefined;
   const first = firstToExplain(results);
   // A compiler's error says nothing about how far the program has come.
   if (first && causeOf(first.outcome).kind === 'not-started') return;
-  const isLiveOnly = notSimulated !== undefined || acts.every(({ runtime }) => runtime !== 'simulated');
+  const isLiveOnly = notSimulated !== undefined || phases.every(({ runtime }) => runtime !== 'simulated');
   state.stuckAt = first?.stage && isLiveOnly && state.options.simulated !== true ? first.id : undefined;
 }

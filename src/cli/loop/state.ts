@@ -53,8 +53,8 @@ export interface View {
   news: { text: string; isGood: boolean }[];
   /** What dsc is doing right now. */
   busy: string | undefined;
-  /** The current act: where it runs, its promises, and the functions that have passed so far. */
-  act: { runtime: string; ids: string[]; working: CheckResult[] };
+  /** The current phase: where it runs, its promises, and the functions that have passed so far. */
+  phase: { runtime: string; ids: string[]; working: CheckResult[] };
   /** Warnings, shown below the verdict. */
   notes: string[];
   judged?: Judged;
@@ -179,5 +179,5 @@ export function initialState(
 }
 
 export function emptyView(): View {
-  return { news: [], busy: 'Checking your code', act: { runtime: '', ids: [], working: [] }, notes: [] };
+  return { news: [], busy: 'Checking your code', phase: { runtime: '', ids: [], working: [] }, notes: [] };
 }

@@ -20,13 +20,13 @@ export class Checklist {
   readonly #context: Context;
   readonly #spinner: ProgressLine;
   readonly #isBrief: boolean;
-  /** The promises of the current act. */
+  /** The promises of the current phase. */
   #ids: string[] | undefined;
   /** Results that will share a line, and aren't printed yet. */
   #functions: CheckResult[] = [];
   #kept: CheckResult[] = [];
   #hasLeftSimulation = false;
-  /** When the act began, or the latest line was printed, ms. Checks run in parallel, so their own times don't add up. */
+  /** When the phase began, or the latest line was printed, ms. Checks run in parallel, so their own times don't add up. */
   #lineBeganAt = 0;
 
   constructor(plan: Plan, spinner: ProgressLine, context: Context) {
@@ -55,7 +55,7 @@ export class Checklist {
         this.flush();
         this.#spin(event.text);
         break;
-      case 'act-finished':
+      case 'phase-finished':
       case 'finished':
         this.flush();
     }
@@ -88,13 +88,13 @@ export class Checklist {
   #printHeading(runtime: string): void {
     const { paint, print } = this.#context;
     const { target, seed } = this.#plan;
-    const isFirstAct = this.#ids === undefined;
+    const isFirstPhase = this.#ids === undefined;
     this.#spinner.stop();
-    if (isFirstAct) {
+    if (isFirstPhase) {
       print(paint.bold(`Session ${target.lesson.number}: ${target.lesson.title}`));
       print(paint.dim(`${formatTrack(target)} · seed ${seed}`));
     }
-    if (isFirstAct || !this.#isBrief) print('');
+    if (isFirstPhase || !this.#isBrief) print('');
     const titles: Record<string, string> = { simulated: 'In virtual time', build: 'Building' };
     print(paint.bold(titles[runtime] ?? `On live nodes (runtime ${runtime})`));
   }
@@ -116,7 +116,7 @@ export class Checklist {
         this.#hasLeftSimulation = true;
         this.#printLine(result);
         print(paint.dim(paragraph('    ', outcome.why, width)));
-        if (this.#plan.acts === 'both' && this.#plan.target.track.simulation === 'optional')
+        if (this.#plan.phases === 'both' && this.#plan.target.track.simulation === 'optional')
           print(paint.dim(paragraph('    ', "That's fine: you can pass on live nodes alone.", width)));
         break;
       default:

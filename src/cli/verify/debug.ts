@@ -63,7 +63,7 @@ export async function debug(
   );
   const seed = options.seed ?? failed?.seed ?? plan.seed;
   const source = { ...plan.target, languages: courseLanguages(plan.target.languages) };
-  const calls: Plan = { ...plan, functions, checks: [], seed, acts: 'virtual' };
+  const calls: Plan = { ...plan, functions, checks: [], seed, phases: 'virtual' };
   const client = { signal: new AbortController().signal };
   let verified = await engine.verify({ ...calls, allowsBreakpoints: true }, client);
   // Without a wrong result, a call that reaches a breakpoint will do.

@@ -26,7 +26,7 @@ export function typedCommand(options: OptionsOf<'verify'>, session: number): Typ
  */
 export async function planCommand(options: OptionsOf<'verify'>, cwd: string): Promise<SessionPlan> {
   const plan = await planVerify(options, cwd);
-  if (plan.acts !== 'live' || plan.checks.some(canBeLive)) return plan;
+  if (plan.phases !== 'live' || plan.checks.some(canBeLive)) return plan;
   const { solution, lang, runtime } = options;
   const check = promisesOf(plan).map(({ id }) => id);
   throw new UserError(`${check[0]} can't be judged on live nodes.`, {

@@ -6,7 +6,7 @@ import {
   countWords,
   inconclusiveWords,
   keptTitle,
-  missingActWords,
+  missingPhaseWords,
   outcomeWords,
   STANDINGS,
   survivedFacts,
@@ -47,7 +47,7 @@ export interface SummaryOptions extends StartFailuresPage {
   height: number;
   /** The command that was typed, without its checks: `dsc verify 3 --runtime process`. */
   command: string;
-  /** The command with the flags that choose the same act. By default, there are none. */
+  /** The command with the flags that choose the same phase. By default, there are none. */
   again?: string;
   /** The flags that other commands need to be about the same code and nodes. */
   flags?: Pick<OptionsOf<'verify'>, 'lang' | 'runtime'>;
@@ -307,7 +307,12 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
   if (!result.passed) {
     const both = `${options.command} ${paint.dim('(virtual time, and then live nodes)')}`;
-    return [...lines, '', paragraph('', missingActWords(result), options.width), row('Next', both, options)];
+    return [
+      ...lines,
+      '',
+      paragraph('', missingPhaseWords(result), options.width),
+      row('Next', both, options),
+    ];
   }
   // A program that's built in stages has no files to compare with ours.
   const isWholeProgram = result.results.some(({ stage }) => stage);

@@ -1,4 +1,4 @@
-/** Where acts run. Each gets a new box, so nothing that one leaves behind can reach the next. */
+/** Where phases run. Each gets a new box, so nothing that one leaves behind can reach the next. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, chown } from 'node:fs/promises';
@@ -18,7 +18,7 @@ import { DSC_IN_IMAGE, gradingImage, type ImageOptions } from '../../stack/docke
 import { removeContainer } from '../../stack/docker/remove.ts';
 import type { Report } from '../../stack/runtime.ts';
 import { PackageFolders, PackageImages } from './installed-packages.ts';
-import { type ActReport, type ActRequest, parseReport } from './protocol.ts';
+import { type PhaseReport, type PhaseRequest, parseReport } from './protocol.ts';
 
 const MB = 1024 * 1024;
 /** The disk is in memory, and counts toward that limit, too. Threads count as processes. */
@@ -36,24 +36,24 @@ export interface Boxes {
   isolation: 'container' | 'user' | 'none';
   /** How many can run side by side. */
   atOnce: number;
-  /** Installs the program's packages, runs an act until it ends or the signal aborts, and then removes all that's left of it. */
-  run(request: ActRequest, stdout: Writable, stderr: Writable, signal: AbortSignal): Promise<void>;
+  /** Installs the program's packages, runs a phase until it ends or the signal aborts, and then removes all that's left of it. */
+  run(request: PhaseRequest, stdout: Writable, stderr: Writable, signal: AbortSignal): Promise<void>;
   /** Removes the packages that were installed for submissions. */
   close(): Promise<void>;
 }
 
 /**
- * Runs an act within the limits on time and output.
+ * Runs a phase within the limits on time and output.
  * @param timeIsUp aborts with a sentence when the submission has used up its time
  * @returns its report, or a sentence that says why there's none
  * @throws the signal's reason
  */
-export async function runAct(
+export async function runPhase(
   boxes: Boxes,
-  request: ActRequest,
+  request: PhaseRequest,
   timeIsUp: AbortSignal,
   signal: AbortSignal,
-): Promise<ActReport | string> {
+): Promise<PhaseReport | string> {
   signal.throwIfAborted();
   if (timeIsUp.aborted) return timeIsUp.reason;
   const limit = new AbortController();
@@ -112,7 +112,7 @@ export async function containers(program: string, options: ImageOptions): Promis
 function inContainer(engine: Engine, images: PackageImages, onHost: string): Boxes['run'] {
   const program = `/${DSC_IN_IMAGE}/${withSlashes(relative(packagePath(), onHost))}`;
   return async (request, stdout, stderr, signal) => {
-    const isLive = request.act === 'live';
+    const isLive = request.phase === 'live';
     const container = await engine.docker.createContainer({
       Image: await images.imageFor(request, signal),
       Entrypoint: ['node', program, '/box', String(NODES_USER)],
@@ -160,7 +160,7 @@ function inContainer(engine: Engine, images: PackageImages, onHost: string): Box
 }
 
 /**
- * For a machine that's a box itself. Acts take turns, because they share its network.
+ * For a machine that's a box itself. Phases take turns, because they share its network.
  * @throws UserError if Python is missing, or if dsc is root and other users can't run what it needs
  */
 export async function processes(program: string, withPython: boolean, report: Report): Promise<Boxes> {
@@ -192,7 +192,7 @@ function inProcess(program: string, python: string | undefined, folders: Package
   return async (request, stdout, stderr, signal) => {
     const packages = await folders.variablesFor(request, signal);
     const user = canSwitchUser ? spareUser() : undefined;
-    const judge = request.act === 'virtual' ? user : undefined;
+    const judge = request.phase === 'virtual' ? user : undefined;
     // Another user can't get into root's cache.
     const home = user ? createTemporaryFolder('grade') : createCodeFolder('grade');
     if (user) await (judge ? chown(home, user, user) : chmod(home, 0o755));

@@ -1,4 +1,4 @@
-/** The program that builds a submission for `act.ts`. A build can do anything, so it runs as the nodes' user. */
+/** The program that builds a submission for `phase.ts`. A build can do anything, so it runs as the nodes' user. */
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { becomeUser } from '../../machine/processes/other-user.ts';

@@ -81,7 +81,7 @@ export class PackageFolders {
   }
 
   /**
-   * @returns the environment variables with which an act finds this program's packages
+   * @returns the environment variables with which a phase finds this program's packages
    * @throws UserError `packages-not-installed`; the signal's reason
    */
   async variablesFor(program: Program, signal: AbortSignal): Promise<Record<string, string>> {
@@ -96,7 +96,7 @@ export class PackageFolders {
     if (!installation) return {};
     const { manifest, files, commands, variables } = installation;
     if (this.#complete.has(folder)) return variables;
-    // Acts can run as other users, who have to read all of this.
+    // Phases can run as other users, who have to read all of this.
     await chmod(this.#parent, 0o755);
     const env = { ...isolatingVariables(), ...variables };
     const umask = process.umask(0o022);

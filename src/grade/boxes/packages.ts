@@ -1,5 +1,5 @@
 /**
- * Installs the packages that a submission lists, before its acts, which have no network. Installing runs none of the
+ * Installs the packages that a submission lists, before its phases, which have no network. Installing runs none of the
  * submission's code, and none of a package's: manifests that could name code are reduced to names and versions.
  */
 import { readFileSync } from 'node:fs';
@@ -17,11 +17,11 @@ export interface Installation {
   files: Record<string, string>;
   /** What to run in it, with `variables`. */
   commands: string[][];
-  /** The environment variables that lead the tools to that folder, both now and in the acts. */
+  /** The environment variables that lead the tools to that folder, both now and in the phases. */
   variables: Record<string, string>;
 }
 
-/** Absolute paths, as the installer and the acts see them. */
+/** Absolute paths, as the installer and the phases see them. */
 export interface PackagePlace {
   folder: string;
   /** The command that creates a virtual environment, without its name. */

@@ -17,9 +17,9 @@ export interface Program {
   incident?: string;
 }
 
-/** One act of `dsc verify`, for some of a session's promises. */
-export interface ActRequest extends Program {
-  act: 'virtual' | 'live';
+/** One phase of `dsc verify`, for some of a session's promises. */
+export interface PhaseRequest extends Program {
+  phase: 'virtual' | 'live';
   session: number;
   /** Functions have their TypeScript names in both languages. */
   ids: string[];
@@ -57,7 +57,7 @@ export function creditFor(outcome: Outcome): Credit {
   }
 }
 
-export interface ActReport {
+export interface PhaseReport {
   /** By id. */
   outcomes: Record<string, Credit>;
   /** What `dsc verify` says about the first promise that wasn't kept. */
@@ -81,10 +81,10 @@ const MAX_FEEDBACK = 20_000;
 const MAX_ERROR = 200;
 
 /**
- * Reads the last line of an act's output. In virtual time, the submission itself could have written it.
+ * Reads the last line of a phase's output. In virtual time, the submission itself could have written it.
  * @returns undefined unless there's an outcome for each id; any others are left out
  */
-export function parseReport(output: string, ids: readonly string[]): ActReport | undefined {
+export function parseReport(output: string, ids: readonly string[]): PhaseReport | undefined {
   try {
     const {
       outcomes,

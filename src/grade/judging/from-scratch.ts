@@ -1,7 +1,7 @@
 /** Grades a whole program. Live nodes repeat every stage that they can show, unless it has failed in virtual time. */
 import type { Check } from '../../verify/check.ts';
 import { canBeLive } from '../../verify/decide.ts';
-import type { ActReport, Program } from '../boxes/protocol.ts';
+import type { PhaseReport, Program } from '../boxes/protocol.ts';
 import type { Grade } from '../points.ts';
 import { aFew } from '../uploads/copy.ts';
 import { GradeInconclusive, hasBroken, idsWith, incomplete, type Judge, requireVerdicts } from './judge.ts';
@@ -85,7 +85,7 @@ function unfinishedStages(
 
 /** As in `dsc verify`, if a stage without faults fails in virtual time but passes live, none of the simulation's failures count. */
 async function isSimulationWrong(
-  { unconfirmed }: ActReport,
+  { unconfirmed }: PhaseReport,
   program: Program,
   judge: Judge,
 ): Promise<boolean> {

@@ -1,7 +1,7 @@
 /** Grades a guided session. Virtual time says which points a submission claims, and live nodes have to confirm them. */
 import { canBeLive } from '../../verify/decide.ts';
 import type { Assignment } from '../assignment.ts';
-import type { ActReport, Program } from '../boxes/protocol.ts';
+import type { PhaseReport, Program } from '../boxes/protocol.ts';
 import { type Grade, withoutPoints } from '../points.ts';
 import { WHOLE_SYSTEM } from '../rubric.ts';
 import { aFew, type Copy } from '../uploads/copy.ts';
@@ -19,7 +19,7 @@ import { withOnly, withPlantedError } from './mixtures.ts';
 const NEEDS_ALL = 'These points need all of the functions to work.';
 
 /** What virtual time says about each item of the rubric. */
-export type Claims = Pick<Grade, 'outcomes' | 'reasons'> & Pick<ActReport, 'missingImport'>;
+export type Claims = Pick<Grade, 'outcomes' | 'reasons'> & Pick<PhaseReport, 'missingImport'>;
 
 /** @throws GradeInconclusive */
 export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Judge): Promise<Grade> {
@@ -60,7 +60,7 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
 export async function findClaims(program: Program, assignment: Assignment, judge: Judge): Promise<Claims> {
   const names = assignment.tasks.map(({ name }) => name);
   const claims: Claims = { outcomes: {}, reasons: {} };
-  const record = (id: string, report: ActReport) => {
+  const record = (id: string, report: PhaseReport) => {
     const worstFirst = ['broken', 'not-judged', 'inconclusive'] as const;
     claims.outcomes[id] = worstFirst.find((credit) => idsWith(credit, report).length > 0) ?? 'kept';
     if (keepsAll(report)) return;
@@ -80,7 +80,7 @@ async function judgeFunctions(names: string[], program: Program, assignment: Ass
   const together = await judge.once('virtual', program, names);
   if (keepsAll(together)) return new Map(names.map((name) => [name, together]));
 
-  const reports = new Map<string, ActReport>();
+  const reports = new Map<string, PhaseReport>();
   for (const name of names) {
     reports.set(name, await judge.inVirtualTime(await withOnly([name], program, assignment), [name]));
   }

@@ -1,5 +1,5 @@
-/** Runs acts for one submission, and repeats those that leave something open. */
-import type { ActReport, ActRequest, Credit, Program } from '../boxes/protocol.ts';
+/** Runs phases for one submission, and repeats those that leave something open. */
+import type { Credit, PhaseReport, PhaseRequest, Program } from '../boxes/protocol.ts';
 import type { Grade } from '../points.ts';
 import { withoutPoints } from '../points.ts';
 import { aFew } from '../uploads/copy.ts';
@@ -7,37 +7,37 @@ import { aFew } from '../uploads/copy.ts';
 /** The second seed is for checks whose situation never arose with the first. */
 export const SEEDS = [1, 1001] as const;
 
-/** Runs an act in a new box. @returns its report, or a sentence that says why there's none */
-export type RunAct = (request: Omit<ActRequest, 'session'>) => Promise<ActReport | string>;
+/** Runs a phase in a new box. @returns its report, or a sentence that says why there's none */
+export type RunPhase = (request: Omit<PhaseRequest, 'session'>) => Promise<PhaseReport | string>;
 
-/** The acts didn't decide, which a busy machine could explain. The message is a note for the instructor. */
+/** The phases didn't decide, which a busy machine could explain. The message is a note for the instructor. */
 export class GradeInconclusive extends Error {}
 
 export class Judge {
-  /** Whether the machine was overloaded during an act that went wrong. */
+  /** Whether the machine was overloaded during a phase that went wrong. */
   wasBusy = false;
-  readonly #run: RunAct;
+  readonly #run: RunPhase;
 
   /** @param isBusy whether the machine is overloaded right now */
-  constructor(run: RunAct, isBusy = () => false) {
+  constructor(run: RunPhase, isBusy = () => false) {
     this.#run = async (request) => {
       const report = await run(request);
-      // In virtual time, a busy machine can only make an act too slow.
+      // In virtual time, a busy machine can only make a phase too slow.
       if (typeof report === 'string') this.wasBusy ||= isBusy();
-      else if (request.act === 'live' && !keepsAll(report)) this.wasBusy ||= report.wasBusy || isBusy();
+      else if (request.phase === 'live' && !keepsAll(report)) this.wasBusy ||= report.wasBusy || isBusy();
       return report;
     };
   }
 
-  /** Runs an act, and repeats it only if its box crashes. @throws GradeInconclusive after the second crash, or if a function can't be replaced */
+  /** Runs a phase, and repeats it only if its box crashes. @throws GradeInconclusive after the second crash, or if a function can't be replaced */
   async once(
-    act: ActRequest['act'],
+    phase: PhaseRequest['phase'],
     program: Program,
     ids: string[],
     seed: number = SEEDS[0],
-  ): Promise<ActReport> {
+  ): Promise<PhaseReport> {
     if (ids.length === 0) return { outcomes: {}, feedback: '' };
-    const request = { ...program, act, ids, seed };
+    const request = { ...program, phase, ids, seed };
     const first = await this.#run(request);
     const report = typeof first === 'string' ? await this.#run(request) : first;
     if (typeof report === 'string') throw new GradeInconclusive(report);
@@ -50,7 +50,7 @@ export class Judge {
   }
 
   /** The submission runs inside this judge, so the report is only a claim. @throws GradeInconclusive */
-  async inVirtualTime(program: Program, ids: string[]): Promise<ActReport> {
+  async inVirtualTime(program: Program, ids: string[]): Promise<PhaseReport> {
     const first = await this.once('virtual', program, ids);
     const second = await this.once('virtual', program, idsWith('inconclusive', first), SEEDS[1]);
     const explained = hasBroken(second) && !hasBroken(first) ? second : first;
@@ -61,7 +61,7 @@ export class Judge {
    * The machine can disturb live nodes, so a promise is broken only if it breaks twice. If it breaks once, it has no verdict.
    * @throws GradeInconclusive
    */
-  async live(program: Program, ids: string[]): Promise<ActReport> {
+  async live(program: Program, ids: string[]): Promise<PhaseReport> {
     const first = await this.once('live', program, ids);
     const again = [...idsWith('broken', first), ...idsWith('inconclusive', first)];
     const second = await this.once('live', program, again);
@@ -74,7 +74,7 @@ export class Judge {
   }
 }
 
-type Outcomes = Pick<ActReport, 'outcomes'>;
+type Outcomes = Pick<PhaseReport, 'outcomes'>;
 
 export function idsWith(credit: Credit, { outcomes }: Outcomes): string[] {
   return Object.keys(outcomes).filter((id) => outcomes[id] === credit);

@@ -43,7 +43,7 @@ export interface RunState {
   id: string;
   session: number;
   verdict: Standing | 'running' | 'interrupted';
-  /** While it's running, those of the current act. Afterward, all that were asked for. */
+  /** While it's running, those of the current phase. Afterward, all that were asked for. */
   checks: CheckState[];
   /** Once it's over, what it has kept: `all 22 promises kept`. */
   kept?: string;

@@ -18,6 +18,6 @@ export async function planIncident(target: SessionTarget) {
     all: false,
     seed: ON_CALL_SEED,
     runtime: undefined,
-    acts: 'virtual' as const,
+    phases: 'virtual' as const,
   };
 }

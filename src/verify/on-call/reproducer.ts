@@ -16,7 +16,7 @@ import { SCENARIO_SEEDS, venueOf } from '../scenario/scenario-check.ts';
 import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
 import { trySeeds } from '../seeds.ts';
 import { showsHarm } from '../virtual/damage.ts';
-import { unlessAborted } from '../virtual/virtual-act.ts';
+import { unlessAborted } from '../virtual/virtual-phase.ts';
 
 /** The first seed of everything on call. The same scenario has to get the same verdict after every save. */
 export const ON_CALL_SEED = 1;

@@ -90,7 +90,7 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
     return { result, failed: undefined };
   }
 
-  const { result, failed } = await engine.verify({ ...plan, acts: 'virtual' }, client);
+  const { result, failed } = await engine.verify({ ...plan, phases: 'virtual' }, client);
   const passed = result.verdict === 'pass';
   const first = resultOf(reproduced, kept, target.languages);
   const report: IncidentReport = {

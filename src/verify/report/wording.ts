@@ -126,10 +126,10 @@ export function survivedFacts(results: readonly CheckResult[], survived: readonl
   return survived.flatMap((id) => results.filter((check) => check.id === id).flatMap(factsOf)[0] ?? []);
 }
 
-/** For a run that kept every promise, but in only one of the two acts. */
-export function missingActWords({ session, runtime }: VerifyResult): string {
-  const act = runtime === 'simulated' ? 'on live nodes' : 'in virtual time';
-  return `To pass session ${session}, your code also has to be judged ${act}.`;
+/** For a run that kept every promise, but in only one of the two phases. */
+export function missingPhaseWords({ session, runtime }: VerifyResult): string {
+  const phase = runtime === 'simulated' ? 'on live nodes' : 'in virtual time';
+  return `To pass session ${session}, your code also has to be judged ${phase}.`;
 }
 
 /** `3 kept, 1 broken, 18 not checked yet`. The numbers add up to all promises that were asked for. */

@@ -5,7 +5,7 @@ import type { Code } from '../pool/prepare.ts';
 import type { VerifyResult } from '../result.ts';
 import { trySeeds } from '../seeds.ts';
 import { loadSuite } from '../suite.ts';
-import { type SimulatedOptions, unlessAborted, unlessSimulated, verifySimulated } from './virtual-act.ts';
+import { type SimulatedOptions, unlessAborted, unlessSimulated, verifySimulated } from './virtual-phase.ts';
 
 export interface SimulateOptions
   extends Code,

@@ -19,7 +19,7 @@ import { DEEP } from '../seeds.ts';
 import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import { copyWithOurVersions } from './patched-copy.ts';
 import { shrink } from './shrink.ts';
-import { unlessAborted, verifySimulated } from './virtual-act.ts';
+import { unlessAborted, verifySimulated } from './virtual-phase.ts';
 
 /** How many bad days are tried. Every other check is tried once. */
 const BAD_DAYS = 12;

@@ -151,7 +151,7 @@ function passed(result: VerifyResult, { survived, live }: Starter): Part[] {
     list('What your nodes survived', words.survivedFacts(result.results, survived)),
     list('Not judged', words.notJudgedWords(notJudgedIn(result))),
     list('What only real nodes can show', live),
-    element('p', {}, `${words.missingActWords(result)} You can do that on your computer, now or later.`),
+    element('p', {}, `${words.missingPhaseWords(result)} You can do that on your computer, now or later.`),
   ];
 }
 

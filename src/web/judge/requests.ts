@@ -11,7 +11,7 @@ import { type Code, prepareCode } from '../../verify/pool/prepare.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import { loadSuite } from '../../verify/suite.ts';
 import { type Damage, findDamage } from '../../verify/virtual/damage.ts';
-import { unlessAborted } from '../../verify/virtual/virtual-act.ts';
+import { unlessAborted } from '../../verify/virtual/virtual-phase.ts';
 import { loadPack } from './pack.ts';
 import { PAGE, placeCode } from './platform.ts';
 import {
@@ -47,7 +47,7 @@ const handlers: Handlers = {
       functions: only ? edited : [...new Set([...edited, ...suite.functions])],
       checks: only ? [] : suite.checks,
       whole: !only,
-      acts: 'virtual',
+      phases: 'virtual',
       all: false,
       seed,
     };

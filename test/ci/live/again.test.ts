@@ -13,7 +13,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 test.each([
   ['--live', 'process'],
   ['--simulated', 'simulated'],
-])('the commands that follow a failure with %s repeat it in the same act', async (flag, runtime) => {
+])('the commands that follow a failure with %s repeat it in the same phase', async (flag, runtime) => {
   const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
   await writeSolution(workspace, 1);
   const inbox = join(workspace, 'typescript', 'messaging', 'inbox.ts');
@@ -24,11 +24,11 @@ test.each([
   for (const printed of [/Again +dsc (.*)/.exec(stdout), /fail: dsc (.*)/.exec(stderr)]) {
     const again = json(await dsc([...printed![1]!.split(' '), '--json'], workspace));
     expect(again).toMatchObject({ runtime, results: [{ id: 'handled-once', verdict: 'fail' }] });
-    expect(again.acts).toHaveLength(1);
+    expect(again.phases).toHaveLength(1);
   }
 });
 
-test('after several failures, each command repeats the act, the language, and the seed', async () => {
+test('after several failures, each command repeats the phase, the language, and the seed', async () => {
   const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
   await writeSolution(workspace, 1);
   const inbox = join(workspace, 'typescript', 'messaging', 'inbox.ts');

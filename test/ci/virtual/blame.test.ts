@@ -13,7 +13,7 @@ import { blameOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { nudgeOf } from '../../../src/verify/result.ts';
 import { Reference } from '../../../src/verify/virtual/reference.ts';
-import { verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
+import { verifySimulated } from '../../../src/verify/virtual/virtual-phase.ts';
 
 const [workers, reference] = [new Workers(LOCAL, 1), new Reference(LOCAL)];
 afterAll(() => Promise.all([workers.close(), reference.close(), endSimulations()]));

@@ -6,7 +6,7 @@ import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import type { VerifyEvent } from '../../../src/verify/run.ts';
 import { DEEP } from '../../../src/verify/seeds.ts';
-import { verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
+import { verifySimulated } from '../../../src/verify/virtual/virtual-phase.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { simulatedSolution, writtenSolution } from '../../support/virtual-time.ts';
 

@@ -10,7 +10,7 @@ import { loadLesson, loadLessons } from '../../../src/course/lessons/sessions.ts
 import { readStatements } from '../../../src/course/source/statements.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../src/grade/assignment.ts';
-import { judgeAct } from '../../../src/grade/boxes/act.ts';
+import { judgePhase } from '../../../src/grade/boxes/phase.ts';
 import { findClaims } from '../../../src/grade/judging/guided.ts';
 import { GradeInconclusive, idsWith, Judge } from '../../../src/grade/judging/judge.ts';
 import { toProgram } from '../../../src/grade/uploads/copy.ts';
@@ -86,7 +86,7 @@ async function withWrongLease(language: Language, change = (broker: string) => b
 
 async function earnedBy(files: Sources, language: Language): Promise<string[]> {
   const judge = new Judge(async (request) =>
-    judgeAct({ ...request, session: 2 }, { workspace: await temporaryFolder(), user: undefined }, () => ''),
+    judgePhase({ ...request, session: 2 }, { workspace: await temporaryFolder(), user: undefined }, () => ''),
   );
   return idsWith('kept', await findClaims(toProgram(language, files), assignment, judge));
 }

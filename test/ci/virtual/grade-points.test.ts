@@ -8,7 +8,7 @@ import { exerciseFile } from '../../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../src/grade/assignment.ts';
-import { judgeAct } from '../../../src/grade/boxes/act.ts';
+import { judgePhase } from '../../../src/grade/boxes/phase.ts';
 import { findClaims } from '../../../src/grade/judging/guided.ts';
 import { idsWith, Judge } from '../../../src/grade/judging/judge.ts';
 import { toProgram } from '../../../src/grade/uploads/copy.ts';
@@ -24,7 +24,7 @@ test.for([
     const { tasks } = assignment;
     const solution = await solutionOf(language, session);
     const judge = new Judge(async (request) =>
-      judgeAct({ ...request, session }, { workspace: await temporaryFolder(), user: undefined }, () => ''),
+      judgePhase({ ...request, session }, { workspace: await temporaryFolder(), user: undefined }, () => ''),
     );
     const textsIn = (sources: Sources) =>
       tasks.map(({ name, file }) => findFunction(sources, { id: name, file }, language)?.text ?? '');

@@ -40,7 +40,7 @@ test.for(cases)(
         functions,
         checks: [],
         seed: 1,
-        acts: 'virtual',
+        phases: 'virtual',
         whole: false,
         all: true,
       } as const;

@@ -52,7 +52,7 @@ async function diagnosis(code: Code, alteration: Of<Alteration>, order: 'usual' 
     seed: 1,
     whole: false,
     all: false,
-    acts: 'virtual',
+    phases: 'virtual',
   };
   const { result } = await engine.verify(plan, { signal: new AbortController().signal });
   const first = firstToExplain(result.results);

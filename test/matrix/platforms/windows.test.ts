@@ -26,9 +26,9 @@ describe('on Windows, a course in Python', () => {
   });
 
   test('passes, in virtual time and live', async () => {
-    const { verdict, acts, results } = json(await dsc(...VERIFY)) as VerifyResult;
+    const { verdict, phases, results } = json(await dsc(...VERIFY)) as VerifyResult;
     expect(results.filter(({ outcome }) => outcome.kind !== 'kept')).toEqual([]);
-    expect([verdict, acts.length]).toEqual(['pass', 2]);
+    expect([verdict, phases.length]).toEqual(['pass', 2]);
     const functions = (await loadFunctions(SESSION, 'python')).map(({ id }) => id);
     expect(results.map(({ id }) => id)).toEqual(expect.arrayContaining([...functions, 'power-failure']));
   });

@@ -6,7 +6,7 @@ import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { GUIDED, trackOf } from '../../../src/course/workspace/track.ts';
 import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
 import type { Check, Property } from '../../../src/verify/check.ts';
-import { conclude, decideLiveAct, type Wanted } from '../../../src/verify/decide.ts';
+import { conclude, decideLivePhase, type Wanted } from '../../../src/verify/decide.ts';
 import type { NotJudged, Outcome, Verdict } from '../../../src/verify/outcome.ts';
 import { isFailure, standingOf } from '../../../src/verify/outcome.ts';
 import { junit } from '../../../src/verify/report/reporters.ts';
@@ -35,14 +35,14 @@ const SESSION: Wanted = {
   functions: [promiseOf('backoff')],
   checks: [ECHO, SIGNAL, BAD_DAY],
   whole: true,
-  acts: 'both',
+  phases: 'both',
   all: false,
   target: { track: GUIDED, languages: ['typescript'] },
 };
 
 type Word = Verdict | 'partly-seen' | NotJudged['reason'];
 
-/** What an act says about each promise. */
+/** What a phase says about each promise. */
 type Says = Record<string, Word>;
 
 function outcomeOf(word: Word): Attempt['outcome'] {
@@ -59,7 +59,7 @@ function outcomeOf(word: Word): Attempt['outcome'] {
   };
 }
 
-function actOf(runtime: string, says: Says, all = true): Promise<VerifyResult> {
+function phaseOf(runtime: string, says: Says, all = true): Promise<VerifyResult> {
   const code = { typescript: '', python: '' };
   const { signal } = new AbortController();
   return judgeInOrder(
@@ -91,18 +91,18 @@ test.each<[string, Partial<Wanted>, Says | undefined, string[] | undefined, bool
   // what happened, what was wanted, virtual time, the checks for live nodes, whether they can wait
   ['a pass', {}, PASSED, ['signal'], true],
   ['a pass of checks that need no live nodes', { checks: [ECHO] }, { echo: 'pass' }, undefined],
-  ['a pass with --simulated', { acts: 'virtual' }, PASSED, undefined],
+  ['a pass with --simulated', { phases: 'virtual' }, PASSED, undefined],
   ['a broken promise', {}, { echo: 'fail' }, undefined],
   ['an inconclusive check', {}, { echo: 'inconclusive' }, undefined],
   ['a problem of the machine', {}, { echo: 'not-simulated', signal: 'environment' }, undefined],
   ['leaving the simulation', {}, LEFT_SIMULATION, ['signal', 'echo'], false],
-  ['leaving it with --simulated', { acts: 'virtual' }, LEFT_SIMULATION, undefined],
+  ['leaving it with --simulated', { phases: 'virtual' }, LEFT_SIMULATION, undefined],
   ['leaving it, and a broken promise', {}, { echo: 'not-simulated', signal: 'fail' }, undefined],
   ['leaving it on a bad day alone', { checks: [BAD_DAY] }, { 'bad-day': 'not-simulated' }, undefined],
   ["a platform that can't simulate", {}, ON_WINDOWS, ['echo', 'signal'], false],
   ['--live', {}, undefined, ['echo', 'signal'], false],
 ])('which checks go to live nodes after %s', async (_, wanted, virtual, checks, canWait) => {
-  const live = decideLiveAct({ ...SESSION, ...wanted }, virtual && (await actOf('simulated', virtual)));
+  const live = decideLivePhase({ ...SESSION, ...wanted }, virtual && (await phaseOf('simulated', virtual)));
   expect([live?.checks.map(({ id }) => id), live?.canWait]).toEqual([checks, canWait]);
 });
 
@@ -110,7 +110,7 @@ const LIVE: Says = { echo: 'pass', signal: 'pass' };
 
 test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed', Says]>([
   // what's shown, virtual time, live nodes, the outcome, how the entries differ from a pass
-  ['a session is passed in both acts', PASSED, { signal: 'pass' }, 'session passed', {}],
+  ['a session is passed in both phases', PASSED, { signal: 'pass' }, 'session passed', {}],
   ["virtual time alone doesn't pass it", PASSED, undefined, 'pass', {}],
   ["live nodes alone don't pass it", undefined, LIVE, 'pass', { backoff: 'left-out', 'bad-day': 'left-out' }],
   ['live nodes overrule a pass', PASSED, { signal: 'fail' }, 'fail', { signal: 'fail' }],
@@ -154,8 +154,8 @@ test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed
 ])('%s', async (_, virtual, live, outcome, differences) => {
   const result = conclude(
     SESSION,
-    virtual && (await actOf('simulated', virtual)),
-    live && (await actOf('process', live)),
+    virtual && (await phaseOf('simulated', virtual)),
+    live && (await phaseOf('process', live)),
   );
   expect([result.passed ? 'session passed' : result.verdict, saysOf(result)]).toEqual([
     outcome,
@@ -208,7 +208,7 @@ test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
     checks: [ECHO, SYNCS, BAD_DAY],
     target: { ...SESSION.target, track: trackOf({ fromScratch }) },
   };
-  const result = conclude(wanted, await actOf('simulated', virtual), await actOf('process', live));
+  const result = conclude(wanted, await phaseOf('simulated', virtual), await phaseOf('process', live));
   expect(result.passed ? 'session passed' : result.verdict).toBe(outcome);
   expect(wanted.checks.map(({ id }) => saysOf(result)[id])).toEqual(entries);
   if (result.passed)
@@ -220,7 +220,7 @@ test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
 test("what live nodes can't show matters only until virtual time has shown it", async () => {
   const wanted = { ...SESSION, checks: [{ ...SYNCS, live: 'It needs a real disk.' }] };
   const left = async (syncs: Word) =>
-    decideLiveAct(wanted, await actOf('simulated', { syncs }))!.checks[0]!.liveCannotShow;
+    decideLivePhase(wanted, await phaseOf('simulated', { syncs }))!.checks[0]!.liveCannotShow;
   expect([await left('pass'), await left('not-simulated')]).toEqual([undefined, SYNCS.liveCannotShow]);
 });
 
@@ -245,7 +245,7 @@ const wordsFor = (ids: string[], ...rare: Word[]) => {
   return fc.record(Object.fromEntries(ids.map((id) => [id, word])));
 };
 
-test('whatever the acts say, and in every mode, every report accounts for each promise once', async () => {
+test('whatever the phases say, and in every mode, every report accounts for each promise once', async () => {
   const ids = Object.keys(PASSED);
   const runs = fc.record({
     mode: fc.constantFrom('both', 'virtual', 'live'),
@@ -261,20 +261,20 @@ test('whatever the acts say, and in every mode, every report accounts for each p
       functions: SESSION.functions.filter(isAsked),
       checks: SESSION.checks.filter(isAsked),
       whole: !only,
-      acts: mode,
+      phases: mode,
       all,
       target: SESSION.target,
     };
     const pick = (says: Says, some: readonly string[]) =>
       Object.fromEntries(some.map((id) => [id, says[id]!]));
-    const virtual = mode === 'live' ? undefined : await actOf('simulated', pick(inVirtual, asked), all);
-    const second = decideLiveAct(wanted, virtual)?.checks.map(({ id }) => id);
-    const live = second && (await actOf('process', pick(onLive, second), all));
+    const virtual = mode === 'live' ? undefined : await phaseOf('simulated', pick(inVirtual, asked), all);
+    const second = decideLivePhase(wanted, virtual)?.checks.map(({ id }) => id);
+    const live = second && (await phaseOf('process', pick(onLive, second), all));
     const result = conclude(wanted, virtual, live);
     const entries = result.results;
     expect(entries.map(({ id }) => id).sort()).toEqual(asked.toSorted());
 
-    // A session is passed exactly if both acts ran, and each promise was kept or excused in the last act that had it.
+    // A session is passed exactly if both phases ran, and each promise was kept or excused in the last phase that had it.
     const isFine = (id: string) =>
       ['pass', 'platform'].includes((second?.includes(id) ? onLive : inVirtual)[id]!);
     const wasBroken = [...(virtual?.results ?? []), ...(live?.results ?? [])].some(({ outcome }) =>

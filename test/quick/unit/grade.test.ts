@@ -7,12 +7,12 @@ import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { FROM_SCRATCH, GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../src/grade/assignment.ts';
 import { installationOf } from '../../../src/grade/boxes/packages.ts';
-import type { ActReport, Credit, Program } from '../../../src/grade/boxes/protocol.ts';
+import type { Credit, PhaseReport, Program } from '../../../src/grade/boxes/protocol.ts';
 import { parseReport } from '../../../src/grade/boxes/protocol.ts';
 import { openGrades } from '../../../src/grade/grades.ts';
 import type { Grader } from '../../../src/grade/judging/grade-submission.ts';
 import { gradeSubmission } from '../../../src/grade/judging/grade-submission.ts';
-import type { RunAct } from '../../../src/grade/judging/judge.ts';
+import type { RunPhase } from '../../../src/grade/judging/judge.ts';
 import { idsWith } from '../../../src/grade/judging/judge.ts';
 import { outOf, pointsOf, withoutPoints } from '../../../src/grade/points.ts';
 import { writeReports } from '../../../src/grade/reports.ts';
@@ -40,14 +40,14 @@ function programWith(states: readonly State[]): Program {
   return toProgram('typescript', files);
 }
 
-const modelBox: RunAct = async ({ act, files, ours = [], ids }) => {
+const modelBox: RunPhase = async ({ phase, files, ours = [], ids }) => {
   const text = files.map(([, content]) => atob(content)).join();
   const is = (name: string, ...states: State[]) =>
     !ours.includes(name) && states.some((state) => text.includes(`<${name} ${state}>`));
   const any = (...states: State[]) => NAMES.some((name) => is(name, ...states));
   const breaks = (id: string) => {
     if (text.includes(' syntax>')) return true;
-    if (act === 'live') return id === 'killed-peer' && any('wrong', 'wrong-live', 'lie', 'hidden-lie');
+    if (phase === 'live') return id === 'killed-peer' && any('wrong', 'wrong-live', 'lie', 'hidden-lie');
     if (any('lie')) return id === 'killed-peer';
     if (text.includes('planted')) return true;
     if (!NAMES.includes(id)) return id === 'killed-peer' && any('wrong', 'wrong-in-cluster', 'hidden-lie');
@@ -103,31 +103,31 @@ test('fixing a function never lowers a score, and every lost point has a reason'
 const CORRECT = programWith(['right', 'right', 'right']);
 const PARTIAL = programWith(['right', 'right', 'wrong']);
 
-/** A box whose credits depend only on the act, the promise, and how often that act has run before. */
+/** A box whose credits depend only on the phase, the promise, and how often that phase has run before. */
 function boxWith(
-  credit: (act: string, id: string, runs: number) => Credit,
-  more: Partial<ActReport> = {},
-): RunAct {
+  credit: (phase: string, id: string, runs: number) => Credit,
+  more: Partial<PhaseReport> = {},
+): RunPhase {
   const runs = { virtual: 0, live: 0 };
-  return async ({ act, ids }) => {
-    const earlier = runs[act]++;
+  return async ({ phase, ids }) => {
+    const earlier = runs[phase]++;
     return {
-      outcomes: Object.fromEntries(ids.map((id) => [id, credit(act, id, earlier)])),
+      outcomes: Object.fromEntries(ids.map((id) => [id, credit(phase, id, earlier)])),
       feedback: '',
       ...more,
     };
   };
 }
 
-test.for<[string, () => RunAct]>([
+test.for<[string, () => RunPhase]>([
   ['crash', () => async () => 'It crashed.'],
   ["can't decide", () => boxWith(() => 'inconclusive')],
-  ['fail only once', () => boxWith((_act, _id, runs) => (runs === 0 ? 'broken' : 'kept'))],
+  ['fail only once', () => boxWith((_phase, _id, runs) => (runs === 0 ? 'broken' : 'kept'))],
   ['fail with our functions, too', () => boxWith(() => 'broken')],
 ])('if live nodes %s, the points are empty, and a busy machine is named', async ([, create]) => {
   for (const status of ['inconclusive', 'busy']) {
     const live = create();
-    const run: RunAct = (request) => (request.act === 'live' ? live : modelBox)(request);
+    const run: RunPhase = (request) => (request.phase === 'live' ? live : modelBox)(request);
     expect(await grade([CORRECT], { run, isBusy: () => status === 'busy' })).toMatchObject({
       status,
       points: null,
@@ -147,11 +147,11 @@ test('from scratch, live nodes have the last word', async () => {
   const assignment = await loadAssignment(await loadLesson(2), FROM_SCRATCH);
   const all = assignment.checks.length;
   const live = assignment.checks.filter(canBeLive).length;
-  const gradeWith = (run: RunAct) => grade([{ language: undefined, files: [] }], { assignment, run });
-  const breaksIn = (where: string) => (act: string, id: string) =>
-    act === where && id === 'extend' ? 'broken' : 'kept';
+  const gradeWith = (run: RunPhase) => grade([{ language: undefined, files: [] }], { assignment, run });
+  const breaksIn = (where: string) => (phase: string, id: string) =>
+    phase === where && id === 'extend' ? 'broken' : 'kept';
 
-  const compiled = boxWith((act) => (act === 'live' ? 'kept' : 'not-judged'));
+  const compiled = boxWith((phase) => (phase === 'live' ? 'kept' : 'not-judged'));
   expect(live).toBeLessThan(all);
   expect(await gradeWith(compiled)).toMatchObject({ points: live, outOf: live });
   expect(await gradeWith(boxWith(breaksIn('live')))).toMatchObject({ points: all - 1 });
@@ -159,7 +159,7 @@ test('from scratch, live nodes have the last word', async () => {
   expect(await gradeWith(boxWith(breaksIn('virtual'), { unconfirmed: 'extend' }))).toMatchObject({
     points: all,
   });
-  expect(await gradeWith(boxWith((act) => (act === 'live' ? 'broken' : 'kept')))).toMatchObject({
+  expect(await gradeWith(boxWith((phase) => (phase === 'live' ? 'broken' : 'kept')))).toMatchObject({
     points: null,
   });
 });
@@ -167,16 +167,16 @@ test('from scratch, live nodes have the last word', async () => {
 test('a half-built program gets points for the stages that it passes', async () => {
   const ids = SCRATCH_1.checks.map(({ id }) => id);
   const built = ids.slice(0, 5);
-  const gradeWith = (odd: (act: string, id: string) => Credit | false, more: Partial<ActReport> = {}) => {
-    const run = boxWith((act, id) => odd(act, id) || (built.includes(id) ? 'kept' : 'broken'), more);
+  const gradeWith = (odd: (phase: string, id: string) => Credit | false, more: Partial<PhaseReport> = {}) => {
+    const run = boxWith((phase, id) => odd(phase, id) || (built.includes(id) ? 'kept' : 'broken'), more);
     return grade([{ language: undefined, files: [] }], { assignment: SCRATCH_1, run });
   };
   const neverUnderway = (_: string, id: string) => id === ids[5] && 'inconclusive';
-  const onlyInVirtualTime = (act: string, id: string) =>
-    id === ids[9] && (act === 'live' ? 'inconclusive' : 'kept');
+  const onlyInVirtualTime = (phase: string, id: string) =>
+    id === ids[9] && (phase === 'live' ? 'inconclusive' : 'kept');
   let tries = 0;
-  const byLuck = (act: string, id: string) => {
-    if (act === 'virtual') return 'not-judged';
+  const byLuck = (phase: string, id: string) => {
+    if (phase === 'virtual') return 'not-judged';
     return id === ids[9] && ++tries === 2 && 'kept';
   };
   for (const odd of [neverUnderway, onlyInVirtualTime, byLuck])
@@ -186,7 +186,8 @@ test('a half-built program gets points for the stages that it passes', async () 
   });
 
   // These might cost points that the program has earned.
-  const inconclusiveEarly = (act: string, id: string) => act === 'live' && id === ids[2] && 'inconclusive';
+  const inconclusiveEarly = (phase: string, id: string) =>
+    phase === 'live' && id === ids[2] && 'inconclusive';
   expect(await gradeWith(inconclusiveEarly)).toMatchObject({ points: null });
   expect(await gradeWith(neverUnderway, { hadMachineProblem: true })).toMatchObject({ points: null });
   expect(await gradeWith(neverUnderway, { wasBusy: true })).toMatchObject({ status: 'busy' });

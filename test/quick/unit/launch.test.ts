@@ -27,7 +27,7 @@ async function simulate(target: Target) {
   onTestFinished(() => engine.close());
   const checks = (await loadChecks(1)).slice(0, 1);
   const { signal } = new AbortController();
-  const plan: Plan = { target, functions: [], checks, seed: 1, all: false, whole: false, acts: 'virtual' };
+  const plan: Plan = { target, functions: [], checks, seed: 1, all: false, whole: false, phases: 'virtual' };
   return (await engine.verify(plan, { signal })).result;
 }
 

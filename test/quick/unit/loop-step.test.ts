@@ -42,7 +42,7 @@ async function openLoop(track = GUIDED, options = {}) {
         seed: ++plans,
         whole: true,
         all: false,
-        acts: 'both',
+        phases: 'both',
         solution: false,
         runtime: undefined,
       },

@@ -67,7 +67,7 @@ const RESULT: VerifyResult = {
   verdict: 'pass',
   ms: 10,
   patience: 1,
-  acts: [],
+  phases: [],
   needLive: [],
   passed: true,
   results: [

@@ -1,4 +1,4 @@
-/** Runs one act for one submission, inside its box. */
+/** Runs one phase for one submission, inside its box. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, chown, mkdir, writeFile } from 'node:fs/promises';
@@ -34,7 +34,7 @@ import type { CheckResult, VerifyResult } from '../../verify/result.ts';
 import type { Suite } from '../../verify/suite.ts';
 import { loadSuite } from '../../verify/suite.ts';
 import { copyWithOurVersions } from '../../verify/virtual/patched-copy.ts';
-import type { ActReport, ActRequest, Credit } from './protocol.ts';
+import type { Credit, PhaseReport, PhaseRequest } from './protocol.ts';
 import { BUSY_SLOWNESS, creditFor, trackOfProgram } from './protocol.ts';
 
 export interface Box {
@@ -57,10 +57,10 @@ const ONE_THREAD = { ...LOCAL, processors: 1 };
 type Explain = (result: VerifyResult, lesson: Lesson) => string;
 
 /**
- * In a live act, this process never loads the submission's code. It only talks to the nodes.
- * @throws Error if the machine keeps the act from running
+ * In a live phase, this process never loads the submission's code. It only talks to the nodes.
+ * @throws Error if the machine keeps the phase from running
  */
-export async function judgeAct(request: ActRequest, box: Box, explain: Explain): Promise<ActReport> {
+export async function judgePhase(request: PhaseRequest, box: Box, explain: Explain): Promise<PhaseReport> {
   const { session, language, ids } = request;
   const target = await unpack(request, box);
   if (target.track.isEmpty(box.workspace, target.lesson)) {
@@ -104,18 +104,18 @@ function describeRefusal({ message, why, fix }: DockerfileRefused, { workspace }
   return [message.replace(workspace + sep, ''), why, fix].join(' ');
 }
 
-function allAre(credit: Credit, ids: readonly string[], feedback: string): ActReport {
+function allAre(credit: Credit, ids: readonly string[], feedback: string): PhaseReport {
   return { outcomes: Object.fromEntries(ids.map((id) => [id, credit])), feedback };
 }
 
 async function judgeSuite(
   suite: Suite,
-  request: ActRequest,
+  request: PhaseRequest,
   target: SessionTarget,
   box: Box,
   explain: Explain,
-): Promise<ActReport> {
-  const { act, language, ids, seed } = request;
+): Promise<PhaseReport> {
+  const { phase, language, ids, seed } = request;
   // Requests have a function's TypeScript name, whatever the language.
   const idInSuite = (id: string) =>
     suite.checks.some((check) => check.id === id) ? id : formatName(id, language ?? 'typescript');
@@ -129,7 +129,7 @@ async function judgeSuite(
   const engine = new Engine(ONE_THREAD);
   const verified = await engine
     .verify(
-      { target, functions, checks, seed, acts: act, whole: false, all: true },
+      { target, functions, checks, seed, phases: phase, whole: false, all: true },
       { signal: new AbortController().signal, withNodes: (judge) => onLiveNodes(target, box, judge) },
     )
     .finally(() => engine.close());
@@ -143,7 +143,7 @@ async function judgeSuite(
     return { ...allAre('inconclusive', ids, ''), notSwapped };
   }
   for (const outcome of outcomes) {
-    if (act === 'virtual' && outcome.kind === 'inconclusive' && outcome.cause === 'machine')
+    if (phase === 'virtual' && outcome.kind === 'inconclusive' && outcome.cause === 'machine')
       throw new Error(outcome.why);
   }
   const credits = creditAll(result.results);
@@ -201,7 +201,7 @@ function errorsOf(outcome: Outcome): string[] {
   }
 }
 
-async function unpack(request: ActRequest, { workspace }: Box): Promise<SessionTarget> {
+async function unpack(request: PhaseRequest, { workspace }: Box): Promise<SessionTarget> {
   const { session, language, files } = request;
   const lesson = await loadLesson(session);
   const track = trackOfProgram(request);

@@ -61,7 +61,7 @@ export async function unlessSimulated(
     { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge },
     { ...options, onEvent() {} },
   );
-  return { ...result, acts: [] };
+  return { ...result, phases: [] };
 }
 
 /**

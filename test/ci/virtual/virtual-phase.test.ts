@@ -15,7 +15,7 @@ import { isProblem, standingOf } from '../../../src/verify/outcome.ts';
 import type { Job, JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { firstToExplain, notJudgedIn } from '../../../src/verify/result.ts';
-import { type SimulatedOptions, verifySimulated } from '../../../src/verify/virtual/virtual-act.ts';
+import { type SimulatedOptions, verifySimulated } from '../../../src/verify/virtual/virtual-phase.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
