@@ -10,12 +10,12 @@ export function chatBenchmark(services: readonly string[]): Benchmark {
   return {
     services,
     per: 'post',
-    clients(trial) {
+    clients(context) {
       const sockets: ClientSocket[] = [];
       const enter = async (user: string, node: string) => {
         const open = sockets.find(({ name, isOpen }) => name === user && isOpen);
         if (open) return open;
-        const socket = await trial.tryConnect(node, `/ws?userId=${user}`, user);
+        const socket = await context.tryConnect(node, `/ws?userId=${user}`, user);
         socket?.send({ type: 'join', roomId: ROOM });
         if (socket) sockets.push(socket);
         return socket;
@@ -26,7 +26,7 @@ export function chatBenchmark(services: readonly string[]): Benchmark {
           const content = `number ${number}`;
           alice?.send({ type: 'message', roomId: ROOM, content, clientMessageId: content });
           for (let ms = 0; ms < HEARD_WITHIN_MS; ms += LOOK_EVERY_MS) {
-            await trial.elapse(LOOK_EVERY_MS);
+            await context.elapse(LOOK_EVERY_MS);
             if (bob?.frames.some(({ body }) => body?.message?.content === content)) return true;
           }
           return false;

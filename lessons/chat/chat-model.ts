@@ -1,4 +1,4 @@
-import type { Trial, Waiting } from '../../src/verify/authoring.ts';
+import type { CheckContext, Waiting } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { history } from './history.ts';
 import { listedRoom, presenceOf } from './presence.ts';
@@ -18,17 +18,17 @@ export class ChatModel {
   readonly keepsMessages: boolean;
   /** The windows that are open, as far as their users know. */
   windows: Window[] = [];
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #clocks: Clock[];
   readonly #opening: Promise<unknown>[] = [];
   #isStormy = false;
   /** No more than this many bytes of messages can be waiting for any client, since all were up to date. */
   #bytes = 0;
 
-  constructor(trial: Trial, keepsMessages: boolean) {
-    this.#trial = trial;
+  constructor(context: CheckContext, keepsMessages: boolean) {
+    this.#context = context;
     this.keepsMessages = keepsMessages;
-    this.#clocks = trial.services.map((server) => ({ server, skewMs: 0, until: Infinity }));
+    this.#clocks = context.services.map((server) => ({ server, skewMs: 0, until: Infinity }));
   }
 
   /** How many messages the rooms have. */
@@ -37,23 +37,23 @@ export class ChatModel {
   }
 
   addRoom(id: string): RoomRecord {
-    this.rooms.push(new RoomRecord(this.#trial, id, this.#clocks));
+    this.rooms.push(new RoomRecord(this.#context, id, this.#clocks));
     return this.rooms.at(-1)!;
   }
 
   /** Opens a window that sends heartbeats, and asks to join. @returns undefined if a fault is in the way */
   enter(user: string, server: string, room: RoomRecord, after?: number): Promise<Window | undefined> {
-    const trial = this.#trial;
+    const context = this.#context;
     const [openedAt, mayBreak] = [Date.now(), this.#isStormy];
     const path = `/ws?userId=${encodeURIComponent(user)}`;
     const name = `${user.replace(/\P{L}/gu, '')}/${this.#opening.length + 1}`;
-    const opening = trial[mayBreak ? 'tryConnect' : 'connect'](server, path, name).then((socket) => {
+    const opening = context[mayBreak ? 'tryConnect' : 'connect'](server, path, name).then((socket) => {
       if (!socket) return undefined;
-      const window = Object.assign(new Window(trial, user, socket, openedAt, this.keepsMessages), {
+      const window = Object.assign(new Window(context, user, socket, openedAt, this.keepsMessages), {
         mayBreak,
       });
       const beat = () => (socket.ended ? clearInterval(timer) : window.ping());
-      const timer = setInterval(beat, Number(trial.settings.HEARTBEAT_MS)).unref();
+      const timer = setInterval(beat, Number(context.settings.HEARTBEAT_MS)).unref();
       window.send({ type: 'join', room, after });
       this.windows.push(window);
       return window;
@@ -93,8 +93,8 @@ export class ChatModel {
 
   /** Kills a server and starts it again, with its clock this far off. Only in a storm. */
   async restart(server: string, skewMs: number): Promise<void> {
-    await this.#trial.faults.restart(server, {
-      settings: { ...this.#trial.settings, CLOCK_SKEW_MS: `${skewMs}` },
+    await this.#context.faults.restart(server, {
+      settings: { ...this.#context.settings, CLOCK_SKEW_MS: `${skewMs}` },
     });
     this.#clocks.findLast((clock) => clock.server === server)!.until = Date.now();
     this.#clocks.push({ server, skewMs, until: Infinity });
@@ -107,9 +107,9 @@ export class ChatModel {
       const { code, at } = window.socket.ended ?? {};
       if (at === undefined) continue;
       // The clocks at both ends count whole milliseconds.
-      const wasSilent = at - window.heardAt >= Number(this.#trial.settings.PRESENCE_TIMEOUT_MS) - 4;
+      const wasSilent = at - window.heardAt >= Number(this.#context.settings.PRESENCE_TIMEOUT_MS) - 4;
       const isSlow = this.#bytes > MAX_BUFFER_BYTES && (code === 4002 || code === 1006);
-      this.#trial.expect(wasSilent || isSlow || (window.mayBreak && code === 1006), {
+      this.#context.expect(wasSilent || isSlow || (window.mayBreak && code === 1006), {
         expected: `${window.who} stays connected: it got a pong ${Math.round(at - window.heardAt)} ms before`,
         seen: code === 1006 ? 'its connection was broken' : `it was closed with ${code}`,
         damage: `${window.user} gets disconnected`,
@@ -126,7 +126,11 @@ export class ChatModel {
       return !this.windows.includes(window) || Boolean(await isTrue());
     };
     const about = { nodes: [window.socket.name] };
-    await this.#trial.eventually(`${window.who} ${what}`, probe, { withinMs: WITHIN_MS, about, ...waiting });
+    await this.#context.eventually(`${window.who} ${what}`, probe, {
+      withinMs: WITHIN_MS,
+      about,
+      ...waiting,
+    });
   }
 
   /** Waits until a window has gotten a response to each request. */
@@ -184,16 +188,16 @@ export class ChatModel {
 
   /** Repeats what was never acknowledged, and expects each server to say the same over HTTP as in frames. */
   async finish(): Promise<void> {
-    const trial = this.#trial;
+    const context = this.#context;
     await this.settle();
     for (const room of this.keepsMessages ? this.rooms : []) {
       const open = room.drafts.filter(({ number }) => number === undefined);
       for (const [n, [user, drafts]] of [...Map.groupBy(open, ({ userId }) => userId)].entries())
-        await this.expectServed(user, trial.services[n % trial.services.length]!, room, drafts);
+        await this.expectServed(user, context.services[n % context.services.length]!, room, drafts);
     }
     await this.settle();
     for (const room of this.rooms)
-      for (const server of trial.services) await this.#expectOverHttp(server, room);
+      for (const server of context.services) await this.#expectOverHttp(server, room);
   }
 
   /** Expects a window to get all of a room's messages, and to learn who is there. */
@@ -218,24 +222,24 @@ export class ChatModel {
       about: { nodes: about.nodes, fields: { type: 'presence', roomId: room.id } },
     });
     if (this.keepsMessages && this.windows.includes(window))
-      room.sequencer ??= (await listedRoom(this.#trial, window.socket.node, room.id)).sequencer;
+      room.sequencer ??= (await listedRoom(this.#context, window.socket.node, room.id)).sequencer;
   }
 
   async #expectOverHttp(server: string, room: RoomRecord): Promise<void> {
     let seen: unknown;
     const hasAll = async () => {
-      const messages = await history(this.#trial, server, room.id);
+      const messages = await history(this.#context, server, room.id);
       for (const message of messages) room.see(message, `a client that asks ${server} over HTTP`);
       seen = messages.length;
       return messages.length >= room.last;
     };
     if (this.keepsMessages)
-      await this.#trial.eventually(`${server} lists the ${room.last} messages of ${room.id}`, hasAll, {
+      await this.#context.eventually(`${server} lists the ${room.last} messages of ${room.id}`, hasAll, {
         seen: () => `it lists ${seen}`,
         damage: `a message in ${room.id} was seen, and then lost`,
       });
     const isRight = async () => {
-      seen = await presenceOf(this.#trial, server, room.id);
+      seen = await presenceOf(this.#context, server, room.id);
       this.look();
       const online = [seen].flat().filter((each: any) => each?.status === 'online');
       return (
@@ -246,7 +250,7 @@ export class ChatModel {
       );
     };
     const expected = `over HTTP, ${server} lists who is online in ${room.id}: ${brief(this.#usersIn(room))}`;
-    await this.#trial.eventually(expected, isRight, { withinMs: WITHIN_MS, seen: () => brief(seen) });
+    await this.#context.eventually(expected, isRight, { withinMs: WITHIN_MS, seen: () => brief(seen) });
   }
 
   #usersIn(room: RoomRecord): string[] {

@@ -1,9 +1,9 @@
 import {
+  type CheckContext,
   type ClientSocket,
   describeFrame,
   type Frame,
   runs,
-  type Trial,
 } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { tooBusy } from '../shared/too-busy.ts';
@@ -40,13 +40,13 @@ export interface ConnectOptions {
 export class ChatClient {
   readonly user: string;
   readonly socket: ClientSocket;
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #views: Views;
   readonly #mayBeMissed: boolean;
   #beat: NodeJS.Timeout | undefined;
 
-  private constructor(trial: Trial, user: string, socket: ClientSocket, mayBeMissed: boolean) {
-    this.#trial = trial;
+  private constructor(context: CheckContext, user: string, socket: ClientSocket, mayBeMissed: boolean) {
+    this.#context = context;
     this.#mayBeMissed = mayBeMissed;
     this.user = user;
     this.socket = socket;
@@ -54,43 +54,48 @@ export class ChatClient {
   }
 
   static async connect(
-    trial: Trial,
+    context: CheckContext,
     node: string,
     user: string,
     options: ConnectOptions = {},
   ): Promise<ChatClient> {
     const { name = user } = options;
-    return ChatClient.#begin(trial, user, options, await trial.connect(node, pathFor(user), name));
+    return ChatClient.#begin(context, user, options, await context.connect(node, pathFor(user), name));
   }
 
   /** Connects, and joins a room. */
   static async enter(
-    trial: Trial,
+    context: CheckContext,
     node: string,
     user: string,
     roomId: string,
     options?: ConnectOptions,
   ): Promise<ChatClient> {
-    const client = await ChatClient.connect(trial, node, user, options);
+    const client = await ChatClient.connect(context, node, user, options);
     await client.join(roomId);
     return client;
   }
 
   /** Like connect, but returns undefined if the connection doesn't open. */
   static async tryConnect(
-    trial: Trial,
+    context: CheckContext,
     node: string,
     user: string,
     options: ConnectOptions = {},
   ): Promise<ChatClient | undefined> {
     const { name = user } = options;
-    const socket = await trial.tryConnect(node, pathFor(user), name);
-    return socket && ChatClient.#begin(trial, user, options, socket);
+    const socket = await context.tryConnect(node, pathFor(user), name);
+    return socket && ChatClient.#begin(context, user, options, socket);
   }
 
-  static #begin(trial: Trial, user: string, options: ConnectOptions, socket: ClientSocket): ChatClient {
+  static #begin(
+    context: CheckContext,
+    user: string,
+    options: ConnectOptions,
+    socket: ClientSocket,
+  ): ChatClient {
     const { silent = false, mayBeMissed = false } = options;
-    const client = new ChatClient(trial, user, socket, mayBeMissed);
+    const client = new ChatClient(context, user, socket, mayBeMissed);
     if (!silent) client.#startBeating();
     return client;
   }
@@ -109,14 +114,14 @@ export class ChatClient {
     const isIt = (body: any) => body?.type === 'joined' && body.roomId === roomId;
     const joined = await this.reply(`joined ${roomId}`, isIt, from, send);
     const { sequenceNumber, messages, presence } = joined;
-    this.#trial.expect(
+    this.#context.expect(
       Number.isInteger(sequenceNumber) && Array.isArray(messages) && Array.isArray(presence),
       () => ({
         expected: `the joined frame for ${roomId} has a sequenceNumber, a list of messages and a list of presence`,
         seen: brief(joined),
       }),
     );
-    for (const message of messages) readMessage(this.#trial, message, `what ${this.who} gets as history`);
+    for (const message of messages) readMessage(this.#context, message, `what ${this.who} gets as history`);
     this.expectInOrder(roomId);
     return joined;
   }
@@ -130,7 +135,7 @@ export class ChatClient {
   }
 
   /** Sends a message without waiting. Returns its clientMessageId. */
-  post(roomId: string, content: string, clientMessageId = this.#trial.unique('m')): string {
+  post(roomId: string, content: string, clientMessageId = this.#context.unique('m')): string {
     this.socket.send({ type: 'message', roomId, content, clientMessageId });
     return clientMessageId;
   }
@@ -143,9 +148,9 @@ export class ChatClient {
     const again = () => this.post(roomId, content, id);
     const isOwn = (error: any) => (error.clientMessageId ?? id) === id;
     const ack = await this.reply(`an ack of ${id}`, isIt, from, again, isOwn);
-    const message = readMessage(this.#trial, ack.message, `the message in the ack of ${id}`);
+    const message = readMessage(this.#context, ack.message, `the message in the ack of ${id}`);
     const { roomId: room, userId, content: text } = message;
-    this.#trial.expect(room === roomId && userId === this.user && text === content, () => ({
+    this.#context.expect(room === roomId && userId === this.user && text === content, () => ({
       expected: `the ack of ${id} contains the message that ${this.user} sent to ${roomId}: ${brief(content)}`,
       seen: brief(message),
     }));
@@ -180,7 +185,7 @@ export class ChatClient {
     const from = this.socket.frames.length;
     act();
     const expected = `${what} gets an error frame with the code ${[code].flat().join(' or ')}`;
-    const error = await this.#trial.eventually(
+    const error = await this.#context.eventually(
       expected,
       () => {
         this.expectOpen(expected);
@@ -188,7 +193,7 @@ export class ChatClient {
       },
       { withinMs: WITHIN_MS, seen: () => this.#seenSince(from) },
     );
-    this.#trial.expect([code].flat().includes(error.code) && typeof error.message === 'string', {
+    this.#context.expect([code].flat().includes(error.code) && typeof error.message === 'string', {
       expected,
       seen: brief(error),
     });
@@ -200,10 +205,10 @@ export class ChatClient {
     if (!ended) return;
     const { code, reason } = ended;
     if (this.#mayBeMissed && code === HEARTBEAT_TIMEOUT) {
-      tooBusy(this.#trial, `The server gave up on ${this.who}, although it pings every ${BEAT_MS} ms.`);
+      tooBusy(this.#context, `The server gave up on ${this.who}, although it pings every ${BEAT_MS} ms.`);
     }
     const how = code === 1006 ? 'was broken' : `was closed with ${code} ${reason}`.trimEnd();
-    this.#trial.broken({
+    this.#context.broken({
       expected,
       seen: `the connection of ${this.who} ${how}`,
       damage: `${this.user} gets disconnected`,
@@ -212,13 +217,13 @@ export class ChatClient {
 
   /** Waits until the server closes the connection, with this code. */
   async expectClosed(code: number, expected: string): Promise<void> {
-    await expectClosed(this.#trial, this.socket, code, expected);
+    await expectClosed(this.#context, this.socket, code, expected);
   }
 
   /** Expects this client to have gotten no messages and no presence from a room that it hasn't joined. */
   expectNothingOf(roomId: string): void {
     const { messages, presence } = this.view(roomId);
-    this.#trial.expect(messages.length === 0 && presence.length === 0, {
+    this.#context.expect(messages.length === 0 && presence.length === 0, {
       expected: `${this.who} gets no messages from ${roomId}, which it hasn't joined`,
       seen: brief(messages[0] ?? presence[0]),
       damage: `${this.user} sees what happens in ${roomId} without having joined it`,
@@ -248,7 +253,7 @@ export class ChatClient {
     const wrong = messages.findIndex(({ sequenceNumber }, index) => sequenceNumber !== before + 1 + index);
     if (wrong < 0) return;
     const numbers = messages.map(({ sequenceNumber }) => sequenceNumber);
-    this.#trial.broken({
+    this.#context.broken({
       expected: `${this.who} gets the messages of ${roomId} in order from ${before + 1} on, each once: the next is ${before + 1 + wrong}`,
       seen: wrong > 0 ? `${numbers[wrong]} came after ${numbers[wrong - 1]}` : `${numbers[wrong]} came first`,
       damage: `${this.user} gets message ${numbers[wrong]} of ${roomId} when message ${before + 1 + wrong} is next`,
@@ -265,7 +270,7 @@ export class ChatClient {
    */
   async upTo(roomId: string, last: number, withinMs = WITHIN_MS): Promise<ChatMessage[]> {
     const expected = `${this.who} gets the messages of ${roomId} up to ${last}`;
-    return this.#trial.eventually(
+    return this.#context.eventually(
       expected,
       () => {
         this.expectInOrder(roomId);
@@ -285,7 +290,7 @@ export class ChatClient {
   /** Waits until the server reports a user as online or offline in a room. */
   async sees(userId: string, roomId: string, status: Presence['status'], why: string): Promise<Presence> {
     const expected = `${this.who} is told that ${userId} is ${status} in ${roomId}: ${why}`;
-    return this.#trial.eventually(
+    return this.#context.eventually(
       expected,
       () => {
         this.expectOpen(expected);
@@ -311,7 +316,7 @@ export class ChatClient {
     const expected = `${this.who} gets ${what}`;
     let read = from;
     let unavailableAt: number | undefined;
-    return this.#trial.eventually(
+    return this.#context.eventually(
       expected,
       () => {
         for (; read < this.socket.frames.length; read++) {
@@ -319,7 +324,7 @@ export class ChatClient {
           if (isIt(frame.body)) return frame;
           if (frame.body?.type !== 'error' || !isOwn(frame.body)) continue;
           if (again === undefined || frame.body.code !== 'room_unavailable')
-            this.#trial.broken({ expected, seen: describeFrame(frame.body) });
+            this.#context.broken({ expected, seen: describeFrame(frame.body) });
           unavailableAt = performance.now();
         }
         this.expectOpen(expected);
@@ -361,13 +366,13 @@ export class ChatClient {
 
 /** Waits until the server closes a connection, with this code. `expected` is the promise. */
 export async function expectClosed(
-  trial: Trial,
+  context: CheckContext,
   socket: ClientSocket,
   code: number,
   expected: string,
 ): Promise<void> {
-  const ended = await trial.eventually(expected, () => socket.ended, { withinMs: WITHIN_MS });
-  trial.expect(ended.code === code, { expected, seen: `it was closed with ${ended.code}` });
+  const ended = await context.eventually(expected, () => socket.ended, { withinMs: WITHIN_MS });
+  context.expect(ended.code === code, { expected, seen: `it was closed with ${ended.code}` });
 }
 
 function pathFor(user: string): string {

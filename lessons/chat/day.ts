@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { below, type Dice, oneOf, shuffled, streamOf } from '../shared/dice.ts';
 import { padded, silence } from '../shared/swarm.ts';
 import type { ChatModel } from './chat-model.ts';
@@ -32,7 +32,7 @@ const HOUR_MS = 3_600_000;
 
 /** What a chat's users do on a bad day. The seed decides, and the model judges. */
 export class Day {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #chat: ChatModel;
   readonly #names: typeof USUAL;
   readonly #rooms: RoomRecord[];
@@ -40,12 +40,12 @@ export class Day {
   #dice: Dice;
   #steps = 0;
 
-  constructor(trial: Trial, chat: ChatModel) {
-    this.#trial = trial;
-    this.#dice = trial;
+  constructor(context: CheckContext, chat: ChatModel) {
+    this.#context = context;
+    this.#dice = context;
     this.#chat = chat;
-    this.#names = trial.turnsOn('unusual names', 3) ? UNUSUAL : USUAL;
-    const count = trial.isDeep ? 1 + below(trial, 4) : 3;
+    this.#names = context.turnsOn('unusual names', 3) ? UNUSUAL : USUAL;
+    const count = context.isDeep ? 1 + below(context, 4) : 3;
     this.#rooms = this.#names.rooms.slice(0, count).map((id) => chat.addRoom(id));
   }
 
@@ -61,25 +61,25 @@ export class Day {
       if (!this.#begins(`step ${++this.#steps}`)) continue;
       this.#chat.look();
       await oneOf(this.#dice, kinds)();
-      if (below(this.#dice, 2) === 0) await this.#trial.elapse(pauseMs ** this.#dice.random());
+      if (below(this.#dice, 2) === 0) await this.#context.elapse(pauseMs ** this.#dice.random());
     }
   }
 
   /** Whatever else this seed turns on. It happens once, while nothing else is wrong. */
   async surprise(): Promise<void> {
-    const trial = this.#trial;
+    const context = this.#context;
     const { keepsMessages } = this.#chat;
     const surprises = [
-      [trial.turnsOn('long silences'), 'silence', () => silence(trial)],
-      [keepsMessages && trial.turnsOn('wrong clocks'), 'clock 1', () => this.#crash(HOUR_MS)],
-      [keepsMessages && trial.turnsOn('wrong clocks'), 'clock 2', () => this.#crash(-HOUR_MS)],
-      [keepsMessages && trial.turnsOn('disks that stall'), 'stall', () => this.#crash(0, 3_000)],
-      [trial.services.length > 2, 'outage', () => this.#outage()],
-      [trial.turnsOn('silent clients'), 'doze', () => this.#doze(this.#window())],
-      [trial.turnsOn('crowds', 5), 'crowd', () => this.#crowd()],
-      [trial.turnsOn('clients that stop reading', 4), 'flood', () => this.#flood()],
-      [keepsMessages && trial.turnsOn('long histories', 6), 'history', () => this.#longHistory()],
-      [keepsMessages && trial.turnsOn('slow catch-ups'), 'catch-ups', () => this.#slowCatchUps()],
+      [context.turnsOn('long silences'), 'silence', () => silence(context)],
+      [keepsMessages && context.turnsOn('wrong clocks'), 'clock 1', () => this.#crash(HOUR_MS)],
+      [keepsMessages && context.turnsOn('wrong clocks'), 'clock 2', () => this.#crash(-HOUR_MS)],
+      [keepsMessages && context.turnsOn('disks that stall'), 'stall', () => this.#crash(0, 3_000)],
+      [context.services.length > 2, 'outage', () => this.#outage()],
+      [context.turnsOn('silent clients'), 'doze', () => this.#doze(this.#window())],
+      [context.turnsOn('crowds', 5), 'crowd', () => this.#crowd()],
+      [context.turnsOn('clients that stop reading', 4), 'flood', () => this.#flood()],
+      [keepsMessages && context.turnsOn('long histories', 6), 'history', () => this.#longHistory()],
+      [keepsMessages && context.turnsOn('slow catch-ups'), 'catch-ups', () => this.#slowCatchUps()],
     ] as const;
     for (const [isOn, name, happen] of surprises) {
       if (!isOn) continue;
@@ -92,8 +92,8 @@ export class Day {
 
   /** Whether this step takes place. If so, it gets its own random numbers. */
   #begins(step: string): boolean {
-    this.#dice = streamOf(this.#trial, step);
-    return !this.#trial.leavesOut(step);
+    this.#dice = streamOf(this.#context, step);
+    return !this.#context.leavesOut(step);
   }
 
   /** A new window joins a room, or an old one does, even if it's already there. */
@@ -105,7 +105,7 @@ export class Day {
       return window.send({ type: 'join', room, after });
     const opening = this.#chat.enter(oneOf(this.#dice, this.#names.users), this.#server(), room, after);
     // The server may be frozen.
-    await Promise.race([opening, this.#trial.elapse(100)]);
+    await Promise.race([opening, this.#context.elapse(100)]);
   }
 
   /** Says something new, says the same as before, or repeats an earlier message with its id. */
@@ -115,7 +115,7 @@ export class Day {
       const own = this.#chat.keepsMessages ? room.drafts.filter(({ userId }) => userId === window.user) : [];
       const { id, margin } = this.#names;
       const text =
-        padded(this.#trial, `${margin}message ${room.drafts.length + 1}`, MAX_CONTENT_BYTES) + margin;
+        padded(this.#context, `${margin}message ${room.drafts.length + 1}`, MAX_CONTENT_BYTES) + margin;
       const what = oneOf(this.#dice, [text, text, text, 'ha', own.at(-1), oneOf(this.#dice, own)]);
       this.#chat.say(window, room, what ?? text, id);
     }
@@ -141,13 +141,13 @@ export class Day {
     const room = this.#rooms.find(({ sequencer }) => sequencer) ?? this.#rooms[0]!;
     const server = room.sequencer ?? this.#server();
     await this.#chat.storm(async () => {
-      this.#trial.virtual?.slowDisk(server, syncMs);
+      this.#context.virtual?.slowDisk(server, syncMs);
       for (let n = 0; n < 4; n++) {
         this.#talk(room);
-        await this.#trial.elapse((this.#dice.random() * (syncMs + 20)) / 5);
+        await this.#context.elapse((this.#dice.random() * (syncMs + 20)) / 5);
       }
-      await this.#trial.faults.kill(server);
-      this.#trial.virtual?.slowDisk(server, 0);
+      await this.#context.faults.kill(server);
+      this.#context.virtual?.slowDisk(server, 0);
       await this.#chat.restart(server, skewMs);
     });
     await this.#chat.expectServed('scout', this.#server(), room, [`after the restart, ${room.last}`]);
@@ -156,13 +156,13 @@ export class Day {
   /** One server stays away, and another one restarts. A client of a third only listens, in rooms of them all. */
   async #outage(): Promise<void> {
     const chat = this.#chat;
-    const [here, gone, back] = shuffled(this.#dice, this.#trial.services) as [string, string, string];
+    const [here, gone, back] = shuffled(this.#dice, this.#context.services) as [string, string, string];
     const rooms = Array.from({ length: MANY_ROOMS }, (_, n) => chat.addRoom(`nook-${n + 1}`));
     const listener = (await chat.enter('listener', here, rooms[0]!))!;
     for (const room of rooms.slice(1)) listener.send({ type: 'join', room });
     await chat.settle();
     await chat.storm(async () => {
-      await this.#trial.faults.kill(gone);
+      await this.#context.faults.kill(gone);
       await chat.restart(back, 0);
       for (const room of [...listener.rooms.keys()].filter(({ sequencer }) => sequencer === back)) {
         await chat.expectServed('scout', back, room, [`without ${gone}`]);
@@ -176,19 +176,19 @@ export class Day {
   /** A client falls silent twice. The first time, it's back soon enough to miss nothing, and then it's dropped. */
   async #doze(window: Window | undefined): Promise<void> {
     if (!window) return;
-    const timeoutMs = Number(this.#trial.settings.PRESENCE_TIMEOUT_MS);
+    const timeoutMs = Number(this.#context.settings.PRESENCE_TIMEOUT_MS);
     window.isSilent = true;
-    await this.#trial.elapse(0.7 * timeoutMs);
+    await this.#context.elapse(0.7 * timeoutMs);
     for (const room of window.rooms.keys()) {
       await this.#chat.expectServed(window.user, window.socket.node, room, [`still there, ${room.last}`]);
     }
-    await this.#trial.elapse(50);
+    await this.#context.elapse(50);
     window.isSilent = false;
     await this.#chat.settle();
     window.isSilent = true;
     const othersTalk = async () => {
       for (const room of window.rooms.keys()) this.#talk(room);
-      await this.#trial.elapse(timeoutMs / 8);
+      await this.#context.elapse(timeoutMs / 8);
     };
     await this.#chat.until(window, `is closed after ${timeoutMs} ms without a ping`, othersTalk, {
       withinMs: 1.3 * timeoutMs,
@@ -216,10 +216,10 @@ export class Day {
     hog.socket.pauseReading();
     const speaker = oneOf(this.#dice, [hog, hog, reader]);
     // A real network's buffers hold several megabytes.
-    const megabytes = this.#trial.virtual ? 3 : 24;
+    const megabytes = this.#context.virtual ? 3 : 24;
     while (hog.rooms.has(room) && reader.socket.isOpen && reader.rooms.get(room)?.online.has('hog')) {
       const last = room.last;
-      this.#trial.expect(last * MAX_CONTENT_BYTES < megabytes * 1e6, {
+      this.#context.expect(last * MAX_CONTENT_BYTES < megabytes * 1e6, {
         expected: `${hog.who}, which doesn't read, is dropped when more than MAX_BUFFER_BYTES are waiting for it`,
         seen: `it's still in ${room.id} after ${megabytes} MB`,
         damage: "one client stops reading, and the server's memory fills up with its messages",
@@ -228,7 +228,7 @@ export class Day {
       let sentAt = Date.now();
       const isOver = () => {
         // The response may have been room_unavailable, which a client that doesn't read never finds out.
-        if (this.#chat.keepsMessages && Date.now() - sentAt > this.#trial.patience(RESEND_MS)) {
+        if (this.#chat.keepsMessages && Date.now() - sentAt > this.#context.patience(RESEND_MS)) {
           this.#chat.say(speaker, room, draft);
           sentAt = Date.now();
         }
@@ -248,16 +248,16 @@ export class Day {
       await this.#chat.answered(author);
     }
     this.#chat.close(author);
-    for (const server of this.#trial.services) await this.#chat.expectServed('reader', server, room, []);
+    for (const server of this.#context.services) await this.#chat.expectServed('reader', server, room, []);
   }
 
   /** A server misses some of a room's messages, and while it fetches them, everything else goes on. */
   async #slowCatchUps(): Promise<void> {
-    const trial = this.#trial;
+    const context = this.#context;
     const chat = this.#chat;
     const room = chat.addRoom('porch');
     const windows: Window[] = [];
-    for (const server of trial.services) windows.push((await chat.enter('guest', server, room))!);
+    for (const server of context.services) windows.push((await chat.enter('guest', server, room))!);
     await chat.settle();
     const near = windows.find(({ socket }) => socket.node === room.sequencer);
     const far = windows.find((window) => window !== near);
@@ -270,19 +270,19 @@ export class Day {
 
   /** @param near at the room's sequencer @param far at the server that falls behind */
   async #catchUp(room: RoomRecord, near: Window, far: Window): Promise<void> {
-    const trial = this.#trial;
+    const context = this.#context;
     const sequencer = near.socket.node;
     const behind = far.socket.node;
     const say = (window: Window) => this.#chat.say(window, room, `message ${room.drafts.length + 1}`);
     const inRoom = { contains: `"${room.id}"`, times: 0 };
-    const fetches = await trial.wire.trap({
+    const fetches = await context.wire.trap({
       ...inRoom,
       from: behind,
       to: sequencer,
       path: '/_subscribe',
       action: 'hold-response',
     });
-    const deliveries = await trial.wire.trap({
+    const deliveries = await context.wire.trap({
       ...inRoom,
       from: sequencer,
       to: behind,
@@ -291,7 +291,7 @@ export class Day {
     });
     for (let missed = oneOf(this.#dice, MISSED); missed > 0; missed--) say(near);
     await this.#chat.answered(near);
-    await trial.elapse(10);
+    await context.elapse(10);
     await deliveries.remove();
     const reads: Promise<unknown>[] = [];
     const steps = [
@@ -299,13 +299,13 @@ export class Day {
       () => say(near),
       () => say(far),
       () => far.send({ type: 'join', room, after: far.rooms.get(room)?.has }),
-      () => reads.push(trial.node(behind).try('GET', `/rooms/${room.id}/messages`)),
+      () => reads.push(context.node(behind).try('GET', `/rooms/${room.id}/messages`)),
       () => fetches.release(),
-      () => trial.elapse(2 * this.#dice.random() * Number(trial.settings.PUBLISH_TIMEOUT_MS)),
+      () => context.elapse(2 * this.#dice.random() * Number(context.settings.PUBLISH_TIMEOUT_MS)),
     ];
     for (const step of shuffled<() => unknown>(this.#dice, steps).slice(below(this.#dice, steps.length))) {
       await step();
-      await trial.elapse(30 * this.#dice.random());
+      await context.elapse(30 * this.#dice.random());
     }
     await fetches.remove();
     await Promise.all(reads);
@@ -321,6 +321,6 @@ export class Day {
   }
 
   #server(): string {
-    return oneOf(this.#dice, this.#trial.services);
+    return oneOf(this.#dice, this.#context.services);
   }
 }

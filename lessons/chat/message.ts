@@ -1,4 +1,4 @@
-import { runs, type Trial } from '../../src/verify/authoring.ts';
+import { type CheckContext, runs } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
 
@@ -13,9 +13,9 @@ export interface ChatMessage {
 }
 
 /** Checks a message's shape. */
-export function readMessage(trial: Trial, body: any, what: string): ChatMessage {
+export function readMessage(context: CheckContext, body: any, what: string): ChatMessage {
   const problem = problemOf(body);
-  trial.expect(problem === undefined, () => ({
+  context.expect(problem === undefined, () => ({
     expected: `${what} is a message with id, roomId, userId, content, timestamp, and sequenceNumber`,
     seen: `${problem}: ${brief(body)}`,
   }));
@@ -24,19 +24,19 @@ export function readMessage(trial: Trial, body: any, what: string): ChatMessage 
 
 /** Expects a list to have exactly these messages. `what` names the request that returned it. */
 export function expectMessages(
-  trial: Trial,
+  context: CheckContext,
   list: unknown,
   wanted: readonly ChatMessage[],
   what: string,
 ): void {
-  trial.expect(Array.isArray(list), { expected: `${what} has a list of messages`, seen: brief(list) });
+  context.expect(Array.isArray(list), { expected: `${what} has a list of messages`, seen: brief(list) });
   const [seen, expected] = [list, wanted].map((each) => runs(each.map((one) => one?.sequenceNumber)));
-  trial.expect(seen === expected, {
+  context.expect(seen === expected, {
     expected: `${what} has the messages ${expected}`,
     seen: `it has ${seen}`,
   });
   for (const [n, message] of wanted.entries())
-    trial.expectEqual(fieldsOf(list[n]), fieldsOf(message), `message ${message.sequenceNumber} in ${what}`);
+    context.expectEqual(fieldsOf(list[n]), fieldsOf(message), `message ${message.sequenceNumber} in ${what}`);
 }
 
 /** A message without any fields that the contract doesn't have. */

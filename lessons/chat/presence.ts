@@ -1,12 +1,12 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
 
 /** Reads a room's presence list from this server over HTTP. */
-export async function presenceOf(trial: Trial, server: string, room: string): Promise<unknown> {
+export async function presenceOf(context: CheckContext, server: string, room: string): Promise<unknown> {
   const path = `/rooms/${encodeURIComponent(room)}/presence`;
-  const response = await trial.node(server).call('GET', path);
-  trial.expectStatus(response, 200, `GET ${path} at ${server}`);
+  const response = await context.node(server).call('GET', path);
+  context.expectStatus(response, 200, `GET ${path} at ${server}`);
   return response.body;
 }
 
@@ -16,22 +16,22 @@ export async function presenceOf(trial: Trial, server: string, room: string): Pr
  * @param maybe users that may or may not be in it
  */
 export function expectOnline(
-  trial: Trial,
+  context: CheckContext,
   presence: unknown,
   users: readonly string[],
   what: string,
   maybe: readonly string[] = [],
 ): void {
-  trial.expect(Array.isArray(presence), { expected: `${what} is a presence list`, seen: brief(presence) });
+  context.expect(Array.isArray(presence), { expected: `${what} is a presence list`, seen: brief(presence) });
   const there = presence.filter((each) => each?.status === 'online');
   const online: unknown[] = there.map(({ userId }) => userId);
   const certain = online.filter((user) => !maybe.includes(`${user}`)).toSorted();
-  trial.expect(JSON.stringify(certain) === JSON.stringify([...users].sort()), {
+  context.expect(JSON.stringify(certain) === JSON.stringify([...users].sort()), {
     expected: `${what} shows ${users.join(' and ')} online, each of them once`,
     seen: brief(presence),
   });
   const undated = there.find(({ lastSeen }) => !isAboutNow(lastSeen));
-  trial.expect(undated === undefined, {
+  context.expect(undated === undefined, {
     expected: `in ${what}, the lastSeen of users who are online is the current time in epoch ms`,
     seen: brief(undated),
     hints: [
@@ -42,11 +42,11 @@ export function expectOnline(
 }
 
 /** A room's entry in `GET /rooms`. The room must have members. */
-export async function listedRoom(trial: Trial, server: string, room: string): Promise<any> {
-  const response = await trial.node(server).call('GET', '/rooms');
-  trial.expectStatus(response, 200, `GET /rooms at ${server}`);
+export async function listedRoom(context: CheckContext, server: string, room: string): Promise<any> {
+  const response = await context.node(server).call('GET', '/rooms');
+  context.expectStatus(response, 200, `GET /rooms at ${server}`);
   const entry = Array.isArray(response.body) && response.body.find((each) => each?.roomId === room);
-  trial.expect(Boolean(entry), {
+  context.expect(Boolean(entry), {
     expected: `GET /rooms at ${server} lists ${room}, which has members`,
     seen: brief(response.body),
     hints: [

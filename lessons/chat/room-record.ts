@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type ChatMessage, readMessage } from './message.ts';
 
@@ -31,19 +31,19 @@ export class RoomRecord {
   last = 0;
   /** The server that numbers its messages, once a server has said so. */
   sequencer: string | undefined;
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #clocks: readonly Clock[];
   readonly #seen = new Map<number, { message: ChatMessage; who: string }>();
 
-  constructor(trial: Trial, id: string, clocks: readonly Clock[]) {
-    this.#trial = trial;
+  constructor(context: CheckContext, id: string, clocks: readonly Clock[]) {
+    this.#context = context;
     this.id = id;
     this.#clocks = clocks;
   }
 
   /** Judges a message that a client got, in whatever way. @returns its number */
   see(body: unknown, who: string): number {
-    const message = readMessage(this.#trial, body, `what ${who} gets from ${this.id}`);
+    const message = readMessage(this.#context, body, `what ${who} gets from ${this.id}`);
     const number = message.sequenceNumber;
     const known = this.#seen.get(number);
     if (!known) this.#expectNew(message);
@@ -111,7 +111,7 @@ export class RoomRecord {
 
   #broken({ sequenceNumber }: ChatMessage, expected: string, seen: string, damage?: string): never {
     const about = { fields: { roomId: this.id, sequenceNumber } };
-    return this.#trial.broken({ expected, seen, damage, about, conclusive: true });
+    return this.#context.broken({ expected, seen, damage, about, conclusive: true });
   }
 }
 

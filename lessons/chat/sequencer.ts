@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { ChatClient } from './client.ts';
 import type { Server } from './servers.ts';
 
@@ -10,19 +10,19 @@ const MAX_ROOMS = 40;
  *
  * @returns the room's name, and the number of its last message
  */
-export async function roomOf(trial: Trial, server: Server): Promise<{ room: string; last: number }> {
-  const scout = await ChatClient.connect(trial, 'chat1', 'scout');
+export async function roomOf(context: CheckContext, server: Server): Promise<{ room: string; last: number }> {
+  const scout = await ChatClient.connect(context, 'chat1', 'scout');
   for (let n = 0; n < MAX_ROOMS; n++) {
-    const room = trial.unique('den');
+    const room = context.unique('den');
     await scout.join(room);
     const { sequenceNumber: last } = await scout.say(room, 'which server numbers this?');
-    const published = await trial.wire.messages({ from: 'chat1', to: 'chat2', path: '/_publish' });
+    const published = await context.wire.messages({ from: 'chat1', to: 'chat2', path: '/_publish' });
     const sequencer = published.some(({ body }) => body.includes(`"${room}"`)) ? 'chat2' : 'chat1';
     if (sequencer !== server) continue;
     scout.socket.close();
     return { room, last };
   }
-  return trial.inconclusive(
+  return context.inconclusive(
     `None of ${MAX_ROOMS} rooms is numbered by ${server}.`,
     'Consistent hashing assigns each room to one server. The other server forwards messages for it with POST /_publish.',
   );

@@ -1,4 +1,4 @@
-import { type ClientSocket, describeFrame, runs, type Trial } from '../../src/verify/authoring.ts';
+import { type CheckContext, type ClientSocket, describeFrame, runs } from '../../src/verify/authoring.ts';
 import type { Draft, RoomRecord } from './room-record.ts';
 
 /** How many messages a join without `after` gets. */
@@ -43,7 +43,7 @@ export class Window {
   isSilent = false;
   /** Whether its server may have been killed. */
   mayBreak = false;
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #keepsMessages: boolean;
   #read = 0;
   /** A message that arrived before `joined`. That's wrong unless the join fails. */
@@ -52,8 +52,14 @@ export class Window {
   readonly #welcomed = new Set<string>();
 
   /** @param openedAt when it began to connect, epoch ms */
-  constructor(trial: Trial, user: string, socket: ClientSocket, openedAt: number, keepsMessages: boolean) {
-    this.#trial = trial;
+  constructor(
+    context: CheckContext,
+    user: string,
+    socket: ClientSocket,
+    openedAt: number,
+    keepsMessages: boolean,
+  ) {
+    this.#context = context;
     this.user = user;
     this.socket = socket;
     this.heardAt = openedAt;
@@ -170,7 +176,7 @@ export class Window {
   }
 
   #expect(condition: boolean, frame: any, expected: string, damage?: string): asserts condition {
-    this.#trial.expect(condition, () => ({
+    this.#context.expect(condition, () => ({
       expected: `${this.who} ${expected}`,
       seen: `it got ${describeFrame(frame)}`,
       damage,

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { LogCluster } from '../shared/cluster.ts';
 import { expectFigure3, type Statement } from '../shared/figure-3.ts';
@@ -15,15 +15,15 @@ export class RaftCluster extends LogCluster<LogEntry> {
   readonly #committed = new Map<number, { entry: LogEntry; node: string }>();
   readonly #statements: Statement[] = [];
 
-  constructor(trial: Trial, nodes: readonly string[] = NODES) {
-    super(trial, nodes, { log: '/log', message: '/raft' });
+  constructor(context: CheckContext, nodes: readonly string[] = NODES) {
+    super(context, nodes, { log: '/log', message: '/raft' });
   }
 
   /** Asks a running node for its state. Breaks the promise if a term has two leaders. */
   async status(node: string): Promise<Status> {
     const askedAt = Date.now();
-    const response = await this.trial.node(node).call('GET', '/status');
-    this.trial.expectStatus(response, 200, `GET /status at ${node}`);
+    const response = await this.context.node(node).call('GET', '/status');
+    this.context.expectStatus(response, 200, `GET /status at ${node}`);
     const status: Status = response.body;
     const numbers = ['currentTerm', 'commitIndex', 'lastApplied', 'lastLogIndex', 'lastLogTerm'] as const;
     const complete =
@@ -31,15 +31,18 @@ export class RaftCluster extends LogCluster<LogEntry> {
       ['leader', 'follower', 'candidate'].includes(status.state) &&
       numbers.every((name) => Number.isInteger(status[name]) && status[name] >= 0) &&
       [status.votedFor, status.leader].every((name) => name === null || typeof name === 'string');
-    this.trial.expect(complete, {
+    this.context.expect(complete, {
       expected: `GET /status at ${node} returns id, state, votedFor, leader, and the whole numbers ${numbers.join(', ')}`,
       seen: brief(response.body),
     });
-    this.trial.expect(status.lastApplied <= status.commitIndex && status.commitIndex <= status.lastLogIndex, {
-      expected: `${node} applies only what is committed, and commits only what is in its log`,
-      seen: `lastApplied ${status.lastApplied}, commitIndex ${status.commitIndex}, lastLogIndex ${status.lastLogIndex}`,
-      conclusive: true,
-    });
+    this.context.expect(
+      status.lastApplied <= status.commitIndex && status.commitIndex <= status.lastLogIndex,
+      {
+        expected: `${node} applies only what is committed, and commits only what is in its log`,
+        seen: `lastApplied ${status.lastApplied}, commitIndex ${status.commitIndex}, lastLogIndex ${status.lastLogIndex}`,
+        conclusive: true,
+      },
+    );
     if (status.state === 'leader') this.sawLeader(node, status.currentTerm);
     this.#statements.push({ ...status, at: askedAt });
     return status;
@@ -47,7 +50,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
 
   /** See `expectFigure3`. What the nodes have said about themselves must match their messages, too. */
   expectFigure3(): Promise<void> {
-    return expectFigure3(this.trial, '/raft', this.#statements);
+    return expectFigure3(this.context, '/raft', this.#statements);
   }
 
   /**
@@ -55,7 +58,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
    * wire.
    */
   async expectOneLeaderATerm(): Promise<void> {
-    for (const { body } of await this.trial.wire.messages({ path: '/raft' })) {
+    for (const { body } of await this.context.wire.messages({ path: '/raft' })) {
       const message = parseJson(body);
       if (message?.type === 'AppendEntries') this.sawLeader(message.from, message.term);
     }
@@ -72,7 +75,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
       const log = await this.log(node);
       for (const entry of log.slice(0, commitIndex)) {
         const known = this.#committed.get(entry.index);
-        this.trial.expect(known === undefined || isDeepStrictEqual(known.entry, entry), () => ({
+        this.context.expect(known === undefined || isDeepStrictEqual(known.entry, entry), () => ({
           expected: `entry ${entry.index}, which is committed, stays the same on every node`,
           seen: `${known!.node} had ${brief(known!.entry)}, ${node} has ${brief(entry)}`,
           damage: `entry ${entry.index} was committed at ${known!.node}, but ${node} has committed a different one`,
@@ -87,7 +90,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
   /** Waits until all these nodes have committed and applied everything up to an index. */
   async applied(index: number, nodes: readonly string[] = this.nodes): Promise<void> {
     let seen = '';
-    await this.trial.eventually(
+    await this.context.eventually(
       `${nodes.join(', ')} have applied entry ${index}`,
       async () => {
         const all = await Promise.all(nodes.map((node) => this.status(node)));

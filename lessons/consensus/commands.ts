@@ -1,4 +1,4 @@
-import type { CallOptions, NodeResponse, Trial } from '../../src/verify/authoring.ts';
+import type { CallOptions, CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { type Acknowledged, expectInLog } from '../shared/acknowledged.ts';
 import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
@@ -24,7 +24,7 @@ export interface Acknowledgement extends Acknowledged {
  * @param believed the leader, as far as the check knows
  */
 export async function command(
-  trial: Trial,
+  context: CheckContext,
   believed: string,
   key: string,
   value: unknown,
@@ -32,13 +32,13 @@ export async function command(
 ): Promise<Acknowledgement> {
   let node = believed;
   let seen = 'nothing';
-  return trial.eventually(
+  return context.eventually(
     `POST /command is acknowledged by ${among.join(' or ')}`,
     async () => {
-      const response = await tryCommand(trial, node, key, value);
+      const response = await tryCommand(context, node, key, value);
       if (response?.status === 200) {
         const what = `POST /command at ${node}, which leads,`;
-        return { ...readAcknowledged(trial, response, key, value, what), node, ms: response.ms };
+        return { ...readAcknowledged(context, response, key, value, what), node, ms: response.ms };
       }
       seen = `${node} responded with ${response ? `${response.status} ${brief(response.body)}` : 'nothing'}`;
       const leaderHint = response?.status === 421 ? response.body?.leader : undefined;
@@ -51,25 +51,25 @@ export async function command(
 
 /** Sends a command that may be refused. Returns undefined if there's no response. */
 export async function tryCommand(
-  trial: Trial,
+  context: CheckContext,
   node: string,
   key: string,
   value: unknown,
   options?: CallOptions,
 ): Promise<NodeResponse | undefined> {
-  const { response } = await trial.node(node).try('POST', '/command', { key, value }, options);
-  if (response) trial.expectStatus(response, [200, 421, 503, 504], `POST /command at ${node}`);
+  const { response } = await context.node(node).try('POST', '/command', { key, value }, options);
+  if (response) context.expectStatus(response, [200, 421, 503, 504], `POST /command at ${node}`);
   return response;
 }
 
 function readAcknowledged(
-  trial: Trial,
+  context: CheckContext,
   { body }: NodeResponse,
   key: string,
   value: unknown,
   what: string,
 ): Acknowledged {
-  trial.expect(Number.isInteger(body?.index) && Number.isInteger(body.term), {
+  context.expect(Number.isInteger(body?.index) && Number.isInteger(body.term), {
     expected: `${what} returns the index and term of its entry, both whole numbers`,
     seen: brief(body),
   });
@@ -93,7 +93,7 @@ export interface CommandClients extends RunningClients {
  * for a response
  */
 export function startCommandClients(
-  trial: Trial,
+  context: CheckContext,
   nodes: readonly string[],
   clients: number,
   { pauseMs = 0, timeoutMs }: { pauseMs?: number; timeoutMs?: number } = {},
@@ -102,11 +102,11 @@ export function startCommandClients(
   const refused = new Set<unknown>();
   /** @returns whether the command was acknowledged, and which node leads according to the response */
   async function sendTo(node: string, options?: CallOptions): Promise<{ isDone: boolean; leader?: string }> {
-    const key = trial.unique('c');
-    const value = padded(trial, key, MAX_VALUE_BYTES);
-    const response = await tryCommand(trial, node, key, value, options);
+    const key = context.unique('c');
+    const value = padded(context, key, MAX_VALUE_BYTES);
+    const response = await tryCommand(context, node, key, value, options);
     if (response?.status === 200) {
-      acknowledged.push(readAcknowledged(trial, response, key, value, `POST /command at ${node}`));
+      acknowledged.push(readAcknowledged(context, response, key, value, `POST /command at ${node}`));
       return { isDone: true, leader: node };
     }
     if (response && response.status !== 504) refused.add(key);
@@ -115,25 +115,25 @@ export function startCommandClients(
   }
   let believed: string | undefined;
   async function send(client: number, n: number): Promise<boolean> {
-    const options = timeoutMs ? { timeoutMs: timeoutOf(trial, timeoutMs) } : {};
+    const options = timeoutMs ? { timeoutMs: timeoutOf(context, timeoutMs) } : {};
     const { isDone, leader } = await sendTo(believed ?? nodes[(client + n) % nodes.length]!, options);
     believed = leader;
     return isDone;
   }
   return {
     acknowledged,
-    ...startClients(trial, clients, 'commands are acknowledged', send, pauseMs),
+    ...startClients(context, clients, 'commands are acknowledged', send, pauseMs),
     async sendVia(node) {
-      const options = { timeoutMs: trial.patience(IMPATIENCE_MS) };
+      const options = { timeoutMs: context.patience(IMPATIENCE_MS) };
       const { isDone, leader } = await sendTo(node, options);
       return isDone || (leader !== undefined && (await sendTo(leader, options)).isDone);
     },
     expectLog(log) {
-      expectInLog(trial, acknowledged, log, 'all logs');
+      expectInLog(context, acknowledged, log, 'all logs');
       const written = log.filter(({ command }) => command);
       for (const [key, entries] of Map.groupBy(written, ({ command }) => command?.key)) {
         const what = refused.has(key) ? 'was refused' : 'was sent once';
-        trial.expect(entries.length === 1 && !refused.has(key), {
+        context.expect(entries.length === 1 && !refused.has(key), {
           expected: `the command for ${key}, which ${what}, is ${refused.has(key) ? 'not in the log' : 'in the log at most once'}`,
           seen: `it's entry ${entries.map(({ index }) => index).join(' and ')}`,
           damage: `a command ${what}, but takes effect ${refused.has(key) ? 'anyway' : 'twice'}`,

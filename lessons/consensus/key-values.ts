@@ -44,22 +44,22 @@ export class KeyValues extends StoreClient<RequestOptions> {
   /** Reads the words that clients have appended to a key, each followed by a space. */
   async readWords(node: string, key: string): Promise<string[]> {
     const what = this.describe('GET', node, key);
-    const { body } = await decided(this.trial, what, 200, () => this.get(node, key));
+    const { body } = await decided(this.context, what, 200, () => this.get(node, key));
     return String(body?.value).trim().split(' ');
   }
 
   /** Reads a value from a node's own copy, which may be stale. Returns undefined if there's no such key. */
   async local(node: string, key: string): Promise<unknown> {
     const path = `${pathOf(key)}?local=true`;
-    const response = await this.trial.node(node).call('GET', path);
-    this.trial.expectStatus(response, [200, 404], `GET ${path} at ${node}`);
+    const response = await this.context.node(node).call('GET', path);
+    this.context.expectStatus(response, [200, 404], `GET ${path} at ${node}`);
     return response.status === 200 ? response.body?.value : undefined;
   }
 
   /** Waits until each of these nodes has this value in its own copy, or no such key if it's undefined. */
   async expectLocal(nodes: readonly string[], key: string, value: unknown, why: string): Promise<void> {
     let seen: unknown[] = [];
-    await this.trial.eventually(
+    await this.context.eventually(
       `GET ${pathOf(key)}?local=true at ${nodes.join(', ')} returns ${JSON.stringify(value) ?? 404} (${why})`,
       async () => {
         seen = await Promise.all(nodes.map((node) => this.local(node, key)));
@@ -74,7 +74,7 @@ export class KeyValues extends StoreClient<RequestOptions> {
   }
 
   async #haveAppliedEverything(nodes: readonly string[]): Promise<boolean> {
-    const cluster = new RaftCluster(this.trial);
+    const cluster = new RaftCluster(this.context);
     const statuses = await Promise.all(nodes.map((node) => cluster.status(node)));
     const end = Math.max(...statuses.map(({ lastLogIndex }) => lastLogIndex));
     return statuses.every(({ lastApplied }) => lastApplied === end);

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { headersOf, KeyValues, pathOf } from './key-values.ts';
 
@@ -17,32 +17,32 @@ export interface LedgerClients extends RunningClients {
  * @param pauseMs the pause between a client's requests
  */
 export function startLedgerClients(
-  trial: Trial,
+  context: CheckContext,
   nodes: readonly string[],
   clients: number,
   pauseMs = 0,
 ): LedgerClients {
-  const mark = trial.unique('client');
-  const key = trial.unique('ledger');
+  const mark = context.unique('client');
+  const key = context.unique('ledger');
   /** The number of each client's last completed request. */
   const numbers = new Map<number, number>();
   async function append(client: number, n: number): Promise<boolean> {
     const request = (numbers.get(client) ?? 0) + 1;
     const node = nodes[n % nodes.length]!;
     const headers = headersOf({ client: `${mark}-${client}`, request });
-    const options = { headers, timeoutMs: trial.patience(IMPATIENCE_MS) };
+    const options = { headers, timeoutMs: context.patience(IMPATIENCE_MS) };
     const body = { append: `${client}.${request} ` };
-    const { response } = await trial.node(node).try('POST', pathOf(key), body, options);
+    const { response } = await context.node(node).try('POST', pathOf(key), body, options);
     if (response)
-      trial.expectStatus(response, [200, 503, 504], `request ${request} of client ${client} at ${node}`);
+      context.expectStatus(response, [200, 503, 504], `request ${request} of client ${client} at ${node}`);
     if (response?.status !== 200) return false;
     numbers.set(client, request);
     return true;
   }
   return {
-    ...startClients(trial, clients, 'requests are done', append, pauseMs),
+    ...startClients(context, clients, 'requests are done', append, pauseMs),
     async expectOnce() {
-      const done = await new KeyValues(trial).readWords(nodes[0]!, key);
+      const done = await new KeyValues(context).readWords(nodes[0]!, key);
       for (const [client, last] of numbers) {
         const own = done.filter((entry) => entry.startsWith(`${client}.`));
         const expected = Array.from({ length: last }, (_, n) => `${client}.${n + 1}`);
@@ -51,7 +51,7 @@ export function startLedgerClients(
           own.slice(0, last).join() === expected.join() &&
           own.length <= last + 1 &&
           new Set(own).size === own.length;
-        trial.expect(fits, {
+        context.expect(fits, {
           expected: `requests 1 to ${last} of client ${client} are in the ledger, each once and in order`,
           seen: own.join(' '),
           damage: `client ${client}'s requests don't take effect exactly once and in order`,

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { type AppendOptions, Peer, SUBJECT } from '../shared/peer.ts';
 import type { Position } from '../shared/position.ts';
 import { RaftCluster } from './cluster.ts';
@@ -14,17 +14,17 @@ export class RaftPeer extends Peer<LogEntry, AppendResult & { term: number }> {
   /** node1's commitIndex when this peer first contacted it. */
   readonly commitIndex: number;
 
-  private constructor(trial: Trial, cluster: RaftCluster, status: Status) {
+  private constructor(context: CheckContext, cluster: RaftCluster, status: Status) {
     const { currentTerm, lastLogIndex, lastLogTerm, commitIndex } = status;
     const end = { index: lastLogIndex, term: lastLogTerm };
-    super(trial, cluster, Math.max(currentTerm, lastLogTerm) + 1, end);
+    super(context, cluster, Math.max(currentTerm, lastLogTerm) + 1, end);
     this.#cluster = cluster;
     this.commitIndex = commitIndex;
   }
 
-  static async meet(trial: Trial): Promise<RaftPeer> {
-    const cluster = new RaftCluster(trial);
-    return new RaftPeer(trial, cluster, await cluster.status(SUBJECT));
+  static async meet(context: CheckContext): Promise<RaftPeer> {
+    const cluster = new RaftCluster(context);
+    return new RaftPeer(context, cluster, await cluster.status(SUBJECT));
   }
 
   /**
@@ -71,7 +71,7 @@ export class RaftPeer extends Peer<LogEntry, AppendResult & { term: number }> {
     const { success, term } = await this.inLaterTerm((later) =>
       this.append(prev, entries(later), { ...options, term: later }),
     );
-    this.trial.expectEqual(success, true, `"success" in the response of ${SUBJECT} to ${what}`);
+    this.context.expectEqual(success, true, `"success" in the response of ${SUBJECT} to ${what}`);
     return term;
   }
 

@@ -1,4 +1,4 @@
-import type { NodeClient, Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeClient } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { SUBJECT } from '../shared/peer.ts';
 import { BEGINNING, position } from '../shared/position.ts';
@@ -22,22 +22,22 @@ export const unhurried = {
  * @param send sends the command, with the given key, to node1
  */
 export async function expectMaybeWhenReplaced(
-  trial: Trial,
+  context: CheckContext,
   send: (node: NodeClient, key: string, timeoutMs: number) => ReturnType<NodeClient['try']>,
 ): Promise<void> {
-  const voters = await Voters.play(trial);
-  const peer = await RaftPeer.meet(trial);
+  const voters = await Voters.play(context);
+  const peer = await RaftPeer.meet(context);
   await voters.leadsAndCommits();
   const base = (await voters.log()).at(-1) ?? BEGINNING;
   const index = base.index + 1;
   voters.fallSilent();
-  const key = trial.unique('waiting');
-  const waiting = send(trial.node(SUBJECT), key, trial.patience(8_000));
+  const key = context.unique('waiting');
+  const waiting = send(context.node(SUBJECT), key, context.patience(8_000));
   let refused = false;
   void waiting.then(({ response }) => {
     refused = response !== undefined && response.status !== 504;
   });
-  const written = await trial.eventually(
+  const written = await context.eventually(
     `${SUBJECT} writes the command to its log`,
     async () => {
       const log = await voters.log(index);
@@ -46,8 +46,8 @@ export async function expectMaybeWhenReplaced(
     { about: { nodes: [SUBJECT] } },
   );
   if (written === 'no')
-    tooBusy(trial, `${SUBJECT} stepped down before it could write the command to its log.`);
-  const forwarded = await trial.wire.trap({
+    tooBusy(context, `${SUBJECT} stepped down before it could write the command to its log.`);
+  const forwarded = await context.wire.trap({
     from: SUBJECT,
     to: 'node3',
     path: '/kv/',
@@ -57,11 +57,11 @@ export async function expectMaybeWhenReplaced(
   const term = await peer.overrule(
     `entry ${index} from the leader of a later term`,
     position(base),
-    (later) => peer.entries(base.index, [later], trial.unique('other')),
+    (later) => peer.entries(base.index, [later], context.unique('other')),
     { from: 'node3', leaderCommit: index },
   );
   const { response, silence } = await waiting;
-  trial.expect((await forwarded.caught()).length === 0, {
+  context.expect((await forwarded.caught()).length === 0, {
     expected: `${SUBJECT} responds with a 504, because it has already put the write of ${key} into its log`,
     seen: 'it forwarded the same request to node3',
     about: { values: [key] },
@@ -70,7 +70,7 @@ export async function expectMaybeWhenReplaced(
       'Forward a request only if it never got into the log. After that, a leader that steps down responds with a 504.',
     ],
   });
-  trial.expect(response?.status === 504, {
+  context.expect(response?.status === 504, {
     expected: `the client whose command was entry ${index}, which was replaced by another entry, gets 504`,
     seen: response ? `${response.status} ${brief(response.body)}` : `no response (${silence?.kind})`,
     about: { nodes: [SUBJECT], fields: { index } },
@@ -81,5 +81,5 @@ export async function expectMaybeWhenReplaced(
       ],
     }),
   });
-  trial.fact(`its entry was replaced by one of term ${term}, and the client got 504`);
+  context.fact(`its entry was replaced by one of term ${term}, and the client got 504`);
 }

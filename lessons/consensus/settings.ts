@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 
 export const ELECTION_MIN_MS = 300;
 /** As short as possible, but on a busy machine, a late heartbeat must not start an election. */
@@ -32,6 +32,6 @@ export const underNemesis = { ...electing, HEARTBEAT_MS: '100', MAX_ENTRIES_PER_
 export const TIME_LIMITS = Object.keys(electing);
 
 /** The longest election timeout that the nodes really have, ms. */
-export function electionMaxOf(trial: Trial): number {
-  return Number(trial.settings.ELECTION_MAX_MS);
+export function electionMaxOf(context: CheckContext): number {
+  return Number(context.settings.ELECTION_MAX_MS);
 }

@@ -18,8 +18,8 @@ export const leaderStopsPolitely: Check = {
   live: 'a real process gets a real signal',
   worthKeeping:
     'The code that stops a node is provided; the check shows learners whether their own code holds it up.',
-  async run(trial) {
-    const { node } = await new RaftCluster(trial).leader();
-    trial.fact(`exited ${await expectPoliteEnd(trial, node)} ms after the SIGTERM`);
+  async run(context) {
+    const { node } = await new RaftCluster(context).leader();
+    context.fact(`exited ${await expectPoliteEnd(context, node)} ms after the SIGTERM`);
   },
 };

@@ -1,6 +1,6 @@
 /** A model of session 10's store, for bad days. */
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { UNAVAILABLE } from '../shared/repeat-until.ts';
@@ -51,7 +51,7 @@ interface Request {
 export class StoreModel {
   /** How many requests have had a result. */
   size = 0;
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #dice: Dice;
   readonly #name: string;
   readonly #keys: readonly string[];
@@ -61,12 +61,12 @@ export class StoreModel {
   #version = 0;
   #pending: Request | undefined;
 
-  constructor(trial: Trial) {
-    const name = trial.unique('k');
-    this.#trial = trial;
+  constructor(context: CheckContext) {
+    const name = context.unique('k');
+    this.#context = context;
     this.#name = name;
-    this.#dice = streamOf(trial, name);
-    const endings = trial.turnsOn('keys that look alike') ? oneOf(this.#dice, ALIKE_KEYS) : ['x', 'y'];
+    this.#dice = streamOf(context, name);
+    const endings = context.turnsOn('keys that look alike') ? oneOf(this.#dice, ALIKE_KEYS) : ['x', 'y'];
     this.#keys = endings.map((ending) => `${name}${ending}`);
   }
 
@@ -74,9 +74,9 @@ export class StoreModel {
   async step(node: string): Promise<boolean> {
     this.#pending ??= this.#choose();
     const { method, key, raw, numbered, json, writes, expected } = this.#pending;
-    const timeoutMs = timeoutOf(this.#trial, IMPATIENCE_MS);
+    const timeoutMs = timeoutOf(this.#context, IMPATIENCE_MS);
     const options = { timeoutMs, ...(raw && { raw }), ...(numbered && { headers: headersOf(numbered) }) };
-    const { response } = await this.#trial.node(node).try(method, pathOf(key), undefined, options);
+    const { response } = await this.#context.node(node).try(method, pathOf(key), undefined, options);
     if (!response || UNAVAILABLE.includes(response.status)) return false;
     this.#expect(this.#pending, response, node);
     const { version } = response.body;
@@ -99,13 +99,18 @@ export class StoreModel {
       this.#pending = request;
       const node = oneOf(this.#dice, nodes);
       if (request)
-        await this.#trial.eventually(`${describe(request, node)} gets a result`, () => this.step(node));
+        await this.#context.eventually(`${describe(request, node)} gets a result`, () => this.step(node));
     };
     await finish(this.#pending);
     for (const request of this.#latest.values()) await finish(request);
     for (const key of this.#keys) {
       await finish(this.#read(key));
-      await new KeyValues(this.#trial).expectLocal(nodes, key, this.#held.get(key)?.value, 'the last write');
+      await new KeyValues(this.#context).expectLocal(
+        nodes,
+        key,
+        this.#held.get(key)?.value,
+        'the last write',
+      );
     }
   }
 
@@ -128,7 +133,7 @@ export class StoreModel {
         why: `the client has already made request ${last}`,
       };
     }
-    const gap = this.#trial.turnsOn('large request numbers', 3) ? oneOf(this.#dice, GAPS) : 1;
+    const gap = this.#context.turnsOn('large request numbers', 3) ? oneOf(this.#dice, GAPS) : 1;
     return { key, numbered: { client, request: last + gap }, ...this.#write(key) };
   }
 
@@ -149,8 +154,8 @@ export class StoreModel {
       writes: true,
       expected: { status: 200, value: JSON.parse(json) },
     });
-    const text = padded(this.#trial, `v${this.size}`, MAX_VALUE_BYTES);
-    const isAlike = this.#trial.turnsOn('values that look alike') && below(this.#dice, 4) > 0;
+    const text = padded(this.#context, `v${this.size}`, MAX_VALUE_BYTES);
+    const isAlike = this.#context.turnsOn('values that look alike') && below(this.#dice, 4) > 0;
     const json = isAlike ? oneOf(this.#dice, oneOf(this.#dice, ALIKE_VALUES)) : JSON.stringify(text);
     const chance = this.#dice.random();
     if (chance < 0.1 && held) return { method: 'DELETE', why, writes: true, expected: { status: 200 } };
@@ -176,7 +181,7 @@ export class StoreModel {
     if (!wrong && (!writes || (Number.isInteger(got.version) && got.version > this.#version))) return;
     const wanted = wrong ? `the ${wrong} ${brief(expected[wrong])}` : `a version above ${this.#version}`;
     const isRepeated = numbered && this.#latest.get(numbered.client) === request;
-    this.#trial.broken({
+    this.#context.broken({
       expected: `${describe(request, node)} gets ${wanted}, because ${wrong ? why : 'it comes after that write'}`,
       seen: `${response.status} ${brief(response.body)}`,
       damage: isRepeated

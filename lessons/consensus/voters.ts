@@ -1,4 +1,4 @@
-import { isPreVote, type Trial } from '../../src/verify/authoring.ts';
+import { type CheckContext, isPreVote } from '../../src/verify/authoring.ts';
 import type { Message } from '../shared/cluster.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { SUBJECT } from '../shared/peer.ts';
@@ -39,27 +39,27 @@ export class Voters {
   readonly logs: ReadonlyMap<string, FollowerLog>;
   onVote: Responder<RequestVote, { voteGranted: boolean }> = () => ({ data: { voteGranted: true } });
   onAppend: Responder<AppendEntries, AppendResult> = ({ message }) => ({ data: this.take(message) });
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #cluster: RaftCluster;
 
-  private constructor(trial: Trial, names: readonly string[]) {
-    this.#trial = trial;
-    this.#cluster = new RaftCluster(trial, [SUBJECT]);
+  private constructor(context: CheckContext, names: readonly string[]) {
+    this.#context = context;
+    this.#cluster = new RaftCluster(context, [SUBJECT]);
     this.names = names;
     this.logs = new Map(names.map((name) => [name, new FollowerLog()]));
   }
 
   /** @param log the entries that all of them already have */
   static async play(
-    trial: Trial,
+    context: CheckContext,
     { names = without(SUBJECT) as readonly string[], log = [] as readonly LogEntry[] } = {},
   ): Promise<Voters> {
-    const voters = new Voters(trial, names);
+    const voters = new Voters(context, names);
     for (const follower of voters.logs.values()) follower.entries.push(...log);
     await Promise.all(
       names.map(async (to) => {
-        await trial.wire.trap({ from: SUBJECT, to, path: '/raft', action: 'puppet', times: 0 });
-        trial.wire.respondAs(to, ({ body, sentAt }) => {
+        await context.wire.trap({ from: SUBJECT, to, path: '/raft', action: 'puppet', times: 0 });
+        context.wire.respondAs(to, ({ body, sentAt }) => {
           // Undefined if the message was too long for the wire to record in full.
           const message: Message | undefined = parseJson(body);
           return message && voters.#respond({ message, sentAt });
@@ -82,7 +82,7 @@ export class Voters {
 
   /** Waits until node1 asks for votes in a term later than this one. */
   candidacy(after: number): Promise<Received<RequestVote>> {
-    return this.#trial.eventually(
+    return this.#context.eventually(
       `${SUBJECT} asks for votes in a term after ${after}`,
       () => this.votes.find(({ message }) => message.term > after),
       { withinMs: CANDIDATE_WITHIN_MS, about: { nodes: [SUBJECT] } },
@@ -92,7 +92,7 @@ export class Voters {
   /** Waits until node1 says that it leads. Returns its status. */
   leads(after = 0): Promise<Status> {
     let seen: Status | undefined;
-    return this.#trial.eventually(
+    return this.#context.eventually(
       `${SUBJECT}, which gets the votes of the others, leads`,
       async () => {
         seen = await this.status();
@@ -110,7 +110,7 @@ export class Voters {
   async expectHeartbeats(): Promise<void> {
     await this.leads();
     let counts: number[] = [];
-    await this.#trial.eventually(
+    await this.#context.eventually(
       `${SUBJECT} sends each of the others ${HEARTBEATS} messages while it leads`,
       async () => {
         const { currentTerm } = await this.status();
@@ -127,7 +127,7 @@ export class Voters {
 
   /** Waits until node1 leads, and has committed everything in its log. Returns its status. */
   leadsAndCommits(after = 0): Promise<Status> {
-    return this.#trial.eventually(
+    return this.#context.eventually(
       `${SUBJECT} leads and has committed its first entry`,
       async () => {
         const status = await this.status();
@@ -161,7 +161,7 @@ export class Voters {
   }
 
   async #grantPreVote(message: Message): Promise<Reply<unknown>> {
-    const term = await preVoteTerm(this.#trial, this.names, message);
+    const term = await preVoteTerm(this.#context, this.names, message);
     return { term, data: { ...message.data, voteGranted: true } };
   }
 

@@ -5,9 +5,9 @@ import { NODES } from './settings.ts';
 export const benchmark: Benchmark = {
   services: NODES,
   per: 'send',
-  clients: (trial) => ({
+  clients: (context) => ({
     request: async (number) =>
-      (await new Messages(trial).send('node1', 'node2', 'echo', number)).status === 200,
+      (await new Messages(context).send('node1', 'node2', 'echo', number)).status === 200,
     victim: async () => ({ node: 'node2', isNeeded: true }),
   }),
 };

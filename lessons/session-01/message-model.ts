@@ -1,4 +1,4 @@
-import type { PuppetResponse, Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext, PuppetResponse } from '../../src/verify/authoring.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
 import { type Envelope, Messages } from './messages.ts';
@@ -15,7 +15,7 @@ const TWINS = [(id: string) => `${id} `, (id: string) => `x${id}`, (id: string) 
 
 /** Sends messages and their copies one after another, as a client and as a peer, and knows what each response must be. */
 export class MessageModel {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #messages: Messages;
   /** The random numbers of the current step. */
   #dice: Dice;
@@ -25,19 +25,19 @@ export class MessageModel {
   readonly #puppets = new Map<string, () => PuppetResponse>();
   readonly #ids = new Set<string>();
 
-  constructor(trial: Trial) {
-    this.#trial = trial;
-    this.#dice = trial;
-    this.#messages = new Messages(trial);
+  constructor(context: CheckContext) {
+    this.#context = context;
+    this.#dice = context;
+    this.#messages = new Messages(context);
     for (const node of NODES)
-      trial.wire.respondAs(node, ({ body }) => this.#puppets.get(/mark-\w+/.exec(body)?.[0] ?? '')?.());
+      context.wire.respondAs(node, ({ body }) => this.#puppets.get(/mark-\w+/.exec(body)?.[0] ?? '')?.());
   }
 
   /** @param name names the step in the timeline: `step 7` */
   async step(name: string): Promise<void> {
-    const trial: Trial = this.#trial;
-    if (trial.leavesOut(name)) return;
-    this.#dice = streamOf(trial, name);
+    const context: CheckContext = this.#context;
+    if (context.leavesOut(name)) return;
+    this.#dice = streamOf(context, name);
     const from = oneOf(this.#dice, NODES);
     const to = oneOf(
       this.#dice,
@@ -53,7 +53,7 @@ export class MessageModel {
       () => this.#refuse(from, to),
       () => this.#giveUp(from, to),
       () => this.#restart(to),
-      () => silence(trial),
+      () => silence(context),
       () => this.#takeHours(from, to),
     ])();
   }
@@ -62,11 +62,11 @@ export class MessageModel {
   async #receive(from: string, to: string): Promise<void> {
     const old = this.#handled.findLast((each) => each.to === to)?.envelope.id;
     const twin = old && oneOf(this.#dice, TWINS)(old);
-    const id = twin && !this.#ids.has(twin) ? twin : this.#trial.unique('a-long-message-id');
+    const id = twin && !this.#ids.has(twin) ? twin : this.#context.unique('a-long-message-id');
     const envelope = { id, from, ...this.#content() };
     const reply = this.#remember(to, envelope);
-    const timeoutMs = timeoutOf(this.#trial, 5_000);
-    await this.#trial.node(to).try('POST', '/message', { to, ...envelope }, { timeoutMs });
+    const timeoutMs = timeoutOf(this.#context, 5_000);
+    await this.#context.node(to).try('POST', '/message', { to, ...envelope }, { timeoutMs });
     await this.#messages.expectReply(to, envelope, reply);
     await this.#messages.expectHandled(to, id, 1, 'it was sent twice');
   }
@@ -81,7 +81,7 @@ export class MessageModel {
 
   /** One client's message, or two with the same content, whose first attempts fail. */
   async #send(from: string, to: string): Promise<void> {
-    const trial: Trial = this.#trial;
+    const context: CheckContext = this.#context;
     const { type, data } = this.#content();
     const times = oneOf(this.#dice, [1, 1, 2, 7]);
     const action = oneOf(this.#dice, [
@@ -94,8 +94,8 @@ export class MessageModel {
     ] as const);
     const status = oneOf(this.#dice, [500, 502, 503, 504]);
     this.#puppets.set(data.mark, () => ({ status, body: { error: 'internal', message: 'Not now.' } }));
-    await trial.wire.trap({ from, to, contains: `"${data.mark}"`, action, times });
-    const deadlineMs = times * FAILURE_MS + trial.patience(5_000);
+    await context.wire.trap({ from, to, contains: `"${data.mark}"`, action, times });
+    const deadlineMs = times * FAILURE_MS + context.patience(5_000);
     // There's no telling which of two additions comes first.
     const clients = type === 'add' ? [1] : oneOf(this.#dice, [[1], [1, 2]]);
     const sent = await Promise.all(
@@ -111,19 +111,19 @@ export class MessageModel {
     const status = oneOf(this.#dice, [400, 404, 408, 429]);
     const body = oneOf(this.#dice, [{ error: 'unknown_type', message: 'Not this one.' }, undefined]);
     this.#puppets.set(data.mark, () => ({ status, body: body ?? {} }));
-    await this.#trial.wire.trap({ from, to, contains: `"${data.mark}"`, action: 'puppet', times: 0 });
+    await this.#context.wire.trap({ from, to, contains: `"${data.mark}"`, action: 'puppet', times: 0 });
     const response = await this.#messages.send(from, to, type, data);
     const what = `a message that ${to} refuses with a ${status}`;
-    this.#trial.expectStatus(response, status, `POST /send of ${what}`);
-    this.#trial.expectEqual(response.body?.error, body?.error ?? 'refused', `the error of ${what}`);
+    this.#context.expectStatus(response, status, `POST /send of ${what}`);
+    this.#context.expectEqual(response.body?.error, body?.error ?? 'refused', `the error of ${what}`);
   }
 
   /** Messages that never arrive. However many there are, they don't hold up one that can. */
   async #giveUp(from: string, to: string): Promise<void> {
-    const trial: Trial = this.#trial;
-    const data = { mark: trial.unique('mark') };
-    await trial.wire.trap({ from, to, contains: `"${data.mark}"`, action: 'lose-request', times: 0 });
-    const isCrowd = trial.virtual && below(this.#dice, 4) === 0;
+    const context: CheckContext = this.#context;
+    const data = { mark: context.unique('mark') };
+    await context.wire.trap({ from, to, contains: `"${data.mark}"`, action: 'lose-request', times: 0 });
+    const isCrowd = context.virtual && below(this.#dice, 4) === 0;
     const deadlineMs = isCrowd ? Number(brisk.ATTEMPT_TIMEOUT_MS) : oneOf(this.#dice, [1, 30, 500]);
     let attempts = 0;
     const giveUp = async () => {
@@ -132,19 +132,19 @@ export class MessageModel {
       attempts += response.body.attempts;
     };
     const other = async () => {
-      await trial.elapse(20);
+      await context.elapse(20);
       const third = NODES.find((node) => node !== from && node !== to)!;
       const { status } = await this.#messages.send(from, third, 'echo', 1, FAILURE_MS / 3);
-      trial.expect(status === 200, {
+      context.expect(status === 200, {
         expected: `${from}'s message to ${third} doesn't wait for its many messages to the silent ${to}`,
         seen: `it got a ${status}`,
         damage: `${to} is silent, and so ${from} can't reach ${third} either`,
       });
     };
     await Promise.all(isCrowd ? [...Array.from({ length: CROWD }, giveUp), other()] : [giveUp()]);
-    await trial.elapse(FAILURE_MS);
+    await context.elapse(FAILURE_MS);
     const { length } = await this.#messages.attemptsOnTheWire(from, to, data.mark);
-    trial.expect(length <= attempts, {
+    context.expect(length <= attempts, {
       expected: `${from} stops trying when it responds with a 504, after ${attempts} attempts`,
       seen: `it made ${length}`,
       damage: `${from} tells its client that it gave up, and keeps sending the message`,
@@ -154,18 +154,18 @@ export class MessageModel {
 
   /** A client waits for hours, and so do the copies of its message. */
   async #takeHours(from: string, to: string): Promise<void> {
-    const trial: Trial = this.#trial;
-    if (!trial.virtual || !trial.turnsOn('long silences')) return;
-    const data = { mark: trial.unique('mark'), ms: 2 * HOUR_MS };
+    const context: CheckContext = this.#context;
+    if (!context.virtual || !context.turnsOn('long silences')) return;
+    const data = { mark: context.unique('mark'), ms: 2 * HOUR_MS };
     const passTime = async () => {
       for (const _ of [1, 2]) {
-        await trial.elapse(FAILURE_MS);
-        trial.virtual?.skip(HOUR_MS);
+        await context.elapse(FAILURE_MS);
+        context.virtual?.skip(HOUR_MS);
       }
     };
     const body = { to, type: 'slow', data, deadlineMs: 3 * HOUR_MS };
-    const [response] = await Promise.all([trial.node(from).call('POST', '/send', body), passTime()]);
-    trial.expectStatus(
+    const [response] = await Promise.all([context.node(from).call('POST', '/send', body), passTime()]);
+    context.expectStatus(
       response,
       200,
       'POST /send of a message that takes two hours, with a deadline of three',
@@ -174,20 +174,20 @@ export class MessageModel {
   }
 
   async #restart(node: string): Promise<void> {
-    await this.#trial.faults.restart(node);
+    await this.#context.faults.restart(node);
     this.#handled = this.#handled.filter(({ to }) => to !== node);
   }
 
   #expectSent(to: string, envelope: Envelope, reply: unknown): void {
     const { id, from } = envelope;
-    this.#trial.expect(!this.#ids.has(id), {
+    this.#context.expect(!this.#ids.has(id), {
       expected: 'each send has a new id, even after a restart',
       seen: `${from} used ${id}, which an earlier message had`,
       damage: `${from} gives two messages the same id, so one can be taken for a copy`,
       about: { values: [id] },
       conclusive: true,
     });
-    this.#trial.expectEqual(reply, this.#remember(to, envelope), `the reply to ${id}`, { values: [id] });
+    this.#context.expectEqual(reply, this.#remember(to, envelope), `the reply to ${id}`, { values: [id] });
   }
 
   /** Notes that a node handles a message. Returns the reply. */
@@ -205,8 +205,8 @@ export class MessageModel {
   /** An echo of this looks like an error. The wire's record is short, so the mark begins the text, too. */
   #content() {
     const isLong = below(this.#dice, 8) === 0;
-    const mark = this.#trial.unique('mark');
-    const text = padded(this.#trial, `${mark} ${isLong ? '日本語'.repeat(20_000) : 'hi'}`, MAX_BYTES);
+    const mark = this.#context.unique('mark');
+    const text = padded(this.#context, `${mark} ${isLong ? '日本語'.repeat(20_000) : 'hi'}`, MAX_BYTES);
     const data = {
       mark,
       error: 'none',

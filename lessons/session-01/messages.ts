@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import { brisk } from './settings.ts';
@@ -20,10 +20,10 @@ const GRACE_MS = 3_000;
 
 /** What the checks of session 1 do again and again: send messages and read inboxes. */
 export class Messages {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
 
-  constructor(trial: Trial) {
-    this.#trial = trial;
+  constructor(context: CheckContext) {
+    this.#context = context;
   }
 
   /** `POST /send` at a node, with any response. The client waits longer than the node's deadline. */
@@ -32,10 +32,10 @@ export class Messages {
     to: string,
     type: string,
     data: unknown,
-    deadlineMs = this.#trial.patience(GENEROUS_MS),
+    deadlineMs = this.#context.patience(GENEROUS_MS),
   ): Promise<NodeResponse> {
-    const timeoutMs = deadlineMs + this.#trial.patience(GRACE_MS);
-    return this.#trial.node(from).call('POST', '/send', { to, type, data, deadlineMs }, { timeoutMs });
+    const timeoutMs = deadlineMs + this.#context.patience(GRACE_MS);
+    return this.#context.node(from).call('POST', '/send', { to, type, data, deadlineMs }, { timeoutMs });
   }
 
   /** Sends a message, which must succeed. @returns the body of the response: id, reply, attempts */
@@ -44,16 +44,16 @@ export class Messages {
     to: string,
     type: string,
     data: unknown,
-    deadlineMs = this.#trial.patience(GENEROUS_MS),
+    deadlineMs = this.#context.patience(GENEROUS_MS),
   ): Promise<{ id: string; reply: any; attempts: number }> {
     const response = await this.send(from, to, type, data, deadlineMs);
-    this.#trial.expectStatus(response, 200, `POST /send of ${type} from ${from} to ${to}`);
+    this.#context.expectStatus(response, 200, `POST /send of ${type} from ${from} to ${to}`);
     return response.body;
   }
 
   /** Sends `POST /message`, as a peer would. */
   async message(to: string, envelope: Envelope): Promise<NodeResponse> {
-    return this.#trial
+    return this.#context
       .node(to)
       .call('POST', '/message', { from: to === 'node1' ? 'node2' : 'node1', to, ...envelope });
   }
@@ -62,26 +62,26 @@ export class Messages {
   async expectReply(to: string, envelope: Envelope, reply: unknown): Promise<NodeResponse> {
     const response = await this.message(to, envelope);
     const what = `the ${envelope.type} message "${envelope.id}"`;
-    this.#trial.expectStatus(response, 200, `POST /message with ${what}`);
+    this.#context.expectStatus(response, 200, `POST /message with ${what}`);
     const { body } = response;
     const seen = { id: body?.id, from: body?.from, reply: body?.reply };
     const about = { nodes: [to], values: [envelope.id] };
-    this.#trial.expectEqual(seen, { id: envelope.id, from: to, reply }, `the response to ${what}`, about);
+    this.#context.expectEqual(seen, { id: envelope.id, from: to, reply }, `the response to ${what}`, about);
     return response;
   }
 
   /** The response must be a 504, and the node must have tried for as long as it could. */
   expectTimeout(response: NodeResponse, deadlineMs: number, whom: string): void {
     const { body, ms } = response;
-    this.#trial.expectStatus(response, 504, `POST /send with a deadline of ${deadlineMs} ms to ${whom}`);
-    this.#trial.expectEqual(body?.error, 'timeout', 'the error', { message: response });
-    this.#trial.expect(typeof body.id === 'string' && Number.isInteger(body.attempts), {
+    this.#context.expectStatus(response, 504, `POST /send with a deadline of ${deadlineMs} ms to ${whom}`);
+    this.#context.expectEqual(body?.error, 'timeout', 'the error', { message: response });
+    this.#context.expect(typeof body.id === 'string' && Number.isInteger(body.attempts), {
       expected: "the 504 has the message's id, and says how many attempts were made",
       seen: JSON.stringify(body),
       about: { message: response },
     });
     // A slow machine only makes the response later. Timers can be a little early.
-    this.#trial.expect(ms > deadlineMs - Number(brisk.BACKOFF_MAX_MS) - 20, {
+    this.#context.expect(ms > deadlineMs - Number(brisk.BACKOFF_MAX_MS) - 20, {
       expected: `the sender keeps trying until its next pause would last beyond the deadline of ${deadlineMs} ms`,
       seen: `it gave up after ${Math.round(ms)} ms`,
       damage: `a client is willing to wait ${deadlineMs} ms, but its node gives up after ${Math.round(ms)} ms`,
@@ -94,15 +94,15 @@ export class Messages {
     let sent = 0;
     const send = async () => {
       while (sent++ < count)
-        await this.expectReply(to, { id: this.#trial.unique('other'), type: 'echo', data: 1 }, 1);
+        await this.expectReply(to, { id: this.#context.unique('other'), type: 'echo', data: 1 }, 1);
     };
     await Promise.all(Array.from({ length: 50 }, send));
   }
 
   async inbox(node: string): Promise<InboxEntry[]> {
-    const response = await this.#trial.node(node).call('GET', '/inbox');
-    this.#trial.expectStatus(response, 200, `GET /inbox at ${node}`);
-    this.#trial.expect(Array.isArray(response.body), {
+    const response = await this.#context.node(node).call('GET', '/inbox');
+    this.#context.expectStatus(response, 200, `GET /inbox at ${node}`);
+    this.#context.expect(Array.isArray(response.body), {
       expected: 'GET /inbox returns a list',
       seen: JSON.stringify(response.body),
     });
@@ -114,7 +114,7 @@ export class Messages {
     const entries = (await this.inbox(node)).filter(
       (entry) => entry.data?.mark === mark || entry.id === mark,
     );
-    this.#trial.expect(entries.length === times, () => ({
+    this.#context.expect(entries.length === times, () => ({
       expected: `${node} handles the message ${times === 1 ? 'once' : `${times} times`}: ${why}`,
       seen: `its inbox has it ${entries.length} times`,
       damage:
@@ -129,15 +129,15 @@ export class Messages {
 
   /** The sum of all `add` messages at a node so far, read by adding 0. */
   async counter(node: string): Promise<number> {
-    const id = this.#trial.unique('counter');
+    const id = this.#context.unique('counter');
     const response = await this.message(node, { id, type: 'add', data: { n: 0 } });
-    this.#trial.expectStatus(response, 200, `an add of 0 at ${node}`);
+    this.#context.expectStatus(response, 200, `an add of 0 at ${node}`);
     return response.body?.reply?.counter;
   }
 
   /** The ids of all attempts on the wire that have the mark in their data. */
   async attemptsOnTheWire(from: string, to: string, mark: string): Promise<{ id: string; at: number }[]> {
-    const messages = await this.#trial.wire.messages({ from, to, path: '/message' });
+    const messages = await this.#context.wire.messages({ from, to, path: '/message' });
     return messages
       .filter((message) => message.body.includes(mark))
       .map((message) => ({ id: String(parseJson(message.body)?.id), at: message.sentAt }));
@@ -148,13 +148,13 @@ export class Messages {
    * attempts ran out of time before they left. One more message shows which.
    */
   async requireTraffic(from: string, to: string): Promise<void> {
-    const trial: Trial = this.#trial;
-    const hasTraffic = async () => (await trial.wire.messages({ from, to })).length > 0;
+    const context: CheckContext = this.#context;
+    const hasTraffic = async () => (await context.wire.messages({ from, to })).length > 0;
     if (await hasTraffic()) return;
     await this.send(from, to, 'echo', 1);
     if (await hasTraffic())
-      tooBusy(trial, `${from}'s attempts ran out of time before any of them had left for ${to}.`);
-    trial.inconclusive(
+      tooBusy(context, `${from}'s attempts ran out of time before any of them had left for ${to}.`);
+    context.inconclusive(
       `No request from ${from} to ${to} went to the address in PEERS, so dsc couldn't break the connection.`,
       'A node reaches a peer only by its URL in PEERS.',
     );

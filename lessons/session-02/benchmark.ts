@@ -6,12 +6,12 @@ const ASK_EVERY_MS = 25;
 export const benchmark: Benchmark = {
   services: ['broker', 'worker1', 'worker2', 'worker3'],
   per: 'task',
-  clients: (trial) => ({
+  clients: (context) => ({
     async request(number) {
-      const [broker, id] = [trial.node('broker'), `task-${number}`];
+      const [broker, id] = [context.node('broker'), `task-${number}`];
       let { response } = await broker.try('POST', '/task', { id, data: null });
       while (['pending', 'processing'].includes(response?.body?.status)) {
-        await trial.elapse(ASK_EVERY_MS);
+        await context.elapse(ASK_EVERY_MS);
         ({ response } = await broker.try('GET', `/task/${id}`));
       }
       return response?.body?.status === 'completed';

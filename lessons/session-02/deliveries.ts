@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import type { Queue } from './queue.ts';
@@ -24,9 +24,9 @@ export interface Report {
 const REPORT_PATH = /^\/task\/([^/]+)\/(complete|fail|extend)$/;
 
 /** What passed between the workers and the broker since the check started, grouped by lease. */
-export async function deliveries(trial: Trial): Promise<Delivery[]> {
+export async function deliveries(context: CheckContext): Promise<Delivery[]> {
   const found = new Map<string, Delivery>();
-  const messages = await trial.wire.messages({ to: 'broker' });
+  const messages = await context.wire.messages({ to: 'broker' });
   for (const { from, path, status, response, respondedAt } of messages) {
     if (path !== '/lease' || status !== 200 || respondedAt === null) continue;
     const { leaseId, task } = parseJson(response) ?? {};
@@ -55,11 +55,11 @@ export async function deliveries(trial: Trial): Promise<Delivery[]> {
 }
 
 /** Waits until a worker is working on the task. */
-function inProgress(trial: Trial, id: string): Promise<Delivery> {
-  return trial.eventually(
+function inProgress(context: CheckContext, id: string): Promise<Delivery> {
+  return context.eventually(
     `a worker takes task ${id} through the wire`,
     async () => {
-      const found = (await deliveries(trial)).filter((delivery) => delivery.id === id);
+      const found = (await deliveries(context)).filter((delivery) => delivery.id === id);
       const newest = found.sort((a, b) => a.number - b.number).at(-1);
       return newest && !isSettled(newest) && newest;
     },
@@ -72,24 +72,24 @@ function inProgress(trial: Trial, id: string): Promise<Delivery> {
  * finish first. In that case, the interruption is undone, and tried again with a longer task.
  */
 export async function interruptWorker(
-  trial: Trial,
+  context: CheckContext,
   queue: Queue,
   interrupt: (worker: string) => Promise<void>,
   undo: (worker: string) => Promise<void>,
 ): Promise<Delivery> {
   for (const ms of [250, 750, 2_250]) {
     const { id } = await queue.add({ op: 'sleep', ms });
-    const delivery = await inProgress(trial, id);
+    const delivery = await inProgress(context, id);
     await interrupt(delivery.worker);
-    if (!isSettled(await latest(trial, delivery))) return delivery;
+    if (!isSettled(await latest(context, delivery))) return delivery;
     await undo(delivery.worker);
   }
-  return tooBusy(trial, 'every worker finished its task before it could be interrupted');
+  return tooBusy(context, 'every worker finished its task before it could be interrupted');
 }
 
 /** The same delivery, with everything that the worker has said about it since. */
-export async function latest(trial: Trial, delivery: Delivery): Promise<Delivery> {
-  return (await deliveries(trial)).find(({ leaseId }) => leaseId === delivery.leaseId) ?? delivery;
+export async function latest(context: CheckContext, delivery: Delivery): Promise<Delivery> {
+  return (await deliveries(context)).find(({ leaseId }) => leaseId === delivery.leaseId) ?? delivery;
 }
 
 /** Whether the worker has reported, or is reporting, how the task ended. */
@@ -110,17 +110,18 @@ export function completion(all: readonly Delivery[], id: string): Delivery | und
  * Keeps the workers busy until each of them has asked for a task during this check, so that every delivery is
  * seen. If a worker asked for a task before the check, that delivery isn't.
  */
-export async function seeAllWorkers(trial: Trial, queue: Queue): Promise<void> {
-  const workers = trial.services.filter((name) => name.startsWith('worker'));
+export async function seeAllWorkers(context: CheckContext, queue: Queue): Promise<void> {
+  const workers = context.services.filter((name) => name.startsWith('worker'));
   const silent = new Set(workers);
   const given: string[] = [];
-  const until = performance.now() + trial.patience(5_000);
-  await trial.eventually(
+  const until = performance.now() + context.patience(5_000);
+  await context.eventually(
     `${workers.join(', ')} ask the broker for tasks with POST /lease`,
     async () => {
-      for (const { from } of await trial.wire.messages({ to: 'broker', path: '/lease' })) silent.delete(from);
+      for (const { from } of await context.wire.messages({ to: 'broker', path: '/lease' }))
+        silent.delete(from);
       if (silent.size === 0) return true;
-      if (performance.now() > until && (await someDone(queue, given))) bypassesWire(trial, [...silent]);
+      if (performance.now() > until && (await someDone(queue, given))) bypassesWire(context, [...silent]);
       for (const _ of workers) given.push((await queue.add({ op: 'sleep', ms: 20 })).id);
       return false;
     },
@@ -134,8 +135,8 @@ async function someDone(queue: Queue, ids: string[]): Promise<boolean> {
 }
 
 /** Faults have no effect on a node that bypasses the wire. */
-export function bypassesWire(trial: Trial, workers: readonly string[]): never {
-  return trial.inconclusive(
+export function bypassesWire(context: CheckContext, workers: readonly string[]): never {
+  return context.inconclusive(
     `tasks were completed, but the wire saw no request from ${workers.join(', ')}`,
     'A worker must reach the broker by its URL in PEERS, and by no other. See dsc logs.',
   );

@@ -1,4 +1,4 @@
-import type { NodeClient, Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeClient } from '../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 
 /** Clients that post tasks until they are stopped. */
@@ -14,7 +14,7 @@ export interface Load extends RunningClients {
  * @param pauseMs the time between two tasks of a client
  */
 export function startLoad(
-  trial: Trial,
+  context: CheckContext,
   broker: NodeClient,
   clients: number,
   makeData: (id: string) => unknown,
@@ -22,13 +22,13 @@ export function startLoad(
 ): Load {
   const accepted = new Map<string, unknown>();
   async function post(): Promise<boolean> {
-    const id = trial.unique('load');
+    const id = context.unique('load');
     const data = makeData(id);
     const { response } = await broker.try('POST', '/task', { id, data });
     if (!response) return false;
-    trial.expectStatus(response, 201, `POST /task of the new task ${id}`);
+    context.expectStatus(response, 201, `POST /task of the new task ${id}`);
     accepted.set(id, data);
     return true;
   }
-  return { accepted, ...startClients(trial, clients, 'tasks are accepted', post, pauseMs) };
+  return { accepted, ...startClients(context, clients, 'tasks are accepted', post, pauseMs) };
 }

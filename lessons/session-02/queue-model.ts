@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
@@ -64,7 +64,7 @@ interface Expected extends Pick<Task, 'id' | 'payload' | 'status' | 'retries' | 
 
 /** Sends a broker random requests, one after another, and knows what each response must be. */
 export class QueueModel {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   #settings: Settings;
   /** The random numbers of the current step. */
   #dice: Dice;
@@ -75,9 +75,9 @@ export class QueueModel {
   /** Tasks whose leases ran out. That needn't be on disk until a response has shown it. */
   readonly #unsaved = new Set<Expected>();
 
-  constructor(trial: Trial, settings: Settings) {
-    this.#trial = trial;
-    this.#dice = trial;
+  constructor(context: CheckContext, settings: Settings) {
+    this.#context = context;
+    this.#dice = context;
     this.#settings = settings;
   }
 
@@ -87,9 +87,9 @@ export class QueueModel {
 
   /** @param name names the step in the timeline: `step 7` */
   async step(name: string): Promise<void> {
-    const trial = this.#trial;
-    if (trial.leavesOut(name)) return;
-    this.#dice = streamOf(trial, name);
+    const context = this.#context;
+    if (context.leavesOut(name)) return;
+    this.#dice = streamOf(context, name);
     const known = this.#tasks.length > 0;
     const steps = [
       () => this.#post(),
@@ -105,14 +105,14 @@ export class QueueModel {
       await this.#lease(1);
       await this.#settle(this.#tasks.findLast(({ status }) => status === 'processing'));
     };
-    if (trial.isDeep) steps.push(work, work, () => this.#silence());
+    if (context.isDeep) steps.push(work, work, () => this.#silence());
     await this.#attempt(oneOf(this.#dice, steps));
   }
 
   /** Expects the broker's tasks to match the model, and a worker to get every one that's left to do. */
   async finish(): Promise<void> {
     await this.#expectAll('at the end');
-    if (!this.#trial.isDeep) return;
+    if (!this.#context.isDeep) return;
     await this.#repeatOldRequests();
     this.#freshStarts = MAX_FRESH_STARTS; // There's no time left to start over.
     await this.#attempt(async () => {
@@ -125,13 +125,18 @@ export class QueueModel {
 
   /** Any request can come again, much later. None of them can change a task that's finished, or bring it back. */
   async #repeatOldRequests(): Promise<void> {
-    if (this.#trial.leavesOut('old requests')) return;
+    if (this.#context.leavesOut('old requests')) return;
     for (const task of this.#tasks.filter(({ status }) => status === 'completed' || status === 'failed')) {
       const { id, payload, status, leases } = task;
       await this.#expect([], '/task', { id, data: payload }, 200);
       if (status === 'completed') {
         const retried = await this.#broker.call('POST', `${pathOf(task)}/retry`);
-        this.#trial.expectStatus(retried, 409, `a retry of ${id}, which is completed`, `${id} is done twice`);
+        this.#context.expectStatus(
+          retried,
+          409,
+          `a retry of ${id}, which is completed`,
+          `${id} is done twice`,
+        );
       }
       for (const leaseId of leases.slice(-2)) {
         await this.#expect([], `${pathOf(task)}/extend`, { leaseId }, 409);
@@ -142,7 +147,7 @@ export class QueueModel {
         });
         // The broker can take it for a repetition, as long as the first result stays.
         const isRepeated = status === 'completed' && leaseId === leases.at(-1);
-        this.#trial.expectStatus(response, isRepeated ? [200, 409] : 409, `a late report for ${leaseId}`);
+        this.#context.expectStatus(response, isRepeated ? [200, 409] : 409, `a late report for ${leaseId}`);
       }
     }
     await this.#pass(Number(this.#settings.LEASE_MS) + NOTICE_MS);
@@ -157,17 +162,17 @@ export class QueueModel {
       if (!(error instanceof Overtaken)) throw error;
       if (++this.#freshStarts > MAX_FRESH_STARTS)
         tooBusy(
-          this.#trial,
+          this.#context,
           "The broker's responses took so long that dsc couldn't tell which leases had run out.",
         );
-      await this.#trial.faults.restart('broker', { wipe: true, settings: this.#settings });
+      await this.#context.faults.restart('broker', { wipe: true, settings: this.#settings });
       this.#tasks = [];
       this.#unsaved.clear();
     }
   }
 
   async #post(): Promise<void> {
-    const id = this.#trial.unique(this.#trial.turnsOn('odd ids') ? ODD_ID : 'task');
+    const id = this.#context.unique(this.#context.turnsOn('odd ids') ? ODD_ID : 'task');
     const payload = this.#value();
     const from = performance.now();
     const send = () => this.#broker.try('POST', '/task', { id, data: payload });
@@ -175,7 +180,7 @@ export class QueueModel {
     // Sometimes it's sent twice. Either response is a promise, even if the broker is killed right after the
     // first.
     const { response } = await (below(this.#dice, 2) === 0 ? send() : Promise.race([send(), send()]));
-    this.#trial.expect(response?.status === 201 || response?.status === 200, {
+    this.#context.expect(response?.status === 201 || response?.status === 200, {
       expected: `the broker accepts the new task ${id}`,
       seen: brief(response?.body),
     });
@@ -185,12 +190,12 @@ export class QueueModel {
 
   /** An impatient client sends a request that it will repeat. */
   async #hangUp(path: string, body: unknown): Promise<void> {
-    if (!this.#trial.turnsOn('clients that hang up')) return;
-    await this.#broker.try('POST', path, body, { timeoutMs: timeoutOf(this.#trial, 5_000) });
+    if (!this.#context.turnsOn('clients that hang up')) return;
+    await this.#broker.try('POST', path, body, { timeoutMs: timeoutOf(this.#context, 5_000) });
   }
 
   #value(): unknown {
-    if (!this.#trial.isDeep) return oneOf(this.#dice, VALUES);
+    if (!this.#context.isDeep) return oneOf(this.#dice, VALUES);
     return oneOf<unknown>(this.#dice, [
       oneOf(this.#dice, VALUES),
       oneOf(this.#dice, TWINS.flat(1)),
@@ -199,8 +204,8 @@ export class QueueModel {
   }
 
   #text(): string {
-    const isLong = this.#trial.turnsOn('large values', 3);
-    return padded(this.#trial, 'burnt'.repeat(isLong ? 500 : 1), MAX_BYTES);
+    const isLong = this.#context.turnsOn('large values', 3);
+    return padded(this.#context, 'burnt'.repeat(isLong ? 500 : 1), MAX_BYTES);
   }
 
   async #postAgain(): Promise<void> {
@@ -224,7 +229,7 @@ export class QueueModel {
     const ready = this.#tasks.filter(({ status, ends }) => status === 'pending' && !ends);
     for (const response of responses) {
       const task = ready.find(({ id }) => id === response.body?.task?.id);
-      this.#trial.expect(response.status === 204 ? ready.length < count : task !== undefined, () => ({
+      this.#context.expect(response.status === 204 ? ready.length < count : task !== undefined, () => ({
         expected: `a worker that asks gets ${ready.map(({ id }) => id).join(' or ') || 'a 204, because no task is ready'}`,
         seen: `it got ${response.status === 204 ? 'a 204' : this.#describe(response.body?.task?.id)}`,
         damage:
@@ -236,7 +241,7 @@ export class QueueModel {
       }));
       if (!task) continue;
       const older = ready.find(({ since }) => since.by < task.since.from);
-      this.#trial.expect(count > 1 || !older, () => ({
+      this.#context.expect(count > 1 || !older, () => ({
         expected: `a worker gets the task that has been ready the longest: ${older!.id}`,
         seen: `it got ${task.id}`,
         damage: `${task.id} jumps the queue, ahead of ${older!.id}`,
@@ -247,8 +252,8 @@ export class QueueModel {
       task.status = 'processing';
       task.isVoid = false;
       const { leaseId, task: given } = response.body;
-      this.#trial.expectEqual(given.payload, task.payload, `the payload given out as ${leaseId}`);
-      this.#trial.expect(!task.leases.includes(leaseId), {
+      this.#context.expectEqual(given.payload, task.payload, `the payload given out as ${leaseId}`);
+      this.#context.expect(!task.leases.includes(leaseId), {
         expected: `each lease of ${task.id} has a new number`,
         seen: `${leaseId} was given out twice`,
         damage: `two workers get the same lease, ${leaseId}, so the broker can't tell them apart`,
@@ -324,13 +329,13 @@ export class QueueModel {
    * failure of their tasks.
    */
   async #crash(): Promise<void> {
-    const trial = this.#trial;
-    await trial.faults.kill('broker');
+    const context = this.#context;
+    await context.faults.kill('broker');
     if (this.#tasks.some(isDue)) throw new Overtaken();
-    const isChanged = trial.turnsOn('changing settings') && this.#unsaved.size === 0;
+    const isChanged = context.turnsOn('changing settings') && this.#unsaved.size === 0;
     if (isChanged) this.#settings = { ...this.#settings, MAX_RETRIES: String(below(this.#dice, 4)) };
-    if (trial.turnsOn('crashes during recovery')) trial.virtual?.interruptStart('broker');
-    await trial.faults.restart('broker', trial.isDeep ? { settings: this.#settings } : {});
+    if (context.turnsOn('crashes during recovery')) context.virtual?.interruptStart('broker');
+    await context.faults.restart('broker', context.isDeep ? { settings: this.#settings } : {});
     const by = performance.now();
     for (const task of this.#tasks) {
       if (task.status === 'processing') {
@@ -358,7 +363,7 @@ export class QueueModel {
       const response = await this.#read(task);
       const { id, payload, status, retries, result, error } = task;
       const lost = response.status === 404 ? `${id} was accepted, and then lost` : undefined;
-      this.#trial.expectStatus(response, 200, `GET /task/${id} ${when}`, lost);
+      this.#context.expectStatus(response, 200, `GET /task/${id} ${when}`, lost);
       const { body } = response;
       const seen = {
         payload: body?.payload,
@@ -371,7 +376,7 @@ export class QueueModel {
           ? undefined
           : `${when}, ${id} is ${seen.status}, though it should be ${status}`;
       const about = { values: [id] };
-      this.#trial.expectEqual(
+      this.#context.expectEqual(
         seen,
         { payload, status, retries, result: result ?? null },
         `task ${id} ${when}`,
@@ -380,7 +385,7 @@ export class QueueModel {
       );
       const isOwn = typeof body.error === 'string' && !body.error.startsWith('burnt');
       if (error && status !== 'completed' && retries > 0)
-        this.#trial.expectEqual(
+        this.#context.expectEqual(
           isOwn && error === EXPIRED ? error : body.error,
           error,
           `the error of ${id} ${when}`,
@@ -397,7 +402,7 @@ export class QueueModel {
         ? 'other data for a task that it has'
         : `POST ${path} from a worker that no longer holds the task`;
     const damage = status === 409 && response.status === 200 ? `the broker accepts ${wrong}` : undefined;
-    this.#trial.expectStatus(response, status, `POST ${path} with ${brief(body)}`, damage);
+    this.#context.expectStatus(response, status, `POST ${path} with ${brief(body)}`, damage);
   }
 
   /** Posts a request whose response depends on these tasks. A 404 or a 5xx is wrong however late it is. */
@@ -417,14 +422,14 @@ export class QueueModel {
   }
 
   async #pass(ms: number): Promise<void> {
-    const { virtual } = this.#trial;
-    if (!virtual || ms < LONG_MS) return this.#trial.elapse(ms);
+    const { virtual } = this.#context;
+    if (!virtual || ms < LONG_MS) return this.#context.elapse(ms);
     virtual.skip(ms);
     this.#wakeUp();
   }
 
   async #silence(): Promise<void> {
-    if ((await silence(this.#trial)) > 0) this.#wakeUp();
+    if ((await silence(this.#context)) > 0) this.#wakeUp();
   }
 
   /** The broker has slept through the time that was skipped, so it notices only now what has ended. */
@@ -462,7 +467,7 @@ export class QueueModel {
   }
 
   get #broker() {
-    return this.#trial.node('broker');
+    return this.#context.node('broker');
   }
 }
 

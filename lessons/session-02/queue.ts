@@ -1,4 +1,4 @@
-import type { NodeClient, NodeResponse, Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeClient, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
 
@@ -36,29 +36,29 @@ const STATUSES = ['pending', 'processing', 'completed', 'failed'];
  */
 export class Queue {
   readonly broker: NodeClient;
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #leaseMs: number;
   readonly #running = new Map<string, { grant: Grant; since: number }>();
   readonly #completed = new Map<string, Grant>();
   readonly #newest = new Map<string, Grant>();
 
   /** @param settings the check's settings, which have the LEASE_MS */
-  constructor(trial: Trial, settings: { readonly LEASE_MS: string }) {
-    this.#trial = trial;
+  constructor(context: CheckContext, settings: { readonly LEASE_MS: string }) {
+    this.#context = context;
     this.#leaseMs = Number(settings.LEASE_MS);
-    this.broker = trial.node('broker');
+    this.broker = context.node('broker');
   }
 
   /** Posts a task that must be accepted as new. */
-  async add(data: unknown, id = this.#trial.unique('task')): Promise<Task> {
+  async add(data: unknown, id = this.#context.unique('task')): Promise<Task> {
     const response = await this.broker.call('POST', '/task', { id, data });
-    this.#trial.expectStatus(response, 201, `POST /task of the new task ${id}`);
+    this.#context.expectStatus(response, 201, `POST /task of the new task ${id}`);
     return this.readTask(response.body, 'the response to POST /task');
   }
 
   async task(id: string): Promise<Task> {
     const response = await this.broker.call('GET', `/task/${encodeURIComponent(id)}`);
-    this.#trial.expectStatus(response, 200, `GET /task/${id}`);
+    this.#context.expectStatus(response, 200, `GET /task/${id}`);
     return this.readTask(response.body, `GET /task/${id}`);
   }
 
@@ -66,8 +66,8 @@ export class Queue {
   async tasks(status?: Task['status']): Promise<Task[]> {
     const path = `/tasks?${status ? `status=${status}&` : ''}limit=1000000`;
     const response = await this.broker.call('GET', path);
-    this.#trial.expectStatus(response, 200, `GET ${path}`);
-    this.#trial.expect(Array.isArray(response.body), {
+    this.#context.expectStatus(response, 200, `GET ${path}`);
+    this.#context.expect(Array.isArray(response.body), {
       expected: `GET ${path} returns a list of tasks`,
       seen: brief(response.body),
     });
@@ -78,7 +78,7 @@ export class Queue {
   async expectKept(ids: readonly string[], when: string): Promise<Map<string, Task>> {
     const tasks = new Map((await this.tasks()).map((task) => [task.id, task]));
     const lost = ids.filter((id) => !tasks.has(id));
-    this.#trial.expect(lost.length === 0, () => ({
+    this.#context.expect(lost.length === 0, () => ({
       expected: `${when}, the broker has all ${ids.length} tasks that got a 201`,
       seen:
         lost.length === 1 ? `${lost[0]} is gone` : `${lost.length} of them are gone, for example ${lost[0]}`,
@@ -101,7 +101,7 @@ export class Queue {
     watch?: (open: readonly Task[]) => Promise<void>,
   ): Promise<Map<string, Task>> {
     let open: Task[] = [];
-    return this.#trial.eventually(
+    return this.#context.eventually(
       expected,
       async () => {
         const tasks = (await this.tasks()).filter(({ id }) => ids.includes(id));
@@ -121,9 +121,9 @@ export class Queue {
 
   async stats(): Promise<Record<Task['status'], number>> {
     const response = await this.broker.call('GET', '/stats');
-    this.#trial.expectStatus(response, 200, 'GET /stats');
+    this.#context.expectStatus(response, 200, 'GET /stats');
     const whole = STATUSES.every((status) => Number.isInteger(response.body?.[status]));
-    this.#trial.expect(whole, {
+    this.#context.expect(whole, {
       expected: 'GET /stats returns a whole number for pending, processing, completed and failed',
       seen: brief(response.body),
     });
@@ -137,19 +137,19 @@ export class Queue {
     const all = await this.tasks();
     for (const status of ['pending', 'processing', 'completed', 'failed'] as const) {
       const counted = all.filter((task) => task.status === status).length;
-      this.#trial.expectEqual(
+      this.#context.expectEqual(
         stats[status],
         counted,
         `the number of ${status} tasks in GET /stats, counted in GET /tasks,`,
       );
       const listed = await this.tasks(status);
-      this.#trial.expect(listed.length === counted && listed.every((task) => task.status === status), {
+      this.#context.expect(listed.length === counted && listed.every((task) => task.status === status), {
         expected: `GET /tasks?status=${status} lists the ${counted} tasks that are ${status}`,
         seen: `it lists ${listed.length}: ${[...new Set(listed.map((task) => task.status))].join(', ')}`,
       });
     }
     const one = await this.broker.call('GET', '/tasks?limit=1');
-    this.#trial.expect(one.status === 200 && one.body?.length === 1, {
+    this.#context.expect(one.status === 200 && one.body?.length === 1, {
       expected: 'GET /tasks?limit=1 lists one task',
       seen: `${one.status}, ${one.body?.length} tasks`,
     });
@@ -157,11 +157,11 @@ export class Queue {
 
   /** Asks for a task. There must be one within the given time, scaled to this machine. */
   async expectLease(worker: string, why: string, withinMs = 3_000): Promise<Grant> {
-    const grant = await this.lease(worker, Math.min(30_000, this.#trial.patience(withinMs)));
+    const grant = await this.lease(worker, Math.min(30_000, this.#context.patience(withinMs)));
     if (grant) return grant;
-    return this.#trial.broken({
+    return this.#context.broken({
       expected: `${worker} is given a task: ${why}`,
-      seen: `POST /lease returned no task for ${(this.#trial.patience(withinMs) / 1000).toFixed(1)} s`,
+      seen: `POST /lease returned no task for ${(this.#context.patience(withinMs) / 1000).toFixed(1)} s`,
       damage: `a task is waiting, but ${worker} never gets it`,
     });
   }
@@ -193,7 +193,7 @@ export class Queue {
       const grant = await this.expectLease('worker-last', `${[...open].join(', ')} must still be done`);
       const response = await this.complete(grant, 'done');
       if (response.status === 409 && performance.now() > grant.askedAt + this.#leaseMs) continue;
-      this.#trial.expectStatus(response, 200, `completing ${grant.task.id} under its running lease`);
+      this.#context.expectStatus(response, 200, `completing ${grant.task.id} under its running lease`);
       open.delete(grant.task.id);
     }
   }
@@ -205,15 +205,15 @@ export class Queue {
 
   /** The response must be 409 `lease_lost`. */
   expectLost(response: NodeResponse, what: string): void {
-    this.#trial.expectStatus(response, 409, what);
-    this.#trial.expectEqual(response.body?.error, 'lease_lost', `the error of ${what}`);
+    this.#context.expectStatus(response, 409, what);
+    this.#context.expectEqual(response.body?.error, 'lease_lost', `the error of ${what}`);
   }
 
   /** Does something that must not change the task. */
   async expectUnchanged(id: string, what: string, act: () => Promise<unknown>): Promise<void> {
     const before = contractFields(await this.task(id));
     await act();
-    this.#trial.expectEqual(contractFields(await this.task(id)), before, `task ${id} after ${what}`);
+    this.#context.expectEqual(contractFields(await this.task(id)), before, `task ${id} after ${what}`);
   }
 
   /** Checks a task's shape. */
@@ -230,7 +230,7 @@ export class Queue {
               : !Number.isInteger(body.retries) || body.retries < 0
                 ? `its "retries" is ${brief(body.retries)}`
                 : undefined;
-    this.#trial.expect(problem === undefined, () => ({
+    this.#context.expect(problem === undefined, () => ({
       expected: `${what} is a task with id, payload, status, createdAt and retries`,
       seen: `${problem}: ${brief(body)}`,
     }));
@@ -244,19 +244,19 @@ export class Queue {
    */
   async lease(worker: string, waitMs = 0): Promise<Grant | undefined> {
     const askedAt = performance.now();
-    const timeoutMs = waitMs + this.#trial.patience(5_000);
+    const timeoutMs = waitMs + this.#context.patience(5_000);
     const response = await this.broker.call('POST', '/lease', { worker, waitMs }, { timeoutMs });
     const gotAt = performance.now();
-    this.#trial.expectStatus(response, [200, 204], 'POST /lease');
+    this.#context.expectStatus(response, [200, 204], 'POST /lease');
     if (response.status === 204) return undefined;
     const { leaseId, expiresAt } = response.body ?? {};
     const task = this.readTask(response.body?.task, 'the "task" in the response to POST /lease');
     const number = Number(String(leaseId).slice(task.id.length + 1));
-    this.#trial.expect(
+    this.#context.expect(
       typeof leaseId === 'string' && leaseId.startsWith(`${task.id}:`) && Number.isInteger(number),
       { expected: `the lease of ${task.id} is named ${task.id}:<number>`, seen: brief(leaseId) },
     );
-    this.#trial.expect(isAboutNow(expiresAt), {
+    this.#context.expect(isAboutNow(expiresAt), {
       expected: `"expiresAt" of the lease ${leaseId} is a time in epoch ms`,
       seen: brief(expiresAt),
     });
@@ -277,7 +277,7 @@ export class Queue {
     const { id } = grant.task;
     const newest = this.#newest.get(id);
     const after = newest !== undefined && grant.askedAt > newest.gotAt;
-    this.#trial.expect(
+    this.#context.expect(
       newest === undefined || (after ? grant.number > newest.number : grant.number !== newest.number),
       () => ({
         expected: `each lease of ${id} has a higher number than the one before it (${newest?.leaseId})`,
@@ -287,7 +287,7 @@ export class Queue {
       }),
     );
     const done = this.#completed.get(id);
-    this.#trial.expect(done === undefined || grant.number < done.number, () => ({
+    this.#context.expect(done === undefined || grant.number < done.number, () => ({
       expected: `${id} is never given out again: it was completed under the lease ${done?.leaseId}`,
       seen: `${grant.worker} got it again, under the lease ${grant.leaseId}`,
       damage: `${id} was completed, and then ${grant.worker} gets it again`,
@@ -306,7 +306,7 @@ export class Queue {
     const { grant: first, since } = running;
     const leaseMs = this.#leaseMs - CLOCK_GRAIN_MS;
     const overlap = grant.gotAt < since + leaseMs && first.gotAt < grant.askedAt + leaseMs;
-    this.#trial.expect(!overlap, () => ({
+    this.#context.expect(!overlap, () => ({
       expected: `no other worker gets ${grant.task.id} while ${first.worker} holds it under the lease ${first.leaseId} (${this.#leaseMs} ms)`,
       seen: `${Math.round(grant.gotAt - since)} ms later, ${grant.worker} had it too, under the lease ${grant.leaseId}`,
       damage: `${first.worker} and ${grant.worker} both work on ${grant.task.id} at the same time`,

@@ -6,9 +6,9 @@ export const benchmark: Benchmark = {
   services: NODES,
   settings: refusing,
   per: 'write',
-  clients: (trial) => ({
+  clients: (context) => ({
     async request(value) {
-      const { response } = await trial.node('node1').try('PUT', `/key-${value}`, { value });
+      const { response } = await context.node('node1').try('PUT', `/key-${value}`, { value });
       return response?.status === 200;
     },
     victim: async () => ({ node: 'node2' }),

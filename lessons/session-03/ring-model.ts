@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type Operation, type Served, StoreModel, told } from '../store/store-model.ts';
 import { ringRule } from './ring-rule.ts';
@@ -19,24 +19,24 @@ export class RingModel extends StoreModel {
   readonly #settings: RingSettings;
   ownersOf: (key: string) => string[];
 
-  constructor(trial: Trial, settings: RingSettings) {
-    super(trial);
+  constructor(context: CheckContext, settings: RingSettings) {
+    super(context);
     this.#settings = settings;
-    this.ownersOf = ringRule(trial.services, { vnodes: 64, replicas: settings.replicas });
+    this.ownersOf = ringRule(context.services, { vnodes: 64, replicas: settings.replicas });
   }
 
   async changeRing(nodes: readonly string[]): Promise<void> {
-    await new Store(this.trial).changeRing(nodes[0]!, nodes);
+    await new Store(this.context).changeRing(nodes[0]!, nodes);
     this.ownersOf = ringRule(nodes, { vnodes: 64, replicas: this.#settings.replicas });
   }
 
   /** Waits until the owners of each key hold the same, and no other node holds anything. Then reads it at each. */
   async expectSettled(): Promise<void> {
-    const nodes = this.trial.services;
-    const store = new Store(this.trial);
+    const nodes = this.context.services;
+    const store = new Store(this.context);
     let wrong: string | undefined;
     let held: (node: string, key: string) => string;
-    await this.trial.eventually(
+    await this.context.eventually(
       'after the faults, all owners of a key hold the same entry, and other nodes hold none',
       async () => {
         const locals = await Promise.all(nodes.map((node) => store.local(node)));

@@ -6,9 +6,9 @@ import { NODES } from '../store/nodes.ts';
 export class Store extends KeyValues {
   /** Asks a node for a key's owners. */
   async owners(node: string, key: string): Promise<string[]> {
-    const response = await this.trial.node(node).call('GET', `/_owner/${encodeURIComponent(key)}`);
-    this.trial.expectStatus(response, 200, `GET /_owner/${key} at ${node}`);
-    this.trial.expect(Array.isArray(response.body?.owners), {
+    const response = await this.context.node(node).call('GET', `/_owner/${encodeURIComponent(key)}`);
+    this.context.expectStatus(response, 200, `GET /_owner/${key} at ${node}`);
+    this.context.expect(Array.isArray(response.body?.owners), {
       expected: `GET /_owner/${key} returns {"owners":[...]}`,
       seen: brief(response.body),
     });
@@ -17,10 +17,10 @@ export class Store extends KeyValues {
 
   /** Asks a node for the entries that it holds itself, by key. */
   async local(node: string): Promise<Map<string, { value: unknown; version: number }>> {
-    const response = await this.trial.node(node).call('GET', '/_local');
-    this.trial.expectStatus(response, 200, `GET /_local at ${node}`);
+    const response = await this.context.node(node).call('GET', '/_local');
+    this.context.expectStatus(response, 200, `GET /_local at ${node}`);
     const { body } = response;
-    this.trial.expect(Array.isArray(body) && body.every((entry) => typeof entry?.key === 'string'), {
+    this.context.expect(Array.isArray(body) && body.every((entry) => typeof entry?.key === 'string'), {
       expected: `GET /_local at ${node} returns a list of entries, each with a "key"`,
       seen: brief(body),
     });
@@ -31,7 +31,7 @@ export class Store extends KeyValues {
   async expectHeld(nodes: readonly string[], key: string, value: string | undefined): Promise<void> {
     for (const node of nodes) {
       let held: { value: unknown } | undefined;
-      await this.trial.eventually(
+      await this.context.eventually(
         `GET /_local at ${node} ${value ? `lists ${key} with the value "${value}"` : `doesn't list ${key}`}`,
         async () => {
           held = (await this.local(node)).get(key);
@@ -43,11 +43,11 @@ export class Store extends KeyValues {
   }
 
   async changeRing(node: string, nodes: readonly string[]): Promise<number> {
-    const timeoutMs = this.trial.patience(20_000);
-    const response = await this.trial.node(node).call('PUT', '/_ring', { nodes }, { timeoutMs });
+    const timeoutMs = this.context.patience(20_000);
+    const response = await this.context.node(node).call('PUT', '/_ring', { nodes }, { timeoutMs });
     const what = `PUT /_ring of ${nodes.join(', ')} at ${node}`;
-    this.trial.expectStatus(response, 200, what);
-    this.trial.expect(Number.isInteger(response.body?.moved) && response.body.moved >= 0, {
+    this.context.expectStatus(response, 200, what);
+    this.context.expect(Number.isInteger(response.body?.moved) && response.body.moved >= 0, {
       expected: `${what} returns {"moved": <how many keys>}`,
       seen: brief(response.body),
     });
@@ -56,9 +56,9 @@ export class Store extends KeyValues {
 
   /** Asks a node which writes have lost to another write. */
   async conflicts(node: string): Promise<{ key: string; kept: unknown; lost: unknown }[]> {
-    const response = await this.trial.node(node).call('GET', '/_conflicts');
-    this.trial.expectStatus(response, 200, `GET /_conflicts at ${node}`);
-    this.trial.expect(Array.isArray(response.body), {
+    const response = await this.context.node(node).call('GET', '/_conflicts');
+    this.context.expectStatus(response, 200, `GET /_conflicts at ${node}`);
+    this.context.expect(Array.isArray(response.body), {
       expected: 'GET /_conflicts returns a list',
       seen: brief(response.body),
     });
@@ -68,7 +68,7 @@ export class Store extends KeyValues {
   /** Waits until every node returns this value at the same time. `expected` is the promise. */
   async expectAgreement(key: string, value: string, expected: string): Promise<void> {
     let seen = '';
-    await this.trial.eventually(
+    await this.context.eventually(
       expected,
       async () => {
         for (const node of NODES) {

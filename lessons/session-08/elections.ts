@@ -1,5 +1,5 @@
 /** A model of session 8's contract, for what figure 3 of the paper doesn't cover. */
-import { isPreVote, type Trial } from '../../src/verify/authoring.ts';
+import { type CheckContext, isPreVote } from '../../src/verify/authoring.ts';
 import type { RaftCluster } from '../consensus/cluster.ts';
 import { ELECTION_MAX_MS, electionMaxOf } from '../consensus/settings.ts';
 import type { Health } from '../shared/cluster.ts';
@@ -21,7 +21,7 @@ const LOGS = [[], [2], [2, 1], [2, 1, 1], Array<number>(1_200).fill(2)];
 
 /** Watches the elections of a cluster, and judges them. */
 export class Elections {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #cluster: RaftCluster;
   /** Where each node's log ended before the faults began. */
   readonly #ends = new Map<string, Position>();
@@ -30,22 +30,22 @@ export class Elections {
   /** The wire may not show who led in this term, or in earlier ones. */
   #unseenTerm = 0;
 
-  constructor(trial: Trial, cluster: RaftCluster) {
-    this.#trial = trial;
+  constructor(context: CheckContext, cluster: RaftCluster) {
+    this.#context = context;
     this.#cluster = cluster;
   }
 
   /** Cuts every link for a long time. Each node must still be trying to reach the others at the end of it. */
   async expectAllKeepTrying(): Promise<void> {
-    const trial: Trial = this.#trial;
+    const context: CheckContext = this.#context;
     await this.#isolateAll();
-    await trial.elapse(ALONE_MS);
-    const before = (await trial.wire.messages()).at(-1)?.seq ?? 0;
+    await context.elapse(ALONE_MS);
+    const before = (await context.wire.messages()).at(-1)?.seq ?? 0;
     let silent: readonly string[] = [];
-    await trial.eventually(
-      `each node asks for votes again within ${electionMaxOf(trial)} ms, no matter how long it has been alone`,
+    await context.eventually(
+      `each node asks for votes again within ${electionMaxOf(context)} ms, no matter how long it has been alone`,
       async () => {
-        const later = (await trial.wire.messages()).filter(({ seq }) => seq > before);
+        const later = (await context.wire.messages()).filter(({ seq }) => seq > before);
         silent = this.#cluster.nodes.filter((node) => !later.some(({ from }) => from === node));
         return silent.length === 0;
       },
@@ -56,14 +56,14 @@ export class Elections {
         about: () => ({ nodes: silent }),
       },
     );
-    await trial.faults.heal();
+    await context.faults.heal();
   }
 
   /** Plays a leader of the past, who left each node with another log. Session 8's own leaders write nothing. */
   async leaveLogsBehind(): Promise<void> {
-    const trial: Trial = this.#trial;
+    const context: CheckContext = this.#context;
     const cluster = this.#cluster;
-    const dice = streamOf(trial, 'logs');
+    const dice = streamOf(context, 'logs');
     await this.#isolateAll();
     const before = await this.#statuses();
     const term = Math.max(...before.map(({ currentTerm }) => currentTerm)) + oneOf(dice, SKIPS);
@@ -73,31 +73,31 @@ export class Elections {
       const data = { prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: 0 };
       const from = cluster.nodes.find((node) => node !== to)!;
       const response = await cluster.send({ type: 'AppendEntries', term, from, to, data });
-      trial.expect(response.term >= term, {
+      context.expect(response.term >= term, {
         expected: `${to} enters term ${term} when it hears from that term's leader`,
         seen: `it responds in term ${response.term}`,
         damage: `${to} can't follow a leader whose term is far ahead`,
       });
     }
-    await trial.faults.heal();
+    await context.faults.heal();
   }
 
   /** Does the work, and meanwhile keeps asking all nodes which leader they follow. */
   async watch(work: () => Promise<void>): Promise<void> {
-    const trial: Trial = this.#trial;
-    if (!trial.isDeep) return work();
+    const context: CheckContext = this.#context;
+    if (!context.isDeep) return work();
     for (const { id, currentTerm, lastLogIndex: index, lastLogTerm: term } of await this.#statuses()) {
       this.#ends.set(id, { index, term });
       this.#unseenTerm = Math.max(this.#unseenTerm, currentTerm);
     }
     let isOver = false;
     const ask = async (node: string) => {
-      for (; !isOver; await trial.elapse(trial.patience(ASK_EVERY_MS))) {
-        const { response } = await trial.node(node).try('GET', '/health');
+      for (; !isOver; await context.elapse(context.patience(ASK_EVERY_MS))) {
+        const { response } = await context.node(node).try('GET', '/health');
         if (response?.body?.leader) this.#said.push({ ...response.body, at: Date.now() });
       }
     };
-    // If the trial is aborted, the work finds out, too.
+    // If the check context is aborted, the work finds out, too.
     for (const node of this.#cluster.nodes) ask(node).catch(() => {});
     await work().finally(() => {
       isOver = true;
@@ -108,12 +108,12 @@ export class Elections {
   async expectLastingLeader(among: readonly string[]): Promise<void> {
     const names = new Intl.ListFormat('en').format(among);
     const ended: number[] = [];
-    const lastsMs = LASTS * electionMaxOf(this.#trial);
-    await this.#trial.eventually(
+    const lastsMs = LASTS * electionMaxOf(this.#context);
+    await this.#context.eventually(
       `${names}, a majority whose links all work, keep their leader for ${lastsMs} ms`,
       async () => {
         const { node, term } = await this.#cluster.leader({ among });
-        await this.#trial.elapse(lastsMs);
+        await this.#context.elapse(lastsMs);
         const health = await this.#cluster.health(node);
         ended.push(term);
         return health?.role === 'leader' && health.term === term;
@@ -129,26 +129,26 @@ export class Elections {
 
   /** Judges what was watched: the votes that were granted, and the leaders that were named. */
   async expectFair(): Promise<void> {
-    const trial: Trial = this.#trial;
-    const all = (await trial.wire.messages({ path: '/raft' })).map((message) => {
+    const context: CheckContext = this.#context;
+    const all = (await context.wire.messages({ path: '/raft' })).map((message) => {
       return { message, request: parseJson(message.body), response: parseJson(message.response) };
     });
     // A message that's too long for the wire to record can only be a leader's entries.
     const appends = all.filter(({ request }) => !request || request.type === 'AppendEntries');
-    const isComplete = !trial.wire.isIncomplete;
+    const isComplete = !context.wire.isIncomplete;
     const areLogsKnown = isComplete && appends.every(({ request }) => request?.data?.entries?.length === 0);
     for (const { message, request, response } of all) {
       if (request?.type !== 'RequestVote' || isPreVote(request) || !response?.data?.voteGranted) continue;
       const { from, to, term, data } = request;
       const evidence = { about: { message }, at: message.respondedAt!, conclusive: true };
-      trial.expect(response.term <= term, {
+      context.expect(response.term <= term, {
         expected: `${to}, which is in term ${response.term}, refuses ${from}'s request from term ${term}`,
         seen: 'it granted its vote',
         ...evidence,
       });
       const own = areLogsKnown && term > this.#unseenTerm && this.#ends.get(to);
       if (!own) continue;
-      trial.expect((data.lastLogTerm - own.term || data.lastLogIndex - own.index) >= 0, {
+      context.expect((data.lastLogTerm - own.term || data.lastLogIndex - own.index) >= 0, {
         expected: `${to}, whose log ends with entry ${own.index} from term ${own.term}, votes for no log that's behind`,
         seen: `it voted for ${from}, whose log ends with entry ${data.lastLogIndex} from term ${data.lastLogTerm}`,
         damage: `${to} votes for ${from}, which lacks entries that may be committed`,
@@ -158,7 +158,7 @@ export class Elections {
     const led = new Set(appends.map(({ message, request }) => `${message.from} ${request?.term}`));
     for (const { id, term, leader, at } of isComplete ? this.#said : []) {
       const hasLed = leader === id || led.has(`${leader} ${term}`) || led.has(`${leader} undefined`);
-      trial.expect(hasLed || term <= this.#unseenTerm, {
+      context.expect(hasLed || term <= this.#unseenTerm, {
         expected: `in term ${term}, ${id} names the leader of that term, or none`,
         seen: `it named ${leader}, which never led in term ${term}`,
         damage: `${id} says that ${leader} leads in term ${term}, but it doesn't`,
@@ -174,6 +174,6 @@ export class Elections {
   }
 
   #isolateAll(): Promise<void> {
-    return this.#trial.faults.partition(this.#cluster.nodes.map((node) => [node]));
+    return this.#context.faults.partition(this.#cluster.nodes.map((node) => [node]));
   }
 }

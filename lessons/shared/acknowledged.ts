@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import type { Position } from './position.ts';
 import { sentEntries } from './sent-entries.ts';
@@ -21,7 +21,7 @@ type LogEntry = Position & { key?: unknown; value?: unknown; command?: Record<st
  * @param log a whole log, or the end of one
  */
 export function expectInLog(
-  trial: Trial,
+  context: CheckContext,
   acknowledged: readonly Acknowledged[],
   log: readonly LogEntry[],
   where: string,
@@ -30,7 +30,7 @@ export function expectInLog(
     const entry = log[index - (log[0]?.index ?? 1)];
     const write = entry?.command ?? entry;
     const isThere = write?.key === key && write.value === value && (term ?? entry?.term) === entry?.term;
-    trial.expect(isThere, () => ({
+    context.expect(isThere, () => ({
       expected: `the write of ${key}, acknowledged as entry ${index}${term === undefined ? '' : ` of term ${term}`}, is that entry in ${where}`,
       seen: entry === undefined ? 'the log ends before it' : `entry ${index} is ${brief(entry)}`,
       damage: `${key} = ${brief(value)} was acknowledged, and then lost`,
@@ -46,13 +46,13 @@ export function expectInLog(
  * restarted, when their logs are what was on their disks.
  */
 export function expectOnDisks(
-  trial: Trial,
+  context: CheckContext,
   acknowledged: readonly Acknowledged[],
   logs: readonly (readonly LogEntry[])[],
 ): void {
   for (const { key, index } of acknowledged) {
     const count = logs.filter((log) => (log[index - 1]?.command ?? log[index - 1])?.key === key).length;
-    trial.expect(count > logs.length / 2, {
+    context.expect(count > logs.length / 2, {
       expected: `more than half of ${logs.length} nodes had entry ${index}, the write of ${key}, on disk when a client got a 200 for it`,
       seen: `after the power failure, ${count === 1 ? 'only one node has' : count === 0 ? 'no node has' : `only ${count} nodes have`} it`,
       damage: `the write of ${key} was acknowledged, but after a power failure, most nodes don't have it`,
@@ -70,16 +70,16 @@ export function expectOnDisks(
  * @param logs the log of each node
  */
 export async function expectConfirmedOnDisks(
-  trial: Trial,
+  context: CheckContext,
   path: string,
   logs: ReadonlyMap<string, readonly Position[]>,
 ): Promise<void> {
-  const sent = await sentEntries(trial.wire, path);
+  const sent = await sentEntries(context.wire, path);
   for (const { entry, leader, acceptedBy } of sent) {
     const { index, term } = entry;
     if (sent.some(({ entry: other }) => other.index <= index && other.term > term)) continue;
     for (const node of acceptedBy) {
-      trial.expect(logs.get(node)![index - 1]?.term === term, {
+      context.expect(logs.get(node)![index - 1]?.term === term, {
         expected: `${node} had entry ${index} on disk when it confirmed it to ${leader}`,
         seen: "after the power failure, it doesn't have that entry",
         about: { nodes: [node, leader], fields: { index } },

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 
 /** Clients that send one request after another until they are stopped. */
 export interface RunningClients {
@@ -22,7 +22,7 @@ const BACKOFF_MS = [20, 160] as const;
  * @param pauseMs the shortest pause between two requests of a client
  */
 export function startClients(
-  trial: Trial,
+  context: CheckContext,
   clients: number,
   what: string,
   request: (client: number, n: number) => Promise<boolean>,
@@ -36,7 +36,7 @@ export function startClients(
    */
   const waiting = new Map<number, () => void>();
   async function run(client: number): Promise<void> {
-    if (client > 1 && trial.leavesOut(`client ${client}`)) return;
+    if (client > 1 && context.leavesOut(`client ${client}`)) return;
     const [first, longest] = BACKOFF_MS;
     let failures = 0;
     for (let n = 1; !stopped; n++) {
@@ -44,7 +44,7 @@ export function startClients(
       if (ok) waiting.get(++succeeded)?.();
       failures = ok ? 0 : failures + 1;
       const pause = Math.max(pauseMs, ok ? 0 : Math.min(first * 2 ** (failures - 1), longest));
-      if (!stopped && pause > 0) await trial.elapse(pause);
+      if (!stopped && pause > 0) await context.elapse(pause);
     }
   }
   const running = Promise.all(Array.from({ length: clients }, (_, n) => run(n + 1)));
@@ -55,7 +55,7 @@ export function startClients(
     async more(count) {
       const goal = succeeded + count;
       const reached = new Promise<void>((resolve) => waiting.set(goal, resolve));
-      const inTime = trial.eventually(`${count} more ${what}`, () => succeeded >= goal, {
+      const inTime = context.eventually(`${count} more ${what}`, () => succeeded >= goal, {
         seen: () => `${succeeded - goal + count} of ${count}`,
         damage: `clients keep trying, but hardly any ${what}`,
       });

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import type { Position } from './position.ts';
 
@@ -34,14 +34,14 @@ export interface Message<Data = any> {
 
 /** Nodes that elect a leader. Whatever they say is checked against the promise of one leader per term. */
 export class Cluster {
-  protected readonly trial: Trial;
+  protected readonly context: CheckContext;
   readonly nodes: readonly string[];
   /** The node seen leading in each term. */
   readonly #leaders = new Map<number, string>();
 
   /** @param nodes all nodes that replicate one log */
-  constructor(trial: Trial, nodes: readonly string[]) {
-    this.trial = trial;
+  constructor(context: CheckContext, nodes: readonly string[]) {
+    this.context = context;
     this.nodes = nodes;
   }
 
@@ -49,14 +49,14 @@ export class Cluster {
    * Asks a node about itself. Returns undefined if it's silent. Breaks the promise if a term has two leaders.
    */
   async health(node: string): Promise<Health | undefined> {
-    const timeoutMs = this.trial.patience(HEALTH_WITHIN_MS);
-    const { response } = await this.trial.node(node).try('GET', '/health', undefined, { timeoutMs });
+    const timeoutMs = this.context.patience(HEALTH_WITHIN_MS);
+    const { response } = await this.context.node(node).try('GET', '/health', undefined, { timeoutMs });
     if (!response) return undefined;
-    this.trial.expectStatus(response, 200, `GET /health at ${node}`);
+    this.context.expectStatus(response, 200, `GET /health at ${node}`);
     const { id, role, term, leader } = response.body ?? {};
     const isRole = ['leader', 'follower', 'candidate'].includes(role);
     const isLeader = leader === null || typeof leader === 'string';
-    this.trial.expect(id === node && isRole && Number.isInteger(term) && isLeader, {
+    this.context.expect(id === node && isRole && Number.isInteger(term) && isLeader, {
       expected: `GET /health at ${node} returns its id, role, term, and the leader (or null)`,
       seen: brief(response.body),
     });
@@ -73,7 +73,7 @@ export class Cluster {
    */
   leader({ among = this.nodes, after = 0, withinMs = LEADER_WITHIN_MS } = {}): Promise<Leader> {
     let seen: (Health | undefined)[] = [];
-    return this.trial.eventually(
+    return this.context.eventually(
       `${among.join(', ')} agree on one leader${after > 0 ? ` after term ${after}` : ''}`,
       async () => {
         seen = await Promise.all(among.map((node) => this.health(node)));
@@ -102,7 +102,7 @@ export class Cluster {
 
   /** Waits until an isolated node no longer names a leader. */
   async forgetsLeader(node: string): Promise<void> {
-    await this.trial.eventually(
+    await this.context.eventually(
       `the isolated ${node} no longer names a leader`,
       async () => (await this.health(node))?.leader === null,
       { withinMs: SUCCESSOR_WITHIN_MS, about: { nodes: [node] } },
@@ -112,7 +112,7 @@ export class Cluster {
   /** Notes that a node leads in a term. No other node may ever lead in it. */
   protected sawLeader(node: string, term: number): void {
     const known = this.#leaders.get(term) ?? node;
-    this.trial.expect(known === node, {
+    this.context.expect(known === node, {
       expected: `only one node leads in term ${term}`,
       seen: `${known} and ${node} both did`,
       damage: `${known} and ${node} both lead in term ${term}`,
@@ -128,8 +128,8 @@ export class LogCluster<Entry extends Position> extends Cluster {
   readonly #paths: { log: string; message: string };
 
   /** @param paths the paths at which a node returns its log and receives messages from other nodes */
-  constructor(trial: Trial, nodes: readonly string[], paths: { log: string; message: string }) {
-    super(trial, nodes);
+  constructor(context: CheckContext, nodes: readonly string[], paths: { log: string; message: string }) {
+    super(context, nodes);
     this.#paths = paths;
   }
 
@@ -137,11 +137,11 @@ export class LogCluster<Entry extends Position> extends Cluster {
   async send<Data = any>(message: Message): Promise<Message<Data>> {
     const { type, term, from, to } = message;
     const what = `${type} of term ${term} from ${from} to ${to}`;
-    const response = await this.trial.node(to).call('POST', this.#paths.message, message);
-    this.trial.expectStatus(response, 200, what);
+    const response = await this.context.node(to).call('POST', this.#paths.message, message);
+    this.context.expectStatus(response, 200, what);
     const { type: responded, term: theirs, data } = response.body ?? {};
     const isResponse = responded === `${type}Response` && Number.isInteger(theirs);
-    this.trial.expect(isResponse && typeof data === 'object' && data !== null, {
+    this.context.expect(isResponse && typeof data === 'object' && data !== null, {
       expected: `${what} gets the response {"type": "${type}Response", "term", "from", "to", "data"}`,
       seen: brief(response.body),
     });
@@ -155,16 +155,16 @@ export class LogCluster<Entry extends Position> extends Cluster {
   async log(node: string, from = 1): Promise<Entry[]> {
     const path = `${this.#paths.log}?from=${from}`;
     const what = `GET ${path} at ${node}`;
-    const response = await this.trial.node(node).call('GET', path);
-    this.trial.expectStatus(response, 200, what);
-    this.trial.expect(Array.isArray(response.body), {
+    const response = await this.context.node(node).call('GET', path);
+    this.context.expectStatus(response, 200, what);
+    this.context.expect(Array.isArray(response.body), {
       expected: `${what} returns a list of entries`,
       seen: brief(response.body),
     });
     const entries: Entry[] = response.body;
     let term = 0;
     for (const [position, entry] of entries.entries()) {
-      this.trial.expect(entry?.index === from + position && entry.term >= term, () => ({
+      this.context.expect(entry?.index === from + position && entry.term >= term, () => ({
         expected: `in ${what}, the next entry has index ${from + position} and a term no earlier than the one before`,
         seen: brief(entries.slice(Math.max(0, position - 1), position + 1)),
         conclusive: true,
@@ -177,7 +177,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
   /** Waits until all logs are the same, and returns that log. Entries with the same index and term must never differ. */
   logsAgree(nodes: readonly string[] = this.nodes): Promise<Entry[]> {
     let logs: Entry[][] = [];
-    return this.trial.eventually(
+    return this.context.eventually(
       `the logs of ${nodes.join(', ')} are the same`,
       async () => {
         logs = await Promise.all(nodes.map((node) => this.log(node)));
@@ -200,7 +200,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
       for (const entry of log) {
         const other = logs[0]![entry.index - 1];
         if (other === undefined || other.term !== entry.term) continue;
-        this.trial.expect(isDeepStrictEqual(other, entry), {
+        this.context.expect(isDeepStrictEqual(other, entry), {
           expected: 'two entries with the same index and term are the same on every node',
           seen: `${nodes[0]} has ${brief(other)}, ${nodes[n]} has ${brief(entry)}`,
           damage: `${nodes[0]} and ${nodes[n]} disagree about what entry ${entry.index} is`,

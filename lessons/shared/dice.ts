@@ -1,11 +1,11 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 
-/** Where random numbers come from: a trial, or one of its streams. */
-export type Dice = Pick<Trial, 'random'>;
+/** Where random numbers come from: a check context, or one of its streams. */
+export type Dice = Pick<CheckContext, 'random'>;
 
 /** A stream of random numbers that doesn't change what else the seed decides. */
-export function streamOf(trial: Trial, name: string): Dice {
-  return { random: () => trial.random(name) };
+export function streamOf(context: CheckContext, name: string): Dice {
+  return { random: () => context.random(name) };
 }
 
 /** A random whole number from 0 up to, but not including, `end`. */

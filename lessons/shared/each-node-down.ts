@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import type { Cluster } from './cluster.ts';
 import type { StoreClient } from './store-client.ts';
 
@@ -10,25 +10,29 @@ export type Requests = (node: string, when: string) => Promise<void>;
  * same requests before the first kill, in case a node remembers where it forwarded them.
  * @param cluster if the nodes have a leader: the requests wait until the survivors agree on one
  */
-export async function withEachNodeDown(trial: Trial, requests: Requests, cluster?: Cluster): Promise<void> {
-  const nodes = trial.services;
+export async function withEachNodeDown(
+  context: CheckContext,
+  requests: Requests,
+  cluster?: Cluster,
+): Promise<void> {
+  const nodes = context.services;
   const leader = await cluster?.leader();
   for (const node of nodes) await requests(node, 'all nodes are up');
   for (const dead of new Set(leader ? [leader.node, ...nodes] : nodes)) {
     const survivors = nodes.filter((node) => node !== dead);
-    await trial.faults.kill(dead);
+    await context.faults.kill(dead);
     await cluster?.leader({ among: survivors });
     for (const node of survivors) await requests(node, `${dead} is down`);
-    await trial.faults.restart(dead);
+    await context.faults.restart(dead);
     await cluster?.leader();
   }
-  trial.fact(`each of the ${nodes.length} nodes was down in turn, and all others served their clients`);
+  context.fact(`each of the ${nodes.length} nodes was down in turn, and all others served their clients`);
 }
 
 /** Writes a new key at a node, reads it, deletes it, and reads it again. */
-export function readsAndWrites<Options>(trial: Trial, store: StoreClient<Options>): Requests {
+export function readsAndWrites<Options>(context: CheckContext, store: StoreClient<Options>): Requests {
   return async (node, when) => {
-    const key = trial.unique('any');
+    const key = context.unique('any');
     await store.write(node, key, when);
     await store.expectValue(node, key, when, when);
     await store.erase(node, key);

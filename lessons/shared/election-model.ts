@@ -1,5 +1,5 @@
 /** A model of one node's term, vote, and election timer (Raft paper, figure 2), with random peers to try it against. */
-import { isPreVote, type PuppetResponse, type Trial } from '../../src/verify/authoring.ts';
+import { type CheckContext, isPreVote, type PuppetResponse } from '../../src/verify/authoring.ts';
 import { Cluster, type Message } from './cluster.ts';
 import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
 import { parseJson } from './parse-json.ts';
@@ -26,7 +26,7 @@ const LIVE_TRIES = 3;
 interface Dialect {
   /** Where nodes post their messages. */
   path: string;
-  meet(trial: Trial): Promise<Peer<any>>;
+  meet(context: CheckContext): Promise<Peer<any>>;
   /** The `data` of a response to a RequestVote. */
   vote(isGranted: boolean): object;
   /** The `data` of a response that refuses a leader's message. */
@@ -50,10 +50,10 @@ export function anyPeers(dialect: Dialect) {
       ELECTION_MAX_MS: `${MAX_MS}`,
       RPC_TIMEOUT_MS: '8000',
     },
-    async run(trial: Trial) {
-      const model = new ElectionModel(trial, dialect, await dialect.meet(trial));
+    async run(context: CheckContext) {
+      const model = new ElectionModel(context, dialect, await dialect.meet(context));
       await model.begin();
-      const rounds = trial.virtual ? ROUNDS.virtual : ROUNDS.live;
+      const rounds = context.virtual ? ROUNDS.virtual : ROUNDS.live;
       for (let round = 1; round <= rounds; round++) await model.play(`round ${round}`);
     },
   });
@@ -78,7 +78,7 @@ type Move =
   | { as: 'candidate'; ahead: number; from: string; log: 'empty' | 'longer' };
 
 class ElectionModel {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #dialect: Dialect;
   readonly #peer: Peer<any>;
   /** The latest term that node1 has shown. */
@@ -92,15 +92,15 @@ class ElectionModel {
   /** Undefined while the peers refuse at once. */
   #held: Held[] | undefined;
 
-  constructor(trial: Trial, dialect: Dialect, peer: Peer<any>) {
-    this.#trial = trial;
+  constructor(context: CheckContext, dialect: Dialect, peer: Peer<any>) {
+    this.#context = context;
     this.#dialect = dialect;
     this.#peer = peer;
   }
 
   /** Takes the peers' places, and gives node1 an entry, so that other logs can be behind its own. */
   async begin(): Promise<void> {
-    const { wire } = this.#trial;
+    const { wire } = this.#context;
     for (const to of PEERS) {
       await wire.trap({ from: SUBJECT, to, path: this.#dialect.path, action: 'puppet', times: 0 });
       wire.respondAs(to, ({ body, sentAt }) => this.#receive(parseJson(body), sentAt));
@@ -115,15 +115,15 @@ class ElectionModel {
 
   /** @param name names the round, which has its own random numbers */
   async play(name: string): Promise<void> {
-    if (this.#trial.leavesOut(name)) return;
-    const dice = streamOf(this.#trial, name);
+    if (this.#context.leavesOut(name)) return;
+    const dice = streamOf(this.#context, name);
     if (below(dice, 3) === 0) return this.#respondLate(dice);
     const first = randomMove(dice, [1]);
     const repeated = randomMove(dice, [-1, 0, 0]);
-    for (let tries = this.#trial.virtual ? 1 : LIVE_TRIES; ; tries--) {
+    for (let tries = this.#context.virtual ? 1 : LIVE_TRIES; ; tries--) {
       const wrong = await this.#watchTimer(first, repeated);
       if (!wrong) return;
-      if (tries === 1) this.#trial.broken({ ...wrong, about: { nodes: [SUBJECT] } });
+      if (tries === 1) this.#context.broken({ ...wrong, about: { nodes: [SUBJECT] } });
     }
   }
 
@@ -131,7 +131,7 @@ class ElectionModel {
   async #respondLate(dice: Dice): Promise<void> {
     const held: Held[] = [];
     this.#held = held;
-    const wait = () => this.#trial.elapse(MAX_MS);
+    const wait = () => this.#context.elapse(MAX_MS);
     const send = () => this.#send(randomMove(dice, [0, 1, 2]));
     const release = async () => {
       const [late] = held.splice(below(dice, held.length), 1);
@@ -141,7 +141,7 @@ class ElectionModel {
       respond(
         this.#responseTo(message, oneOf(dice, [message.term, later, Math.max(later, this.#term)]), true),
       );
-      await this.#trial.elapse(MOMENT_MS);
+      await this.#context.elapse(MOMENT_MS);
       // If node1 has forgotten its vote, one of these gets a second one.
       for (const from of shuffled(dice, PEERS))
         await this.#send({ as: 'candidate', ahead: 0, from, log: 'longer' });
@@ -150,7 +150,7 @@ class ElectionModel {
       await oneOf<() => Promise<unknown>>(dice, [wait, send, send, release, release])();
     this.#held = undefined;
     for (const { message, respond } of held) respond(this.#responseTo(message, message.term, false));
-    await this.#trial.elapse(MOMENT_MS);
+    await this.#context.elapse(MOMENT_MS);
     // This ends node1's time as a leader, if it has won.
     await this.#send({ as: 'leader', ahead: 2, log: 'fits' });
   }
@@ -160,8 +160,8 @@ class ElectionModel {
    * @returns what was wrong with the time of that election, if anything
    */
   async #watchTimer(first: Move, repeated: Move): Promise<{ expected: string; seen: string } | undefined> {
-    const trial = this.#trial;
-    const limitMs = MAX_MS + trial.slackMs;
+    const context = this.#context;
+    const limitMs = MAX_MS + context.slackMs;
     const restarts: { what: string; term: number; sentAt: number; doneAt: number }[] = [];
     let mayHaveRestartedAt = Date.now();
     let endsAt = Infinity;
@@ -194,7 +194,7 @@ class ElectionModel {
         };
       }
       if (sentAt > endsAt) return undefined;
-      await trial.elapse(MIN_MS / 2);
+      await context.elapse(MIN_MS / 2);
     }
   }
 
@@ -230,12 +230,12 @@ class ElectionModel {
   }
 
   async #expectRightRole(): Promise<void> {
-    const health = await new Cluster(this.#trial, [SUBJECT]).health(SUBJECT);
+    const health = await new Cluster(this.#context, [SUBJECT]).health(SUBJECT);
     if (!health) return;
     const { role, term } = health;
     this.#noteTerm(term);
     for (const election of this.#elections.keys()) this.#noteVote(election, SUBJECT);
-    this.#trial.expect(role !== 'leader' || this.#winners.get(term) === 'node1', {
+    this.#context.expect(role !== 'leader' || this.#winners.get(term) === 'node1', {
       expected: `${SUBJECT} doesn't lead in term ${term}, because no peer has voted for it in that term`,
       seen: 'it says that it leads',
       about: { nodes: [SUBJECT], fields: { type: 'RequestVote' } },
@@ -244,7 +244,7 @@ class ElectionModel {
   }
 
   #noteTerm(term: number): void {
-    this.#trial.expect(term >= this.#term, {
+    this.#context.expect(term >= this.#term, {
       expected: `${SUBJECT}'s term never goes down, and it was ${this.#term}`,
       seen: `it's back in term ${term}, so it could vote a second time`,
       about: { nodes: [SUBJECT], fields: { term } },
@@ -255,7 +255,7 @@ class ElectionModel {
 
   #noteVote(term: number, candidate: string): void {
     const earlier = this.#votes.get(term) ?? candidate;
-    this.#trial.expect(earlier === candidate, {
+    this.#context.expect(earlier === candidate, {
       expected: `${SUBJECT} votes only once in term ${term}`,
       seen: `it voted for both ${earlier} and ${candidate}`,
       about: { nodes: [SUBJECT], fields: { term } },
@@ -269,7 +269,7 @@ class ElectionModel {
     const { type, term, to } = message;
     if (isPreVote(message)) {
       // As the contract says, one yes is from the term before the request's.
-      if (to === 'node3') await this.#trial.elapse(MOMENT_MS);
+      if (to === 'node3') await this.#context.elapse(MOMENT_MS);
       return reply(message, to === 'node3' ? term : Math.max(0, term - 1), {
         ...message.data,
         ...this.#dialect.vote(true),

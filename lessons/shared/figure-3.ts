@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isPreVote, type Subject, type Trial } from '../../src/verify/authoring.ts';
+import { type CheckContext, isPreVote, type Subject } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { parseJson } from './parse-json.ts';
 import type { Position } from './position.ts';
@@ -45,17 +45,17 @@ class Term {
  * @param statements what nodes said, especially right after a restart
  */
 export async function expectFigure3(
-  trial: Trial,
+  context: CheckContext,
   path: string,
   statements: readonly Statement[] = [],
 ): Promise<void> {
-  const settled = new Settled(trial);
+  const settled = new Settled(context);
   const terms = new Map<number, Term>();
   const termOf = (number: number) => {
     if (!terms.has(number)) terms.set(number, new Term());
     return terms.get(number)!;
   };
-  for (const { body, response: returned, sentAt, respondedAt, returnedAt } of await trial.wire.messages({
+  for (const { body, response: returned, sentAt, respondedAt, returnedAt } of await context.wire.messages({
     path,
   })) {
     const message = parseJson(body);
@@ -74,7 +74,7 @@ export async function expectFigure3(
     const isGranted = (response?.data?.voteGranted ?? response?.data?.granted) === true;
     const vote = isGranted && response.term === number ? from : undefined;
     if (Number.isInteger(response?.term)) {
-      expectRemembered(trial, { at: respondedAt!, id: to, term: response.term, vote }, statements);
+      expectRemembered(context, { at: respondedAt!, id: to, term: response.term, vote }, statements);
     }
     const votes = type === 'RequestVote' ? [from, ...(vote ? [to] : [])] : [];
     for (const voter of votes) {
@@ -119,9 +119,9 @@ export async function expectFigure3(
     if (response?.data?.success === true) term.confirm(to, previous.index);
   }
   const inOrder = [...terms].sort(([a], [b]) => a - b);
-  expectLeadersComplete(trial, inOrder);
+  expectLeadersComplete(context, inOrder);
   // If the wire has dropped messages, a missing vote or confirmation may have been one of them.
-  if (!trial.wire.isIncomplete) expectMajorities(trial, inOrder);
+  if (!context.wire.isIncomplete) expectMajorities(context, inOrder);
 }
 
 /**
@@ -129,7 +129,7 @@ export async function expectFigure3(
  * since.
  */
 function expectRemembered(
-  trial: Trial,
+  context: CheckContext,
   report: { at: number; id: string; term: number; vote: string | undefined },
   statements: readonly Statement[],
 ): void {
@@ -137,7 +137,7 @@ function expectRemembered(
   for (const { at, currentTerm, votedFor } of statements.filter((each) => each.id === id)) {
     if (at <= report.at) continue;
     const isKept = currentTerm > term || (currentTerm === term && (!vote || votedFor === vote));
-    trial.expect(isKept, {
+    context.expect(isKept, {
       expected: `${id} remembers what it told another node: that it was in term ${term}${vote ? `, and voted for ${vote}` : ''}`,
       seen: `later, it was in term ${currentTerm}, and had voted for ${votedFor ?? 'no node'}`,
       damage: vote && `${id} votes for ${vote} in term ${term}, and then forgets it, so it could vote twice`,
@@ -149,13 +149,13 @@ function expectRemembered(
 }
 
 /** Every committed entry is in the logs of all later leaders. */
-function expectLeadersComplete(trial: Trial, terms: readonly [number, Term][]): void {
+function expectLeadersComplete(context: CheckContext, terms: readonly [number, Term][]): void {
   const committed = new Map<number, { entry: Position; by: number }>();
   for (const [number, { entries, commits }] of terms) {
     const commitIndex = Math.max(0, ...commits.keys());
     for (const [index, { entry, at }] of entries) {
       const known = committed.get(index);
-      trial.expect(known === undefined || known.entry.term === entry.term, () => ({
+      context.expect(known === undefined || known.entry.term === entry.term, () => ({
         expected: `entry ${index}, which the leader of term ${known!.by} had committed, stays the same: ${brief(known!.entry)}`,
         seen: `the leader of term ${number} has ${brief(entry)}`,
         damage: `entry ${index} was committed, and then the leader of term ${number} replaced it`,
@@ -169,8 +169,8 @@ function expectLeadersComplete(trial: Trial, terms: readonly [number, Term][]): 
 }
 
 /** Leaders are elected by a majority, and commit only what a majority has confirmed. */
-function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void {
-  const size = trial.services.length;
+function expectMajorities(context: CheckContext, terms: readonly [number, Term][]): void {
+  const size = context.services.length;
   const isMajority = (nodes: readonly unknown[]) => nodes.length > size / 2;
   /** The highest index that any majority has confirmed so far. */
   let safe = FIRST_ENTRIES;
@@ -178,7 +178,7 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
     if (!leader) continue;
     const inTime = votes.filter(({ candidate, at }) => candidate === leader && at <= claimedAt!);
     const voters = [...new Set(inTime.map(({ voter }) => voter))];
-    trial.expect(place < UNSEEN_TERMS || isMajority(voters), () => ({
+    context.expect(place < UNSEEN_TERMS || isMajority(voters), () => ({
       expected: `${leader}, which leads in term ${number}, was elected by more than half of ${size} nodes`,
       seen: `by then, it had the votes of ${voters.join(' and ') || 'no node'}`,
       damage: `${leader} leads in term ${number} with only ${voters.length} of ${size} votes`,
@@ -194,7 +194,7 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
     // In sessions 4 and 5, nodes also confirm entries in other ways.
     if (confirmed.size === 0) continue;
     for (const [commitIndex, at] of commits) {
-      trial.expect(commitIndex <= safe, () => ({
+      context.expect(commitIndex <= safe, () => ({
         expected: `${leader}, which leads in term ${number}, commits only what more than half of ${size} nodes have: up to entry ${safe}`,
         seen: `it told the others that everything up to entry ${commitIndex} was committed`,
         damage: `${leader} commits entry ${commitIndex} before a majority has it, so one crash could lose it`,
@@ -208,11 +208,11 @@ function expectMajorities(trial: Trial, terms: readonly [number, Term][]): void 
 
 /** Facts that can never change. */
 class Settled {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #facts = new Map<string, unknown>();
 
-  constructor(trial: Trial) {
-    this.#trial = trial;
+  constructor(context: CheckContext) {
+    this.#context = context;
   }
 
   /**
@@ -223,7 +223,7 @@ class Settled {
     if (!this.#facts.has(what)) this.#facts.set(what, value);
     const before = this.#facts.get(what);
     // The fields of an entry can be in any order.
-    this.#trial.expect(isDeepStrictEqual(before, value), () => ({
+    this.#context.expect(isDeepStrictEqual(before, value), () => ({
       expected: `${what} never changes: ${brief(before)}`,
       seen: brief(value),
       damage: damage?.(before),

@@ -1,13 +1,13 @@
 import {
   type Broken,
   type CallOptions,
+  type CheckContext,
   KeyValueHistory,
   type KeyValueInput,
   type KeyValueOutput,
   type NodeClient,
   type NodeResponse,
   type SentRequest,
-  type Trial,
 } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { type RunningClients, startClients } from './clients.ts';
@@ -47,39 +47,39 @@ export interface RecordedClients extends RunningClients {
 
 /** Starts clients that read and write a few keys at all of these nodes. */
 export function startRecordedClients(
-  trial: Trial,
+  context: CheckContext,
   nodes: readonly string[],
   workload: Workload,
   { clients, keys, pauseMs = PAUSE_MS }: { clients: number; keys: number; pauseMs?: number },
 ): RecordedClients {
   const history = new KeyValueHistory();
-  const names = Array.from({ length: keys }, () => trial.unique('x'));
+  const names = Array.from({ length: keys }, () => context.unique('x'));
   let writes = 0;
 
   async function operation(client: number): Promise<boolean> {
-    const key = names[Math.floor(trial.random() * keys)]!;
-    const node = nodes[Math.floor(trial.random() * nodes.length)]!;
-    const input = workload.choose(() => trial.random(), key, nthValue(writes));
+    const key = names[Math.floor(context.random() * keys)]!;
+    const node = nodes[Math.floor(context.random() * nodes.length)]!;
+    const input = workload.choose(() => context.random(), key, nthValue(writes));
     if (input.kind !== 'get') writes++;
-    const options = { timeoutMs: trial.patience(IMPATIENCE_MS) };
+    const options = { timeoutMs: context.patience(IMPATIENCE_MS) };
     const request: SentRequest = { node };
     const open = history.begin(CLIENT_NAMES[client - 1] ?? String(client), input, request);
-    const { response, silence } = await workload.send(trial.node(node), input, options);
+    const { response, silence } = await workload.send(context.node(node), input, options);
     request.seq = (response ?? silence).seq;
     if (silence?.kind === 'refused' || response?.status === 503) open.refused();
     else if (!response || response.status === 504) open.unknown();
     else {
       const output = workload.read(input, response);
       if (output) open.ok(output);
-      else trial.broken(unheardOf(node, input, response));
+      else context.broken(unheardOf(node, input, response));
     }
     return response !== undefined && response.status < 500;
   }
 
   const what = 'operations succeed';
   return {
-    ...startClients(trial, clients, what, operation, pauseMs),
-    expectLinearizable: () => expectLinearizable(trial, workload, history),
+    ...startClients(context, clients, what, operation, pauseMs),
+    expectLinearizable: () => expectLinearizable(context, workload, history),
   };
 }
 
@@ -98,17 +98,20 @@ function unheardOf(node: string, { kind, key }: KeyValueInput, response: NodeRes
 }
 
 async function expectLinearizable(
-  trial: Trial,
+  context: CheckContext,
   workload: Workload,
   history: KeyValueHistory,
 ): Promise<number> {
-  const budgetMs = trial.patience(BUDGET_MS);
+  const budgetMs = context.patience(BUDGET_MS);
   const judgment = await history.judge(budgetMs);
   if (judgment.verdict === 'unknown') {
-    tooBusy(trial, `dsc couldn't judge ${history.size} operations within ${Math.round(budgetMs / 1000)} s.`);
+    tooBusy(
+      context,
+      `dsc couldn't judge ${history.size} operations within ${Math.round(budgetMs / 1000)} s.`,
+    );
   }
   if (judgment.verdict === 'not-linearizable') {
-    trial.broken({
+    context.broken({
       expected: `${workload.name} look as if there were one copy of ${judgment.key}`,
       seen: judgment.sentence,
       damage: judgment.isSpecific

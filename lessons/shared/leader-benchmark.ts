@@ -13,14 +13,14 @@ export function leaderBenchmark(
   return {
     services: NODES,
     ...(write && { per: 'write' }),
-    clients(trial) {
-      const cluster = new Cluster(trial, NODES);
+    clients(context) {
+      const cluster = new Cluster(context, NODES);
       return {
         async request(number) {
           const all = await Promise.all(NODES.map((node) => cluster.health(node)));
           const leader = all.find((health) => health?.role === 'leader');
           if (!leader || !write) return leader !== undefined;
-          return (await trial.node(leader.id).try(...write(number))).response?.status === 200;
+          return (await context.node(leader.id).try(...write(number))).response?.status === 200;
         },
         victim: () => cluster.leader(),
       };

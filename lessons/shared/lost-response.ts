@@ -1,22 +1,28 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 
 /**
  * The leader carries out a write, but its response gets lost on the way to the follower that forwarded it.
  * @param path the path of a new key
  */
 export async function expectMaybeWhenLost(
-  trial: Trial,
+  context: CheckContext,
   follower: string,
   leader: string,
   path: string,
 ): Promise<void> {
-  const trap = await trial.wire.trap({ from: follower, to: leader, path, action: 'lose-response', times: 1 });
-  const response = await trial.node(follower).call('PUT', path, { value: 1 });
+  const trap = await context.wire.trap({
+    from: follower,
+    to: leader,
+    path,
+    action: 'lose-response',
+    times: 1,
+  });
+  const response = await context.node(follower).call('PUT', path, { value: 1 });
   const caught = await trap.caught();
   await trap.remove();
   // If the follower didn't forward it, another node might be the leader by now.
   if (caught.length === 0) return;
-  trial.expectStatus(
+  context.expectStatus(
     response,
     504,
     `PUT ${path}, which ${follower} forwarded to ${leader}, whose response got lost,`,

@@ -1,8 +1,8 @@
 import {
+  type CheckContext,
   type RandomChoices,
   type RandomFault,
   randomFaultsOn,
-  type Trial,
 } from '../../src/verify/authoring.ts';
 import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
 import { silence, slowDown } from './swarm.ts';
@@ -33,11 +33,11 @@ export interface NemesisOptions {
 type Kind = [inject: () => Promise<unknown>, feature?: string];
 
 /**
- * Injects one random fault after another, on nodes and on the links between them. The trial's seed decides
+ * Injects one random fault after another, on nodes and on the links between them. The check context's seed decides
  * which. A deep seed leaves out some kinds, so that the others happen more often, and has a few more.
  */
 export class Nemesis {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #nodes: readonly string[];
   readonly #dead = new Set<string>();
   readonly #slowDisks = new Set<string>();
@@ -47,18 +47,18 @@ export class Nemesis {
   /** The node that the next fault hits, or undefined if any node will do. */
   #victim: string | undefined;
 
-  constructor(trial: Trial, nodes: readonly string[], options: NemesisOptions = {}) {
-    this.#trial = trial;
-    this.#dice = trial;
+  constructor(context: CheckContext, nodes: readonly string[], options: NemesisOptions = {}) {
+    this.#context = context;
+    this.#dice = context;
     this.#nodes = nodes;
     this.#options = options;
   }
 
   /** @param pauseMs the longest time between two faults */
   async rage(faults: number, pauseMs: number): Promise<void> {
-    const trial = this.#trial;
+    const context = this.#context;
     const kinds = this.#kinds();
-    const isOn = ([, feature]: Kind) => !trial.isDeep || !feature || trial.turnsOn(feature);
+    const isOn = ([, feature]: Kind) => !context.isDeep || !feature || context.turnsOn(feature);
     for (let n = 1; n <= faults; n++) {
       if (!this.#begins(`fault ${n}`)) continue;
       // Half of the faults hit the leader, because those matter most.
@@ -67,9 +67,9 @@ export class Nemesis {
       let kind = oneOf(this.#dice, kinds);
       while (!isOn(kind)) kind = oneOf(this.#dice, kinds);
       await kind[0]();
-      await trial.elapse(this.#dice.random() * pauseMs);
+      await context.elapse(this.#dice.random() * pauseMs);
     }
-    if (this.#nodes.length < 3 || !trial.turnsOn('combined faults')) return;
+    if (this.#nodes.length < 3 || !context.turnsOn('combined faults')) return;
     for (const n of [1, 2]) if (this.#begins(`combined fault ${n}`)) await this.#switchMajority(pauseMs);
     if (this.#begins('combined fault 3')) await this.#killInMidRequest(pauseMs);
   }
@@ -88,7 +88,7 @@ export class Nemesis {
     request: (node: string, healthy: readonly string[]) => Promise<boolean>,
     { healthy: wanted = this.#majority }: { healthy?: number | readonly string[] } = {},
   ): Promise<void> {
-    if (!this.#trial.isDeep) return;
+    if (!this.#context.isDeep) return;
     // First, dead nodes stay dead. Then the leader that has just served goes missing.
     for (const round of typeof wanted === 'number' && wanted < this.#nodes.length ? [1, 2] : [1]) {
       if (!this.#begins(`progress ${round}`)) continue;
@@ -111,8 +111,8 @@ export class Nemesis {
   }
 
   #kinds(): Kind[] {
-    const trial = this.#trial;
-    const { wire } = trial;
+    const context = this.#context;
+    const { wire } = context;
     const { ownPath = '/' } = this.#options;
     const times = () => 1 + below(this.#dice, MAX_MISHAPS);
     const drawn = ({ draw, feature }: RandomFault): Kind => [() => this.#inject(draw), feature];
@@ -127,8 +127,8 @@ export class Nemesis {
       [() => wire.trap({ ...this.#ends(), path: ownPath, action: 'duplicate', times: times() }), 'bad links'],
     ];
     const kinds = [...ofNodes, ...(this.#nodes.length > 1 ? ofLinks : [[() => this.#heal()] satisfies Kind])];
-    if (!trial.isDeep || !trial.virtual) return kinds;
-    return [...kinds, [() => this.#slowDown(this.#node())], [() => silence(trial), 'long silences']];
+    if (!context.isDeep || !context.virtual) return kinds;
+    return [...kinds, [() => this.#slowDown(this.#node())], [() => silence(context), 'long silences']];
   }
 
   #inject(draw: RandomFault['draw']): Promise<unknown> {
@@ -139,13 +139,13 @@ export class Nemesis {
       delayMs: () => this.#dice.random() * MAX_DELAY_MS,
     };
     const fault = draw(choices);
-    return fault.kind === 'kill' ? this.#kill(fault.node) : this.#trial.faults.inject(fault);
+    return fault.kind === 'kill' ? this.#kill(fault.node) : this.#context.faults.inject(fault);
   }
 
   /** Whether this step takes place. If so, it gets its own random numbers. */
   #begins(step: string): boolean {
-    this.#dice = streamOf(this.#trial, step);
-    return !this.#trial.leavesOut(step);
+    this.#dice = streamOf(this.#context, step);
+    return !this.#context.leavesOut(step);
   }
 
   get #majority(): number {
@@ -167,7 +167,7 @@ export class Nemesis {
       healths = await this.#healths(healthy);
       return false;
     };
-    await this.#trial.eventually(`${what} at ${node}, because ${when}`, probe, {
+    await this.#context.eventually(`${what} at ${node}, because ${when}`, probe, {
       withinMs: PROGRESS_WITHIN_MS,
       damage: `${when}, but ${node} doesn't serve its clients`,
       about: { nodes: [node, ...this.#nodes.filter((other) => !healthy.includes(other))] },
@@ -178,9 +178,9 @@ export class Nemesis {
 
   /** What these nodes say about themselves, unless they're silent. */
   async #healths(nodes = this.#nodes): Promise<any[]> {
-    const trial = this.#trial;
-    const options = { timeoutMs: trial.virtual ? IMPATIENCE_MS : trial.slackMs };
-    const requests = nodes.map((node) => trial.node(node).try('GET', '/health', undefined, options));
+    const context = this.#context;
+    const options = { timeoutMs: context.virtual ? IMPATIENCE_MS : context.slackMs };
+    const requests = nodes.map((node) => context.node(node).try('GET', '/health', undefined, options));
     return (await Promise.all(requests)).map(({ response }) => response?.body);
   }
 
@@ -190,20 +190,20 @@ export class Nemesis {
    */
   async #switchMajority(pauseMs: number): Promise<void> {
     await this.end();
-    await this.#trial.elapse(pauseMs);
+    await this.#context.elapse(pauseMs);
     const leader = (this.#dice.random() < 0.75 && leaderOf(await this.#healths())) || [];
     const order = [...new Set([leader, shuffled(this.#dice, this.#nodes)].flat())];
     const away = order.slice(this.#majority);
     await this.#takeAway(away);
-    if (this.#trial.virtual && this.#dice.random() < 0.75) {
-      this.#trial.virtual.slowDisk(order[0]!, pauseMs / 4);
+    if (this.#context.virtual && this.#dice.random() < 0.75) {
+      this.#context.virtual.slowDisk(order[0]!, pauseMs / 4);
       this.#slowDisks.add(order[0]!);
     }
-    await this.#trial.elapse((0.5 + this.#dice.random()) * pauseMs);
+    await this.#context.elapse((0.5 + this.#dice.random()) * pauseMs);
     await Promise.all(this.#nodes.map((node) => this.#kill(node)));
     await this.#heal();
     await this.#restart([...away, ...order.slice(0, this.#majority - away.length)]);
-    await this.#trial.elapse(pauseMs);
+    await this.#context.elapse(pauseMs);
   }
 
   /** The leader's messages arrive, but it dies before it hears back. Whatever it was working on is half done. */
@@ -211,17 +211,17 @@ export class Nemesis {
     const from = leaderOf(await this.#healths());
     if (!from) return;
     await this.end();
-    await this.#trial.elapse(pauseMs / 4);
+    await this.#context.elapse(pauseMs / 4);
     for (const to of this.#nodes.filter((node) => node !== from))
-      await this.#trial.wire.trap({ from, to, action: 'lose-response', times: 0 });
-    await this.#trial.elapse(pauseMs / 4);
+      await this.#context.wire.trap({ from, to, action: 'lose-response', times: 0 });
+    await this.#context.elapse(pauseMs / 4);
     await this.#kill(from);
-    await this.#trial.elapse(pauseMs);
+    await this.#context.elapse(pauseMs);
   }
 
   /** Puts nodes out of reach. At most one of them is silent, because a correct node may ask its peers in turn. */
   async #takeAway(nodes: readonly string[]): Promise<void> {
-    const { pause, isolate } = this.#trial.faults;
+    const { pause, isolate } = this.#context.faults;
     const kill = (node: string) => this.#kill(node);
     for (const [n, node] of nodes.filter((each) => !this.#dead.has(each)).entries()) {
       await (n === 0 ? oneOf(this.#dice, [kill, pause, isolate]) : kill)(node);
@@ -229,22 +229,22 @@ export class Nemesis {
   }
 
   async #slowDown(node: string): Promise<void> {
-    if (await slowDown(this.#trial, [node])) this.#slowDisks.add(node);
+    if (await slowDown(this.#context, [node])) this.#slowDisks.add(node);
   }
 
   #speedUp(node: string): void {
-    if (this.#slowDisks.delete(node)) this.#trial.virtual?.slowDisk(node, 0);
+    if (this.#slowDisks.delete(node)) this.#context.virtual?.slowDisk(node, 0);
   }
 
   async #heal(): Promise<void> {
     for (const node of this.#slowDisks) this.#speedUp(node);
-    await this.#trial.faults.heal();
+    await this.#context.faults.heal();
   }
 
   async #kill(node: string): Promise<void> {
     if (this.#dead.has(node)) return;
     this.#dead.add(node);
-    await this.#trial.faults.kill(node);
+    await this.#context.faults.kill(node);
   }
 
   /** Starts those of these nodes that are dead. */
@@ -252,7 +252,7 @@ export class Nemesis {
     const dead = nodes.filter((node) => this.#dead.delete(node));
     const restart = async (node: string) => {
       this.#speedUp(node);
-      await this.#trial.faults.restart(node);
+      await this.#context.faults.restart(node);
       await this.#options.onRestart?.(node);
     };
     await Promise.all(dead.map(restart));

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { type Peer, SUBJECT } from './peer.ts';
 import { BEGINNING, type Position } from './position.ts';
 
@@ -7,12 +7,12 @@ import { BEGINNING, type Position } from './position.ts';
  * section 5.4.1)
  */
 export async function expectVotesForNewerLogs<Entry extends Position>(
-  trial: Trial,
+  context: CheckContext,
   peer: Peer<Entry>,
 ): Promise<void> {
   const { term, end } = peer;
   // node1's log gets three entries: two from one term, and one from the next.
-  const entries = peer.entries(end.index, [term, term, term + 1], trial.unique('e'));
+  const entries = peer.entries(end.index, [term, term, term + 1], context.unique('e'));
   await peer.expectAccepted('three entries that follow its own', end, entries, { term: term + 1 });
   const last = { index: end.index + 3, term: term + 1 };
   const candidates: [log: Position, granted: boolean, why: string][] = [
@@ -27,15 +27,15 @@ export async function expectVotesForNewerLogs<Entry extends Position>(
   for (const [log, granted, why] of candidates) {
     candidateTerm += 2;
     const vote = await peer.insistOnVote(candidateTerm, log);
-    trial.expect(vote.granted === granted, {
+    context.expect(vote.granted === granted, {
       expected: `${SUBJECT}, whose log ends with entry ${last.index} from term ${last.term}, ${granted ? 'votes' : "doesn't vote"} for a candidate whose log ${why}`,
       seen: `it ${vote.granted ? 'did' : "didn't"}, and that log ends with entry ${log.index} from term ${log.term}`,
     });
-    trial.expectEqual(
+    context.expectEqual(
       vote.term,
       candidateTerm,
       `the term of the response to a candidate in term ${candidateTerm}`,
     );
   }
-  trial.fact(`${candidates.length} candidates: three had to be refused, and three had to get the vote`);
+  context.fact(`${candidates.length} candidates: three had to be refused, and three had to get the vote`);
 }

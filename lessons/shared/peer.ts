@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import type { LogCluster } from './cluster.ts';
 import type { Position } from './position.ts';
@@ -31,15 +31,15 @@ export interface Appended {
  * already has.
  */
 export abstract class Peer<Entry extends Position, Response extends Appended = Appended> {
-  protected readonly trial: Trial;
+  protected readonly context: CheckContext;
   protected readonly cluster: LogCluster<Entry>;
   /** A later term than any that node1 had seen when they met. */
   readonly term: number;
   /** Where node1's log ended at that time. */
   readonly end: Position;
 
-  protected constructor(trial: Trial, cluster: LogCluster<Entry>, term: number, end: Position) {
-    this.trial = trial;
+  protected constructor(context: CheckContext, cluster: LogCluster<Entry>, term: number, end: Position) {
+    this.context = context;
     this.cluster = cluster;
     this.term = term;
     this.end = end;
@@ -91,7 +91,7 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     options?: AppendOptions,
   ): Promise<Response> {
     const response = await this.append(prev, entries, options);
-    this.trial.expect(response.success === success, {
+    this.context.expect(response.success === success, {
       expected: `${SUBJECT} ${success ? 'accepts' : 'refuses'} ${what}`,
       seen: `it ${success ? 'refused' : 'accepted'}: ${brief(response)}`,
     });
@@ -122,7 +122,7 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
   ): Promise<{ granted: boolean; term: number }> {
     const vote = await this.askForVote(term, last, from);
     if (vote.granted || vote.term >= term || !(await this.cluster.health(SUBJECT))?.leader) return vote;
-    await this.trial.faults.restart(SUBJECT);
+    await this.context.faults.restart(SUBJECT);
     return this.askForVote(term, last, from);
   }
 
@@ -135,7 +135,7 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     last: Position = this.end,
   ): Promise<number> {
     const vote = await this.insistOnVote(term, last, from);
-    this.trial.expect(vote.granted === granted, {
+    this.context.expect(vote.granted === granted, {
       expected: `in term ${term}, ${SUBJECT} ${granted ? 'votes' : "doesn't vote"} for ${from}, ${why}`,
       seen: vote.granted ? 'it did' : "it didn't",
     });
@@ -151,6 +151,6 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
   async expectLog(entries: readonly Entry[], when: string): Promise<void> {
     const part = this.end.index > 0 ? ` from entry ${this.end.index + 1} on` : '';
     const what = `${when}, the log of ${SUBJECT}${part}`;
-    this.trial.expectEqual(await this.logAfter(this.end.index), entries, what);
+    this.context.expectEqual(await this.logAfter(this.end.index), entries, what);
   }
 }

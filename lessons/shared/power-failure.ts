@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 
 /** Some requests that are sent at about the same time. */
 export interface Operation {
@@ -19,7 +19,7 @@ export interface Operation {
  * @returns how many times the power failed
  */
 export async function failAfterEachMessage(
-  trial: Trial,
+  context: CheckContext,
   nodes: readonly string[],
   begin: () => Promise<Operation>,
   most = Infinity,
@@ -29,11 +29,11 @@ export async function failAfterEachMessage(
     const over = run();
     const isOver = await Promise.race([
       over.then(() => true),
-      trial.afterMessages(messages).then(() => false),
+      context.afterMessages(messages).then(() => false),
     ]);
-    await Promise.all(nodes.map((node) => trial.faults.kill(node)));
+    await Promise.all(nodes.map((node) => context.faults.kill(node)));
     await over;
-    await Promise.all(nodes.map((node) => trial.faults.restart(node)));
+    await Promise.all(nodes.map((node) => context.faults.restart(node)));
     await expectKept();
     if (isOver || messages === most) return messages;
   }
@@ -48,7 +48,7 @@ const SLOW_SYNC_MS = 1_000;
  * @returns how many times the power failed
  */
 export async function failWithSlowDisks(
-  trial: Trial,
+  context: CheckContext,
   nodes: readonly string[],
   begin: () => Promise<Operation>,
 ): Promise<number> {
@@ -56,11 +56,11 @@ export async function failWithSlowDisks(
     const { leader, run, expectKept } = await begin();
     // Turns are counted from the leader, or else the fast node could happen to lead every time.
     const fast = nodes[((leader ? nodes.indexOf(leader) : 0) + turn) % nodes.length];
-    for (const node of nodes) trial.virtual?.slowDisk(node, node === fast ? 0 : SLOW_SYNC_MS);
+    for (const node of nodes) context.virtual?.slowDisk(node, node === fast ? 0 : SLOW_SYNC_MS);
     await run();
-    await Promise.all(nodes.map((node) => trial.faults.kill(node)));
-    for (const node of nodes) trial.virtual?.slowDisk(node, 0);
-    await Promise.all(nodes.map((node) => trial.faults.restart(node)));
+    await Promise.all(nodes.map((node) => context.faults.kill(node)));
+    for (const node of nodes) context.virtual?.slowDisk(node, 0);
+    await Promise.all(nodes.map((node) => context.faults.restart(node)));
     await expectKept();
   }
   return nodes.length;

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import type { Message } from './cluster.ts';
 
 /** How much later the second half of the peers responds to a pre-vote, ms. */
@@ -11,12 +11,12 @@ const SECOND_HALF_MS = 20;
  * @returns the term to respond in
  */
 export async function preVoteTerm(
-  trial: Trial,
+  context: CheckContext,
   peers: readonly string[],
   { to, term }: Message,
 ): Promise<number> {
   const isBehind = peers.indexOf(to) < peers.length / 2;
   if (isBehind) return Math.max(0, term - 1);
-  await trial.elapse(SECOND_HALF_MS);
+  await context.elapse(SECOND_HALF_MS);
   return term;
 }

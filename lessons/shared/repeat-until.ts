@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial, Waiting } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeResponse, Waiting } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 
 /** Responses that say nothing about the key: the request had no effect (503), or may have had one (504). */
@@ -13,14 +13,14 @@ export const UNAVAILABLE = [503, 504];
  * @param withinMs the time limit on an idle machine
  */
 export function repeatUntil(
-  trial: Trial,
+  context: CheckContext,
   expected: string,
   send: () => Promise<NodeResponse>,
   isPromised: (response: NodeResponse) => boolean,
   { withinMs = 10_000, damage }: Pick<Waiting, 'withinMs' | 'damage'> = {},
 ): Promise<NodeResponse> {
   let seen = '';
-  return trial.eventually(
+  return context.eventually(
     expected,
     async () => {
       const response = await send();
@@ -39,18 +39,18 @@ export function repeatUntil(
  * @param statuses the possible statuses of a definite response
  */
 export function decided(
-  trial: Trial,
+  context: CheckContext,
   what: string,
   statuses: number | number[],
   send: () => Promise<NodeResponse>,
 ): Promise<NodeResponse> {
   return repeatUntil(
-    trial,
+    context,
     `${what} gets a ${[statuses].flat().join(' or ')}`,
     send,
     (response) => {
       if (UNAVAILABLE.includes(response.status)) return false;
-      trial.expectStatus(response, statuses, what);
+      context.expectStatus(response, statuses, what);
       return true;
     },
     { damage: `${what} fails, however often the client tries` },

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { parseJson } from './parse-json.ts';
 import type { Position } from './position.ts';
 
@@ -11,7 +11,7 @@ interface SentEntry {
 }
 
 /** The entries that leaders sent, oldest first. Entries that are too long for the wire to record are left out. */
-export async function sentEntries(wire: Trial['wire'], path: string): Promise<SentEntry[]> {
+export async function sentEntries(wire: CheckContext['wire'], path: string): Promise<SentEntry[]> {
   const sent = new Map<string, SentEntry>();
   for (const { from, to, body, response } of await wire.messages({ path })) {
     const entries = parseJson(body)?.data?.entries;

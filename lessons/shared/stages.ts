@@ -1,5 +1,5 @@
 /** Small steps for those who build a node from scratch. */
-import type { Check, Trial } from '../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../src/verify/authoring.ts';
 
 /** A check that only serves as a step. Its help is its section of the contract, which `order.ts` names. */
 export function step(check: Omit<Check, 'hints' | 'chapter'> & Partial<Pick<Check, 'hints'>>): Check {
@@ -21,12 +21,12 @@ export function firstStages({ services, settings = {} }: Check): { check: Check;
     promise: 'A node responds to /health with its id',
     services,
     settings,
-    async run(trial: Trial) {
+    async run(context: CheckContext) {
       for (const name of services) {
-        const response = await trial.node(name).call('GET', '/health');
-        trial.expectStatus(response, 200, 'GET /health');
-        trial.expectEqual(response.body?.id, name, `"id" in ${name}'s health`);
-        trial.expectEqual(response.body?.status, 'ok', `"status" in ${name}'s health`);
+        const response = await context.node(name).call('GET', '/health');
+        context.expectStatus(response, 200, 'GET /health');
+        context.expectEqual(response.body?.id, name, `"id" in ${name}'s health`);
+        context.expectEqual(response.body?.status, 'ok', `"status" in ${name}'s health`);
       }
     },
   });

@@ -1,13 +1,13 @@
-import type { CallOptions, NodeResponse, Trial } from '../../src/verify/authoring.ts';
+import type { CallOptions, CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { decided, UNAVAILABLE } from './repeat-until.ts';
 
 /** The checker as a client of a key-value store on several nodes. `Options` are the options of a request. */
 export abstract class StoreClient<Options> {
-  protected readonly trial: Trial;
+  protected readonly context: CheckContext;
 
-  constructor(trial: Trial) {
-    this.trial = trial;
+  constructor(context: CheckContext) {
+    this.context = context;
   }
 
   /** The path and options of a request for this key. */
@@ -31,33 +31,39 @@ export abstract class StoreClient<Options> {
    */
   async write(node: string, key: string, value: unknown, options?: Options): Promise<any> {
     const what = this.describe('PUT', node, key, options);
-    return (await decided(this.trial, what, 200, () => this.put(node, key, value, options))).body;
+    return (await decided(this.context, what, 200, () => this.put(node, key, value, options))).body;
   }
 
   /** Deletes a key, which must succeed before long. Returns the body. */
   async erase(node: string, key: string): Promise<any> {
     const what = this.describe('DELETE', node, key);
-    return (await decided(this.trial, what, 200, () => this.remove(node, key))).body;
+    return (await decided(this.context, what, 200, () => this.remove(node, key))).body;
   }
 
   /** Reads a key, which must return this value before long. Returns the whole body. */
   async expectValue(node: string, key: string, value: unknown, why: string, options?: Options): Promise<any> {
     const what = `${this.describe('GET', node, key, options)} (${why})`;
-    const response = await decided(this.trial, what, [200, 404], () => this.get(node, key, options));
+    const response = await decided(this.context, what, [200, 404], () => this.get(node, key, options));
     const found =
       response.status === 404 ? "says that there's no such key" : `returns ${brief(response.body?.value)}`;
     const damage = `${key} should be ${brief(value)}, but ${node} ${found}`;
-    this.trial.expectStatus(response, 200, what, damage);
-    this.trial.expectEqual(response.body?.value, value, `the value that ${what} returns`, undefined, damage);
+    this.context.expectStatus(response, 200, what, damage);
+    this.context.expectEqual(
+      response.body?.value,
+      value,
+      `the value that ${what} returns`,
+      undefined,
+      damage,
+    );
     return response.body;
   }
 
   /** Reads a key that must not exist. The response must come before long. */
   async expectGone(node: string, key: string, why: string): Promise<void> {
     const what = `${this.describe('GET', node, key)} (${why})`;
-    const response = await decided(this.trial, what, [200, 404], () => this.get(node, key));
-    this.trial.expectStatus(response, 404, what);
-    this.trial.expectEqual(response.body?.error, 'no_such_key', `the error of ${what}`);
+    const response = await decided(this.context, what, [200, 404], () => this.get(node, key));
+    this.context.expectStatus(response, 404, what);
+    this.context.expectEqual(response.body?.error, 'no_such_key', `the error of ${what}`);
   }
 
   /** Reads a key, which must return this value, a 503, or a 504. Any other value is stale. */
@@ -70,7 +76,7 @@ export abstract class StoreClient<Options> {
   ): Promise<NodeResponse> {
     const response = await this.get(node, key, options);
     const { status, body } = response;
-    this.trial.expect(UNAVAILABLE.includes(status) || (status === 200 && body?.value === value), {
+    this.context.expect(UNAVAILABLE.includes(status) || (status === 200 && body?.value === value), {
       expected: `${this.describe('GET', node, key, options)} (${why}) returns ${JSON.stringify(value)}, or 503 or 504, and nothing older`,
       seen: `${status} ${brief(body)}`,
       damage: `${key} = ${brief(value)} was acknowledged, but ${node} still returns ${brief(body?.value ?? status)}`,
@@ -88,7 +94,7 @@ export abstract class StoreClient<Options> {
     options: Options = {} as Options,
   ): Promise<NodeResponse> {
     const { path, ...callOptions } = this.request(key, options);
-    return this.trial.node(node).call(method, path, body, callOptions);
+    return this.context.node(node).call(method, path, body, callOptions);
   }
 
   protected describe(method: string, node: string, key: string, options: Options = {} as Options): string {

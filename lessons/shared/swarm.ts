@@ -1,5 +1,5 @@
 /** What deep seeds can turn on in any system's bad day. With other seeds, none of this changes anything. */
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { below, oneOf, streamOf } from './dice.ts';
 
 /** Each is longer than a popular time for forgetting something: a minute, ten, an hour, and a day. */
@@ -12,30 +12,30 @@ const HANGS_UP_MS = 30;
 const AWKWARD = 'größe "日本語" \\ 🙂\n\u2028';
 
 /** How long a client waits for its next response, ms. Some hang up while the node is still working. */
-export function timeoutOf(trial: Trial, usualMs: number): number {
-  const dice = streamOf(trial, 'hanging up');
-  const hangsUp = trial.turnsOn('clients that hang up') && below(dice, 4) === 0;
-  return hangsUp ? Math.ceil(HANGS_UP_MS ** dice.random()) : trial.patience(usualMs);
+export function timeoutOf(context: CheckContext, usualMs: number): number {
+  const dice = streamOf(context, 'hanging up');
+  const hangsUp = context.turnsOn('clients that hang up') && below(dice, 4) === 0;
+  return hangsUp ? Math.ceil(HANGS_UP_MS ** dice.random()) : context.patience(usualMs);
 }
 
 /**
  * A value that begins with this text. Some go on with awkward characters, and a few with a lot of them.
  * @param maxBytes its greatest size as JSON
  */
-export function padded(trial: Trial, text: string, maxBytes: number): string {
-  const dice = streamOf(trial, 'padding');
-  if (!trial.turnsOn('large values', 3) || below(dice, 4) > 0) return text;
+export function padded(context: CheckContext, text: string, maxBytes: number): string {
+  const dice = streamOf(context, 'padding');
+  if (!context.turnsOn('large values', 3) || below(dice, 4) > 0) return text;
   const room = maxBytes - Buffer.byteLength(JSON.stringify(`${text} `));
   const times = Math.floor(room / Buffer.byteLength(JSON.stringify(AWKWARD)));
   return times < 1 ? text : `${text} ${AWKWARD.repeat(below(dice, 6) === 0 ? times : 1)}`;
 }
 
 /** Lets minutes or days pass, if this run has long silences. @returns how long, ms */
-export async function silence(trial: Trial): Promise<number> {
-  if (!trial.virtual || !trial.turnsOn('long silences')) return 0;
-  const ms = oneOf(streamOf(trial, 'silence'), SILENCES_MS);
-  trial.virtual.skip(ms);
-  await trial.elapse(1); // The nodes wake up first.
+export async function silence(context: CheckContext): Promise<number> {
+  if (!context.virtual || !context.turnsOn('long silences')) return 0;
+  const ms = oneOf(streamOf(context, 'silence'), SILENCES_MS);
+  context.virtual.skip(ms);
+  await context.elapse(1); // The nodes wake up first.
   return ms;
 }
 
@@ -43,12 +43,13 @@ export async function silence(trial: Trial): Promise<number> {
  * Slows down one of these nodes, or its disk, if this run has such things. A live machine is slow enough as it is.
  * @returns the node whose disk is slow now, if any
  */
-export async function slowDown(trial: Trial, nodes: readonly string[]): Promise<string | undefined> {
-  if (!trial.virtual) return undefined;
-  const dice = streamOf(trial, 'slowness');
-  if (trial.turnsOn('slow nodes', 3)) await trial.faults.slow(oneOf(dice, nodes), oneOf(dice, SLOW_SHARES));
-  if (!trial.turnsOn('slow disks')) return undefined;
+export async function slowDown(context: CheckContext, nodes: readonly string[]): Promise<string | undefined> {
+  if (!context.virtual) return undefined;
+  const dice = streamOf(context, 'slowness');
+  if (context.turnsOn('slow nodes', 3))
+    await context.faults.slow(oneOf(dice, nodes), oneOf(dice, SLOW_SHARES));
+  if (!context.turnsOn('slow disks')) return undefined;
   const node = oneOf(dice, nodes);
-  trial.virtual.slowDisk(node, oneOf(dice, SLOW_SYNCS_MS));
+  context.virtual.slowDisk(node, oneOf(dice, SLOW_SYNCS_MS));
   return node;
 }

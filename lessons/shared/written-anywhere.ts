@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import type { Cluster } from './cluster.ts';
 import type { StoreClient } from './store-client.ts';
 
@@ -7,14 +7,14 @@ import type { StoreClient } from './store-client.ts';
  * stops that leader.
  */
 export async function expectWrittenAnywhere<Options>(
-  trial: Trial,
+  context: CheckContext,
   cluster: Cluster,
   store: StoreClient<Options>,
   stop: (leader: string) => Promise<unknown>,
 ): Promise<void> {
   const { nodes } = cluster;
   const before = await cluster.leader();
-  const key = trial.unique('key');
+  const key = context.unique('key');
   for (const node of nodes) {
     await store.write(node, key, `by ${node}`);
     for (const other of nodes) await store.expectValue(other, key, `by ${node}`, `written at ${node}`);
@@ -26,8 +26,8 @@ export async function expectWrittenAnywhere<Options>(
   await cluster.successorOf(before);
   const others = nodes.filter((node) => node !== before.node);
   for (const node of others) await store.expectValue(node, key, 'data', `${before.node} led and is gone`);
-  await trial.faults.restart(before.node);
+  await context.faults.restart(before.node);
   await cluster.leader();
   await store.expectValue(before.node, key, 'data', 'it was down and is back');
-  trial.fact(`written through all nodes, and still there after ${before.node}, the leader, was gone`);
+  context.fact(`written through all nodes, and still there after ${before.node}, the leader, was gone`);
 }

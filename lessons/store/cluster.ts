@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { LogCluster } from '../shared/cluster.ts';
 import type { Position } from '../shared/position.ts';
 import { NODES } from './nodes.ts';
@@ -12,7 +12,7 @@ export interface LogEntry extends Position {
 
 /** The nodes of the store, which replicate one log and elect its leader. */
 export class StoreCluster extends LogCluster<LogEntry> {
-  constructor(trial: Trial, nodes: readonly string[] = NODES) {
-    super(trial, nodes, { log: '/_log', message: '/_rpc' });
+  constructor(context: CheckContext, nodes: readonly string[] = NODES) {
+    super(context, nodes, { log: '/_log', message: '/_rpc' });
   }
 }

@@ -1,17 +1,17 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { repeatUntil } from '../shared/repeat-until.ts';
 import { KeyValues } from './key-values.ts';
 
 /** Waits until a node has this value in its own copy. Only an eventual read can tell. */
 export async function expectEventually(
-  trial: Trial,
+  context: CheckContext,
   node: string,
   key: string,
   value: unknown,
 ): Promise<void> {
-  const store = new KeyValues(trial);
+  const store = new KeyValues(context);
   await repeatUntil(
-    trial,
+    context,
     `GET /${key}?consistency=eventual at ${node} returns ${JSON.stringify(value)}`,
     () => store.get(node, key, { level: 'eventual' }),
     ({ status, body }) => status === 200 && body?.value === value,

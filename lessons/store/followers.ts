@@ -1,4 +1,4 @@
-import { isPreVote, type PuppetResponse, type Trial } from '../../src/verify/authoring.ts';
+import { type CheckContext, isPreVote, type PuppetResponse } from '../../src/verify/authoring.ts';
 import type { Health, Message } from '../shared/cluster.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { SUBJECT } from '../shared/peer.ts';
@@ -24,21 +24,21 @@ export class Followers {
   /** With undefined there's no response, and with a promise it's late. */
   onReplicate: (message: Message<Replicate>) => Reply | undefined | Promise<Reply | undefined> = (message) =>
     this.take(message);
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   /** By follower: the terms of the entries in its log. */
   readonly #logs: ReadonlyMap<string, number[]>;
 
-  private constructor(trial: Trial, names: readonly string[]) {
-    this.#trial = trial;
+  private constructor(context: CheckContext, names: readonly string[]) {
+    this.#context = context;
     this.names = names;
     this.#logs = new Map(names.map((name) => [name, []]));
   }
 
-  static async play(trial: Trial, names: readonly string[]): Promise<Followers> {
-    const followers = new Followers(trial, names);
+  static async play(context: CheckContext, names: readonly string[]): Promise<Followers> {
+    const followers = new Followers(context, names);
     for (const to of names) {
-      await trial.wire.trap({ from: SUBJECT, to, path: '/_rpc', action: 'puppet', times: 0 });
-      trial.wire.respondAs(to, ({ body }) => followers.#respond(parseJson(body)));
+      await context.wire.trap({ from: SUBJECT, to, path: '/_rpc', action: 'puppet', times: 0 });
+      context.wire.respondAs(to, ({ body }) => followers.#respond(parseJson(body)));
     }
     return followers;
   }
@@ -54,8 +54,8 @@ export class Followers {
 
   /** Waits until node1 leads in a term later than this one. Returns what it says about itself. */
   leads(after = 0): Promise<Health> {
-    const cluster = new StoreCluster(this.#trial);
-    return this.#trial.eventually(
+    const cluster = new StoreCluster(this.#context);
+    return this.#context.eventually(
       `${SUBJECT}, which gets the votes of the others, leads`,
       async () => {
         const health = await cluster.health(SUBJECT);
@@ -72,7 +72,7 @@ export class Followers {
     const reply = (data: object | undefined, inTerm = term) =>
       data && { status: 200, body: { type: `${type}Response`, term: inTerm, from: to, to: from, data } };
     if (isPreVote(message))
-      return reply({ ...message.data, granted: true }, await preVoteTerm(this.#trial, this.names, message));
+      return reply({ ...message.data, granted: true }, await preVoteTerm(this.#context, this.names, message));
     if (type === 'RequestVote') return reply({ granted: true });
     if (type === 'Replicate') return reply(await this.onReplicate(message));
     return reply({ ok: true, lastLogIndex: this.#logs.get(to)!.length });

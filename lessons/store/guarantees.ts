@@ -1,14 +1,14 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 
 /** The latest version of each key that one client has seen. It must never see an older one again. */
 export class Guarantees {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #client: string;
   readonly #written = new Map<string, number>();
   readonly #read = new Map<string, number>();
 
-  constructor(trial: Trial, client: string) {
-    this.#trial = trial;
+  constructor(context: CheckContext, client: string) {
+    this.#context = context;
     this.#client = client;
   }
 
@@ -23,7 +23,7 @@ export class Guarantees {
    */
   read(key: string, version: number, where: string): void {
     const written = this.#written.get(key) ?? 0;
-    this.#trial.expect(version >= written, {
+    this.#context.expect(version >= written, {
       expected: `${this.#client} reads its own write: ${key} with version ${written} or later`,
       seen: `version ${version}, ${where}`,
       damage: `a client writes version ${written} of ${key}, and then reads the older version ${version}`,
@@ -31,7 +31,7 @@ export class Guarantees {
       conclusive: true,
     });
     const read = this.#read.get(key) ?? 0;
-    this.#trial.expect(version >= read, {
+    this.#context.expect(version >= read, {
       expected: `${this.#client} never goes back: after version ${read} of ${key}, every read returns that or a later one`,
       damage: `a client reads version ${read} of ${key}, and then the older version ${version}`,
       seen: `version ${version}, ${where}`,

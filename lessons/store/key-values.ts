@@ -53,7 +53,7 @@ export class KeyValues extends StoreClient<RequestOptions> {
   /** Reads a key that must exist. The response must come before long. */
   async read(node: string, key: string): Promise<Entry> {
     const what = this.describe('GET', node, key);
-    const response = await decided(this.trial, what, 200, () => this.get(node, key));
+    const response = await decided(this.context, what, 200, () => this.get(node, key));
     return this.#readEntry(response.body, key, what);
   }
 
@@ -68,7 +68,7 @@ export class KeyValues extends StoreClient<RequestOptions> {
             : typeof body.servedBy !== 'string'
               ? `its "servedBy" is ${brief(body.servedBy)}`
               : undefined;
-    this.trial.expect(problem === undefined, () => ({
+    this.context.expect(problem === undefined, () => ({
       expected: `${what} returns key, value, version (a whole number), and servedBy`,
       seen: `${problem}: ${brief(body)}`,
     }));

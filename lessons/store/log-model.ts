@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type Dice, oneOf } from '../shared/dice.ts';
 import { expectFigure3 } from '../shared/figure-3.ts';
@@ -38,17 +38,17 @@ class LogModel extends StoreModel {
 
   /** Splits the nodes in the middle. The leader's half is no majority. */
   async expectHalfRefused(leader: string): Promise<void> {
-    const { trial } = this;
-    const followers = trial.services.filter((node) => node !== leader);
-    const half = trial.services.length / 2;
-    await trial.faults.partition([[leader, ...followers.slice(half)], followers.slice(0, half)]);
+    const { context } = this;
+    const followers = context.services.filter((node) => node !== leader);
+    const half = context.services.length / 2;
+    await context.faults.partition([[leader, ...followers.slice(half)], followers.slice(0, half)]);
     if (await this.send({ node: leader, key: 'half', writes: 'half' }, PROMPT_MS))
       this.fail(
         this.served.at(-1)!,
         `gets no 200, because only ${half} of ${2 * half} nodes can have it`,
         'a write is acknowledged, though only half of the nodes have it',
       );
-    await trial.faults.heal();
+    await context.faults.heal();
   }
 
   /** Expects the log to have everything that clients were told, and nothing that they didn't ask for. */
@@ -77,7 +77,7 @@ class LogModel extends StoreModel {
     const unused = this.writes();
     for (const entry of log.filter(({ key }) => key !== null)) {
       const at = unused.findIndex(({ key, writes }) => key === entry.key && writes === entry.value);
-      this.trial.expect(at >= 0, () => ({
+      this.context.expect(at >= 0, () => ({
         expected: 'each write is in the log at most once, and one that was refused never is',
         seen: `no write accounts for ${brief(entry)}`,
         damage: `a write of ${entry.key} takes effect twice, or although it was refused`,
@@ -94,27 +94,30 @@ function isCommitted({ ack }: Served): boolean {
 }
 
 /** Lets clients use the store while one fault follows another. @param hasLevels true from session 5 on */
-export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: boolean }): Promise<void> {
-  const cluster = new StoreCluster(trial, trial.services);
+export async function surviveBadDay(
+  context: CheckContext,
+  { hasLevels }: { hasLevels: boolean },
+): Promise<void> {
+  const cluster = new StoreCluster(context, context.services);
   const { nodes } = cluster;
-  const model = new LogModel(trial);
+  const model = new LogModel(context);
   const levels: RequestOptions[] = hasLevels ? LEVELS.map((level) => ({ level })) : [{}];
   const options = (dice: Dice, isRead: boolean): RequestOptions => {
     if (isRead) return oneOf(dice, levels);
-    return hasLevels && trial.turnsOn('writes with any ack')
+    return hasLevels && context.turnsOn('writes with any ack')
       ? { ack: oneOf(dice, ['one', 'majority', 'all']) }
       : {};
   };
   const clients = model.startClients(
     hasLevels ? 3 : 2,
-    trial.turnsOn('busy clients', 3) ? 15 : PAUSE_MS,
+    context.turnsOn('busy clients', 3) ? 15 : PAUSE_MS,
     options,
   );
-  const nemesis = new Nemesis(trial, nodes, { ownPath: '/_rpc' });
-  await nemesis.rage(FAULTS, 1.5 * Number(trial.settings.ELECTION_MAX_MS));
+  const nemesis = new Nemesis(context, nodes, { ownPath: '/_rpc' });
+  await nemesis.rage(FAULTS, 1.5 * Number(context.settings.ELECTION_MAX_MS));
   await nemesis.expectProgress('reads and writes succeed', async (node) => {
-    for (const what of [...levels, { writes: trial.unique('after') }]) {
-      if (!(await model.send({ node, key: 'progress', client: -1, ...what }, trial.patience(PROMPT_MS))))
+    for (const what of [...levels, { writes: context.unique('after') }]) {
+      if (!(await model.send({ node, key: 'progress', client: -1, ...what }, context.patience(PROMPT_MS))))
         return false;
     }
     return true;
@@ -124,7 +127,7 @@ export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: bo
   // No new write helps the nodes that are behind.
   await cluster.logsAgree();
   if (nodes.length % 2 === 0) await model.expectHalfRefused((await cluster.leader()).node);
-  if (trial.turnsOn('power failures')) await killAll(trial, nodes);
+  if (context.turnsOn('power failures')) await killAll(context, nodes);
   await model.insist({ node: nodes[0]!, key: 'last', writes: 'last', client: -1 });
   for (const [n, key] of model.keys.entries())
     await model.insist({
@@ -135,12 +138,12 @@ export async function surviveBadDay(trial: Trial, { hasLevels }: { hasLevels: bo
     });
   model.expectNothingRefused();
   model.expectLog(await cluster.logsAgree());
-  await expectFigure3(trial, '/_rpc');
+  await expectFigure3(context, '/_rpc');
   const { node: leader } = await cluster.leader();
   const away = nodes.find((node) => node !== leader)!;
   const has = async ({ served }: Served) => (await cluster.log(away, served.version)).length > 0;
   await model.expectCatchUp(away, leader, BACKLOG, has);
-  trial.fact(
+  context.fact(
     `a test cluster of ${nodes.length} nodes went through ${FAULTS} faults, and served ${model.size} requests`,
   );
 }

@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import { type Appended, type AppendOptions, Peer, SUBJECT } from '../shared/peer.ts';
 import type { Position } from '../shared/position.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
@@ -8,12 +8,12 @@ const AHEAD = 100;
 
 /** A peer that speaks the protocol of session 4. */
 export class StorePeer extends Peer<LogEntry> {
-  static async meet(trial: Trial): Promise<StorePeer> {
-    const cluster = new StoreCluster(trial);
-    const health = await trial.node(SUBJECT).call('GET', '/health');
+  static async meet(context: CheckContext): Promise<StorePeer> {
+    const cluster = new StoreCluster(context);
+    const health = await context.node(SUBJECT).call('GET', '/health');
     const last = (await cluster.log(SUBJECT)).at(-1);
     const end = { index: last?.index ?? 0, term: last?.term ?? 0 };
-    return new StorePeer(trial, cluster, Number(health.body?.term) + 1, end);
+    return new StorePeer(context, cluster, Number(health.body?.term) + 1, end);
   }
 
   async append(
@@ -41,9 +41,9 @@ export class StorePeer extends Peer<LogEntry> {
    * @returns that entry
    */
   async overrule(prev: Position, from: string): Promise<LogEntry> {
-    const health = await this.trial.node(SUBJECT).call('GET', '/health');
+    const health = await this.context.node(SUBJECT).call('GET', '/health');
     const term = Number(health.body?.term) + AHEAD;
-    const [entry] = this.entries(prev.index, [term], this.trial.unique('other'));
+    const [entry] = this.entries(prev.index, [term], this.context.unique('other'));
     const options = { term, from, leaderCommit: entry.index };
     await this.expectAccepted(`entry ${entry.index} from the leader of term ${term}`, prev, [entry], options);
     return entry;

@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { KeyValues, type RequestOptions } from './key-values.ts';
 
 /** A client that carries its session token from each response to the next request, whichever node that goes to. */
@@ -7,8 +7,8 @@ export class SessionClient extends KeyValues {
   token: string | undefined;
 
   /** @param token the token to start with, from another client */
-  constructor(trial: Trial, token?: string) {
-    super(trial);
+  constructor(context: CheckContext, token?: string) {
+    super(context);
     this.token = token;
   }
 

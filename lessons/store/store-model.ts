@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
@@ -34,14 +34,14 @@ export type Served = Operation & Required<Pick<Operation, 'served'>>;
 
 /** Sends a store requests from several clients, and knows what each response can be, thanks to its version. */
 export abstract class StoreModel {
-  protected readonly trial: Trial;
+  protected readonly context: CheckContext;
   protected readonly operations: Operation[] = [];
   /** In the order of their responses. */
   protected readonly served: Served[] = [];
   readonly #tokens = new Map<number | undefined, string>();
 
-  constructor(trial: Trial) {
-    this.trial = trial;
+  constructor(context: CheckContext) {
+    this.context = context;
   }
 
   /** Which of the operations that were over before this one began it has to know about. */
@@ -62,22 +62,22 @@ export abstract class StoreModel {
     pauseMs: number,
     options?: (dice: Dice, isRead: boolean) => RequestOptions,
   ): RunningClients {
-    const { trial } = this;
+    const { context } = this;
     const request = async (client: number, n: number) => {
-      const dice = streamOf(trial, `client ${client}`);
-      const anyNode = () => oneOf(dice, trial.services);
+      const dice = streamOf(context, `client ${client}`);
+      const anyNode = () => oneOf(dice, context.services);
       const latest = Math.floor(this.operations.length / REQUESTS_PER_KEY);
       const key = `key-${String(below(dice, 8) > 0 ? latest + below(dice, 2) : below(dice, latest + 1)).padStart(3, '0')}`;
       const kind = oneOf(dice, ['read', 'read', 'read', 'put', 'put', 'put', 'delete']);
-      const writes = kind === 'put' ? padded(trial, `v${client}.${n}`, MAX_VALUE_BYTES) : null;
+      const writes = kind === 'put' ? padded(context, `v${client}.${n}`, MAX_VALUE_BYTES) : null;
       const what = { key, ...(kind !== 'read' && { writes }), ...options?.(dice, kind === 'read') };
       const send = (client?: number) =>
-        this.send({ ...what, node: anyNode(), client }, timeoutOf(trial, IMPATIENCE_MS));
-      if (trial.turnsOn('bursts of equal requests') && below(dice, 8) === 0)
+        this.send({ ...what, node: anyNode(), client }, timeoutOf(context, IMPATIENCE_MS));
+      if (context.turnsOn('bursts of equal requests') && below(dice, 8) === 0)
         await Promise.all(Array.from({ length: BURST }, () => send()));
-      return (await send(client)) || (trial.turnsOn('clients that hang up') && send(client));
+      return (await send(client)) || (context.turnsOn('clients that hang up') && send(client));
     };
-    return startClients(trial, count, 'requests succeed', request, pauseMs);
+    return startClients(context, count, 'requests succeed', request, pauseMs);
   }
 
   /** Sends a request once, and judges its response. Returns whether it was served. */
@@ -87,7 +87,7 @@ export abstract class StoreModel {
     const before = [...this.served];
     this.operations.push(operation);
     const token = level === 'session' && this.#tokens.get(client);
-    const { response, silence } = await this.trial
+    const { response, silence } = await this.context
       .node(node)
       .try(methodOf(request), targetOf(request), writes ? { value: writes } : undefined, {
         timeoutMs,
@@ -100,12 +100,12 @@ export abstract class StoreModel {
       ...(writes === undefined ? [404] : []),
       ...(level === 'eventual' ? [] : [503, 504]),
     ];
-    this.trial.expectStatus(response, statuses, describe(request));
+    this.context.expectStatus(response, statuses, describe(request));
     if (response.status >= 500) return false;
     const { key, value, version, servedBy } = response.body ?? {};
     const isWhole =
-      key === request.key && Number.isInteger(version) && this.trial.services.includes(servedBy);
-    this.trial.expect(
+      key === request.key && Number.isInteger(version) && this.context.services.includes(servedBy);
+    this.context.expect(
       isWhole && (response.status === 404 || writes === null || typeof value === 'string'),
       () => ({
         expected: `${describe(request)} returns the key, its version, servedBy, and the value if there is one`,
@@ -130,9 +130,9 @@ export abstract class StoreModel {
 
   /** Repeats a request until it's served. All nodes have to be healthy. */
   async insist(request: Request): Promise<void> {
-    await this.trial.eventually(
+    await this.context.eventually(
       `after the faults, ${describe(request)} succeeds`,
-      () => this.send(request, this.trial.patience(5_000)),
+      () => this.send(request, this.context.patience(5_000)),
       {
         seen: () => 'it got nothing but a 503, a 504, or no response',
         damage: `the faults are over, but ${request.node} doesn't serve its clients`,
@@ -150,17 +150,17 @@ export abstract class StoreModel {
     keys: readonly string[],
     has: (write: Served) => Promise<boolean>,
   ): Promise<void> {
-    const { trial } = this;
-    if (!trial.virtual || !trial.turnsOn('large backlogs', 4)) return;
+    const { context } = this;
+    if (!context.virtual || !context.turnsOn('large backlogs', 4)) return;
     await this.insist({ node, key: 'largest', writes: 'x'.repeat(LARGEST) });
     const before = this.served.length;
-    await trial.faults.kill(away);
+    await context.faults.kill(away);
     // Without that node, there may be too few for a write.
     for (const key of keys) if (!(await this.send({ node, key, writes: 'x'.repeat(LARGEST) }, 5_000))) break;
-    await trial.faults.restart(away);
+    await context.faults.restart(away);
     const missed = this.served.slice(before);
     for (const write of missed)
-      await trial.eventually(
+      await context.eventually(
         `${away} gets the ${missed.length} writes of 1 MiB that it missed`,
         () => has(write),
         {
@@ -210,7 +210,7 @@ export abstract class StoreModel {
   /** @param expected what the operation should have done: "gets at least version 7" */
   protected fail(operation: Served, expected: string, damage: string): never {
     const { key, node, served } = operation;
-    this.trial.broken({
+    this.context.broken({
       expected: `${describe(operation)} ${expected}`,
       seen: `${served.response.status} with version ${served.version}${served.value === null ? '' : ` and ${short(served.value)}`}, served by ${served.servedBy}`,
       damage,

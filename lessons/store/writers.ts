@@ -1,4 +1,4 @@
-import type { Trial } from '../../src/verify/authoring.ts';
+import type { CheckContext } from '../../src/verify/authoring.ts';
 import type { Acknowledged } from '../shared/acknowledged.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { pathOf } from './key-values.ts';
@@ -16,7 +16,7 @@ export interface Writers extends RunningClients {
  * a response
  */
 export function startWriters(
-  trial: Trial,
+  context: CheckContext,
   nodes: readonly string[],
   clients: number,
   { pauseMs = 0, ...options }: { pauseMs?: number; timeoutMs?: number } = {},
@@ -24,12 +24,12 @@ export function startWriters(
   const acknowledged: Acknowledged[] = [];
   async function write(client: number, n: number): Promise<boolean> {
     const node = nodes[(client + n) % nodes.length]!;
-    const key = trial.unique('w');
-    const { response } = await trial.node(node).try('PUT', pathOf(key), { value: key }, options);
+    const key = context.unique('w');
+    const { response } = await context.node(node).try('PUT', pathOf(key), { value: key }, options);
     if (!response) return false;
-    trial.expectStatus(response, [200, 503, 504], `PUT /${key} at ${node}`);
+    context.expectStatus(response, [200, 503, 504], `PUT /${key} at ${node}`);
     if (response.status === 200) acknowledged.push({ key, value: key, index: response.body?.version });
     return response.status === 200;
   }
-  return { acknowledged, ...startClients(trial, clients, 'writes are acknowledged', write, pauseMs) };
+  return { acknowledged, ...startClients(context, clients, 'writes are acknowledged', write, pauseMs) };
 }

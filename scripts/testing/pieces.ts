@@ -58,7 +58,7 @@ export const PIECES: readonly Piece[] = [
   accuracy('bad-days', 3, 'bad-days', 'src/verify/virtual/'),
   accuracy('bad-days-of-variants', 7, 'bad-days --kind variants --seeds 10', 'src/verify/virtual/'),
   accuracy('page', 9, 'page', 'src/web/judge/', 'src/simulator/browser/'),
-  accuracy('soak', 9, 'soak --runs 1', 'src/verify/trial/'),
+  accuracy('soak', 9, 'soak --runs 1', 'src/verify/context/'),
   {
     name: 'transcripts-in-python',
     minutes: 6,

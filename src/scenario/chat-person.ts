@@ -16,8 +16,8 @@ export interface ChatClient extends EventTarget {
 
 type ChatClientClass = new (options: object, open?: () => EventTarget) => ChatClient;
 
-/** What a person needs of a check's trial. */
-interface Trial {
+/** What a person needs of a check's check context. */
+interface CheckContext {
   readonly settings: Readonly<Record<string, unknown>>;
   tryConnect(node: string, path: string, name: string): Promise<ClientSocket | undefined>;
 }
@@ -43,10 +43,14 @@ export function peopleOf({ system }: Lesson, nodes: readonly string[]): Record<s
  * @param servers from `peopleOf`
  * @returns a function that lets all of them join. It loads no file, so it can run in virtual time.
  */
-export function preparePeople(servers: Record<string, string>): (trial: Trial) => Map<string, Person> {
+export function preparePeople(
+  servers: Record<string, string>,
+): (context: CheckContext) => Map<string, Person> {
   const Client = loadChatClient();
-  return (trial) =>
-    new Map(Object.entries(servers).map(([name, server]) => [name, new Person(name, server, trial, Client)]));
+  return (context) =>
+    new Map(
+      Object.entries(servers).map(([name, server]) => [name, new Person(name, server, context, Client)]),
+    );
 }
 
 /** How often frames move between a client and its socket, ms. */
@@ -63,7 +67,7 @@ export class Person {
   screen: Screen | undefined;
   readonly #name: string;
   readonly #server: string;
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #ChatClient: ChatClientClass;
   readonly #outage: Outage = { sending: false, receiving: false };
   readonly #connections: Connection[] = [];
@@ -71,10 +75,10 @@ export class Person {
   #client: ChatClient | undefined;
 
   /** Joins the room. Call `close` in the end. */
-  constructor(name: string, server: string, trial: Trial, Client: ChatClientClass) {
+  constructor(name: string, server: string, context: CheckContext, Client: ChatClientClass) {
     this.#name = name;
     this.#server = server;
-    this.#trial = trial;
+    this.#context = context;
     this.#ChatClient = Client;
     this.#timer = setInterval(() => {
       for (const connection of this.#connections) connection.passOn(this.#outage);
@@ -84,11 +88,11 @@ export class Person {
 
   restart(): void {
     this.#quit();
-    const heartbeatMs = Number(this.#trial.settings.HEARTBEAT_MS) || undefined;
+    const heartbeatMs = Number(this.#context.settings.HEARTBEAT_MS) || undefined;
     const options = { server: this.#server, userId: this.#name, roomId: ROOM, heartbeatMs };
     this.#client = new this.#ChatClient(options, () => {
       const connection = new Connection(() =>
-        this.#trial.tryConnect(this.#server, `/ws?userId=${this.#name}`, this.#name),
+        this.#context.tryConnect(this.#server, `/ws?userId=${this.#name}`, this.#name),
       );
       this.#connections.push(connection);
       return connection;

@@ -11,15 +11,24 @@ export type {
   Broken,
   CallOptions,
   Check,
+  CheckContext,
   ClientSocket,
   Frame,
   NodeClient,
   NodeResponse,
   PuppetResponse,
   Subject,
-  Trial,
   Waiting,
 } from './check.ts';
+export {
+  DONE,
+  found,
+  KeyValueHistory,
+  type KeyValueInput,
+  type KeyValueOutput,
+  MISMATCH,
+  MISSING,
+} from './context/history.ts';
 export {
   type Facts,
   type FunctionDescription,
@@ -51,12 +60,3 @@ export {
 } from './functions/test-case.ts';
 export type { SentRequest } from './linearizability/history.ts';
 export type { MeasuredAnswer, Predict, PredictionQuestion, ProbedCluster } from './predictions/prediction.ts';
-export {
-  DONE,
-  found,
-  KeyValueHistory,
-  type KeyValueInput,
-  type KeyValueOutput,
-  MISMATCH,
-  MISSING,
-} from './trial/history.ts';

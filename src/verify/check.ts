@@ -216,7 +216,7 @@ export interface Waiting {
  * What a check works with. Each run of a check gets its own, and everything the check changed is undone
  * afterward.
  */
-export interface Trial {
+export interface CheckContext {
   node(name: string): NodeClient;
   /**
    * Opens a WebSocket. If it doesn't open, the promise is broken. It's closed when the check ends.
@@ -324,8 +324,8 @@ export interface VirtualFaults {
   fireElectionTimer(node: string): void;
 }
 
-/** What a trial can do only in virtual time. */
-export type Simulation = Pick<Trial, 'leavesOut' | 'afterMessages'> & VirtualFaults;
+/** What a check context can do only in virtual time. */
+export type Simulation = Pick<CheckContext, 'leavesOut' | 'afterMessages'> & VirtualFaults;
 
 /** A promise that a learner's code makes, and help for when it's broken. */
 export interface Property {
@@ -375,7 +375,7 @@ export interface Check extends Property {
   settings?: Readonly<Record<string, string>>;
   /**
    * The settings that are time limits, in ms, within which correct nodes must get something done, such as a lease.
-   * On a busy machine, they grow along with the check's own waiting times, and `trial.settings` has their values.
+   * On a busy machine, they grow along with the check's own waiting times, and `context.settings` has their values.
    */
   timeLimits?: readonly string[];
   /**
@@ -394,14 +394,14 @@ export interface Check extends Property {
   isStep?: boolean;
   /** Set if it plays a scenario. A worker thread makes the same check from this. */
   scenario?: ScenarioPlan;
-  run(trial: Trial): Promise<void>;
+  run(context: CheckContext): Promise<void>;
 }
 
 /** What's measured after a pass from scratch: `lessons/session-NN/benchmark.ts`. */
 export interface Benchmark extends Pick<Check, 'services' | 'settings'> {
   /** What a request is: `write`. Without it, requests only ask how the nodes are, and messages count per second. */
   per?: string;
-  clients(trial: Trial): BenchmarkClients;
+  clients(context: CheckContext): BenchmarkClients;
 }
 
 export interface BenchmarkClients {

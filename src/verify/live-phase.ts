@@ -2,16 +2,16 @@ import type { Track } from '../course/workspace/track.ts';
 import type { Stack } from '../stack/stack.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import type { Check } from './check.ts';
+import { attemptCheck } from './context/attempt.ts';
+import { CheckEnded, CheckInconclusive, PromiseBroken } from './context/endings.ts';
+import { PORT_TAKEN } from './context/other-causes.ts';
+import { MeasuredPatience, VIRTUAL_PATIENCE } from './context/patience.ts';
 import { canBeLive } from './decide.ts';
 import { verdictOf } from './outcome.ts';
 import { explainStart } from './report/explain.ts';
 import type { VerifyResult } from './result.ts';
 import { type Judge, type Judgment, judgeInOrder, type Run, type RunOptions } from './run.ts';
 import { deepSeed, trySeeds } from './seeds.ts';
-import { attemptCheck } from './trial/attempt.ts';
-import { CheckEnded, CheckInconclusive, PromiseBroken } from './trial/endings.ts';
-import { PORT_TAKEN } from './trial/other-causes.ts';
-import { MeasuredPatience, VIRTUAL_PATIENCE } from './trial/patience.ts';
 
 const MAX_ATTEMPTS = 2;
 

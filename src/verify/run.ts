@@ -6,12 +6,12 @@ import type { BareStack } from '../stack/bare-stack.ts';
 import type { WireMessage } from '../stack/wire/protocol.ts';
 import type { NoteEvent } from '../systems/events.ts';
 import type { Check, Property, Simulation } from './check.ts';
+import type { Patience } from './context/patience.ts';
 import type { Outcome, ToBuild, ToWrite } from './outcome.ts';
 import { blameOf, causeOf, NOT_REACHED } from './outcome.ts';
 import { helpWith } from './report/help.ts';
 import { findToWrite } from './report/to-write.ts';
 import { type CheckResult, overallVerdict, type VerifyResult } from './result.ts';
-import type { Patience } from './trial/patience.ts';
 
 export type VerifyEvent =
   /** A phase begins. */

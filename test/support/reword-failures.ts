@@ -6,7 +6,7 @@ const REWORDED = "{ ...how, expected: 'Term 1: node2 votes for entry 1', seen: '
 registerHooks({
   load(url, context, next) {
     const loaded = next(url, context);
-    if (!url.endsWith('/src/verify/trial/endings.ts')) return loaded;
+    if (!url.endsWith('/src/verify/context/endings.ts')) return loaded;
     return { ...loaded, source: String(loaded.source).replace('this.how = how', `this.how = ${REWORDED}`) };
   },
 });

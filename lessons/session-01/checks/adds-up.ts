@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -14,9 +14,9 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#one-id-for-all-attempts',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const mark = trial.unique('add');
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const mark = context.unique('add');
     const counters: number[] = [];
     const ids = new Set<string>();
     for (let n = 1; n <= ADDS; n++) {
@@ -24,19 +24,19 @@ export const check: Check = {
       counters.push(reply?.counter);
       ids.add(id);
     }
-    trial.expect(ids.size === ADDS, {
+    context.expect(ids.size === ADDS, {
       expected: `${ADDS} sends have ${ADDS} different ids`,
       seen: `${ids.size} different ids: ${[...ids].join(', ')}`,
       about: { values: [...ids] },
     });
     const steps = counters.slice(1).map((counter, index) => counter - counters[index]!);
-    trial.expectEqual(steps, [2, 3, 4, 5], `what adding 2, 3, 4, and 5 added to node3's counter`);
+    context.expectEqual(steps, [2, 3, 4, 5], `what adding 2, 3, 4, and 5 added to node3's counter`);
     const order = (await messages.inbox('node3')).filter((entry) => entry.data?.mark === mark);
-    trial.expectEqual(
+    context.expectEqual(
       order.map((entry) => entry.data.n),
       [1, 2, 3, 4, 5],
       "the order in node3's inbox",
     );
-    trial.fact(`node3's counter went ${counters.join(', ')}`);
+    context.fact(`node3's counter went ${counters.join(', ')}`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
@@ -12,18 +12,18 @@ export const check = step({
   ],
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
     const statuses = [500, 503];
-    trial.wire.respondAs('node2', () => ({
+    context.wire.respondAs('node2', () => ({
       status: statuses.shift() ?? 500,
       body: { error: 'internal', message: 'Not now.' },
     }));
     for (const action of ['puppet', 'stall-response'] as const) {
-      const mark = trial.unique('failing');
-      await trial.wire.trap({ from: 'node1', to: 'node2', contains: mark, action, times: 2 });
+      const mark = context.unique('failing');
+      await context.wire.trap({ from: 'node1', to: 'node2', contains: mark, action, times: 2 });
       const { reply } = await messages.deliver('node1', 'node2', 'echo', mark);
-      trial.expectEqual(reply, mark, 'the reply after two failed attempts');
+      context.expectEqual(reply, mark, 'the reply after two failed attempts');
     }
     await messages.requireTraffic('node1', 'node2');
   },

@@ -7,8 +7,8 @@ export const check = step({
   promise: "A node refuses a body that's too large, or isn't a JSON object",
   services: ['node2'],
   settings: brisk,
-  async run(trial) {
-    await expectObjectsOnly(trial, 'node2', ['/message', '/send']);
-    await expectTooLarge(trial, 'node2', '/message', { id: 'x', type: 'echo', from: 'node1', to: 'node2' });
+  async run(context) {
+    await expectObjectsOnly(context, 'node2', ['/message', '/send']);
+    await expectTooLarge(context, 'node2', '/message', { id: 'x', type: 'echo', from: 'node1', to: 'node2' });
   },
 });

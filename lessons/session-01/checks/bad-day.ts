@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
 import { oneOf } from '../../shared/dice.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
@@ -38,17 +38,17 @@ export const check: Check = {
   worthKeeping: 'It finds bugs that no other check looks for.',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    if (trial.isDeep) {
-      const model = new MessageModel(trial);
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    if (context.isDeep) {
+      const model = new MessageModel(context);
       for (let step = 1; step <= STEPS; step++) await model.step(`step ${step}`);
     }
     const sent: Sent[] = [];
     /** When each node last came back. A killed node has forgotten everything that happened before. */
     const backSince = new Map<string, number>();
-    const clients = startSenders(trial, sent);
-    const nemesis = new Nemesis(trial, NODES, {
+    const clients = startSenders(context, sent);
+    const nemesis = new Nemesis(context, NODES, {
       onRestart: async (node) => backSince.set(node, performance.now()),
     });
     await nemesis.rage(FAULTS, FAULT_EVERY_MS);
@@ -64,7 +64,7 @@ export const check: Check = {
       for (const { mark, at, succeeded } of sent.filter(({ to }) => to === node)) {
         const times = inbox.filter((each) => each === mark).length;
         const isKept = succeeded && at > (backSince.get(node) ?? 0);
-        trial.expect(times === 1 || (times === 0 && !isKept), () => ({
+        context.expect(times === 1 || (times === 0 && !isKept), () => ({
           expected: `${node} handles ${mark} ${isKept ? 'once: the sender got its reply' : 'at most once'}`,
           seen: `its inbox has it ${times} times`,
           damage:
@@ -76,41 +76,41 @@ export const check: Check = {
         }));
       }
     }
-    if (trial.virtual && trial.turnsOn('full memories', 12)) await fillMemory(trial, messages);
-    trial.fact(`${sent.length} messages went through ${FAULTS} faults, and none was handled twice`);
+    if (context.virtual && context.turnsOn('full memories', 12)) await fillMemory(context, messages);
+    context.fact(`${sent.length} messages went through ${FAULTS} faults, and none was handled twice`);
   },
 };
 
 /** A node that has to forget some messages still knows the last 10,000. */
-async function fillMemory(trial: Trial, messages: Messages): Promise<void> {
+async function fillMemory(context: CheckContext, messages: Messages): Promise<void> {
   await messages.flood('node1', 100);
-  const early = { id: trial.unique('early'), type: 'add', data: { n: 1 } };
+  const early = { id: context.unique('early'), type: 'add', data: { n: 1 } };
   const first = await messages.message('node1', early);
   await messages.flood('node1', 9_990);
   const what = 'the response to a copy that arrives 9,990 messages later';
-  trial.expectEqual((await messages.message('node1', early)).body, first.body, what);
+  context.expectEqual((await messages.message('node1', early)).body, first.body, what);
 }
 
 /**
  * Starts clients that tell random nodes to send messages to others. A node may be dead or paused, so it
  * doesn't have to respond.
  */
-function startSenders(trial: Trial, sent: Sent[]): RunningClients {
+function startSenders(context: CheckContext, sent: Sent[]): RunningClients {
   async function send(): Promise<boolean> {
-    const from = oneOf(trial, NODES);
+    const from = oneOf(context, NODES);
     const to = oneOf(
-      trial,
+      context,
       NODES.filter((node) => node !== from),
     );
-    const message: Sent = { mark: trial.unique('add'), to, at: performance.now(), succeeded: false };
+    const message: Sent = { mark: context.unique('add'), to, at: performance.now(), succeeded: false };
     sent.push(message);
     const body = { to, type: 'add', data: { n: 1, mark: message.mark }, deadlineMs: DEADLINE_MS };
-    const timeoutMs = timeoutOf(trial, 2 * DEADLINE_MS);
-    const { response } = await trial.node(from).try('POST', '/send', body, { timeoutMs });
-    if (response) trial.expectStatus(response, [200, 504], `POST /send from ${from} to ${to}`);
-    if (response?.status === 504) new Messages(trial).expectTimeout(response, DEADLINE_MS, to);
+    const timeoutMs = timeoutOf(context, 2 * DEADLINE_MS);
+    const { response } = await context.node(from).try('POST', '/send', body, { timeoutMs });
+    if (response) context.expectStatus(response, [200, 504], `POST /send from ${from} to ${to}`);
+    if (response?.status === 504) new Messages(context).expectTimeout(response, DEADLINE_MS, to);
     message.succeeded = response?.status === 200;
     return message.succeeded;
   }
-  return startClients(trial, CLIENTS, 'messages are handled', send, PAUSE_MS);
+  return startClients(context, CLIENTS, 'messages are handled', send, PAUSE_MS);
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectExplained } from '../../shared/bad-requests.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
@@ -28,27 +28,27 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#bad-input',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
     const before = (await messages.inbox('node2')).length;
-    await badRoutes.run(trial);
-    await badBodies.run(trial);
+    await badRoutes.run(context);
+    await badBodies.run(context);
     for (const [field, path, body] of WRONG_FIELDS)
-      await expectExplained(trial, 'node2', ['POST', path, body, 400, 'bad_request'], field);
-    await expectExplained(trial, 'node2', [
+      await expectExplained(context, 'node2', ['POST', path, body, 400, 'bad_request'], field);
+    await expectExplained(context, 'node2', [
       'POST',
       '/message',
       { ...envelope, to: 'node3' },
       400,
       'wrong_node',
     ]);
-    const typed = await trial.node('node2').call('POST', '/message', undefined, {
-      raw: JSON.stringify({ ...envelope, id: trial.unique('form') }),
+    const typed = await context.node('node2').call('POST', '/message', undefined, {
+      raw: JSON.stringify({ ...envelope, id: context.unique('form') }),
       headers: { 'content-type': 'application/x-www-form-urlencoded' },
     });
-    trial.expectStatus(typed, 200, 'POST /message with JSON that claims to be a form, as curl -d sends it');
+    context.expectStatus(typed, 200, 'POST /message with JSON that claims to be a form, as curl -d sends it');
     const after = (await messages.inbox('node2')).length;
-    trial.expectEqual(after, before + 1, 'the number of messages in the inbox');
-    trial.fact('node2 refused bad paths, bodies, and fields, and kept running');
+    context.expectEqual(after, before + 1, 'the number of messages in the inbox');
+    context.fact('node2 refused bad paths, bodies, and fields, and kept running');
   },
 };

@@ -7,5 +7,5 @@ export const check = step({
   promise: 'A node refuses unknown paths and methods',
   services: ['node2'],
   settings: brisk,
-  run: (trial) => expectRoutes(trial, 'node2', '/inbox'),
+  run: (context) => expectRoutes(context, 'node2', '/inbox'),
 });

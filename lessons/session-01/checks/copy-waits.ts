@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { postAndHangUp } from '../../shared/hang-up.ts';
 import { Messages } from '../messages.ts';
@@ -17,37 +17,40 @@ export const check: Check = {
   live: 'a real sender hangs up',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const mark = trial.unique('in-progress');
-    const envelope = { id: trial.unique('slow'), type: 'slow', data: { ms: SLOW_MS, mark } };
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const mark = context.unique('in-progress');
+    const envelope = { id: context.unique('slow'), type: 'slow', data: { ms: SLOW_MS, mark } };
     const first = messages.message('node2', envelope);
     const begun = async () => (await messages.inbox('node2')).some((entry) => entry.id === envelope.id);
     // Some solutions add a message to the inbox only after handling it, so don't wait for that too long.
-    await Promise.race([trial.eventually('node2 is handling the message', begun), trial.elapse(SLOW_MS / 4)]);
+    await Promise.race([
+      context.eventually('node2 is handling the message', begun),
+      context.elapse(SLOW_MS / 4),
+    ]);
     const [original, copy] = await Promise.all([first, messages.message('node2', envelope)]);
-    trial.expectStatus(original, 200, 'the slow message');
-    trial.expectStatus(copy, 200, 'its copy, sent while the first was being handled');
-    trial.expectEqual(copy.body, original.body, 'the response to the copy');
+    context.expectStatus(original, 200, 'the slow message');
+    context.expectStatus(copy, 200, 'its copy, sent while the first was being handled');
+    context.expectEqual(copy.body, original.body, 'the response to the copy');
     await messages.expectHandled('node2', mark, 1, 'a copy arrived while the first was being handled');
-    await expectWorkGoesOn(trial, messages);
-    trial.fact(`the copy waited ${Math.round(copy.ms)} ms for the first one's reply`);
+    await expectWorkGoesOn(context, messages);
+    context.fact(`the copy waited ${Math.round(copy.ms)} ms for the first one's reply`);
   },
 };
 
 /** Some frameworks cancel a handler when its client hangs up. */
-async function expectWorkGoesOn(trial: Trial, messages: Messages): Promise<void> {
-  const id = trial.unique('hung-up');
-  const ms = trial.patience(SLOW_MS);
+async function expectWorkGoesOn(context: CheckContext, messages: Messages): Promise<void> {
+  const id = context.unique('hung-up');
+  const ms = context.patience(SLOW_MS);
   const envelope = { id, type: 'slow', from: 'node1', data: { ms } };
-  await postAndHangUp(trial, 'node2', '/message', { to: 'node2', ...envelope });
+  await postAndHangUp(context, 'node2', '/message', { to: 'node2', ...envelope });
   const hints = [
     'The first sender hung up while its message was being handled. What became of that work?',
     'Look at receive: the work must not end with the request that started it. In Python, await the task through asyncio.shield.',
   ] as const;
   const count = async () => (await messages.inbox('node2')).filter((entry) => entry.id === id).length;
   // If the copy came first, it could hide that the work was canceled, by starting it again.
-  await trial.eventually(
+  await context.eventually(
     `node2 handles ${id}, although its sender has hung up`,
     async () => (await count()) > 0,
     {
@@ -56,17 +59,17 @@ async function expectWorkGoesOn(trial: Trial, messages: Messages): Promise<void>
       hints,
     },
   );
-  const { response } = await trial
+  const { response } = await context
     .node('node2')
     .try('POST', '/message', { to: 'node2', ...envelope }, { timeoutMs: 10 * ms });
-  trial.expect(response?.status === 200 && response.body?.reply?.ms === ms, {
+  context.expect(response?.status === 200 && response.body?.reply?.ms === ms, {
     expected: `a copy of ${id} gets the reply, although the first sender has hung up`,
     seen: response ? `${response.status} ${brief(response.body)}` : 'it got no response',
     damage: `a sender gives up on one attempt, and then ${id} never gets a reply`,
     hints,
   });
   const times = await count();
-  trial.expect(times === 1, {
+  context.expect(times === 1, {
     expected: `node2 handles ${id} once: the first sender hung up, and then a copy arrived`,
     seen: `its inbox has it ${times} times`,
     damage: `a message is sent once, and node2 handles it ${times} times`,

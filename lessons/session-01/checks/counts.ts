@@ -5,13 +5,13 @@ export const check = step({
   id: 'counts',
   promise: 'A node adds to its counter',
   services: ['node1'],
-  async run(trial) {
+  async run(context) {
     let counter = 0;
     for (const n of [2, 3, -0.5]) {
       counter += n;
-      await new Messages(trial).expectReply(
+      await new Messages(context).expectReply(
         'node1',
-        { id: trial.unique('add'), type: 'add', data: { n } },
+        { id: context.unique('add'), type: 'add', data: { n } },
         { counter },
       );
     }

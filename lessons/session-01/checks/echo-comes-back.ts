@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { parseJson } from '../../shared/parse-json.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
@@ -14,49 +14,53 @@ export const check: Check = {
   live: 'messages go over real sockets',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
     for (const from of NODES) {
       for (const to of NODES.filter((other) => other !== from)) {
-        const data = { mark: trial.unique('echo'), text: 'grüß dich, 世界', list: [1, null, { deep: true }] };
+        const data = {
+          mark: context.unique('echo'),
+          text: 'grüß dich, 世界',
+          list: [1, null, { deep: true }],
+        };
         const { id, reply, attempts } = await messages.deliver(from, to, 'echo', data);
-        trial.expectEqual(reply, data, `the reply that ${from} got from ${to}`);
-        trial.expect(typeof id === 'string' && id !== '' && Number.isInteger(attempts) && attempts >= 1, {
+        context.expectEqual(reply, data, `the reply that ${from} got from ${to}`);
+        context.expect(typeof id === 'string' && id !== '' && Number.isInteger(attempts) && attempts >= 1, {
           expected: 'POST /send returns {"id","reply","attempts"}',
           seen: JSON.stringify({ id, reply, attempts }),
         });
         const entry = (await messages.inbox(to)).find((each) => each.id === id);
-        trial.expect(entry !== undefined, {
+        context.expect(entry !== undefined, {
           expected: `the inbox of ${to} has the message ${id} that ${from} sent`,
           seen: "it doesn't",
           about: { nodes: [from, to], values: [id] },
         });
         const { receivedAt, type, from: sender, data: content } = entry!;
         const received = { type, from: sender, data: content };
-        trial.expectEqual(received, { type: 'echo', from, data }, `the entry in ${to}'s inbox`);
-        trial.expect(typeof receivedAt === 'number', {
+        context.expectEqual(received, { type: 'echo', from, data }, `the entry in ${to}'s inbox`);
+        context.expect(typeof receivedAt === 'number', {
           expected: '"receivedAt" is a number of milliseconds',
           seen: JSON.stringify(receivedAt),
         });
       }
     }
     await messages.requireTraffic('node1', 'node2');
-    await expectEnvelope(trial);
+    await expectEnvelope(context);
     for (const data of [0, false, '']) {
       const { reply } = await messages.deliver('node1', 'node2', 'echo', data);
-      trial.expectEqual(reply, data, `the reply to an echo of ${JSON.stringify(data)}`);
+      context.expectEqual(reply, data, `the reply to an echo of ${JSON.stringify(data)}`);
     }
     const unknown = await messages.send('node1', 'node9', 'echo', 1, 2_000);
-    trial.expectStatus(unknown, 404, "POST /send to a peer that doesn't exist");
-    trial.expectEqual(unknown.body.error, 'unknown_peer', 'the error');
-    trial.fact('each of the three nodes reached the other two and got its own words back');
+    context.expectStatus(unknown, 404, "POST /send to a peer that doesn't exist");
+    context.expectEqual(unknown.body.error, 'unknown_peer', 'the error');
+    context.fact('each of the three nodes reached the other two and got its own words back');
   },
 };
 
-async function expectEnvelope(trial: Trial): Promise<void> {
-  const [first] = await trial.wire.messages({ from: 'node1', to: 'node2', path: '/message' });
+async function expectEnvelope(context: CheckContext): Promise<void> {
+  const [first] = await context.wire.messages({ from: 'node1', to: 'node2', path: '/message' });
   const { id, type, from, to, data } = parseJson(first?.body) ?? {};
-  trial.expect(
+  context.expect(
     typeof id === 'string' && type === 'echo' && from === 'node1' && to === 'node2' && data !== undefined,
     {
       expected: 'node1 posts {"id","type","from","to","data"} to /message at node2',

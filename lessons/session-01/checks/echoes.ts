@@ -5,8 +5,12 @@ export const check = step({
   id: 'echoes',
   promise: 'A node responds to an echo with its data',
   services: ['node1'],
-  async run(trial) {
+  async run(context) {
     for (const data of ['hi', { text: 'grüß dich' }, 0, null])
-      await new Messages(trial).expectReply('node1', { id: trial.unique('echo'), type: 'echo', data }, data);
+      await new Messages(context).expectReply(
+        'node1',
+        { id: context.unique('echo'), type: 'echo', data },
+        data,
+      );
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -14,44 +14,46 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const id = trial.unique('failed');
-    const mark = trial.unique('mark');
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const id = context.unique('failed');
+    const mark = context.unique('mark');
     const unknown = { id, type: 'no-such-type', data: { mark } };
     const refusals = await Promise.all(
       Array.from({ length: COPIES }, () => messages.message('node2', unknown)),
     );
     for (const refused of refusals) {
-      trial.expectStatus(refused, 400, `one of ${COPIES} copies of a message of an unknown type`);
-      trial.expectEqual(refused.body?.error, 'unknown_type', 'the error');
+      context.expectStatus(refused, 400, `one of ${COPIES} copies of a message of an unknown type`);
+      context.expectEqual(refused.body?.error, 'unknown_type', 'the error');
     }
     await messages.expectHandled('node2', mark, 0, 'its type is unknown');
     const fixed = await messages.message('node2', { id, type: 'echo', data: { mark } });
-    trial.expectStatus(fixed, 200, 'the same id again, now with a type that exists');
-    trial.expectEqual(fixed.body?.reply, { mark }, 'the reply');
-    await expectPassedOn(trial, 'no-such-type', mark, 400, 'unknown_type');
+    context.expectStatus(fixed, 200, 'the same id again, now with a type that exists');
+    context.expectEqual(fixed.body?.reply, { mark }, 'the reply');
+    await expectPassedOn(context, 'no-such-type', mark, 400, 'unknown_type');
     // Many HTTP libraries treat this status as a reason to try again.
-    const limited = trial.unique('limited');
-    trial.wire.respondAs('node2', () => ({ status: 429, body: {} }));
-    await trial.wire.trap({ from: 'node1', to: 'node2', contains: limited, action: 'puppet', times: 0 });
-    await expectPassedOn(trial, 'echo', limited, 429, 'refused');
-    trial.fact('an id that had failed was handled the second time, and the sender was told about a refusal');
+    const limited = context.unique('limited');
+    context.wire.respondAs('node2', () => ({ status: 429, body: {} }));
+    await context.wire.trap({ from: 'node1', to: 'node2', contains: limited, action: 'puppet', times: 0 });
+    await expectPassedOn(context, 'echo', limited, 429, 'refused');
+    context.fact(
+      'an id that had failed was handled the second time, and the sender was told about a refusal',
+    );
   },
 };
 
 /** node2 refuses this message, and node1 has to tell its client. */
 async function expectPassedOn(
-  trial: Trial,
+  context: CheckContext,
   type: string,
   mark: string,
   status: number,
   error: string,
 ): Promise<void> {
-  const messages = new Messages(trial);
+  const messages = new Messages(context);
   const response = await messages.send('node1', 'node2', type, { mark });
   await messages.requireTraffic('node1', 'node2');
-  trial.expect(response.status === status && response.body?.error === error, {
+  context.expect(response.status === status && response.body?.error === error, {
     expected: `node2 refuses a message with a ${status}, so POST /send at node1 gets a ${status} ${error}`,
     seen: `${response.status} ${JSON.stringify(response.body)}`,
     about: { values: [mark] },

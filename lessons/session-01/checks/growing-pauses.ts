@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -26,30 +26,30 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#retry-with-backoff',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const deadlineMs = Math.min(trial.patience(DEADLINE_MS), MAX_DEADLINE_MS);
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const deadlineMs = Math.min(context.patience(DEADLINE_MS), MAX_DEADLINE_MS);
     // A connection that's reset fails the attempt at once, so the time between two attempts is the pause alone.
-    await trial.wire.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });
-    await trial.wire.trap({ from: 'node3', to: 'node2', path: '/message', action: 'reset', times: 0 });
-    await expectOutOfStep(trial, messages, deadlineMs);
-    const marks = Array.from({ length: SENDS }, () => trial.unique('pause'));
+    await context.wire.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });
+    await context.wire.trap({ from: 'node3', to: 'node2', path: '/message', action: 'reset', times: 0 });
+    await expectOutOfStep(context, messages, deadlineMs);
+    const marks = Array.from({ length: SENDS }, () => context.unique('pause'));
     await Promise.all(marks.map((mark) => messages.send('node1', 'node2', 'echo', { mark }, deadlineMs)));
     await messages.requireTraffic('node1', 'node2');
     const pauses = await Promise.all(marks.map((mark) => pausesOf(messages, 'node1', mark)));
     // Levels that only a few sends reached prove little: a single late timestamp could decide the verdict.
     const lengths = pauses.map((each) => each.length).sort((a, b) => a - b);
     const levels = Math.min(8, lengths[SENDS / 2]!);
-    trial.expect(levels >= 3, {
+    context.expect(levels >= 3, {
       expected: `in ${deadlineMs} ms, a send makes several attempts, with pauses that start at ${BASE_MS} ms`,
       seen: `half of the ${SENDS} sends made no more than ${levels + 1} attempts`,
       evidence: pauses.map(row),
     });
-    for (let level = 0; level < levels; level++) judgeGrowth(trial, pauses, level);
-    judgeMaximum(trial, pauses);
-    judgeShortest(trial, pauses);
-    judgeJitter(trial, pauses);
-    trial.fact(
+    for (let level = 0; level < levels; level++) judgeGrowth(context, pauses, level);
+    judgeMaximum(context, pauses);
+    judgeShortest(context, pauses);
+    judgeJitter(context, pauses);
+    context.fact(
       `two senders, two sets of pauses: ${list(pauses[0]!.slice(0, 6))} and ${list(pauses[1]!.slice(0, 6))} ms`,
     );
   },
@@ -59,10 +59,10 @@ export const check: Check = {
  * Two nodes send a message to the same peer. If their random numbers are the same, so are all their pauses.
  * That can't be seen within a single node.
  */
-async function expectOutOfStep(trial: Trial, messages: Messages, deadlineMs: number): Promise<void> {
+async function expectOutOfStep(context: CheckContext, messages: Messages, deadlineMs: number): Promise<void> {
   const pauses = await Promise.all(
     ['node1', 'node3'].map(async (from) => {
-      const mark = trial.unique('in-step');
+      const mark = context.unique('in-step');
       await messages.send(from, 'node2', 'echo', { mark }, deadlineMs);
       return pausesOf(messages, from, mark);
     }),
@@ -70,7 +70,7 @@ async function expectOutOfStep(trial: Trial, messages: Messages, deadlineMs: num
   const [one, other] = pauses as [number[], number[]];
   const count = Math.min(one.length, other.length);
   const areEqual = one.slice(0, count).every((pause, index) => Math.abs(pause - other[index]!) < GRAIN_MS);
-  trial.expect(count < ENOUGH_PAUSES || !areEqual, {
+  context.expect(count < ENOUGH_PAUSES || !areEqual, {
     expected: 'two nodes that send to the same peer pause for different times, so that they get out of step',
     seen: `node1 and node3 both paused for ${list(one.slice(0, count))} ms`,
     damage: 'node1 and node3 retry in lockstep, so they hit a struggling peer at the same moments',
@@ -90,10 +90,10 @@ async function pausesOf(messages: Messages, from: string, mark: string): Promise
  * Delays can only make gaps longer. So if even the longest gap of eight sends is too short, the pauses don't
  * grow.
  */
-function judgeGrowth(trial: Trial, pauses: number[][], level: number): void {
+function judgeGrowth(context: CheckContext, pauses: number[][], level: number): void {
   const gaps = pauses.map((each) => each[level]).filter((gap) => gap !== undefined);
   const least = ceilingOf(level) / 2;
-  trial.expect(Math.max(...gaps) >= least - GRAIN_MS, () => ({
+  context.expect(Math.max(...gaps) >= least - GRAIN_MS, () => ({
     expected: `after ${level + 1} failed attempts, the pause is at least ${least} ms`,
     seen: `the longest of ${gaps.length} pauses was ${Math.round(Math.max(...gaps))} ms`,
     damage: `after ${level + 1} failures in a row, senders still hammer their peer every ${Math.round(Math.max(...gaps))} ms`,
@@ -102,11 +102,11 @@ function judgeGrowth(trial: Trial, pauses: number[][], level: number): void {
 }
 
 /** Without a limit, pauses at this level are more than twice the maximum. No machine is that late half of the time. */
-function judgeMaximum(trial: Trial, pauses: number[][]): void {
+function judgeMaximum(context: CheckContext, pauses: number[][]): void {
   const late = pauses.flatMap((gaps) => gaps.slice(FAR_LEVEL)).sort((a, b) => a - b);
   if (late.length < SENDS / 2) return;
   const middle = late[Math.floor(late.length / 2)]!;
-  trial.expect(middle <= Math.max(2 * MAX_MS, trial.patience(MAX_MS)), () => ({
+  context.expect(middle <= Math.max(2 * MAX_MS, context.patience(MAX_MS)), () => ({
     expected: `the pauses stop growing at ${MAX_MS} ms (BACKOFF_MAX_MS)`,
     seen: `after ${FAR_LEVEL + 1} or more failed attempts, half of the pauses were longer than ${Math.round(middle)} ms`,
     damage: `senders pause for ${Math.round(middle)} ms and more, so they're slow to notice that a peer is back`,
@@ -118,10 +118,10 @@ function judgeMaximum(trial: Trial, pauses: number[][]): void {
  * The wire takes an attempt's timestamp before it resets the connection, and the pause starts after that. So no gap is
  * shorter than its pause, however busy the machine is. Only a clock that's set back can make one look shorter.
  */
-function judgeShortest(trial: Trial, pauses: number[][]): void {
+function judgeShortest(context: CheckContext, pauses: number[][]): void {
   const all = pauses.flatMap((gaps) => gaps.map((gap, level) => ({ gap, least: ceilingOf(level) / 2 })));
   const short = all.filter(({ gap, least }) => gap < least - GRAIN_MS);
-  trial.expect(short.length <= all.length / 8, () => ({
+  context.expect(short.length <= all.length / 8, () => ({
     expected:
       'each pause is a random value between half of its ceiling and all of it, so it is never shorter than half',
     seen: `${short.length} of ${all.length} were, for example ${Math.round(short[0]!.gap)} ms instead of at least ${short[0]!.least} ms`,
@@ -133,13 +133,13 @@ function judgeShortest(trial: Trial, pauses: number[][]): void {
  * Random pauses are spread over their whole range. Without randomness, all pauses at the maximum are the same, and only
  * delays spread them. The lowest and the highest tenth are left out, so that a few late ones can't hide that.
  */
-function judgeJitter(trial: Trial, pauses: number[][]): void {
+function judgeJitter(context: CheckContext, pauses: number[][]): void {
   const longest = pauses.flatMap((gaps) => gaps.filter((_, level) => ceilingOf(level) === MAX_MS));
   longest.sort((a, b) => a - b);
   if (longest.length < 5 * SENDS) return;
   const tenth = Math.floor(longest.length / 10);
   const spread = longest.at(-1 - tenth)! - longest[tenth]!;
-  trial.expect(spread >= MAX_MS / 4, () => ({
+  context.expect(spread >= MAX_MS / 4, () => ({
     expected: `the ${longest.length} longest pauses of ${SENDS} senders are spread over about ${MAX_MS / 2} ms`,
     seen: `most of them are within ${spread.toFixed(1)} ms of each other`,
     damage: `${SENDS} senders retry in lockstep, so they all hit a struggling peer at once`,

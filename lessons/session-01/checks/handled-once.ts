@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -16,36 +16,36 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
     for (const [type, data] of [
       ['add', { n: 1 }],
       ['slow', { ms: 50 }],
       // A reply that's easily mistaken for no reply.
       ['echo', 0],
     ] as const) {
-      const id = trial.unique('copied');
+      const id = context.unique('copied');
       const envelope = { id, type, data };
       const responses = await Promise.all(
         Array.from({ length: COPIES }, () => messages.message('node2', envelope)),
       );
-      for (const response of responses) trial.expectStatus(response, 200, `a copy of the message ${id}`);
+      for (const response of responses) context.expectStatus(response, 200, `a copy of the message ${id}`);
       await messages.expectHandled('node2', id, 1, `${COPIES} copies arrived at the same time`);
       // What the node remembers must not change along with its counter.
-      await messages.message('node2', { id: trial.unique('other'), type: 'add', data: { n: 1 } });
+      await messages.message('node2', { id: context.unique('other'), type: 'add', data: { n: 1 } });
       const late = await messages.message('node2', envelope);
       for (const { body } of [...responses, late]) {
-        trial.expectEqual(body, responses[0]!.body, 'the response to a copy, compared with the first one,');
+        context.expectEqual(body, responses[0]!.body, 'the response to a copy, compared with the first one,');
       }
-      trial.expectEqual(
+      context.expectEqual(
         { id: late.body?.id, from: late.body?.from },
         { id, from: 'node2' },
         'id and from in the response',
       );
       await messages.expectHandled('node2', id, 1, 'another copy arrived later');
     }
-    await trial.wire.trap({ from: 'node1', to: 'node3', path: '/message', action: 'duplicate', times: 0 });
-    const mark = trial.unique('doubled');
+    await context.wire.trap({ from: 'node1', to: 'node3', path: '/message', action: 'duplicate', times: 0 });
+    const mark = context.unique('doubled');
     for (let n = 0; n < ADDS; n++) await messages.deliver('node1', 'node3', 'add', { n: 1, mark });
     await messages.requireTraffic('node1', 'node3');
     await messages.expectHandled(
@@ -54,7 +54,7 @@ export const check: Check = {
       ADDS,
       `${ADDS} messages were sent, and the network delivered each of them twice`,
     );
-    trial.fact(
+    context.fact(
       `${COPIES} simultaneous copies were handled once; ${ADDS} adds, each delivered twice, counted ${ADDS}`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -21,18 +21,22 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#timeouts',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
     // These attempts fail at once, so node2 spends the time in its pauses.
-    await trial.wire.trap({ from: 'node2', to: 'node3', path: '/message', action: 'reset', times: 0 });
-    const busyMs = trial.patience(BUSY_MS);
-    const slow = messages.message('node2', { id: trial.unique('slow'), type: 'slow', data: { ms: busyMs } });
+    await context.wire.trap({ from: 'node2', to: 'node3', path: '/message', action: 'reset', times: 0 });
+    const busyMs = context.patience(BUSY_MS);
+    const slow = messages.message('node2', {
+      id: context.unique('slow'),
+      type: 'slow',
+      data: { ms: busyMs },
+    });
     const inVain = Array.from({ length: IN_VAIN }, () =>
-      messages.send('node2', 'node3', 'echo', { mark: trial.unique('in-vain') }, busyMs),
+      messages.send('node2', 'node3', 'echo', { mark: context.unique('in-vain') }, busyMs),
     );
     const firstToEnd = Promise.race([
       slow.then((response) => {
-        trial.expectStatus(response, 200, 'the slow message');
+        context.expectStatus(response, 200, 'the slow message');
         return 'that message';
       }),
       Promise.race(inVain).then((response) => {
@@ -41,25 +45,25 @@ export const check: Check = {
       }),
     ]);
     const began = performance.now();
-    const ended = await Promise.race([firstToEnd, echo(trial, messages)]);
-    trial.expect(ended === undefined, {
+    const ended = await Promise.race([firstToEnd, echo(context, messages)]);
+    context.expect(ended === undefined, {
       expected: `node2 responds to ${SENDS} echoes while one message keeps it busy for ${busyMs} ms and ${IN_VAIN} of its own sends wait for a peer`,
       seen: `the echoes were still waiting when ${ended} ended`,
       damage: 'one slow message keeps all other clients of node2 waiting',
     });
     const tookMs = Math.round(performance.now() - began);
     await messages.requireTraffic('node2', 'node3');
-    trial.fact(
+    context.fact(
       `node2 responded to ${SENDS} echoes and ${SENDS} /health requests in ${tookMs} ms, during a message that takes ${busyMs} ms`,
     );
   },
 };
 
 /** Lets node2 receive and send a few quick messages, one after another. */
-async function echo(trial: Trial, messages: Messages): Promise<undefined> {
+async function echo(context: CheckContext, messages: Messages): Promise<undefined> {
   for (let n = 0; n < SENDS; n++) {
     await messages.deliver('node1', 'node2', 'echo', { n });
-    trial.expectStatus(await trial.node('node2').call('GET', '/health'), 200, 'GET /health at node2');
+    context.expectStatus(await context.node('node2').call('GET', '/health'), 200, 'GET /health at node2');
     if (n % 3 === 0) await messages.deliver('node2', 'node1', 'echo', { n });
   }
 }

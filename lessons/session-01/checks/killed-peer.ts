@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -13,21 +13,21 @@ export const check: Check = {
   live: 'a real process is killed and comes back',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const mark = trial.unique('killed');
-    await trial.faults.kill('node3');
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const mark = context.unique('killed');
+    await context.faults.kill('node3');
     const sending = messages.deliver('node1', 'node3', 'echo', { mark });
     const hasRetried = async () => (await messages.attemptsOnTheWire('node1', 'node3', mark)).length >= 2;
-    const again = trial.eventually('node1 sends to the dead node3 a second time', hasRetried, {
+    const again = context.eventually('node1 sends to the dead node3 a second time', hasRetried, {
       withinMs: 3_000,
       about: { nodes: ['node1', 'node3'] },
     });
     await Promise.race([again, sending]);
     await again;
-    await trial.faults.restart('node3');
+    await context.faults.restart('node3');
     const { attempts } = await sending;
     await messages.expectHandled('node3', mark, 1, 'it was dead during the first attempts');
-    trial.fact(`attempt ${attempts} reached node3, which had been dead during the first ones`);
+    context.fact(`attempt ${attempts} reached node3, which had been dead during the first ones`);
   },
 };

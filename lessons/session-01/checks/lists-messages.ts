@@ -5,10 +5,10 @@ export const check = step({
   id: 'lists-messages',
   promise: 'A node lists the messages that it has handled',
   services: ['node1'],
-  async run(trial) {
-    const messages = new Messages(trial);
+  async run(context) {
+    const messages = new Messages(context);
     const sent = ['one', 'two'].map((data) => ({
-      id: trial.unique('echo'),
+      id: context.unique('echo'),
       type: 'echo',
       from: 'node2',
       data,
@@ -20,6 +20,6 @@ export const check = step({
       from: entry?.from,
       data: entry?.data,
     }));
-    trial.expectEqual(listed, sent, "node1's inbox");
+    context.expectEqual(listed, sent, "node1's inbox");
   },
 });

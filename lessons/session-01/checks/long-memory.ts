@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -18,16 +18,20 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#a-finite-memory',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const mark = trial.unique('early');
-    const early = { id: trial.unique('early'), type: 'add', data: { n: 1, mark } };
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const mark = context.unique('early');
+    const early = { id: context.unique('early'), type: 'add', data: { n: 1, mark } };
     const first = await messages.message('node3', early);
-    trial.expectStatus(first, 200, 'the first message');
+    context.expectStatus(first, 200, 'the first message');
     await messages.flood('node3', OTHERS);
     const copy = await messages.message('node3', early);
-    trial.expectEqual(copy.body, first.body, `the response to a copy that arrives ${OTHERS} messages later`);
+    context.expectEqual(
+      copy.body,
+      first.body,
+      `the response to a copy that arrives ${OTHERS} messages later`,
+    );
     await messages.expectHandled('node3', mark, 1, `a copy arrived ${OTHERS} messages later`);
-    trial.fact(`a copy was recognized ${OTHERS} messages later`);
+    context.fact(`a copy was recognized ${OTHERS} messages later`);
   },
 };

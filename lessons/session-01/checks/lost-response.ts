@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { parseJson } from '../../shared/parse-json.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
@@ -13,10 +13,10 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const mark = trial.unique('lost-response');
-    const trap = await trial.wire.trap({
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const mark = context.unique('lost-response');
+    const trap = await context.wire.trap({
       from: 'node1',
       to: 'node2',
       contains: mark,
@@ -33,11 +33,11 @@ export const check: Check = {
       `${lost.length} of the responses were lost on the way back`,
     );
     const first = parseJson(lost[0]?.response);
-    trial.expectEqual(
+    context.expectEqual(
       reply,
       first?.reply,
       'the reply to the last copy, compared with the lost reply to the first,',
     );
-    trial.fact(`${lost.length} responses were lost; attempt ${attempts} got the reply to the first one`);
+    context.fact(`${lost.length} responses were lost; attempt ${attempts} got the reply to the first one`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { CROWD } from '../message-model.ts';
 import { Messages } from '../messages.ts';
@@ -19,9 +19,9 @@ export const check = step({
   ],
   services: NODES,
   settings: { ...brisk, ATTEMPT_TIMEOUT_MS: String(NEVER_MS) },
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const held = await trial.wire.trap({
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const held = await context.wire.trap({
       from: 'node1',
       to: 'node2',
       path: '/message',
@@ -37,7 +37,7 @@ export const check = step({
     while (sends.length < CROWD) {
       for (let n = 0; n < BATCH; n++)
         sends.push(messages.deliver('node1', 'node2', 'echo', sends.length, NEVER_MS));
-      await trial.eventually(
+      await context.eventually(
         `node1 sends ${sends.length} messages without waiting for a reply`,
         haveAllLeft,
         {

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -17,31 +17,31 @@ export const check: Check = {
   settings: brisk,
   worthKeeping:
     'lost requests and lost responses have checks of their own. This one shows both halves working together.',
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
     const before = await messages.counter('node2');
-    await trial.faults.loss(LOSS, 'node1', 'node2');
-    const marks = Array.from({ length: ADDS }, () => trial.unique('lossy'));
+    await context.faults.loss(LOSS, 'node1', 'node2');
+    const marks = Array.from({ length: ADDS }, () => context.unique('lossy'));
     const responses = await Promise.all(
-      marks.map((mark) => messages.send('node1', 'node2', 'add', { n: 1, mark }, trial.patience(20_000))),
+      marks.map((mark) => messages.send('node1', 'node2', 'add', { n: 1, mark }, context.patience(20_000))),
     );
-    await trial.faults.heal();
+    await context.faults.heal();
     await messages.requireTraffic('node1', 'node2');
     for (const [index, response] of responses.entries()) {
       if (response.status === 200)
         await messages.expectHandled('node2', marks[index]!, 1, 'the client was told that it succeeded');
-      else trial.expectStatus(response, 504, "a send over a bad link that didn't succeed");
+      else context.expectStatus(response, 504, "a send over a bad link that didn't succeed");
     }
     const unknown = responses.filter((response) => response.status !== 200).length;
-    if (unknown === ADDS) trial.inconclusive('Not a single message got through.', 'Run it again.');
+    if (unknown === ADDS) context.inconclusive('Not a single message got through.', 'Run it again.');
     const grown = (await messages.counter('node2')) - before;
-    trial.expect(grown >= ADDS - unknown && grown <= ADDS, {
+    context.expect(grown >= ADDS - unknown && grown <= ADDS, {
       expected: `node2's counter grows by ${ADDS}${unknown > 0 ? `, less up to ${unknown} of unknown outcome` : ''}`,
       seen: `it grew by ${grown}`,
       damage: `clients add 1 to a counter ${ADDS} times, and it grows by ${grown}`,
     });
     const attempts = responses.reduce((sum, response) => sum + (response.body?.attempts ?? 0), 0);
-    trial.fact(
+    context.fact(
       `${ADDS} messages took ${attempts} attempts on a link that loses 30%, and each one counted once`,
     );
   },

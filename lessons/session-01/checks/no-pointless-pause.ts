@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -21,26 +21,28 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#deadlines',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    await trial.faults.restart('node1', { settings: LONG_PAUSES });
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    await context.faults.restart('node1', { settings: LONG_PAUSES });
     // Some HTTP clients are slow to send their first request.
     await messages.deliver('node1', 'node2', 'echo', 0);
     // A connection that's reset fails the attempt at once, so only a pause can take time.
-    await trial.wire.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });
-    const deadlineMs = trial.patience(DEADLINE_MS);
+    await context.wire.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });
+    const deadlineMs = context.patience(DEADLINE_MS);
     const times: number[] = [];
     do {
       const response = await messages.send('node1', 'node2', 'echo', 1, deadlineMs);
       if (response.status === 200) await messages.requireTraffic('node1', 'node2');
-      trial.expectStatus(response, 504, 'POST /send to a peer that resets the connection');
+      context.expectStatus(response, 504, 'POST /send to a peer that resets the connection');
       times.push(Math.round(response.ms));
     } while (times.at(-1)! >= deadlineMs / 2 && times.length < TRIES);
     const last = times.at(-1)!;
-    trial.expect(last < deadlineMs / 2, {
+    context.expect(last < deadlineMs / 2, {
       expected: `the attempt fails at once, and the next pause would take at least 30 s, so the 504 comes long before the deadline of ${deadlineMs} ms`,
       seen: `${TRIES} times in a row, it came late: after ${times.join(', ')} ms`,
     });
-    trial.fact(`with ${deadlineMs} ms to go and no time for another attempt, the 504 came after ${last} ms`);
+    context.fact(
+      `with ${deadlineMs} ms to go and no time for another attempt, the 504 came after ${last} ms`,
+    );
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -14,12 +14,12 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#one-id-for-all-attempts',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
     const sends = await Promise.all(
       ['node2', 'node3'].map(async (to) => {
-        const mark = trial.unique('one-id');
-        const trap = await trial.wire.trap({
+        const mark = context.unique('one-id');
+        const trap = await context.wire.trap({
           from: 'node1',
           to,
           contains: mark,
@@ -29,13 +29,13 @@ export const check: Check = {
         const { id, attempts } = await messages.deliver('node1', to, 'add', { n: 1, mark });
         const onTheWire = (await messages.attemptsOnTheWire('node1', to, mark)).map((attempt) => attempt.id);
         if ((await trap.caught()).length < LOST) await messages.requireTraffic('node1', to);
-        trial.expect(new Set(onTheWire).size === 1 && onTheWire[0] === id, {
+        context.expect(new Set(onTheWire).size === 1 && onTheWire[0] === id, {
           expected: `all attempts of one send have the id that the client gets (${id})`,
           seen: `${onTheWire.length} attempts had ${new Set(onTheWire).size} different ids`,
           about: { values: onTheWire },
           evidence: onTheWire.map((each, index) => `attempt ${index + 1}: id ${each}`),
         });
-        trial.expect(attempts > LOST, {
+        context.expect(attempts > LOST, {
           expected: `with ${LOST} requests lost, "attempts" is at least ${LOST + 1}`,
           seen: String(attempts),
         });
@@ -44,10 +44,10 @@ export const check: Check = {
     );
     const sendSame = async () => (await messages.deliver('node1', 'node2', 'echo', 'the same')).id;
     sends.push(await sendSame(), await sendSame());
-    await trial.faults.restart('node1');
+    await context.faults.restart('node1');
     sends.push(await sendSame());
     const repeated = sends.find((id, n) => sends.indexOf(id) < n);
-    trial.expect(repeated === undefined, {
+    context.expect(repeated === undefined, {
       expected: 'each send has a new id, even with the same content, or after a restart',
       seen: `node1 used ${repeated} twice`,
       damage: 'node1 gives two messages the same id, so the second one is taken for a copy',
@@ -58,6 +58,6 @@ export const check: Check = {
         'Give each send a random id. A counter starts over after a restart, and two messages can have the same content.',
       ],
     });
-    trial.fact(`with ${LOST} requests lost per send, every attempt had the id of its send`);
+    context.fact(`with ${LOST} requests lost per send, every attempt had the id of its send`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
@@ -12,22 +12,22 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#retry-with-backoff',
   services: NODES,
   settings: brisk,
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const mark = trial.unique('paused');
-    await trial.faults.pause('node2');
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const mark = context.unique('paused');
+    await context.faults.pause('node2');
     const sending = messages.deliver('node1', 'node2', 'add', { n: 1, mark });
     const hasRetried = async () => (await messages.attemptsOnTheWire('node1', 'node2', mark)).length >= 2;
-    const again = trial.eventually('node1 sends to the paused node2 a second time', hasRetried, {
+    const again = context.eventually('node1 sends to the paused node2 a second time', hasRetried, {
       withinMs: 3_000,
       about: { nodes: ['node1', 'node2'] },
     });
     // If the send fails before the second attempt, report that: it says more than the missing attempt.
     await Promise.race([again, sending]);
     await again;
-    await trial.faults.resume('node2');
+    await context.faults.resume('node2');
     const { attempts } = await sending;
-    trial.expect(attempts >= 2, {
+    context.expect(attempts >= 2, {
       expected: '"attempts" counts every attempt',
       seen: `it says ${attempts}, but the wire saw at least 2`,
     });
@@ -37,6 +37,6 @@ export const check: Check = {
       1,
       'its copies waited in the connection and arrived all at once',
     );
-    trial.fact(`node2 was sent ${attempts} copies while it was paused, and counted the message once`);
+    context.fact(`node2 was sent ${attempts} copies while it was paused, and counted the message once`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, NodeResponse, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
 import { brisk, NODES } from '../settings.ts';
 
 export const check: Check = {
@@ -13,25 +13,25 @@ export const check: Check = {
   settings: brisk,
   worthKeeping:
     "/health is provided code; the check distinguishes a node that can't start from one that does something wrong.",
-  async run(trial: Trial) {
-    await trial.faults.isolate('node1');
+  async run(context: CheckContext) {
+    await context.faults.isolate('node1');
     const times: number[] = [];
     for (const name of NODES) {
-      const response = await quickestOf(3, () => trial.node(name).call('GET', '/health'));
-      trial.expectStatus(response, 200, `GET /health at ${name}`);
-      trial.expectEqual(response.body.id, name, `"id" in ${name}'s health`);
-      trial.expectEqual(response.body.status, 'ok', `"status" in ${name}'s health`);
-      trial.expect(typeof response.body.role === 'string', {
+      const response = await quickestOf(3, () => context.node(name).call('GET', '/health'));
+      context.expectStatus(response, 200, `GET /health at ${name}`);
+      context.expectEqual(response.body.id, name, `"id" in ${name}'s health`);
+      context.expectEqual(response.body.status, 'ok', `"status" in ${name}'s health`);
+      context.expect(typeof response.body.role === 'string', {
         expected: `${name}'s health includes its role`,
         seen: JSON.stringify(response.body),
       });
-      trial.expect(response.ms <= 50 + trial.slackMs, {
+      context.expect(response.ms <= 50 + context.slackMs, {
         expected: `${name} responds to /health within 50 ms`,
-        seen: `it took ${Math.round(response.ms)} ms, even allowing for ${Math.round(trial.slackMs)} ms of delay on this machine`,
+        seen: `it took ${Math.round(response.ms)} ms, even allowing for ${Math.round(context.slackMs)} ms of delay on this machine`,
       });
       times.push(response.ms);
     }
-    trial.fact(`/health took at most ${Math.ceil(Math.max(...times))} ms, even on an isolated node`);
+    context.fact(`/health took at most ${Math.ceil(Math.max(...times))} ms, even on an isolated node`);
   },
 };
 

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../../shared/polite-end.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
@@ -18,26 +18,28 @@ export const check: Check = {
   services: NODES,
   settings: brisk,
   worthKeeping: "the code that stops a node is given; the check finds learners' code that keeps it alive.",
-  async run(trial: Trial) {
-    const messages = new Messages(trial);
-    const begun = { id: trial.unique('begun'), type: 'slow', data: { ms: WORK_MS } };
-    const responding = trial.node('node3').try('POST', '/message', { from: 'node1', to: 'node3', ...begun });
+  async run(context: CheckContext) {
+    const messages = new Messages(context);
+    const begun = { id: context.unique('begun'), type: 'slow', data: { ms: WORK_MS } };
+    const responding = context
+      .node('node3')
+      .try('POST', '/message', { from: 'node1', to: 'node3', ...begun });
     const seen = async () => (await messages.inbox('node3')).some(({ id }) => id === begun.id);
     const inProgress = await Promise.race([
-      trial.eventually('node3 is handling the message', seen),
+      context.eventually('node3 is handling the message', seen),
       // Some solutions add a message to the inbox only after handling it.
       responding.then(() => false),
     ]);
-    const ms = await expectPoliteEnd(trial, 'node3');
+    const ms = await expectPoliteEnd(context, 'node3');
     const { response } = await responding;
-    trial.expect(!inProgress || response?.status === 200, {
+    context.expect(!inProgress || response?.status === 200, {
       expected: `before it exits, node3 responds to the message it's working on, which takes ${WORK_MS} ms`,
       seen: response ? `${response.status} ${JSON.stringify(response.body)}` : 'it closed the connection',
       about: { nodes: ['node3'] },
     });
-    await trial.faults.restart('node3');
-    await messages.deliver('node1', 'node3', 'echo', { mark: trial.unique('after') });
-    trial.fact(
+    await context.faults.restart('node3');
+    await messages.deliver('node1', 'node3', 'echo', { mark: context.unique('after') });
+    context.fact(
       `node3 finished its work, exited ${ms} ms after the SIGTERM, and responds again after the restart`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { Messages } from '../messages.ts';
 
@@ -6,10 +6,13 @@ export const check = step({
   id: 'takes-its-time',
   promise: 'A slow message takes its time',
   services: ['node1'],
-  async run(trial: Trial) {
-    const slow = { id: trial.unique('slow'), type: 'slow', data: { ms: 50 } };
-    const { ms } = await new Messages(trial).expectReply('node1', slow, slow.data);
+  async run(context: CheckContext) {
+    const slow = { id: context.unique('slow'), type: 'slow', data: { ms: 50 } };
+    const { ms } = await new Messages(context).expectReply('node1', slow, slow.data);
     // Timers can be a little early.
-    trial.expect(ms > 40, { expected: 'the reply comes after 50 ms', seen: `it took ${Math.round(ms)} ms` });
+    context.expect(ms > 40, {
+      expected: 'the reply comes after 50 ms',
+      seen: `it took ${Math.round(ms)} ms`,
+    });
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
 
@@ -14,42 +14,42 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#producer-and-consumer',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
-    await postAsCurlDoes(trial, queue);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
+    await postAsCurlDoes(context, queue);
     const payloads = makePayloads();
     for (const payload of payloads) {
       const { id } = await queue.add(payload);
-      trial.expectEqual((await queue.task(id)).payload, payload, `the payload of ${id}`);
+      context.expectEqual((await queue.task(id)).payload, payload, `the payload of ${id}`);
     }
-    trial.fact(`${payloads.length} payloads came back unchanged, one of them ${LARGE / 1000} kB`);
+    context.fact(`${payloads.length} payloads came back unchanged, one of them ${LARGE / 1000} kB`);
   },
 };
 
 /** Posts a task with the command in the README: curl sends JSON, but says it's a form. */
-async function postAsCurlDoes(trial: Trial, queue: Queue): Promise<void> {
+async function postAsCurlDoes(context: CheckContext, queue: Queue): Promise<void> {
   const ids: string[] = [];
   for (const _ of [1, 2]) {
     const response = await queue.broker.call('POST', '/task', undefined, {
       raw: '{"data": "test"}',
       headers: { 'content-type': 'application/x-www-form-urlencoded' },
     });
-    trial.expectStatus(response, 201, `curl -X POST /task -d '{"data": "test"}'`);
+    context.expectStatus(response, 201, `curl -X POST /task -d '{"data": "test"}'`);
     const { id, payload, status, retries } = queue.readTask(response.body, 'the response to POST /task');
-    trial.expectEqual(
+    context.expectEqual(
       { payload, status, retries },
       { payload: 'test', status: 'pending', retries: 0 },
       'a new task',
     );
     const kept = await queue.task(id);
-    trial.expectEqual(
+    context.expectEqual(
       [kept.id, kept.payload, kept.createdAt],
       [id, 'test', response.body.createdAt],
       `GET /task/${id}`,
     );
     ids.push(id);
   }
-  trial.expect(ids[0] !== ids[1], {
+  context.expect(ids[0] !== ids[1], {
     expected: 'two tasks have different ids',
     seen: `both are called ${ids[0]}`,
   });

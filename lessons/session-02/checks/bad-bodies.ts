@@ -7,19 +7,19 @@ export const check = step({
   promise: "The broker refuses a body that's too large, or isn't a JSON object",
   services: ['broker'],
   settings: calm,
-  async run(trial) {
-    await expectObjectsOnly(trial, 'broker', ['/task', '/lease']);
-    await expectRefused(trial, 'broker', [
+  async run(context) {
+    await expectObjectsOnly(context, 'broker', ['/task', '/lease']);
+    await expectRefused(context, 'broker', [
       'POST',
       '/task',
       Buffer.from('{"data":"\xff"}', 'latin1'),
       400,
       'bad_json',
     ]);
-    await expectTooLarge(trial, 'broker', '/task');
+    await expectTooLarge(context, 'broker', '/task');
     // A result can be longer than any payload. This task doesn't exist, so the report changes nothing.
     const report = { leaseId: 'unknown:1', result: 'x'.repeat(2 * 1024 * 1024) };
-    const response = await trial.node('broker').call('POST', '/task/unknown/complete', report);
-    trial.expectStatus(response, 404, 'a report of 2 MiB about an unknown task');
+    const response = await context.node('broker').call('POST', '/task/unknown/complete', report);
+    context.expectStatus(response, 404, 'a report of 2 MiB about an unknown task');
   },
 });

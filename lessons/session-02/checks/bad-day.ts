@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { slowDown } from '../../shared/swarm.ts';
 import { Queue } from '../queue.ts';
 import { QueueModel } from '../queue-model.ts';
@@ -32,28 +32,28 @@ export const check: Check = {
   services: ['broker'],
   settings,
   timeLimits: ['LEASE_MS', 'BACKOFF_BASE_MS', 'BACKOFF_MAX_MS'],
-  async run(trial: Trial) {
-    const isPatient = trial.virtual && trial.turnsOn('slow disks');
-    if (isPatient) await trial.faults.restart('broker', { settings: patient });
-    if (isPatient) await slowDown(trial, ['broker']);
-    const queue = new QueueModel(trial, isPatient ? patient : { ...settings, ...trial.settings });
-    const steps = trial.virtual ? STEPS : STEPS / 2;
+  async run(context: CheckContext) {
+    const isPatient = context.virtual && context.turnsOn('slow disks');
+    if (isPatient) await context.faults.restart('broker', { settings: patient });
+    if (isPatient) await slowDown(context, ['broker']);
+    const queue = new QueueModel(context, isPatient ? patient : { ...settings, ...context.settings });
+    const steps = context.virtual ? STEPS : STEPS / 2;
     for (let step = 1; step <= steps; step++) await queue.step(`step ${step}`);
     await queue.finish();
-    if (trial.virtual && !isPatient && trial.turnsOn('long backlogs', 7)) await workOffBacklog(trial);
-    trial.fact(`${queue.size} tasks went through ${steps} random steps`);
+    if (context.virtual && !isPatient && context.turnsOn('long backlogs', 7)) await workOffBacklog(context);
+    context.fact(`${queue.size} tasks went through ${steps} random steps`);
   },
 };
 
 /** One worker gets all of a long line of tasks, in order. */
-async function workOffBacklog(trial: Trial): Promise<void> {
-  await trial.faults.restart('broker', { wipe: true, settings: patient });
-  const queue = new Queue(trial, patient);
+async function workOffBacklog(context: CheckContext): Promise<void> {
+  await context.faults.restart('broker', { wipe: true, settings: patient });
+  const queue = new Queue(context, patient);
   const ids: string[] = [];
   while (ids.length < BACKLOG) ids.push((await queue.add(null)).id);
   for (const id of ids) {
     const { task } = await queue.expectLease('w1', `${id} is waiting`);
     const damage = `${task.id} jumps the queue, ahead of ${id}`;
-    trial.expectEqual(task.id, id, 'the next task of a long backlog', { values: [id] }, damage);
+    context.expectEqual(task.id, id, 'the next task of a long backlog', { values: [id] }, damage);
   }
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
 import { brief } from '../../shared/brief.ts';
 import { Queue } from '../queue.ts';
@@ -26,26 +26,26 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#bad-input',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     const { id } = await queue.add('stays as it is');
     await queue.expectLease('w1', `${id} is waiting`);
     const noLease: BadRequest = ['POST', `/task/${id}/complete`, { result: 1 }, 400, 'bad_request'];
     const before = await queue.stats();
-    await badRoutes.run(trial);
-    await badBodies.run(trial);
-    for (const request of [...BAD_REQUESTS, noLease]) await expectRefused(trial, 'broker', request);
-    trial.expectEqual(await queue.stats(), before, 'GET /stats after nothing but bad input');
-    await survivesDeepNesting(trial, queue);
-    trial.fact('the broker refused bad paths, bodies, and fields, and kept running');
+    await badRoutes.run(context);
+    await badBodies.run(context);
+    for (const request of [...BAD_REQUESTS, noLease]) await expectRefused(context, 'broker', request);
+    context.expectEqual(await queue.stats(), before, 'GET /stats after nothing but bad input');
+    await survivesDeepNesting(context, queue);
+    context.fact('the broker refused bad paths, bodies, and fields, and kept running');
   },
 };
 
 /** Deeply nested JSON is still JSON. The broker may accept or refuse it, but it has to keep working. */
-async function survivesDeepNesting(trial: Trial, queue: Queue): Promise<void> {
+async function survivesDeepNesting(context: CheckContext, queue: Queue): Promise<void> {
   const raw = `{"data":${'['.repeat(50_000)}${']'.repeat(50_000)}}`;
   const response = await queue.broker.call('POST', '/task', undefined, { raw });
-  trial.expect(response.status < 500, {
+  context.expect(response.status < 500, {
     expected: 'data nested 50,000 levels deep is accepted (201) or refused (400)',
     seen: `${response.status} ${brief(response.body)}`,
   });

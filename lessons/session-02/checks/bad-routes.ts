@@ -7,5 +7,5 @@ export const check = step({
   promise: 'The broker refuses unknown paths and methods',
   services: ['broker'],
   settings: calm,
-  run: (trial) => expectRoutes(trial, 'broker', '/stats'),
+  run: (context) => expectRoutes(context, 'broker', '/stats'),
 });

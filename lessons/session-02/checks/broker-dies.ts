@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { completion, deliveries, seeAllWorkers } from '../deliveries.ts';
 import { startLoad } from '../load.ts';
 import { Queue } from '../queue.ts';
@@ -18,20 +18,20 @@ export const check: Check = {
   services: everyone,
   settings: working,
   timeLimits: ['LEASE_MS'],
-  async run(trial: Trial) {
-    const queue = new Queue(trial, working);
-    await seeAllWorkers(trial, queue);
-    const load = startLoad(trial, queue.broker, 3, (id) => ({ id }));
+  async run(context: CheckContext) {
+    const queue = new Queue(context, working);
+    await seeAllWorkers(context, queue);
+    const load = startLoad(context, queue.broker, 3, (id) => ({ id }));
     await load.more(20);
-    const before = await completedOnTheWire(trial);
-    await trial.faults.kill('broker');
+    const before = await completedOnTheWire(context);
+    await context.faults.kill('broker');
     await load.stop();
-    trial.note(
+    context.note(
       `when the broker was killed, it had accepted ${load.accepted.size} tasks from the check, and completed at least ${before.length} from all senders`,
     );
-    await trial.faults.restart('broker');
+    await context.faults.restart('broker');
     for (const id of before)
-      trial.expectEqual(
+      context.expectEqual(
         (await queue.task(id)).status,
         'completed',
         `the status of ${id}, completed before the crash,`,
@@ -42,17 +42,17 @@ export const check: Check = {
       `all ${ids.length} tasks that got a 201 are completed after the restart`,
       ids,
     );
-    await notGivenOutAgain(trial);
-    trial.fact(`${load.accepted.size} tasks were accepted before the crash, and all of them got done`);
+    await notGivenOutAgain(context);
+    context.fact(`${load.accepted.size} tasks were accepted before the crash, and all of them got done`);
   },
 };
 
-async function completedOnTheWire(trial: Trial): Promise<string[]> {
+async function completedOnTheWire(context: CheckContext): Promise<string[]> {
   let done = new Set<string>();
-  await trial.eventually(
+  await context.eventually(
     `the workers complete ${DONE_BEFORE} tasks`,
     async () => {
-      const all = await deliveries(trial);
+      const all = await deliveries(context);
       done = new Set(all.map(({ id }) => id).filter((id) => completion(all, id)));
       return done.size >= DONE_BEFORE;
     },
@@ -62,11 +62,11 @@ async function completedOnTheWire(trial: Trial): Promise<string[]> {
 }
 
 /** Lease numbers grow, so a lease with a higher number than the one that completed the task was granted later. */
-async function notGivenOutAgain(trial: Trial): Promise<void> {
-  const all = await deliveries(trial);
+async function notGivenOutAgain(context: CheckContext): Promise<void> {
+  const all = await deliveries(context);
   for (const { id, worker, leaseId, number } of all) {
     const done = completion(all, id);
-    trial.expect(!done || number <= done.number, {
+    context.expect(!done || number <= done.number, {
       expected: `${id} is never given out again once its completion under ${done?.leaseId} got a 200`,
       seen: `${worker} got it again, under ${leaseId}`,
       about: { nodes: ['broker', worker], values: [id, leaseId] },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
 
@@ -16,61 +16,61 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
   services: ['broker'],
   settings,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, settings);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, settings);
     const done = await queue.add('done');
     const doing = await queue.expectLease('w1', `${done.id} is waiting`);
     const failed = await queue.add('failed once');
     await queue.fail(await queue.expectLease('w1', `${failed.id} is waiting`), 'first try');
     const running = await queue.add('running');
     const before = await queue.expectLease('w1', `${running.id} is waiting`);
-    trial.expectStatus(await queue.complete(doing, 'well done'), 200, `completing ${done.id}`);
+    context.expectStatus(await queue.complete(doing, 'well done'), 200, `completing ${done.id}`);
     // The broker gets no request between that response and its death.
-    await crash(trial, queue);
+    await crash(context, queue);
     const kept = await queue.task(done.id);
-    trial.expectEqual(
+    context.expectEqual(
       [kept.status, kept.result],
       ['completed', 'well done'],
       `${done.id}, completed before the crash,`,
       { values: [done.id] },
     );
-    trial.expectEqual(
+    context.expectEqual(
       (await queue.task(failed.id)).retries,
       1,
       `the retries of ${failed.id}, which had failed once before,`,
     );
-    await voidLease(trial, queue, before);
-    const second = await leaseAgain(trial, queue, before);
-    await crash(trial, queue);
-    const third = await leaseAgain(trial, queue, second);
+    await voidLease(context, queue, before);
+    const second = await leaseAgain(context, queue, before);
+    await crash(context, queue);
+    const third = await leaseAgain(context, queue, second);
     await refused(queue, second);
-    trial.expectEqual(
+    context.expectEqual(
       (await queue.task(running.id)).retries,
       0,
       `the retries of ${running.id} after two crashes of the broker`,
     );
-    trial.expectStatus(await queue.complete(third), 200, `completing ${running.id} under its newest lease`);
+    context.expectStatus(await queue.complete(third), 200, `completing ${running.id} under its newest lease`);
     const early = await queue.lease('w3');
-    trial.expect(early === undefined, {
+    context.expect(early === undefined, {
       expected: `${failed.id} has failed and waits for at least five minutes, even if the broker restarts`,
       seen: `w3 got ${early?.task.id}`,
       about: { values: [failed.id] },
     });
-    trial.fact(
+    context.fact(
       `${running.id} was given out with the lease numbers ${[before, second, third].map(({ number }) => number).join(', ')}; retries 0`,
     );
   },
 };
 
-async function crash(trial: Trial, queue: Queue): Promise<void> {
-  await trial.faults.restart('broker');
+async function crash(context: CheckContext, queue: Queue): Promise<void> {
+  await context.faults.restart('broker');
   queue.voidLeases();
 }
 
-async function voidLease(trial: Trial, queue: Queue, old: Grant): Promise<void> {
+async function voidLease(context: CheckContext, queue: Queue, old: Grant): Promise<void> {
   const { id } = old.task;
   const { status, retries } = await queue.task(id);
-  trial.expectEqual(
+  context.expectEqual(
     { status, retries },
     { status: 'pending', retries: 0 },
     `${id}, whose lease was running when the broker died,`,
@@ -86,9 +86,9 @@ async function refused(queue: Queue, old: Grant): Promise<void> {
 }
 
 /** `Queue` checks that the new lease has a higher number than the old one. */
-async function leaseAgain(trial: Trial, queue: Queue, { task }: Grant): Promise<Grant> {
+async function leaseAgain(context: CheckContext, queue: Queue, { task }: Grant): Promise<Grant> {
   const grant = await queue.expectLease('w2', `${task.id} is given out again after the restart`);
-  trial.expect(grant.task.id === task.id, {
+  context.expect(grant.task.id === task.id, {
     expected: `w2 gets ${task.id}, because the other tasks are completed, or still in the pause after a failure`,
     seen: `it got ${grant.task.id}`,
     about: { values: [task.id, grant.task.id] },

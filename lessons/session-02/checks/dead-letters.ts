@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Queue } from '../queue.ts';
 import { calm, poisoned } from '../settings.ts';
 
@@ -15,52 +15,58 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#dead-letters',
   services: ['broker'],
   settings: poisoned,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, poisoned);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, poisoned);
     // Only one task is in the queue at a time, so that every lease is for that task.
     const killer = await queue.add({ op: 'kills its worker' });
-    await deliverUntilFailed(trial, queue, killer.id, false);
+    await deliverUntilFailed(context, queue, killer.id, false);
     const fails = await queue.add({ op: 'fail', times: 99 });
-    await deliverUntilFailed(trial, queue, fails.id, true);
+    await deliverUntilFailed(context, queue, fails.id, true);
     // That failure was the last request before the crash. From here on, leases don't have to run out.
-    await trial.faults.restart('broker', { settings: { ...calm } });
+    await context.faults.restart('broker', { settings: { ...calm } });
     queue.voidLeases();
     const ids = [killer.id, fails.id];
     for (const id of ids) {
       const { status } = await queue.task(id);
-      trial.expectEqual(
+      context.expectEqual(
         status,
         'failed',
         `the status of ${id} after ${MAX_RETRIES + 1} failed deliveries and a restart`,
       );
     }
     const failed = (await queue.tasks('failed')).filter(({ id }) => ids.includes(id));
-    trial.expectEqual(
+    context.expectEqual(
       failed.length,
       ids.length,
       'the number of our two failed tasks in GET /tasks?status=failed',
     );
-    for (const { id, retries } of failed) trial.expectEqual(retries, MAX_RETRIES + 1, `the retries of ${id}`);
+    for (const { id, retries } of failed)
+      context.expectEqual(retries, MAX_RETRIES + 1, `the retries of ${id}`);
     const none = await queue.lease('w9', 50);
-    trial.expect(none === undefined, {
+    context.expect(none === undefined, {
       expected: "a failed task isn't given out",
       seen: `w9 got ${none?.leaseId}`,
     });
-    await revive(trial, queue, ids);
-    trial.fact(
+    await revive(context, queue, ids);
+    context.fact(
       `set aside after ${MAX_RETRIES + 1} deliveries each (MAX_RETRIES is ${MAX_RETRIES}), retried by hand, and completed`,
     );
   },
 };
 
 /** Takes the task again and again, and either reports a failure or stays silent. */
-async function deliverUntilFailed(trial: Trial, queue: Queue, id: string, says: boolean): Promise<void> {
+async function deliverUntilFailed(
+  context: CheckContext,
+  queue: Queue,
+  id: string,
+  says: boolean,
+): Promise<void> {
   const rows: string[] = [];
   for (;;) {
     const grant = await queue.lease(`w${rows.length + 1}`, 100);
     if (grant) {
       rows.push(`delivery ${rows.length + 1}: lease ${grant.leaseId}, retries ${grant.task.retries}`);
-      trial.expect(rows.length <= MAX_RETRIES + 1, {
+      context.expect(rows.length <= MAX_RETRIES + 1, {
         expected: `${id} is given out ${MAX_RETRIES + 1} times, and then its status is "failed" (MAX_RETRIES is ${MAX_RETRIES})`,
         seen: `it was given out again, in delivery ${rows.length}`,
         damage: `${id} keeps failing, and the broker doesn't give up on it when it should`,
@@ -73,9 +79,9 @@ async function deliverUntilFailed(trial: Trial, queue: Queue, id: string, says: 
     }
     const { status } = await queue.task(id);
     if (status === 'failed') break;
-    if (!grant) await expectAlive(trial, queue, id);
+    if (!grant) await expectAlive(context, queue, id);
   }
-  trial.expect(rows.length === MAX_RETRIES + 1, {
+  context.expect(rows.length === MAX_RETRIES + 1, {
     expected: `${id} is given out ${MAX_RETRIES + 1} times before its status is "failed" (MAX_RETRIES is ${MAX_RETRIES})`,
     seen: `it was given out only ${rows.length} times`,
     about: { values: [id] },
@@ -84,20 +90,20 @@ async function deliverUntilFailed(trial: Trial, queue: Queue, id: string, says: 
 }
 
 /** The task must come back or be set aside, rather than stay with a silent worker forever. */
-async function expectAlive(trial: Trial, queue: Queue, id: string): Promise<void> {
-  await trial.eventually(
+async function expectAlive(context: CheckContext, queue: Queue, id: string): Promise<void> {
+  await context.eventually(
     `${id} comes back from its silent worker or is set aside`,
     async () => (await queue.task(id)).status !== 'processing',
     { withinMs: 3_000, about: { values: [id] } },
   );
 }
 
-async function revive(trial: Trial, queue: Queue, ids: string[]): Promise<void> {
+async function revive(context: CheckContext, queue: Queue, ids: string[]): Promise<void> {
   const retry = (id: string) => queue.broker.call('POST', `/task/${id}/retry`);
   for (const id of ids) {
-    trial.expectStatus(await retry(id), 200, `POST /task/${id}/retry`);
+    context.expectStatus(await retry(id), 200, `POST /task/${id}/retry`);
     const { status, retries } = await queue.task(id);
-    trial.expectEqual(
+    context.expectEqual(
       { status, retries },
       { status: 'pending', retries: 0 },
       `${id} after the retry by hand`,
@@ -107,7 +113,7 @@ async function revive(trial: Trial, queue: Queue, ids: string[]): Promise<void> 
   for (const id of ids) {
     const what = `POST /task/${id}/retry, now that it's completed,`;
     const response = await retry(id);
-    trial.expectStatus(response, 409, what, `${id} is done twice`);
-    trial.expectEqual(response.body?.error, 'not_failed', `the error of ${what}`);
+    context.expectStatus(response, 409, what, `${id} is done twice`);
+    context.expectEqual(response.body?.error, 'not_failed', `the error of ${what}`);
   }
 }

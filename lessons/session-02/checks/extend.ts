@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { CLOCK_GRAIN_MS, type Grant, Queue } from '../queue.ts';
 import { expiring } from '../settings.ts';
@@ -18,41 +18,41 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#leases',
   services: ['broker'],
   settings: expiring,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, expiring);
-    for (let attempt = 1; attempt <= ATTEMPTS; attempt++) if (await keepsIt(trial, queue)) return;
-    tooBusy(trial, `this machine couldn't extend a lease of ${LEASE_MS} ms in time`);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, expiring);
+    for (let attempt = 1; attempt <= ATTEMPTS; attempt++) if (await keepsIt(context, queue)) return;
+    tooBusy(context, `this machine couldn't extend a lease of ${LEASE_MS} ms in time`);
   },
 };
 
 /** @returns false if the checker itself was too late to extend the lease */
-async function keepsIt(trial: Trial, queue: Queue): Promise<boolean> {
+async function keepsIt(context: CheckContext, queue: Queue): Promise<boolean> {
   const { id } = await queue.add('takes long');
   const mine = await queue.expectLease('w1', `${id} is waiting`);
   const budgetMs = EXTENSIONS * LEASE_MS + 3_000;
   // `Queue` notices if the other worker gets the task too soon.
   const other = queue.expectLease('w2', `the lease of ${id} is no longer extended`, budgetMs);
   other.catch(() => {});
-  const kept = await extendInTime(trial, queue, mine);
+  const kept = await extendInTime(context, queue, mine);
   const next = await other;
   const response = await queue.complete(next);
   if (response.status !== 200) await queue.finish([next.task.id]);
   if (kept === undefined) return false;
-  trial.fact(
+  context.fact(
     `${EXTENSIONS} extensions kept a lease of ${LEASE_MS} ms for ${Math.round(next.gotAt - mine.askedAt)} ms`,
   );
   return true;
 }
 
-async function extendInTime(trial: Trial, queue: Queue, mine: Grant): Promise<true | undefined> {
+async function extendInTime(context: CheckContext, queue: Queue, mine: Grant): Promise<true | undefined> {
   let since = mine.askedAt;
   for (let count = 1; count <= EXTENSIONS; count++) {
-    await trial.elapse(LEASE_MS / 2.5);
+    await context.elapse(LEASE_MS / 2.5);
     const sentAt = performance.now();
     const response = await queue.extend(mine);
     const inTime = performance.now() < since + LEASE_MS - CLOCK_GRAIN_MS;
     if (response.status !== 200 && !inTime) return undefined;
-    trial.expectStatus(response, 200, `extending ${mine.leaseId} (extension ${count}) before it runs out`);
+    context.expectStatus(response, 200, `extending ${mine.leaseId} (extension ${count}) before it runs out`);
     since = sentAt;
   }
   return true;

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
 
@@ -14,19 +14,19 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#failure-and-backoff',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     const [failing, behind] = [await queue.add('burns'), await queue.add('is fine')];
     const first = await queue.expectLease('w1', 'two are waiting');
-    trial.expectEqual(first.task.id, failing.id, 'the id of the task that is given out first, the oldest,');
+    context.expectEqual(first.task.id, failing.id, 'the id of the task that is given out first, the oldest,');
     const failedAt = performance.now();
-    trial.expectStatus(
+    context.expectStatus(
       await queue.fail(first, 'the oven is cold'),
       200,
       `failing ${failing.id} under its lease`,
     );
     const { status, retries } = await queue.task(failing.id);
-    trial.expectEqual(
+    context.expectEqual(
       { status, retries },
       { status: 'pending', retries: 1 },
       `${failing.id} after it failed once`,
@@ -36,25 +36,25 @@ export const check: Check = {
       queue.expectLost(await queue.complete(first), late),
     );
     const second = await queue.lease('w2');
-    trial.expect(second !== undefined, {
+    context.expect(second !== undefined, {
       expected: `${behind.id}, which is ready, is given out while the failed ${failing.id} waits out its pause`,
       seen: 'POST /lease returned 204: no task is ready',
       damage: `${failing.id} fails, and holds up ${behind.id}, which is ready`,
       about: { values: [behind.id, failing.id] },
     });
     await expectPause(second.task.id, second.gotAt);
-    trial.expectEqual(
+    context.expectEqual(
       second.task.id,
       behind.id,
       'the id of the task that is given out while the failed one waits',
     );
     const third = await queue.lease('w3');
     if (third) await expectPause(third.task.id, third.gotAt);
-    trial.fact(`${behind.id} went ahead of ${failing.id}, which waits at least ${SHORTEST_PAUSE_MS} ms`);
+    context.fact(`${behind.id} went ahead of ${failing.id}, which waits at least ${SHORTEST_PAUSE_MS} ms`);
 
     async function expectPause(id: string, gotAt: number): Promise<void> {
       const pauseMs = gotAt - failedAt;
-      trial.expect(id !== failing.id || pauseMs >= SHORTEST_PAUSE_MS - CLOCK_GRAIN_MS, {
+      context.expect(id !== failing.id || pauseMs >= SHORTEST_PAUSE_MS - CLOCK_GRAIN_MS, {
         expected: `${failing.id} waits at least ${SHORTEST_PAUSE_MS} ms after it failed (BACKOFF_BASE_MS is ${calm.BACKOFF_BASE_MS})`,
         seen: `it was given out again after ${Math.round(pauseMs)} ms`,
         about: { values: [failing.id] },

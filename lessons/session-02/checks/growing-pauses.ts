@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, type Grant, Queue } from '../queue.ts';
 import { failing } from '../settings.ts';
 
@@ -28,23 +28,23 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#failure-and-backoff',
   services: ['broker'],
   settings: failing,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, failing);
-    const pauses = await failAll(trial, queue);
-    for (let retries = 0; retries < MAX_RETRIES; retries++) judgeLevel(trial, pauses, retries);
-    judgeLimit(trial, pauses);
-    judgeJitter(trial, pauses);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, failing);
+    const pauses = await failAll(context, queue);
+    for (let retries = 0; retries < MAX_RETRIES; retries++) judgeLevel(context, pauses, retries);
+    judgeLimit(context, pauses);
+    judgeJitter(context, pauses);
     const levels = Array.from({ length: MAX_RETRIES }, (_, retries) =>
       Math.round(average(at(pauses, retries))),
     );
-    trial.fact(
+    context.fact(
       `${TASKS} tasks failed ${MAX_RETRIES} times: the pauses were ${levels.join(', ')} ms on average`,
     );
   },
 };
 
 /** Fails each task as many times as it's allowed to fail, with one worker for each, and then completes it. */
-async function failAll(trial: Trial, queue: Queue): Promise<Pause[]> {
+async function failAll(context: CheckContext, queue: Queue): Promise<Pause[]> {
   const pauses: Pause[] = [];
   const failedAt = new Map<string, number>();
   const open = new Set<string>();
@@ -54,14 +54,14 @@ async function failAll(trial: Trial, queue: Queue): Promise<Pause[]> {
     const since = failedAt.get(task.id);
     if (since !== undefined) pauses.push({ id: task.id, retries: task.retries - 1, ms: gotAt - since });
     const failures = pauses.filter(({ id }) => id === task.id).length;
-    trial.expectEqual(task.retries, failures, `the retries of ${task.id} at delivery ${failures + 1}`);
+    context.expectEqual(task.retries, failures, `the retries of ${task.id} at delivery ${failures + 1}`);
     if (task.retries === MAX_RETRIES) {
-      trial.expectStatus(await queue.complete(grant), 200, `completing ${task.id} at its last try`);
+      context.expectStatus(await queue.complete(grant), 200, `completing ${task.id} at its last try`);
       open.delete(task.id);
       return;
     }
     failedAt.set(task.id, performance.now());
-    trial.expectStatus(
+    context.expectStatus(
       await queue.fail(grant, 'not yet'),
       200,
       `failing ${task.id} (failure ${task.retries + 1})`,
@@ -73,18 +73,18 @@ async function failAll(trial: Trial, queue: Queue): Promise<Pause[]> {
       const grant = await queue.lease(worker, 50);
       if (grant) await handle(grant);
       if (grant) lastAt = performance.now();
-      if (performance.now() - lastAt > trial.patience(4_000)) await neverBack(trial, queue, [...open]);
+      if (performance.now() - lastAt > context.patience(4_000)) await neverBack(context, queue, [...open]);
     }
   }
   await Promise.all(Array.from({ length: TASKS }, (_, index) => work(`w${index + 1}`)));
   return pauses;
 }
 
-async function neverBack(trial: Trial, queue: Queue, open: string[]): Promise<never> {
+async function neverBack(context: CheckContext, queue: Queue, open: string[]): Promise<never> {
   const tasks = await Promise.all(open.map((id) => queue.task(id)));
-  return trial.broken({
+  return context.broken({
     expected: `a failed task comes back after at most ${MAX_MS} ms, ${MAX_RETRIES} times (MAX_RETRIES)`,
-    seen: `${open.length} of the tasks didn't come back for ${trial.patience(4_000)} ms`,
+    seen: `${open.length} of the tasks didn't come back for ${context.patience(4_000)} ms`,
     evidence: tasks.map(({ id, status, retries }) => `${id} is ${status}, retries ${retries}`),
   });
 }
@@ -93,11 +93,11 @@ async function neverBack(trial: Trial, queue: Queue, open: string[]): Promise<ne
  * A pause is measured from before the failure is reported until the task is given out again, so it never
  * looks too short.
  */
-function judgeLevel(trial: Trial, pauses: Pause[], retries: number): void {
+function judgeLevel(context: CheckContext, pauses: Pause[], retries: number): void {
   const ceiling = Math.min(BASE_MS * 2 ** retries, MAX_MS);
   const [shortest] = at(pauses, retries).sort((a, b) => a.ms - b.ms);
-  trial.expect(shortest !== undefined, { expected: 'every task comes back', seen: 'none did' });
-  trial.expect(shortest.ms >= ceiling / 2 - CLOCK_GRAIN_MS, () => ({
+  context.expect(shortest !== undefined, { expected: 'every task comes back', seen: 'none did' });
+  context.expect(shortest.ms >= ceiling / 2 - CLOCK_GRAIN_MS, () => ({
     expected: `after ${retries} earlier failures, the pause is ${ceiling / 2} to ${ceiling} ms`,
     seen: `${shortest.id} was given out again after ${Math.round(shortest.ms)} ms`,
     about: { values: [shortest.id] },
@@ -109,12 +109,12 @@ function judgeLevel(trial: Trial, pauses: Pause[], retries: number): void {
  * Without a limit, the last pauses are many times longer than allowed. A busy machine can't cause that: the
  * earlier pauses show how late it is, and all tasks would have to be much later than that, twice.
  */
-function judgeLimit(trial: Trial, pauses: Pause[]): void {
+function judgeLimit(context: CheckContext, pauses: Pause[]): void {
   const early = pauses.filter(({ retries }) => BASE_MS * 2 ** retries <= MAX_MS);
   const latest = Math.max(...early.map(({ retries, ms }) => ms - BASE_MS * 2 ** retries));
   const most = MAX_MS + Math.max(ALWAYS_ALLOWED_MS, 3 * latest);
   const last = pauses.filter(({ retries }) => retries >= MAX_RETRIES - 2);
-  trial.expect(
+  context.expect(
     last.some(({ ms }) => ms <= most),
     () => ({
       expected: `no pause is longer than ${MAX_MS} ms (BACKOFF_MAX_MS)`,
@@ -125,11 +125,11 @@ function judgeLimit(trial: Trial, pauses: Pause[]): void {
 }
 
 /** If every pause is as long as the limit allows, there's no randomness. A busy machine alone wouldn't remove the short ones. */
-function judgeJitter(trial: Trial, pauses: Pause[]): void {
+function judgeJitter(context: CheckContext, pauses: Pause[]): void {
   const longest = pauses.filter(({ retries }) => BASE_MS * 2 ** retries >= MAX_MS);
   const full = longest.every(({ ms }) => ms >= MAX_MS - CLOCK_GRAIN_MS);
   const punctual = longest.filter(({ ms }) => ms <= MAX_MS * 1.15).length;
-  trial.expect(!full || punctual < longest.length / 2, () => ({
+  context.expect(!full || punctual < longest.length / 2, () => ({
     expected: `${longest.length} pauses are spread between ${MAX_MS / 2} and ${MAX_MS} ms, so that the tasks don't all come back at once`,
     seen: `none of them was shorter than ${MAX_MS} ms, and most were almost exactly that long`,
     evidence: longest.map(row),

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
@@ -13,18 +13,21 @@ export const check = step({
   services: ['broker', 'worker1'],
   settings,
   timeLimits: ['LEASE_MS'],
-  async run(trial: Trial) {
-    const id = trial.unique('long');
+  async run(context: CheckContext) {
+    const id = context.unique('long');
     const extensions = { from: 'worker1', to: 'broker', path: `/task/${id}/extend` };
-    trial.wire.respondAs('broker', () => ({ status: 500, body: { error: 'internal', message: 'Not now.' } }));
-    await trial.wire.trap({ ...extensions, action: 'puppet', times: 1 });
-    await new Queue(trial, settings).add({ op: 'sleep', ms: WORK_MS }, id);
+    context.wire.respondAs('broker', () => ({
+      status: 500,
+      body: { error: 'internal', message: 'Not now.' },
+    }));
+    await context.wire.trap({ ...extensions, action: 'puppet', times: 1 });
+    await new Queue(context, settings).add({ op: 'sleep', ms: WORK_MS }, id);
 
     let count = 0;
-    await trial.eventually(
+    await context.eventually(
       `worker1 extends its lease of ${id}, and does so again after a 500`,
       async () => {
-        count = (await trial.wire.messages(extensions)).length;
+        count = (await context.wire.messages(extensions)).length;
         return count >= 2;
       },
       { seen: () => (count === 0 ? 'it sent no extension' : 'it sent only one'), about: { values: [id] } },

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
@@ -8,10 +8,10 @@ export const check = step({
   promise: 'The broker lists and counts its tasks',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     for (const dish of ['soup', 'pasta']) await queue.add(dish);
-    trial.expectEqual(
+    context.expectEqual(
       (await queue.tasks()).map((task) => task?.payload),
       ['soup', 'pasta'],
       'the payloads in GET /tasks',

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
 
@@ -15,26 +15,29 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#workers',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
-    await waitsInVain(trial, queue);
-    await hearsOfATask(trial, queue);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
+    await waitsInVain(context, queue);
+    await hearsOfATask(context, queue);
   },
 };
 
-async function waitsInVain(trial: Trial, queue: Queue): Promise<void> {
+async function waitsInVain(context: CheckContext, queue: Queue): Promise<void> {
   const began = performance.now();
   const none = await queue.lease('patient', SHORT_MS);
   const waited = performance.now() - began;
-  trial.expect(none === undefined, { expected: 'no task is ready', seen: `${none?.leaseId} was given out` });
-  trial.expect(waited >= SHORT_MS - CLOCK_GRAIN_MS, {
+  context.expect(none === undefined, {
+    expected: 'no task is ready',
+    seen: `${none?.leaseId} was given out`,
+  });
+  context.expect(waited >= SHORT_MS - CLOCK_GRAIN_MS, {
     expected: `POST /lease with "waitMs": ${SHORT_MS} waits that long for a task before it returns 204`,
     seen: `204 after ${Math.round(waited)} ms`,
   });
 }
 
-async function hearsOfATask(trial: Trial, queue: Queue): Promise<void> {
-  const soonMs = trial.patience(4_000);
+async function hearsOfATask(context: CheckContext, queue: Queue): Promise<void> {
+  const soonMs = context.patience(4_000);
   const waiting = queue.lease('waiting', LONG_MS);
   let heard = false;
   const ended = waiting.then(
@@ -44,23 +47,23 @@ async function hearsOfATask(trial: Trial, queue: Queue): Promise<void> {
     () => {},
   );
   // Usually long enough for the request to arrive. Even if it isn't, the rest of the check is valid.
-  await Promise.race([ended, trial.elapse(50)]);
+  await Promise.race([ended, context.elapse(50)]);
   const health = await queue.broker.try('GET', '/health', undefined, { timeoutMs: soonMs });
-  trial.expect(health.response?.status === 200, {
+  context.expect(health.response?.status === 200, {
     expected: 'the broker responds to GET /health while a worker waits for a task',
     seen: health.response ? `${health.response.status}` : `no response for ${Math.round(soonMs)} ms`,
   });
   const { id } = await queue.add('at last');
   const postedAt = performance.now();
-  await Promise.race([ended, trial.elapse(soonMs)]);
-  trial.expect(heard, {
+  await Promise.race([ended, context.elapse(soonMs)]);
+  context.expect(heard, {
     expected: `the waiting worker gets ${id} as soon as it is posted`,
     seen: `nothing for ${Math.round(performance.now() - postedAt)} ms`,
     about: { values: [id] },
   });
   const grant = await waiting;
-  trial.expectEqual(grant?.task.id, id, 'the id of the task that the waiting worker got');
-  trial.fact(
+  context.expectEqual(grant?.task.id, id, 'the id of the task that the waiting worker got');
+  context.fact(
     `a waiting worker got the new task after ${Math.max(0, Math.round(grant!.gotAt - postedAt))} ms`,
   );
 }

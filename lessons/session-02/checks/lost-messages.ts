@@ -1,10 +1,10 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { parseJson } from '../../shared/parse-json.ts';
 import { deliveries } from '../deliveries.ts';
 import { inParallel, Queue } from '../queue.ts';
 import { everyone, WORKERS, working } from '../settings.ts';
 
-type Trap = Parameters<Trial['wire']['trap']>[0];
+type Trap = Parameters<CheckContext['wire']['trap']>[0];
 
 const TASKS = 12;
 const ARRIVES_WITHIN_MS = 100;
@@ -22,27 +22,27 @@ export const check: Check = {
   services: everyone,
   settings: working,
   timeLimits: ['LEASE_MS'],
-  async run(trial: Trial) {
-    const queue = new Queue(trial, working);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, working);
     // The producer that started with the others may still be sending its tasks, and the last one may be on its way.
-    await trial.faults.kill('producer');
-    await trial.elapse(ARRIVES_WITHIN_MS);
-    const earlier = (await trial.wire.messages({ from: 'producer' })).at(-1)?.seq ?? 0;
+    await context.faults.kill('producer');
+    await context.elapse(ARRIVES_WITHIN_MS);
+    const earlier = (await context.wire.messages({ from: 'producer' })).at(-1)?.seq ?? 0;
     const traps = await Promise.all(
       [
         ...WORKERS.flatMap(trapsFor),
         trap('producer', '/task', 'duplicate'),
         trap('producer', '/task', 'lose-response'),
-      ].map((one) => trial.wire.trap(one)),
+      ].map((one) => context.wire.trap(one)),
     );
-    await trial.faults.restart('producer');
-    const ids = Array.from({ length: TASKS }, () => trial.unique('task'));
+    await context.faults.restart('producer');
+    const ids = Array.from({ length: TASKS }, () => context.unique('task'));
     await inParallel(ids, 4, async (id) => void (await queue.add({ op: 'sleep', ms: 20 }, id)));
     const goOn = async () => {
       const caught = await Promise.all(traps.map((one) => one.caught()));
       return caught.flat().length >= 4 && caught.slice(-2).flat().length === 2;
     };
-    await trial.eventually(
+    await context.eventually(
       'the workers and the producer send a request again if its response is lost',
       goOn,
       {
@@ -50,14 +50,14 @@ export const check: Check = {
       },
     );
     // A client that's waiting for a lost response notices that the connection is broken.
-    await trial.faults.heal();
-    const made = await producerTasks(trial, earlier);
+    await context.faults.heal();
+    const made = await producerTasks(context, earlier);
     const tasks = [...ids, ...made];
     const expected = `all ${tasks.length} tasks are completed, although messages were lost or arrived twice`;
     await queue.expectCompleted(expected, tasks);
     // Counts the tasks at the very end, when any that were created twice have shown up.
-    const all = await producerTasks(trial, earlier);
-    trial.expect(all.length === FROM_PRODUCER, {
+    const all = await producerTasks(context, earlier);
+    context.expect(all.length === FROM_PRODUCER, {
       expected: `the producer creates ${FROM_PRODUCER} tasks, whatever happens to its messages`,
       seen: `the broker has ${all.length} of its tasks`,
       evidence: all,
@@ -68,8 +68,8 @@ export const check: Check = {
         ],
       }),
     });
-    const twice = await reportedTwice(trial);
-    trial.fact(
+    const twice = await reportedTwice(context);
+    context.fact(
       `${ids.length + made.length} tasks were done once each, and ${twice} of them were reported complete more than once`,
     );
   },
@@ -88,12 +88,12 @@ function trap(from: string, path: string, action: Trap['action']): Trap {
 }
 
 /** Lists every task that the producer created after this message, even if it never got the response. */
-async function producerTasks(trial: Trial, earlier: number): Promise<string[]> {
+async function producerTasks(context: CheckContext, earlier: number): Promise<string[]> {
   let made = new Set<string>();
-  await trial.eventually(
+  await context.eventually(
     `all ${FROM_PRODUCER} tasks of the producer are accepted (PRODUCER_TASKS is ${FROM_PRODUCER})`,
     async () => {
-      const sent = await trial.wire.messages({ from: 'producer', to: 'broker', path: '/task' });
+      const sent = await context.wire.messages({ from: 'producer', to: 'broker', path: '/task' });
       made = new Set(
         sent.flatMap(({ seq, status, response }) =>
           seq > earlier && (status === 200 || status === 201) ? (parseJson(response)?.id ?? []) : [],
@@ -106,7 +106,7 @@ async function producerTasks(trial: Trial, earlier: number): Promise<string[]> {
   return [...made];
 }
 
-async function reportedTwice(trial: Trial): Promise<number> {
-  const all = await deliveries(trial);
+async function reportedTwice(context: CheckContext): Promise<number> {
+  const all = await deliveries(context);
   return all.filter(({ reports }) => reports.filter(({ action }) => action === 'complete').length > 1).length;
 }

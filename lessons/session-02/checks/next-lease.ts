@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { CLOCK_GRAIN_MS, Queue } from '../queue.ts';
 import { repeated } from '../settings.ts';
@@ -15,20 +15,20 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#leases',
   services: ['broker'],
   settings: repeated,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, repeated);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, repeated);
     const { id } = await queue.add('fails once');
     const first = await queue.expectLease('w1', `${id} is waiting`);
-    await trial.elapse(0.7 * LEASE_MS);
+    await context.elapse(0.7 * LEASE_MS);
     await queue.fail(first, 'no luck');
     const second = await queue.expectLease('w2', `${id} has failed, and its pause is short`);
-    await trial.elapse(0.6 * LEASE_MS);
+    await context.elapse(0.6 * LEASE_MS);
     const response = await queue.complete(second);
     const heldMs = performance.now() - second.askedAt;
     if (response.status !== 200 && heldMs > LEASE_MS - CLOCK_GRAIN_MS)
-      tooBusy(trial, `this machine couldn't complete a task within its lease of ${LEASE_MS} ms`);
+      tooBusy(context, `this machine couldn't complete a task within its lease of ${LEASE_MS} ms`);
     const what = `completing ${id} after ${Math.round(heldMs)} ms, under a lease of ${LEASE_MS} ms that followed a failure`;
-    trial.expectStatus(response, 200, what);
-    trial.fact(`the second lease of ${id} was still good after ${Math.round(heldMs)} ms`);
+    context.expectStatus(response, 200, what);
+    context.fact(`the second lease of ${id} was still good after ${Math.round(heldMs)} ms`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
 
@@ -12,35 +12,35 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#leases',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     const tasks = [];
     for (const dish of ['soup', 'pasta', 'cake']) tasks.push(await queue.add({ dish }));
     const grants: Grant[] = [];
     for (const worker of ['w1', 'w2']) grants.push(await leaseNow(queue, worker));
     await queue.expectViewsAgree();
     grants.push(await leaseNow(queue, 'w3'));
-    trial.expectEqual(
+    context.expectEqual(
       grants.map(({ task }) => task.id),
       tasks.map(({ id }) => id),
       'the order in which the tasks, posted one after another, are given out',
       { values: tasks.map(({ id }) => id) },
     );
     for (const { task, leaseId, worker } of grants) {
-      trial.expectEqual(
+      context.expectEqual(
         task.payload,
         tasks.find(({ id }) => id === task.id)?.payload,
         `the payload given out as ${leaseId}`,
       );
       const kept = await queue.task(task.id);
-      trial.expectEqual(kept.status, 'processing', `the status of ${task.id} while ${worker} works on it`);
+      context.expectEqual(kept.status, 'processing', `the status of ${task.id} while ${worker} works on it`);
     }
     const none = await queue.lease('w4');
-    trial.expect(none === undefined, () => ({
+    context.expect(none === undefined, () => ({
       expected: 'POST /lease returns 204 when every task is already with a worker',
       seen: `w4 got ${none?.task.id}`,
     }));
-    trial.fact(`given out as ${grants.map(({ leaseId }) => leaseId).join(', ')}`);
+    context.fact(`given out as ${grants.map(({ leaseId }) => leaseId).join(', ')}`);
 
     function leaseNow(queue: Queue, worker: string): Promise<Grant> {
       return queue.expectLease(worker, 'three were posted');

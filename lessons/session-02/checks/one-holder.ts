@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Grant, inParallel, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
 
@@ -15,9 +15,9 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#leases',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
-    const ids = Array.from({ length: TASKS }, () => trial.unique('shared'));
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
+    const ids = Array.from({ length: TASKS }, () => context.unique('shared'));
     await inParallel(ids, WORKERS, async (id) => void (await queue.add(null, id)));
     const grants: Grant[] = [];
     // `Queue` notices if two workers hold the same task.
@@ -30,11 +30,11 @@ export const check: Check = {
         }
       }),
     );
-    trial.expect(grants.length >= TASKS, {
+    context.expect(grants.length >= TASKS, {
       expected: `all ${TASKS} tasks are given out`,
       seen: `${grants.length} were, and then POST /lease returned 204`,
     });
-    trial.fact(
+    context.fact(
       `${WORKERS} workers asked at once, and each of the ${grants.length} tasks went to one of them`,
     );
   },

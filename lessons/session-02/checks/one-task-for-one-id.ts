@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
@@ -15,53 +15,53 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#one-task-for-one-id',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
-    await oneAfterTheOther(trial, queue);
-    await allAtOnce(trial, queue);
-    await otherData(trial, queue);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
+    await oneAfterTheOther(context, queue);
+    await allAtOnce(context, queue);
+    await otherData(context, queue);
   },
 };
 
-async function oneAfterTheOther(trial: Trial, queue: Queue): Promise<void> {
-  const data = { order: trial.unique('order'), items: [1, 2] };
+async function oneAfterTheOther(context: CheckContext, queue: Queue): Promise<void> {
+  const data = { order: context.unique('order'), items: [1, 2] };
   const first = await queue.add(data);
   const again = await queue.broker.call('POST', '/task', { id: first.id, data });
-  trial.expectStatus(again, 200, `POST /task of ${first.id} for the second time`);
-  trial.expectEqual(again.body?.createdAt, first.createdAt, `"createdAt" of ${first.id}, posted again`);
+  context.expectStatus(again, 200, `POST /task of ${first.id} for the second time`);
+  context.expectEqual(again.body?.createdAt, first.createdAt, `"createdAt" of ${first.id}, posted again`);
   const raw = `{"data": {"items": [1.0, 2], "order": "${data.order}"}, "id": "${first.id}"}`;
   const reordered = await queue.broker.call('POST', '/task', undefined, {
     raw,
     headers: { 'content-type': 'application/json' },
   });
-  trial.expectStatus(
+  context.expectStatus(
     reordered,
     200,
     `POST /task of ${first.id} with its fields in another order, and 1.0 for 1,`,
   );
-  await expectOne(trial, queue, first.id);
+  await expectOne(context, queue, first.id);
 }
 
-async function allAtOnce(trial: Trial, queue: Queue): Promise<void> {
-  const id = trial.unique('copied');
+async function allAtOnce(context: CheckContext, queue: Queue): Promise<void> {
+  const id = context.unique('copied');
   const responses = await Promise.all(
     Array.from({ length: COPIES }, () => queue.broker.call('POST', '/task', { id, data: id })),
   );
   for (const response of responses)
-    trial.expectStatus(response, [200, 201], `one of ${COPIES} posts of ${id} at once`);
+    context.expectStatus(response, [200, 201], `one of ${COPIES} posts of ${id} at once`);
   const created = responses.filter(({ status }) => status === 201).length;
-  trial.expect(created === 1, {
+  context.expect(created === 1, {
     expected: `of ${COPIES} simultaneous posts of ${id}, one creates the task (201), and the others find it (200)`,
     seen: `${created} got a 201`,
     damage: `a client posts ${id} ${COPIES} times, and is told ${created} times that it's new`,
     about: { values: [id] },
   });
-  await expectOne(trial, queue, id);
-  trial.fact(`${COPIES} simultaneous copies created one task`);
+  await expectOne(context, queue, id);
+  context.fact(`${COPIES} simultaneous copies created one task`);
 }
 
 /** 1 and True are equal in Python, and 1 and "1" are equal in a loose comparison. */
-async function otherData(trial: Trial, queue: Queue): Promise<void> {
+async function otherData(context: CheckContext, queue: Queue): Promise<void> {
   const pairs = [
     ['tea', 'coffee'],
     [1, true],
@@ -76,15 +76,15 @@ async function otherData(trial: Trial, queue: Queue): Promise<void> {
   for (const [data, other] of pairs) {
     const { id } = await queue.add(data);
     const response = await queue.broker.call('POST', '/task', { id, data: other });
-    trial.expectStatus(response, 409, `POST /task of ${id} with ${brief(other)} instead of ${brief(data)}`);
-    trial.expectEqual(response.body?.error, 'id_conflict', 'the error of a known id with different data');
-    trial.expectEqual((await queue.task(id)).payload, data, `the payload of ${id} after the refusal`);
+    context.expectStatus(response, 409, `POST /task of ${id} with ${brief(other)} instead of ${brief(data)}`);
+    context.expectEqual(response.body?.error, 'id_conflict', 'the error of a known id with different data');
+    context.expectEqual((await queue.task(id)).payload, data, `the payload of ${id} after the refusal`);
   }
 }
 
-async function expectOne(trial: Trial, queue: Queue, id: string): Promise<void> {
+async function expectOne(context: CheckContext, queue: Queue, id: string): Promise<void> {
   const found = (await queue.tasks()).filter((task) => task.id === id);
-  trial.expect(found.length === 1, {
+  context.expect(found.length === 1, {
     expected: `GET /tasks lists ${id} once`,
     seen: `it lists it ${found.length} times`,
     about: { values: [id] },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
 
@@ -12,8 +12,8 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     const tasks = [await queue.add({ n: 1 }), await queue.add({ n: 2 }), await queue.add({ n: 3 })];
     const grant = await queue.expectLease('w1', 'three are waiting');
     const foreign = await queue.expectLease('w2', 'two are waiting');
@@ -21,10 +21,14 @@ export const check: Check = {
     const waiting = tasks.find(({ id }) => ![grant.task.id, foreign.task.id].includes(id))!;
     await refusesOthers(queue, grant, foreign);
     await refusesUnleased(queue, { ...grant, task: waiting, leaseId: `${waiting.id}:1`, number: 1 });
-    await completesOnce(trial, queue, grant);
-    const unknown = { ...grant, task: { ...grant.task, id: trial.unique('unknown') } };
-    trial.expectStatus(await queue.complete(unknown), 404, 'completing a task that does not exist');
-    trial.expectStatus(await queue.complete(foreign), 200, `completing ${foreign.task.id} without a result`);
+    await completesOnce(context, queue, grant);
+    const unknown = { ...grant, task: { ...grant.task, id: context.unique('unknown') } };
+    context.expectStatus(await queue.complete(unknown), 404, 'completing a task that does not exist');
+    context.expectStatus(
+      await queue.complete(foreign),
+      200,
+      `completing ${foreign.task.id} without a result`,
+    );
   },
 };
 
@@ -54,23 +58,23 @@ async function refusesUnleased(queue: Queue, never: Grant): Promise<void> {
   );
 }
 
-async function completesOnce(trial: Trial, queue: Queue, grant: Grant): Promise<void> {
+async function completesOnce(context: CheckContext, queue: Queue, grant: Grant): Promise<void> {
   const { id, payload } = grant.task;
   const result = { plates: [1, 2] };
-  trial.expectStatus(await queue.complete(grant, result), 200, `completing ${id} under its lease`);
+  context.expectStatus(await queue.complete(grant, result), 200, `completing ${id} under its lease`);
   const done = await queue.task(id);
-  trial.expectEqual(
+  context.expectEqual(
     [done.status, done.result, done.retries],
     ['completed', result, 0],
     `status, result and retries of ${id}`,
   );
   await queue.expectUnchanged(id, 'completing it again, and posting it again', async () => {
-    trial.expectStatus(
+    context.expectStatus(
       await queue.complete(grant, result),
       200,
       `completing ${id} again under the same lease`,
     );
     const again = await queue.broker.call('POST', '/task', { id, data: payload });
-    trial.expectStatus(again, 200, `POST /task of ${id}, which is completed`);
+    context.expectStatus(again, 200, `POST /task of ${id}, which is completed`);
   });
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { failAfterEachMessage, type Operation } from '../../shared/power-failure.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
@@ -17,22 +17,22 @@ export const check: Check = {
   services: ['broker'],
   settings: calm,
   liveCannotShow: 'whether a node calls fsync',
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
-    const count = await failAfterEachMessage(trial, ['broker'], () => everythingAtOnce(trial, queue));
-    trial.fact(`the power failed at ${count} different moments`);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
+    const count = await failAfterEachMessage(context, ['broker'], () => everythingAtOnce(context, queue));
+    context.fact(`the power failed at ${count} different moments`);
   },
 };
 
 /** Two producers post the same task, one worker completes a task, and another one fails. */
-async function everythingAtOnce(trial: Trial, queue: Queue): Promise<Operation> {
+async function everythingAtOnce(context: CheckContext, queue: Queue): Promise<Operation> {
   const [done, failed] = [await grantOf(queue, 'done'), await grantOf(queue, 'failed')];
-  const id = trial.unique('task');
+  const id = context.unique('task');
   const confirmed = { posted: false, completed: false, failed: false };
   const tell = async (what: keyof typeof confirmed, path: string, body: unknown) => {
     const { response } = await queue.broker.try('POST', path, body);
     if (!response) return;
-    trial.expectStatus(response, [200, 201], `POST ${path}`);
+    context.expectStatus(response, [200, 201], `POST ${path}`);
     confirmed[what] = true;
   };
   const post = () => tell('posted', '/task', { id, data: 'new' });
@@ -49,14 +49,14 @@ async function everythingAtOnce(trial: Trial, queue: Queue): Promise<Operation> 
       if (confirmed.posted) await queue.expectKept([id], 'after the power failure');
       const { status, result } = await queue.task(done.task.id);
       if (confirmed.completed)
-        trial.expectEqual(
+        context.expectEqual(
           { status, result },
           { status: 'completed', result: 'soup' },
           `${done.task.id}, completed before the power failure,`,
         );
       const { retries } = await queue.task(failed.task.id);
       if (confirmed.failed)
-        trial.expectEqual(
+        context.expectEqual(
           retries,
           1,
           `the retries of ${failed.task.id}, which had failed before the power did,`,

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
 import { working } from '../settings.ts';
@@ -8,14 +8,14 @@ export const check = step({
   promise: 'The producer adds its tasks',
   services: ['broker', 'producer'],
   settings: working,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, working);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, working);
     let count = 0;
     const hasAll = async () => {
       count = (await queue.tasks()).length;
       return count === Number(working.PRODUCER_TASKS);
     };
-    await trial.eventually(`the producer adds ${working.PRODUCER_TASKS} tasks (PRODUCER_TASKS)`, hasAll, {
+    await context.eventually(`the producer adds ${working.PRODUCER_TASKS} tasks (PRODUCER_TASKS)`, hasAll, {
       seen: () => `the broker has ${count}`,
     });
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { startLoad } from '../load.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
@@ -18,22 +18,22 @@ export const check: Check = {
   live: 'a real process is killed, and its disk is real',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     // Writing a large record takes a moment, so a response that doesn't wait for the disk comes too early.
     const filler = 'x'.repeat(LARGE);
-    const heavy = startLoad(trial, queue.broker, 3, (id) => ({ id, filler }));
-    const load = startLoad(trial, queue.broker, CLIENTS, (id) => ({ id }));
+    const heavy = startLoad(context, queue.broker, 3, (id) => ({ id, filler }));
+    const load = startLoad(context, queue.broker, CLIENTS, (id) => ({ id }));
     await load.more(ENOUGH);
-    await trial.faults.kill('broker');
+    await context.faults.kill('broker');
     await Promise.all([load.stop(), heavy.stop()]);
-    trial.note(`${load.accepted.size} tasks had gotten a 201 when the broker was killed`);
-    await trial.faults.restart('broker');
+    context.note(`${load.accepted.size} tasks had gotten a 201 when the broker was killed`);
+    await context.faults.restart('broker');
     const kept = await queue.expectKept([...load.accepted.keys()], 'after the restart');
     for (const [id, data] of load.accepted)
-      trial.expectEqual(kept.get(id)?.payload, data, `the payload of ${id} after the restart`, {
+      context.expectEqual(kept.get(id)?.payload, data, `the payload of ${id} after the restart`, {
         values: [id],
       });
-    trial.fact(`killed under load: all ${load.accepted.size} accepted tasks were there after the restart`);
+    context.fact(`killed under load: all ${load.accepted.size} accepted tasks were there after the restart`);
   },
 };

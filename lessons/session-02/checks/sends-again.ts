@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
@@ -11,23 +11,26 @@ export const check = step({
   promise: 'After a 5xx, a worker and the producer send the same request again',
   services: ['broker', 'worker1', 'producer'],
   settings,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, settings);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, settings);
     // The producer that started with the others has begun already, so dsc starts over.
-    await trial.faults.kill('producer');
-    await trial.faults.kill('worker1');
-    await trial.faults.restart('broker', { wipe: true });
-    trial.wire.respondAs('broker', () => ({ status: 500, body: { error: 'internal', message: 'Not now.' } }));
+    await context.faults.kill('producer');
+    await context.faults.kill('worker1');
+    await context.faults.restart('broker', { wipe: true });
+    context.wire.respondAs('broker', () => ({
+      status: 500,
+      body: { error: 'internal', message: 'Not now.' },
+    }));
     for (const from of ['producer', 'worker1'])
-      await trial.wire.trap({ from, to: 'broker', path: '/task', action: 'puppet', times: 1 });
+      await context.wire.trap({ from, to: 'broker', path: '/task', action: 'puppet', times: 1 });
 
     const { id } = await queue.add('soup');
-    await trial.faults.restart('worker1');
+    await context.faults.restart('worker1');
     await queue.expectCompleted(`worker1 completes ${id}, although its first report gets a 500`, [id]);
 
-    await trial.faults.restart('producer');
+    await context.faults.restart('producer');
     let added = 0;
-    await trial.eventually(
+    await context.eventually(
       `the producer adds its ${settings.PRODUCER_TASKS} tasks, although its first request gets a 500`,
       async () => {
         added = (await queue.tasks()).filter((task) => task.id !== id).length;

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, type Grant, Queue } from '../queue.ts';
 import { expiring } from '../settings.ts';
 
@@ -15,8 +15,8 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#when-the-timer-rings',
   services: ['broker'],
   settings: expiring,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, expiring);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, expiring);
     const tasks = [];
     for (let n = 0; n < SILENT; n++) tasks.push(await queue.add(n));
     const ids = tasks.map(({ id }) => id);
@@ -26,39 +26,39 @@ export const check: Check = {
     const younger = await queue.add('posted while the others were in progress');
     const inTime =
       performance.now() < Math.min(...silent.map(({ askedAt }) => askedAt)) + LEASE_MS - CLOCK_GRAIN_MS;
-    for (const id of ids) await takenBack(trial, queue, id);
+    for (const id of ids) await takenBack(context, queue, id);
     const first = await queue.expectLease('w2', 'four are waiting');
     // This task was posted last, but it has been ready for longer than the ones that came back.
-    trial.expect(!inTime || first.task.id === younger.id, {
+    context.expect(!inTime || first.task.id === younger.id, {
       expected: `${younger.id}, ready before any lease ran out, is given out before the tasks that came back later`,
       seen: `${first.task.id} was given out first`,
       about: { values: [younger.id, first.task.id] },
     });
     await queue.complete(first);
-    for (const grant of silent) await expectReportsRefused(trial, queue, grant);
+    for (const grant of silent) await expectReportsRefused(context, queue, grant);
     await queue.finish(first.task.id === younger.id ? ids : [...ids, younger.id]);
-    for (const grant of silent) await expectReportsRefused(trial, queue, grant);
-    await expectCountedLater(trial, queue);
-    trial.fact(
+    for (const grant of silent) await expectReportsRefused(context, queue, grant);
+    await expectCountedLater(context, queue);
+    context.fact(
       `${SILENT} tasks of a silent worker were taken back after ${LEASE_MS} ms, and others did them`,
     );
   },
 };
 
 /** While the broker is paused, a lease runs out. That counts as a failed delivery, too, however late it is noticed. */
-async function expectCountedLater(trial: Trial, queue: Queue): Promise<void> {
+async function expectCountedLater(context: CheckContext, queue: Queue): Promise<void> {
   const { id } = await queue.add('in progress while the broker is paused');
   await queue.expectLease('silent', `${id} is waiting`);
-  await trial.faults.pause('broker');
-  await trial.elapse(3 * LEASE_MS);
-  await trial.faults.resume('broker');
-  await takenBack(trial, queue, id);
+  await context.faults.pause('broker');
+  await context.elapse(3 * LEASE_MS);
+  await context.faults.resume('broker');
+  await takenBack(context, queue, id);
   await queue.finish([id]);
 }
 
-async function takenBack(trial: Trial, queue: Queue, id: string): Promise<void> {
+async function takenBack(context: CheckContext, queue: Queue, id: string): Promise<void> {
   let seen = '';
-  const task = await trial.eventually(
+  const task = await context.eventually(
     `${id} is pending again when its lease of ${LEASE_MS} ms has run out`,
     async () => {
       const now = await queue.task(id);
@@ -67,21 +67,25 @@ async function takenBack(trial: Trial, queue: Queue, id: string): Promise<void> 
     },
     { withinMs: 3_000, seen: () => seen },
   );
-  trial.expectEqual(task.retries, 1, `the retries of ${id} after one lease ran out`);
-  trial.expect(typeof task.error === 'string' && task.error !== '', {
+  context.expectEqual(task.retries, 1, `the retries of ${id} after one lease ran out`);
+  context.expect(typeof task.error === 'string' && task.error !== '', {
     expected: `the "error" of ${id} says that its lease ran out`,
     seen: JSON.stringify(task),
   });
 }
 
-async function expectReportsRefused(trial: Trial, queue: Queue, { task, leaseId }: Grant): Promise<void> {
+async function expectReportsRefused(
+  context: CheckContext,
+  queue: Queue,
+  { task, leaseId }: Grant,
+): Promise<void> {
   for (const action of ['complete', 'fail', 'extend']) {
     const body = { leaseId, result: 'late', error: 'late' };
     const what = `POST /task/${task.id}/${action} under the lease ${leaseId}, which ran out`;
     queue.expectLost(await queue.broker.call('POST', `/task/${task.id}/${action}`, body), what);
   }
   const { result, error } = await queue.task(task.id);
-  trial.expect(result !== 'late' && error !== 'late', {
+  context.expect(result !== 'late' && error !== 'late', {
     expected: `a late report from its former worker leaves ${task.id} as it was`,
     seen: `its result is ${JSON.stringify(result)} and its error is ${JSON.stringify(error)}`,
   });

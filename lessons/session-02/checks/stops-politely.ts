@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../../shared/polite-end.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
@@ -18,31 +18,31 @@ export const check: Check = {
   live: 'a real process gets a real signal',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     const kept: string[] = [];
     for (let n = 0; n < 5; n++) kept.push((await queue.add(n)).id);
     await Promise.all(kept.map(() => queue.expectLease('w1', 'tasks are waiting')));
     const waiting = Array.from({ length: WAITING }, () =>
       queue.broker.try('POST', '/lease', { worker: 'idle', waitMs: 30_000 }, { timeoutMs: 60_000 }),
     );
-    await trial.elapse(50);
+    await context.elapse(50);
     // Even a slow broker has received those requests once it responds to a later one.
     await queue.broker.call('GET', '/health');
     // These tasks arrive while the broker is stopping. There are more waiting workers than tasks, so some
     // workers keep waiting.
     const posted = Array.from({ length: WAITING / 2 }, async (_, n) => {
-      const id = trial.unique('last');
+      const id = context.unique('last');
       const { response } = await queue.broker.try('POST', '/task', { id, data: n });
       if (response?.status === 201) kept.push(id);
     });
     const hasResponded = async () =>
       (await Promise.all(waiting)).filter(({ response }) => response).length > posted.length;
-    const ms = await expectPoliteEnd(trial, 'broker', hasResponded);
+    const ms = await expectPoliteEnd(context, 'broker', hasResponded);
     await Promise.all([...waiting, ...posted]);
-    await trial.faults.restart('broker');
+    await context.faults.restart('broker');
     await queue.expectKept(kept, 'after the stop');
-    trial.fact(
+    context.fact(
       `exited ${ms} ms after the SIGTERM although ${WAITING} workers were waiting, and all ${kept.length} tasks were kept`,
     );
   },

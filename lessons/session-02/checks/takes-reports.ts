@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
@@ -8,8 +8,8 @@ export const check = step({
   promise: 'A worker can extend its lease, and complete or fail its task',
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     for (const [action, fields, status, retries] of [
       ['extend', {}, 'processing', 0],
       ['complete', { result: 'hot' }, 'completed', 0],
@@ -19,9 +19,9 @@ export const check = step({
       const { leaseId } = await queue.expectLease('w1', `${id} is waiting`);
       const path = `/task/${id}/${action}`;
       const response = await queue.broker.call('POST', path, { leaseId, ...fields });
-      trial.expectStatus(response, 200, `POST ${path}`);
+      context.expectStatus(response, 200, `POST ${path}`);
       const task = queue.readTask(response.body, `the response to POST ${path}`);
-      trial.expectEqual(task, { ...task, status, retries, ...fields }, `the response to POST ${path}`);
+      context.expectEqual(task, { ...task, status, retries, ...fields }, `the response to POST ${path}`);
     }
   },
 });

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { type Grant, Queue } from '../queue.ts';
 
@@ -21,19 +21,23 @@ export const check = step({
   ],
   services: ['broker'],
   settings,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, settings);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, settings);
     const { id } = await queue.add('comes back twice');
     await queue.fail(await queue.expectLease('w1', `${id} is waiting`), 'not yet');
-    await expectWoken(trial, queue.lease('w2', WAIT_MS), `the pause of ${id} ends`);
-    await expectWoken(trial, queue.lease('w3', WAIT_MS), `the lease of ${id} runs out`);
+    await expectWoken(context, queue.lease('w2', WAIT_MS), `the pause of ${id} ends`);
+    await expectWoken(context, queue.lease('w3', WAIT_MS), `the lease of ${id} runs out`);
   },
 });
 
 /** Sends no other request in the meantime, because that could be what wakes the broker. */
-async function expectWoken(trial: Trial, waiting: Promise<Grant | undefined>, when: string): Promise<void> {
+async function expectWoken(
+  context: CheckContext,
+  waiting: Promise<Grant | undefined>,
+  when: string,
+): Promise<void> {
   let grant: Grant | undefined;
-  const isGiven = trial.eventually(`a waiting worker gets the task as soon as ${when}`, () => grant, {
+  const isGiven = context.eventually(`a waiting worker gets the task as soon as ${when}`, () => grant, {
     withinMs: SOON_MS,
   });
   await Promise.all([isGiven, waiting.then((given) => (grant = given))]);

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { bypassesWire, completion, type Delivery, deliveries } from '../deliveries.ts';
 import { inParallel, Queue } from '../queue.ts';
 import { everyone, working } from '../settings.ts';
@@ -16,22 +16,22 @@ export const check: Check = {
   services: everyone,
   settings: working,
   timeLimits: ['LEASE_MS'],
-  async run(trial: Trial) {
-    const queue = new Queue(trial, working);
-    const quick = Array.from({ length: TASKS }, () => trial.unique('quick'));
-    const sleepers = Array.from({ length: 6 }, () => trial.unique('sleep'));
-    const [failing, long] = [trial.unique('fails-twice'), trial.unique('long')];
+  async run(context: CheckContext) {
+    const queue = new Queue(context, working);
+    const quick = Array.from({ length: TASKS }, () => context.unique('quick'));
+    const sleepers = Array.from({ length: 6 }, () => context.unique('sleep'));
+    const [failing, long] = [context.unique('fails-twice'), context.unique('long')];
     // Longer than a lease, so only a worker that extends its lease can complete it.
-    await queue.add({ op: 'sleep', ms: Number(trial.settings.LEASE_MS) * 1.6 }, long);
+    await queue.add({ op: 'sleep', ms: Number(context.settings.LEASE_MS) * 1.6 }, long);
     await queue.add({ op: 'fail', times: 2 }, failing);
     await inParallel(sleepers, 3, async (id) => void (await queue.add({ op: 'sleep', ms: 100 }, id)));
     await inParallel(quick, 4, async (id) => void (await queue.add({ hello: id }, id)));
     const ids = [...quick, ...sleepers, failing, long];
     const done = await queue.expectCompleted(`${ids.length} tasks are completed`, ids, async (open) => {
-      if (open.some(({ retries }) => retries >= 3)) await someoneExtends(trial);
+      if (open.some(({ retries }) => retries >= 3)) await someoneExtends(context);
     });
     for (const id of quick) {
-      trial.expectEqual(
+      context.expectEqual(
         done.get(id)?.result,
         { hello: id },
         `the result of ${id}, which should return its payload,`,
@@ -39,17 +39,17 @@ export const check: Check = {
       );
     }
     const { retries } = done.get(failing)!;
-    trial.expect(retries >= 2, {
+    context.expect(retries >= 2, {
       expected: `${failing}, which fails twice, has at least 2 retries in the end`,
       seen: `it has ${retries}`,
       about: { values: [failing] },
     });
-    const all = await deliveries(trial);
-    if (all.length === 0) bypassesWire(trial, trial.services.slice(1, -1));
-    await overlap(trial, queue);
-    await runsEmpty(trial, queue);
+    const all = await deliveries(context);
+    if (all.length === 0) bypassesWire(context, context.services.slice(1, -1));
+    await overlap(context, queue);
+    await runsEmpty(context, queue);
     const workers = new Set(all.map(({ worker }) => worker));
-    trial.fact(
+    context.fact(
       `${[...workers].sort().join(', ')} did ${done.size} tasks, ${failing} after ${retries} retries; pending 0, processing 0`,
     );
   },
@@ -59,13 +59,13 @@ export const check: Check = {
  * If a worker's timer is late, it extends its lease late. But if no worker ever extends one, the code for
  * that is missing.
  */
-async function someoneExtends(trial: Trial): Promise<void> {
-  const leaseMs = Number(trial.settings.LEASE_MS);
-  const late = (await deliveries(trial)).filter(({ reports, givenAt }) =>
+async function someoneExtends(context: CheckContext): Promise<void> {
+  const leaseMs = Number(context.settings.LEASE_MS);
+  const late = (await deliveries(context)).filter(({ reports, givenAt }) =>
     reports.some(({ action, sentAt }) => action === 'complete' && sentAt > givenAt + leaseMs * 1.5),
   );
   const extended = late.some(({ reports }) => reports.some(({ action }) => action === 'extend'));
-  trial.expect(late.length < 3 || extended, () => ({
+  context.expect(late.length < 3 || extended, () => ({
     expected: `a worker extends its lease of ${leaseMs} ms while it works on a task that takes longer`,
     seen: `${late.length} times, a worker reported such a task too late, and no worker ever sent an extend`,
     evidence: late.map(({ worker, leaseId }) => `${worker} held ${leaseId} and never extended it`),
@@ -77,11 +77,11 @@ async function someoneExtends(trial: Trial): Promise<void> {
 }
 
 /** Waits until two workers are working at the same time. */
-async function overlap(trial: Trial, queue: Queue): Promise<void> {
-  await trial.eventually(
+async function overlap(context: CheckContext, queue: Queue): Promise<void> {
+  await context.eventually(
     'two workers are working at the same time while several 100 ms tasks are waiting',
     async () => {
-      const spans = (await deliveries(trial)).flatMap(span);
+      const spans = (await deliveries(context)).flatMap(span);
       const both = spans.some((one) =>
         spans.some((two) => one.worker < two.worker && one.from < two.to && two.from < one.to),
       );
@@ -96,9 +96,9 @@ function span(delivery: Delivery): { worker: string; from: number; to: number }[
   return done ? [{ worker: delivery.worker, from: delivery.givenAt, to: done.sentAt }] : [];
 }
 
-async function runsEmpty(trial: Trial, queue: Queue): Promise<void> {
+async function runsEmpty(context: CheckContext, queue: Queue): Promise<void> {
   let stats = await queue.stats();
-  await trial.eventually(
+  await context.eventually(
     'GET /stats shows pending 0 and processing 0',
     async () => {
       stats = await queue.stats();

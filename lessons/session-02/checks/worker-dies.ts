@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { completion, deliveries, interruptWorker, seeAllWorkers } from '../deliveries.ts';
 import { Queue } from '../queue.ts';
 import { everyone, working } from '../settings.ts';
@@ -18,11 +18,11 @@ export const check: Check = {
     'it shows with real processes that the system survives a dead worker. The broker bugs behind a failure are caught earlier, by silent-worker.',
   settings: working,
   timeLimits: ['LEASE_MS'],
-  async run(trial: Trial) {
-    const queue = new Queue(trial, working);
-    await seeAllWorkers(trial, queue);
-    const { kill, restart } = trial.faults;
-    const first = await interruptWorker(trial, queue, kill, restart);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, working);
+    await seeAllWorkers(context, queue);
+    const { kill, restart } = context.faults;
+    const first = await interruptWorker(context, queue, kill, restart);
     const { id, worker } = first;
     const { id: quick } = await queue.add('goes on');
     const others = `${quick}, posted after ${worker} died, is completed by the others`;
@@ -30,13 +30,13 @@ export const check: Check = {
     const another = `${id}, which ${worker} was working on when it died, is completed by another worker`;
     await queue.expectCompleted(another, [id]);
     const { retries } = await queue.task(id);
-    trial.expect(retries >= 1, {
+    context.expect(retries >= 1, {
       expected: `the delivery to ${worker}, which died, counts as a retry of ${id}`,
       seen: `retries ${retries}`,
       about: { nodes: [worker], values: [id] },
     });
-    const last = completion(await deliveries(trial), id);
-    trial.fact(
+    const last = completion(await deliveries(context), id);
+    context.fact(
       `${worker} died while it held ${first.leaseId}, and ${last?.worker} completed it under ${last?.leaseId}`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { postAndHangUp } from '../../shared/hang-up.ts';
 import { step } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
@@ -16,18 +16,18 @@ export const check = step({
   ],
   services: ['broker'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     let lost = '';
     for (const ms of NOTICED_MS) {
-      await postAndHangUp(trial, 'broker', '/lease', { worker: 'gone', waitMs: 30_000 });
-      await trial.elapse(trial.patience(ms));
+      await postAndHangUp(context, 'broker', '/lease', { worker: 'gone', waitMs: 30_000 });
+      await context.elapse(context.patience(ms));
       const { id } = await queue.add('for a worker that is still there');
-      if (await queue.lease('w1', trial.patience(ms))) return;
+      if (await queue.lease('w1', context.patience(ms))) return;
       const { status } = await queue.task(id);
       lost = `w1 got a 204, and ${id} is ${status}`;
     }
-    trial.broken({
+    context.broken({
       expected: 'w1 gets a new task, because the only other worker has hung up',
       seen: lost,
       damage: 'a task waits for a whole lease, because the broker gave it to a worker that was gone',

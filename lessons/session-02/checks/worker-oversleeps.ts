@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import {
   completion,
   type Delivery,
@@ -21,53 +21,53 @@ export const check: Check = {
   services: everyone,
   settings: working,
   timeLimits: ['LEASE_MS'],
-  async run(trial: Trial) {
-    const queue = new Queue(trial, working);
-    await seeAllWorkers(trial, queue);
-    const { pause, resume } = trial.faults;
-    const sleeper = await interruptWorker(trial, queue, pause, resume);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, working);
+    await seeAllWorkers(context, queue);
+    const { pause, resume } = context.faults;
+    const sleeper = await interruptWorker(context, queue, pause, resume);
     const { id, worker, leaseId } = sleeper;
-    const last = await trial.eventually(
+    const last = await context.eventually(
       `${id}, which the paused ${worker} held, is completed by another worker`,
-      async () => completion(await deliveries(trial), id),
+      async () => completion(await deliveries(context), id),
       { about: { nodes: [worker], values: [id] } },
     );
     // Reports from before the pause don't count here.
-    const before = (await latest(trial, sleeper)).reports.length;
+    const before = (await latest(context, sleeper)).reports.length;
     await queue.expectUnchanged(id, `${worker} woke up and reported it under ${leaseId}`, async () => {
       await resume(worker);
-      const words = await trial.eventually(
+      const words = await context.eventually(
         `${worker} goes on after the pause: it reports its task or asks for another one`,
         async () => {
-          const { reports } = await latest(trial, sleeper);
+          const { reports } = await latest(context, sleeper);
           const late = reports
             .slice(before)
             .filter(({ action, status }) => action !== 'extend' && status !== null);
-          return late.length > 0 ? late : (await asksAgain(trial, sleeper)) && [];
+          return late.length > 0 ? late : (await asksAgain(context, sleeper)) && [];
         },
         { about: { nodes: [worker] } },
       );
       for (const { action, status } of words) {
-        trial.expect(status === 409, {
+        context.expect(status === 409, {
           expected: `the ${action} of ${worker} under ${leaseId} is refused with 409: ${last.worker} completed ${id} under ${last.leaseId}`,
           seen: `it got a ${status}`,
           about: { nodes: [worker], values: [leaseId, last.leaseId] },
         });
       }
     });
-    await trial.eventually(
+    await context.eventually(
       `${worker} asks for its next task after that refusal`,
-      () => asksAgain(trial, sleeper),
+      () => asksAgain(context, sleeper),
       { about: { nodes: [worker] } },
     );
-    trial.fact(
+    context.fact(
       `${worker} was paused past the end of its lease ${leaseId}; ${last.worker} completed the task under ${last.leaseId}; the late report was refused`,
     );
   },
 };
 
 /** Whether the worker has asked for another task, perhaps because it noticed that its lease ran out. */
-async function asksAgain(trial: Trial, { worker, givenAt }: Delivery): Promise<boolean> {
-  const requests = await trial.wire.messages({ from: worker, to: 'broker', path: '/lease' });
+async function asksAgain(context: CheckContext, { worker, givenAt }: Delivery): Promise<boolean> {
+  const requests = await context.wire.messages({ from: worker, to: 'broker', path: '/lease' });
   return requests.some(({ sentAt }) => sentAt > givenAt);
 }

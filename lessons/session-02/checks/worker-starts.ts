@@ -7,5 +7,5 @@ export const check = step({
   promise: 'The same program can start as a worker, which serves only /health',
   services: ['broker', 'worker1'],
   settings: calm,
-  run: async (trial) => void (await expectRefused(trial, 'worker1', ['GET', '/stats', undefined, 404])),
+  run: async (context) => void (await expectRefused(context, 'worker1', ['GET', '/stats', undefined, 404])),
 });

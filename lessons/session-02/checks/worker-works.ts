@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { ODD_ID, Queue } from '../queue.ts';
 import { calm } from '../settings.ts';
@@ -8,12 +8,12 @@ export const check = step({
   promise: 'A worker completes one task after another',
   services: ['broker', 'worker1'],
   settings: calm,
-  async run(trial: Trial) {
-    const queue = new Queue(trial, calm);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, calm);
     for (const dish of ['soup', ODD_ID]) {
-      const { id } = await queue.add(dish, trial.unique(dish));
+      const { id } = await queue.add(dish, context.unique(dish));
       const done = await queue.expectCompleted(`worker1 completes ${id}`, [id]);
-      trial.expectEqual(done.get(id)?.result, dish, `the result of ${id}`);
+      context.expectEqual(done.get(id)?.result, dish, `the result of ${id}`);
     }
   },
 });

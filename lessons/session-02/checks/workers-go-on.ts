@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { below } from '../../shared/dice.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 import { step } from '../../shared/stages.ts';
@@ -16,31 +16,31 @@ export const check = step({
   // On a slow disk, one lease after another runs out.
   settings: { ...working, MAX_RETRIES: '1000' },
   timeLimits: ['LEASE_MS'],
-  async run(trial: Trial) {
-    const queue = new Queue(trial, working);
+  async run(context: CheckContext) {
+    const queue = new Queue(context, working);
     const makeData = (id: string) => ({
       op: 'sleep',
-      ms: below(trial, 100),
-      text: padded(trial, id, 20_000),
+      ms: below(context, 100),
+      text: padded(context, id, 20_000),
     });
     // A worker may wait half a minute for the response to /lease, so only its reports stall.
-    if (trial.turnsOn('responses that stall'))
+    if (context.turnsOn('responses that stall'))
       for (const from of WORKERS)
-        await trial.wire.trap({ from, to: 'broker', path: '/task', action: 'stall-response', times: 2 });
-    const load = startLoad(trial, queue.broker, 1, makeData, 150);
-    const nemesis = new Nemesis(trial, trial.services, { hub: 'broker' });
+        await context.wire.trap({ from, to: 'broker', path: '/task', action: 'stall-response', times: 2 });
+    const load = startLoad(context, queue.broker, 1, makeData, 150);
+    const nemesis = new Nemesis(context, context.services, { hub: 'broker' });
     await nemesis.rage(12, 500);
     await load.stop();
     const ids = [...load.accepted.keys()];
     // Each worker has to manage alone, or the others would hide that it's stuck.
     for (const worker of WORKERS) {
       await nemesis.end();
-      for (const other of WORKERS) if (other !== worker) await trial.faults.pause(other);
-      ids.push((await queue.add(worker, trial.unique(ODD_ID))).id);
+      for (const other of WORKERS) if (other !== worker) await context.faults.pause(other);
+      ids.push((await queue.add(worker, context.unique(ODD_ID))).id);
       await queue.expectCompleted(`${worker}, the only worker that's awake, completes all tasks`, ids);
     }
     const tasks = await queue.expectKept(ids, 'in the end');
     for (const [id, data] of load.accepted)
-      trial.expectEqual(tasks.get(id)?.result, data, `the result of ${id}`, { values: [id] });
+      context.expectEqual(tasks.get(id)?.result, data, `the result of ${id}`, { values: [id] });
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
 import type { Entry } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -18,25 +18,25 @@ export const check: Check = {
   live: 'the copies are on real nodes',
   services: NODES,
   settings: refusing,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('ledger');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('ledger');
     let newest = 0;
     for (let round = 0; round < ROUNDS; round++) {
       const away = NODES[round % 3]!;
       const here = NODES.filter((node) => node !== away);
-      await trial.faults.isolate(away);
+      await context.faults.isolate(away);
       const entry = await store.write(here[0]!, key, `round ${round}`);
-      trial.expect(entry.version > newest, {
+      context.expect(entry.version > newest, {
         expected: `the write at ${here[0]} has a higher version than the one before, ${newest}`,
         seen: `version ${entry.version}: this majority doesn't know what the last one was told`,
       });
       newest = entry.version;
       await store.expectValue(here[1]!, key, entry.value, `acknowledged by ${here[0]}`);
-      await trial.faults.heal();
-      await expectUpToDate(trial, store, away, entry);
+      await context.faults.heal();
+      await expectUpToDate(context, store, away, entry);
     }
-    trial.fact(
+    context.fact(
       `${ROUNDS} times, another node was cut off, and each read returned the newest acknowledged write`,
     );
   },
@@ -44,17 +44,17 @@ export const check: Check = {
 
 /** Expects the node that was cut off to have the newest write as soon as it responds again. */
 async function expectUpToDate(
-  trial: Trial,
+  context: CheckContext,
   store: Store,
   node: string,
   { key, value, version }: Entry,
 ): Promise<void> {
   const expected = `GET /${key} at ${node}, which was cut off during the write, gets a 200 after the network heals`;
   const get = () => store.get(node, key);
-  const { body } = await repeatUntil(trial, expected, get, ({ status }) => status === 200, {
+  const { body } = await repeatUntil(context, expected, get, ({ status }) => status === 200, {
     withinMs: 5_000,
   });
-  trial.expectEqual(
+  context.expectEqual(
     [body.value, body.version],
     [value, version],
     `the value and version of ${key} at ${node}, which was cut off when they were written,`,

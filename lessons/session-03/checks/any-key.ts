@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ringRule } from '../ring-rule.ts';
 import { ring } from '../settings.ts';
@@ -16,10 +16,10 @@ export const check: Check = {
   chapter: 'promises/store.md#keys',
   services: NODES,
   settings: ring,
-  async run(trial: Trial) {
-    const store = new Store(trial);
+  async run(context: CheckContext) {
+    const store = new Store(context);
     const rule = ringRule(NODES, { vnodes: 64, replicas: 1 });
-    const mark = trial.unique('k');
+    const mark = context.unique('k');
     const keys = [
       ` ${mark} with spaces `,
       `${mark}/slash?and#more&%25`,
@@ -33,7 +33,7 @@ export const check: Check = {
       await store.write(NODES[n % 3]!, key, n);
       for (const node of NODES) await store.expectValue(node, key, n, 'an unusual name');
       for (const node of NODES) {
-        trial.expectEqual(
+        context.expectEqual(
           await store.owners(node, key),
           rule(key),
           `the owners of ${key}, according to ${node},`,
@@ -42,11 +42,11 @@ export const check: Check = {
     }
     for (const reserved of ['_own', 'health']) {
       const response = await store.put('node1', reserved, 1);
-      trial.expectStatus(response, 400, `PUT /${reserved}`);
-      trial.expectEqual(response.body?.error, 'reserved_key', `the error of PUT /${reserved}`);
+      context.expectStatus(response, 400, `PUT /${reserved}`);
+      context.expectEqual(response.body?.error, 'reserved_key', `the error of PUT /${reserved}`);
     }
     const tooLong = await store.put('node2', 'k'.repeat(LONGEST + 1), 1);
-    trial.expectStatus(tooLong, 400, `PUT of a key of ${LONGEST + 1} bytes`);
-    trial.fact(`${keys.length} unusual names, one of them ${LONGEST} bytes long`);
+    context.expectStatus(tooLong, 400, `PUT of a key of ${LONGEST + 1} bytes`);
+    context.fact(`${keys.length} unusual names, one of them ${LONGEST} bytes long`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { readsAndWrites, withEachNodeDown } from '../../shared/each-node-down.ts';
 import { NODES } from '../../store/nodes.ts';
 import { refusing } from '../settings.ts';
@@ -14,5 +14,5 @@ export const check: Check = {
   chapter: 'data-store/05-cap-theorem.md#refuse',
   services: NODES,
   settings: refusing,
-  run: (trial: Trial) => withEachNodeDown(trial, readsAndWrites(trial, new Store(trial))),
+  run: (context: CheckContext) => withEachNodeDown(context, readsAndWrites(context, new Store(context))),
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { oneOf, shuffled } from '../../shared/dice.ts';
 import { killAll } from '../../shared/kill-all.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
@@ -36,85 +36,89 @@ export const check: Check = {
   deepSizes: [2, 3, 3, 4, 5, 6],
   settings: { ...refusing, ...quick },
   timeLimits: ['REPLICA_TIMEOUT_MS', 'RING_TIMEOUT_MS'],
-  async run(trial: Trial) {
-    const nodes = trial.services;
+  async run(context: CheckContext) {
+    const nodes = context.services;
     const mode =
-      trial.turnsOn('nodes in mode ap', 3) || (!trial.isDeep && trial.random() < 0.5) ? 'ap' : 'cp';
-    const replicas = trial.turnsOn('other numbers of owners') ? oneOf(trial, [1, 2, 4, 5, 7]) : 3;
+      context.turnsOn('nodes in mode ap', 3) || (!context.isDeep && context.random() < 0.5) ? 'ap' : 'cp';
+    const replicas = context.turnsOn('other numbers of owners') ? oneOf(context, [1, 2, 4, 5, 7]) : 3;
     const skews = new Map(
-      nodes.map((node) => [node, trial.turnsOn('wrong clocks') ? oneOf(trial, SKEWS_MS) : 0]),
+      nodes.map((node) => [node, context.turnsOn('wrong clocks') ? oneOf(context, SKEWS_MS) : 0]),
     );
-    if (trial.isDeep || mode === 'ap') {
-      const settings = { ...trial.settings, MODE: mode, REPLICAS: String(replicas) };
+    if (context.isDeep || mode === 'ap') {
+      const settings = { ...context.settings, MODE: mode, REPLICAS: String(replicas) };
       const restart = (node: string) =>
-        trial.faults.restart(node, { settings: { ...settings, CLOCK_SKEW_MS: String(skews.get(node)) } });
+        context.faults.restart(node, { settings: { ...settings, CLOCK_SKEW_MS: String(skews.get(node)) } });
       await Promise.all(nodes.map(restart));
     }
-    const model = new RingModel(trial, { mode, replicas, skews });
-    const clients = model.startClients(CLIENTS, trial.turnsOn('busy clients') ? 30 : PAUSE_MS);
-    if (trial.turnsOn('lost copies', 3)) await loseCopies(trial);
-    const nemesis = new Nemesis(trial, nodes, { ownPath: '/_replica' });
+    const model = new RingModel(context, { mode, replicas, skews });
+    const clients = model.startClients(CLIENTS, context.turnsOn('busy clients') ? 30 : PAUSE_MS);
+    if (context.turnsOn('lost copies', 3)) await loseCopies(context);
+    const nemesis = new Nemesis(context, nodes, { ownPath: '/_replica' });
     await nemesis.rage(FAULTS, FAULT_MS);
     const others = Math.min(replicas, nodes.length) - 1;
     const healthy = nodes.length - (mode === 'ap' ? others : Math.floor(others / 2));
     const keys = ['apple', ...model.keys].slice(-PROGRESS_KEYS);
-    await nemesis.expectProgress('reads and writes succeed', (node) => isServing(trial, model, node, keys), {
-      healthy,
-    });
+    await nemesis.expectProgress(
+      'reads and writes succeed',
+      (node) => isServing(context, model, node, keys),
+      {
+        healthy,
+      },
+    );
     await clients.stop();
     await nemesis.end();
     for (const node of nodes) await model.insist({ node, key: 'last', writes: node });
     await model.expectSettled();
-    if (trial.turnsOn('changes of the ring')) {
+    if (context.turnsOn('changes of the ring')) {
       await model.changeRing(nodes.slice(1));
-      await killAll(trial, nodes);
+      await killAll(context, nodes);
       await model.expectSettled();
-      await abandonChange(trial, nodes[0]!, nodes.slice(1));
+      await abandonChange(context, nodes[0]!, nodes.slice(1));
       for (const node of nodes) await model.insist({ node, key: 'last', writes: node });
     }
     const away = nodes[1]!;
     const large = Array.from({ length: 20 * BACKLOG }, (_, n) => `large-${n}`);
     const missed = large.filter((key) => model.ownersOf(key).includes(away)).slice(0, BACKLOG);
     await model.expectCatchUp(away, nodes[0]!, missed, async ({ key }) =>
-      (await new Store(trial).local(away)).has(key),
+      (await new Store(context).local(away)).has(key),
     );
-    trial.fact(
+    context.fact(
       `a test cluster of ${nodes.length} nodes in mode ${mode} went through ${FAULTS} faults, and served ${model.size} requests`,
     );
   },
 };
 
 /** Until the network heals, a majority of the nodes respond, but never get a value that the first client writes. */
-async function loseCopies(trial: Trial): Promise<void> {
-  const nodes = trial.services;
-  for (const to of shuffled(trial, nodes).slice(0, Math.floor(nodes.length / 2) + 1)) {
+async function loseCopies(context: CheckContext): Promise<void> {
+  const nodes = context.services;
+  for (const to of shuffled(context, nodes).slice(0, Math.floor(nodes.length / 2) + 1)) {
     for (const from of nodes.filter((node) => node !== to))
-      await trial.wire.trap({ from, to, contains: '"v1.', action: 'lose-request', times: 0 });
+      await context.wire.trap({ from, to, contains: '"v1.', action: 'lose-request', times: 0 });
   }
-  await trial.elapse(FAULTS * FAULT_MS);
+  await context.elapse(FAULTS * FAULT_MS);
 }
 
 /** A node dies in the first round of a change. The nodes on the ring stay the same, so no key's owners depend on it. */
-async function abandonChange(trial: Trial, node: string, nodes: readonly string[]): Promise<void> {
-  await trial.faults.delay(FAULT_MS, node);
-  const changing = trial.node(node).try('PUT', '/_ring', { nodes });
-  await trial.elapse(1.5 * FAULT_MS);
-  await trial.faults.kill(node);
+async function abandonChange(context: CheckContext, node: string, nodes: readonly string[]): Promise<void> {
+  await context.faults.delay(FAULT_MS, node);
+  const changing = context.node(node).try('PUT', '/_ring', { nodes });
+  await context.elapse(1.5 * FAULT_MS);
+  await context.faults.kill(node);
   await changing;
-  await trial.faults.heal();
-  await trial.faults.restart(node);
+  await context.faults.heal();
+  await context.faults.restart(node);
 }
 
 /** Reads before it writes, because an owner that has just come back is still behind. */
 async function isServing(
-  trial: Trial,
+  context: CheckContext,
   model: RingModel,
   node: string,
   keys: readonly string[],
 ): Promise<boolean> {
   for (const key of keys) {
-    for (const what of [{}, { writes: trial.unique('after') }]) {
-      if (!(await model.send({ node, key, ...what }, trial.patience(5_000)))) return false;
+    for (const what of [{}, { writes: context.unique('after') }]) {
+      if (!(await model.send({ node, key, ...what }, context.patience(5_000)))) return false;
     }
   }
   return true;

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type BadRequest, expectRefused, expectTooLarge } from '../../shared/bad-requests.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
@@ -24,16 +24,16 @@ export const check: Check = {
   chapter: 'promises/store.md#keys',
   services: NODES,
   settings: ring,
-  async run(trial: Trial) {
-    const store = new Store(trial);
+  async run(context: CheckContext) {
+    const store = new Store(context);
     for (const node of NODES) {
-      for (const request of BAD_REQUESTS) await expectRefused(trial, node, request);
-      await expectTooLarge(trial, node, '/bad', { value: 1 }, 'PUT');
+      for (const request of BAD_REQUESTS) await expectRefused(context, node, request);
+      await expectTooLarge(context, node, '/bad', { value: 1 }, 'PUT');
     }
     await store.expectGone('node1', 'bad', 'it got nothing but bad input');
-    const key = trial.unique('after');
+    const key = context.unique('after');
     await store.write('node2', key, 1);
     await store.expectValue('node3', key, 1, 'after nothing but bad input');
-    trial.fact(`${(BAD_REQUESTS.length + 1) * NODES.length} bad requests, and all nodes kept running`);
+    context.fact(`${(BAD_REQUESTS.length + 1) * NODES.length} bad requests, and all nodes kept running`);
   },
 };

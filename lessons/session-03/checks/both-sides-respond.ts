@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { available } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -14,40 +14,40 @@ export const check: Check = {
   chapter: 'data-store/05-cap-theorem.md#last-write-wins',
   services: NODES,
   settings: available,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('cart');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('cart');
     await store.write('node2', key, 'before');
-    await trial.faults.partition([['node1'], ['node2', 'node3']]);
+    await context.faults.partition([['node1'], ['node2', 'node3']]);
     const pairs = [
       { key, first: 'node1', second: 'node3' },
-      { key: trial.unique('cart'), first: 'node3', second: 'node1' },
+      { key: context.unique('cart'), first: 'node3', second: 'node1' },
     ];
     for (const { key, first, second } of pairs) {
       await store.write(first, key, `earlier, at ${first}`);
       // The clocks agree here, so only the order of the two writes decides.
-      await trial.elapse(30);
+      await context.elapse(30);
       await store.write(second, key, `later, at ${second}`);
       await store.expectValue(first, key, `earlier, at ${first}`, 'its own side of the cut');
     }
-    await trial.faults.heal();
+    await context.faults.heal();
     for (const { key, first, second } of pairs) {
       const later = `later, at ${second}`;
       await store.expectAgreement(key, later, `every owner has the later write of ${key}: "${later}"`);
       // They must still agree a moment later.
-      await trial.elapse(3 * Number(available.RECONCILE_MS));
+      await context.elapse(3 * Number(available.RECONCILE_MS));
       for (const node of NODES) await store.expectValue(node, key, later, 'the owners had agreed on it');
-      await listed(trial, store, key, `earlier, at ${first}`);
+      await listed(context, store, key, `earlier, at ${first}`);
     }
-    trial.fact(
+    context.fact(
       'both sides accepted writes; after the network healed, every owner has the later one, and the other is listed as a conflict',
     );
   },
 };
 
 /** The write that lost was acknowledged, so it must not disappear silently. */
-async function listed(trial: Trial, store: Store, key: string, lost: string): Promise<void> {
-  await trial.eventually(
+async function listed(context: CheckContext, store: Store, key: string, lost: string): Promise<void> {
+  await context.eventually(
     `the write that lost ("${lost}") is listed in GET /_conflicts at some node`,
     async () => {
       const lists = await Promise.all(NODES.map((node) => store.conflicts(node)));

@@ -9,9 +9,9 @@ export const check = step({
   promise: "A node knows every node's points on the ring",
   services: NODES,
   settings: ring,
-  async run(trial) {
+  async run(context) {
     const points = ringPoints(NODES, 64);
     for (const node of NODES)
-      await expectFields(trial, node, 'GET /_ring', { nodes: NODES, vnodes: 64, replicas: 1, points });
+      await expectFields(context, node, 'GET /_ring', { nodes: NODES, vnodes: 64, replicas: 1, points });
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { available } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -15,25 +15,25 @@ export const check: Check = {
   chapter: 'data-store/05-cap-theorem.md#last-write-wins',
   services: NODES,
   settings: available,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    await trial.faults.restart('node2', {
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    await context.faults.restart('node2', {
       settings: { ...available, CLOCK_SKEW_MS: String(-BEHIND_MS) },
     });
-    const key = trial.unique('price');
-    await trial.faults.partition([['node1', 'node3'], ['node2']]);
+    const key = context.unique('price');
+    await context.faults.partition([['node1', 'node3'], ['node2']]);
     await store.write('node1', key, 'earlier');
-    await trial.elapse(30);
+    await context.elapse(30);
     await store.write('node2', key, 'later');
     const { version } = await store.write('node2', key, 'later, with a slow clock');
-    await trial.faults.heal();
+    await context.faults.heal();
     const expected = 'all owners agree on the write with the larger timestamp, "earlier"';
     await store.expectAgreement(key, 'earlier', expected);
     const winner = await store.read('node2', key);
-    trial.expect(winner.version >= version, {
+    context.expect(winner.version >= version, {
       expected: `the write that wins gets the higher of the two versions, ${version}, so that versions never go down`,
       seen: `node2 returns version ${winner.version}`,
     });
-    trial.fact(`the later write lost, because its node's clock was ${BEHIND_MS / 1000} s behind`);
+    context.fact(`the later write lost, because its node's clock was ${BEHIND_MS / 1000} s behind`);
   },
 };

@@ -8,8 +8,8 @@ export const check = step({
   promise: 'With REPLICAS=3, a write reaches all three owners',
   services: NODES,
   settings: refusing,
-  async run(trial) {
-    const store = new Store(trial);
+  async run(context) {
+    const store = new Store(context);
     await store.write('node1', 'color', 'blue');
     await store.expectHeld(NODES, 'color', 'blue');
   },

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
 import { step } from '../../shared/stages.ts';
 import { expectFields } from '../../store/expect-fields.ts';
@@ -20,27 +20,27 @@ export const check = step({
   services: NODES,
   settings: { ...ring, REPLICA_TIMEOUT_MS: '500', RING_TIMEOUT_MS: '1500' },
   timeLimits: ['REPLICA_TIMEOUT_MS', 'RING_TIMEOUT_MS'],
-  async run(trial: Trial) {
-    const store = new Store(trial);
+  async run(context: CheckContext) {
+    const store = new Store(context);
     const ownerOn = (nodes: readonly string[], key: string) =>
       ringRule(nodes, { vnodes: 64, replicas: 1 })(key)[0];
     const key = KEYS.find((key) => ownerOn(BEFORE, key) === 'node2' && ownerOn(NODES, key) === 'node3')!;
     await store.changeRing('node1', BEFORE);
     await store.write('node1', key, 'kept');
-    await trial.faults.partition([['node2'], ['node3']]);
+    await context.faults.partition([['node2'], ['node3']]);
     const change = () =>
-      trial.node('node1').call('PUT', '/_ring', { nodes: NODES }, { timeoutMs: trial.patience(20_000) });
+      context.node('node1').call('PUT', '/_ring', { nodes: NODES }, { timeoutMs: context.patience(20_000) });
     const response = await change();
     // Nodes that hand over their keys by way of node1 can succeed.
-    trial.expectStatus(response, [200, 503], "PUT /_ring at node1, while node2 can't reach node3,");
+    context.expectStatus(response, [200, 503], "PUT /_ring at node1, while node2 can't reach node3,");
     const nodes = response.status === 200 ? NODES : BEFORE;
     await store.expectValue('node1', key, 'kept', `it was at node2, and PUT /_ring got a ${response.status}`);
-    for (const node of NODES) await expectFields(trial, node, 'GET /_ring', { nodes });
+    for (const node of NODES) await expectFields(context, node, 'GET /_ring', { nodes });
 
-    await trial.faults.heal();
+    await context.faults.heal();
     await store.write('node1', key, 'written since');
     await repeatUntil(
-      trial,
+      context,
       'PUT /_ring gets a 200 after the network heals',
       change,
       ({ status }) => status === 200,

@@ -9,12 +9,12 @@ export const check = step({
   promise: 'A node deletes a key, and remembers its version',
   services: NODES,
   settings: ring,
-  async run(trial) {
+  async run(context) {
     const about = { key: 'banana', servedBy: 'node1' };
     const gone = { error: 'no_such_key', ...about };
-    await expectFields(trial, 'node1', 'GET /banana', { ...gone, version: 0 }, { status: 404 });
-    await new Store(trial).write('node1', 'banana', 'ripe');
-    await expectFields(trial, 'node1', 'DELETE /banana', { ...about, version: 2 });
-    await expectFields(trial, 'node1', 'GET /banana', { ...gone, version: 2 }, { status: 404 });
+    await expectFields(context, 'node1', 'GET /banana', { ...gone, version: 0 }, { status: 404 });
+    await new Store(context).write('node1', 'banana', 'ripe');
+    await expectFields(context, 'node1', 'DELETE /banana', { ...about, version: 2 });
+    await expectFields(context, 'node1', 'GET /banana', { ...gone, version: 2 }, { status: 404 });
   },
 });

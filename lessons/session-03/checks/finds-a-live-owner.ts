@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { withEachNodeDown } from '../../shared/each-node-down.ts';
 import { step } from '../../shared/stages.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -12,16 +12,16 @@ export const check = step({
   services: NODES,
   settings: { ...available, REPLICAS: '2' },
   timeLimits: ['REPLICA_TIMEOUT_MS'],
-  run(trial: Trial) {
-    const store = new Store(trial);
+  run(context: CheckContext) {
+    const store = new Store(context);
     const ownersOf = ringRule(NODES, { vnodes: 64, replicas: 2 });
     /** A new key that `first` and the third node own, in that order. */
     const keyOf = (first: string, stranger: string): string => {
-      const key = trial.unique('forwarded');
+      const key = context.unique('forwarded');
       const owners = ownersOf(key);
       return owners[0] === first && !owners.includes(stranger) ? key : keyOf(first, stranger);
     };
-    return withEachNodeDown(trial, async (node, when) => {
+    return withEachNodeDown(context, async (node, when) => {
       for (const first of NODES.filter((other) => other !== node)) {
         const key = keyOf(first, node);
         await store.write(node, key, when);

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -13,38 +13,38 @@ export const check: Check = {
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,
   settings: ring,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('parcel');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('parcel');
     const owner = (await store.owners('node1', key))[0]!;
     const other = NODES.find((node) => node !== owner)!;
-    const value = trial.unique('sent');
-    const trap = await trial.wire.trap({
+    const value = context.unique('sent');
+    const trap = await context.wire.trap({
       from: other,
       to: owner,
       contains: value,
       action: 'lose-response',
       times: 1,
     });
-    const response = await trial.node(other).call('PUT', `/${key}`, { value });
+    const response = await context.node(other).call('PUT', `/${key}`, { value });
     const caught = await trap.caught();
     const { version } = await store.expectValue(owner, key, value, `written through ${other}`);
-    trial.expect(version === 1, {
+    context.expect(version === 1, {
       expected: `${owner} gets the write of ${key} from ${other} once, although its response was lost`,
       seen: `version ${version}: it got the write ${version} times`,
       about: { nodes: [owner, other], values: [key] },
     });
     if (caught.length > 0)
-      trial.expectStatus(response, 504, `PUT /${key} at ${other}, which got no response from ${owner},`);
+      context.expectStatus(response, 504, `PUT /${key} at ${other}, which got no response from ${owner},`);
     const third = NODES.find((node) => node !== owner && node !== other)!;
-    const again = await trial
+    const again = await context
       .node(other)
       .call('GET', `/${key}`, undefined, { headers: { 'x-forwarded-by': third } });
-    trial.expectStatus(
+    context.expectStatus(
       again,
       503,
       `GET /${key}, which ${third} forwarded to ${other}, although ${owner} owns it,`,
     );
-    trial.fact(`${caught.length} response was lost, and the client was told ${response.status}`);
+    context.fact(`${caught.length} response was lost, and the client was told ${response.status}`);
   },
 };

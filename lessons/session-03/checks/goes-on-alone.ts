@@ -8,9 +8,9 @@ export const check = step({
   promise: "MODE=ap: an owner that's cut off still serves reads and writes",
   services: NODES,
   settings: available,
-  async run(trial) {
-    const store = new Store(trial);
-    await trial.faults.isolate('node1');
+  async run(context) {
+    const store = new Store(context);
+    await context.faults.isolate('node1');
     await store.write('node1', 'cart', 'milk');
     await store.expectValue('node1', 'cart', 'milk', 'written there');
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -19,35 +19,37 @@ export const check: Check = {
   chapter: 'data-store/05-cap-theorem.md#copies',
   services: NODES,
   settings: twoCopies,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('pair');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('pair');
     await store.write('node1', key, 'before');
     const [one, other, ...more] = await store.owners('node1', key);
-    trial.expect(one !== undefined && other !== undefined && more.length === 0, {
+    context.expect(one !== undefined && other !== undefined && more.length === 0, {
       expected: `with REPLICAS=2 the key ${key} has two owners`,
       seen: brief([one, other, ...more]),
     });
-    await trial.faults.partition([[one], NODES.filter((node) => node !== one)]);
-    for (const node of [one, other]) await expectRefused(trial, store, node, key);
-    await trial.faults.heal();
+    await context.faults.partition([[one], NODES.filter((node) => node !== one)]);
+    for (const node of [one, other]) await expectRefused(context, store, node, key);
+    await context.faults.heal();
     await repeatUntil(
-      trial,
+      context,
       `${other} writes again when the two owners reach each other`,
       () => store.put(other, key, 'after'),
       ({ status }) => status === 200,
       { withinMs: BOUND_MS },
     );
-    trial.fact(`${one} and ${other} both refused while neither could reach the other, and went on together`);
+    context.fact(
+      `${one} and ${other} both refused while neither could reach the other, and went on together`,
+    );
   },
 };
 
-async function expectRefused(trial: Trial, store: Store, node: string, key: string): Promise<void> {
-  const options = { timeoutMs: trial.patience(BOUND_MS) };
+async function expectRefused(context: CheckContext, store: Store, node: string, key: string): Promise<void> {
+  const options = { timeoutMs: context.patience(BOUND_MS) };
   const write = await store.put(node, key, `from ${node} alone`, options);
   const read = await store.get(node, key, options);
   const half = `at ${node}, which reaches one of two owners`;
   // If the other owner got the write before it went silent, the result is a "maybe".
-  trial.expectStatus(write, [503, 504], `PUT /${key} ${half},`);
-  trial.expectStatus(read, 503, `GET /${key} ${half},`);
+  context.expectStatus(write, [503, 504], `PUT /${key} ${half},`);
+  context.expectStatus(read, 503, `GET /${key} ${half},`);
 }

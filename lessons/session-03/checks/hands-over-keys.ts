@@ -9,13 +9,13 @@ export const check = step({
   promise: 'Before the ring changes, the new owners get their keys',
   services: NODES,
   settings: ring,
-  async run(trial) {
-    const store = new Store(trial);
+  async run(context) {
+    const store = new Store(context);
     const keys = ['apple', 'banana', 'color'];
     for (const key of keys) await store.write('node1', key, key);
     const { version } = await store.erase('node1', 'apple');
     await store.changeRing('node1', ['node3']);
     for (const key of ['banana', 'color']) await store.expectHeld(['node3'], key, key);
-    await expectFields(trial, 'node3', 'GET /apple', { version }, { status: 404 });
+    await expectFields(context, 'node3', 'GET /apple', { version }, { status: 404 });
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ringRule } from '../ring-rule.ts';
 import { ring } from '../settings.ts';
@@ -19,26 +19,26 @@ export const check: Check = {
   chapter: 'data-store/04-data-partitioning.md#a-node-joins',
   services: NODES,
   settings: ring,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const mark = trial.unique('moved');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const mark = context.unique('moved');
     const keys = Array.from({ length: KEYS }, (_, n) => `${mark}-${n}`);
     const two = ringRule(['node1', 'node2'], { vnodes: 64, replicas: 1 });
     const three = ringRule(NODES, { vnodes: 64, replicas: 1 });
     await store.changeRing('node1', ['node1', 'node2']);
     for (const [n, key] of keys.entries()) await store.write(NODES[n % 3]!, key, n);
-    await expectPlaces(trial, store, keys, two, 'while node3 is not in the ring');
-    const joined = await joinSlowly(trial, store, keys, [two, three]);
-    await expectPlaces(trial, store, keys, three, 'after node3 joined');
+    await expectPlaces(context, store, keys, two, 'while node3 is not in the ring');
+    const joined = await joinSlowly(context, store, keys, [two, three]);
+    await expectPlaces(context, store, keys, three, 'after node3 joined');
     for (const [n, key] of keys.entries())
       await store.expectValue(NODES[(n + 1) % 3]!, key, n, 'after node3 joined');
     await store.changeRing('node3', ['node1', 'node2']);
-    await expectPlaces(trial, store, keys, two, 'after node3 left');
+    await expectPlaces(context, store, keys, two, 'after node3 left');
     for (const [n, key] of keys.entries())
       await store.expectValue(NODES[(n + 2) % 3]!, key, n, 'after node3 left');
     await store.changeRing('node1', NODES);
     const moved = keys.filter((key) => two(key)[0] !== three(key)[0]);
-    trial.fact(
+    context.fact(
       `node3 joined: ${moved.length} of the check's ${KEYS} keys moved to it, and none moved elsewhere (it reported ${joined} in total)`,
     );
   },
@@ -52,25 +52,25 @@ export const check: Check = {
  * @returns how many keys moved
  */
 async function joinSlowly(
-  trial: Trial,
+  context: CheckContext,
   store: Store,
   keys: readonly string[],
   rules: readonly ((key: string) => string[])[],
 ): Promise<number> {
-  await trial.faults.delay(SLOW_MS, 'node3');
+  await context.faults.delay(SLOW_MS, 'node3');
   const joining = store.changeRing('node2', NODES);
-  await trial.elapse(SLOW_MS / 2);
+  await context.elapse(SLOW_MS / 2);
   for (const node of ['node1', 'node2']) {
     const key = keys.find((key) => rules.every((rule) => rule(key)[0] === node))!;
     const response = await store.get(node, key);
-    trial.expectStatus(response, 200, `GET /${key} at ${node}, its owner, while node3 is joining,`);
+    context.expectStatus(response, 200, `GET /${key} at ${node}, its owner, while node3 is joining,`);
   }
   // Its old owner may have copied this key already, so it has to refuse the write, or copy it again.
   const moving = keys.find((key) => rules.some((rule) => rule(key)[0] === 'node3'))!;
   const oldOwner = rules[0]!(moving)[0]!;
   const { status } = await store.put(oldOwner, moving, 'written while it moved');
   const moved = await joining;
-  await trial.faults.heal();
+  await context.faults.heal();
   if (status === 200)
     await store.expectValue('node3', moving, 'written while it moved', `acknowledged by ${oldOwner}`);
   await store.write('node3', moving, keys.indexOf(moving));
@@ -79,7 +79,7 @@ async function joinSlowly(
 
 /** Expects each key to be on the nodes that the rule names, and nowhere else. */
 async function expectPlaces(
-  trial: Trial,
+  context: CheckContext,
   store: Store,
   keys: readonly string[],
   rule: (key: string) => string[],
@@ -87,7 +87,7 @@ async function expectPlaces(
 ): Promise<void> {
   let seen = '';
   let wrong: string | undefined;
-  await trial.eventually(
+  await context.eventually(
     `each key is only on its owner, ${when}`,
     async () => {
       seen = '';

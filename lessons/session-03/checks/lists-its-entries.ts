@@ -8,8 +8,8 @@ export const check = step({
   promise: 'A node lists the entries that it holds',
   services: NODES,
   settings: ring,
-  async run(trial) {
-    const store = new Store(trial);
+  async run(context) {
+    const store = new Store(context);
     await store.write('node1', 'banana', 'ripe');
     await store.expectHeld(['node1'], 'banana', 'ripe');
     await store.erase('node1', 'banana');

@@ -1,4 +1,4 @@
-import type { Check, NodeResponse, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -19,19 +19,19 @@ export const check: Check = {
   chapter: 'data-store/05-cap-theorem.md#refuse',
   services: NODES,
   settings: refusing,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('account');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('account');
     await store.write('node2', key, 'before');
-    await trial.faults.partition([['node1'], ['node2', 'node3']]);
-    const timeoutMs = trial.patience(BOUND_MS);
+    await context.faults.partition([['node1'], ['node2', 'node3']]);
+    const timeoutMs = context.patience(BOUND_MS);
     const write = await store.put('node1', key, 'from the minority', { timeoutMs });
     const read = await store.get('node1', key, { timeoutMs });
     for (const [response, what] of [
       [write, `PUT /${key} at node1, cut off from two of three owners`],
       [read, `GET /${key} at node1, cut off from two of three owners`],
     ] as const) {
-      trial.expect(response.status === 503 || (response.status === 504 && response === write), {
+      context.expect(response.status === 503 || (response.status === 504 && response === write), {
         expected: `${what} is refused: 503 no_quorum (504 if an owner already got the write)`,
         seen: `${response.status} ${brief(response.body)}`,
         damage:
@@ -41,8 +41,8 @@ export const check: Check = {
       });
     }
     if (write.status === 503)
-      trial.expectEqual(write.body?.error, 'no_quorum', 'the error of the refused PUT');
-    trial.expect(read.headers['retry-after'] !== undefined, {
+      context.expectEqual(write.body?.error, 'no_quorum', 'the error of the refused PUT');
+    context.expect(read.headers['retry-after'] !== undefined, {
       expected: 'a 503 says in Retry-After when to try again',
       seen: `its headers are ${Object.keys(read.headers).join(', ')}`,
     });
@@ -53,28 +53,34 @@ export const check: Check = {
       'from the majority',
       'written through node2, while node1 is cut off',
     );
-    await trial.faults.heal();
-    for (const node of NODES) await healed(trial, store, node, key, entry.version);
-    trial.fact(
+    await context.faults.heal();
+    for (const node of NODES) await healed(context, store, node, key, entry.version);
+    context.fact(
       `cut off, node1 returned ${write.status} for a write and ${read.status} for a read, while node2 and node3 went on`,
     );
   },
 };
 
 /** The links work again at once, but a node may need a moment to notice. */
-async function healed(trial: Trial, store: Store, node: string, key: string, version: number): Promise<void> {
+async function healed(
+  context: CheckContext,
+  store: Store,
+  node: string,
+  key: string,
+  version: number,
+): Promise<void> {
   const expected = `${node} returns what the majority acknowledged, after the network heals`;
   const isIt = ({ status, body }: NodeResponse) => {
-    trial.expect(status !== 200 || body.version >= version, {
+    context.expect(status !== 200 || body.version >= version, {
       expected: `${node} returns the value that was acknowledged with version ${version}, or a later one`,
       seen: brief(body),
     });
-    trial.expect(body?.value !== 'from the minority', {
+    context.expect(body?.value !== 'from the minority', {
       expected: 'a write that was refused never shows up',
       seen: `${node} returned ${brief(body)}`,
       damage: `a write was refused, but ${node} returns it anyway`,
     });
     return status === 200;
   };
-  await repeatUntil(trial, expected, () => store.get(node, key), isIt, { withinMs: 5_000 });
+  await repeatUntil(context, expected, () => store.get(node, key), isIt, { withinMs: 5_000 });
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ringRule } from '../ring-rule.ts';
 import { ring } from '../settings.ts';
@@ -16,8 +16,8 @@ export const check: Check = {
   chapter: 'data-store/04-data-partitioning.md#the-ring',
   services: NODES,
   settings: ring,
-  async run(trial: Trial) {
-    const store = new Store(trial);
+  async run(context: CheckContext) {
+    const store = new Store(context);
     const rule = ringRule(NODES, { vnodes: 64, replicas: 1 });
     const keys = ['key', 'apple', 'banana', ...Array.from({ length: KEYS }, (_, n) => `key-${n}`)];
     const counts = new Map<string, number>();
@@ -25,7 +25,7 @@ export const check: Check = {
     await Promise.all(
       NODES.map(async (node, share) => {
         for (const key of keys.filter((_, index) => index % NODES.length === share)) {
-          trial.expectEqual(
+          context.expectEqual(
             await store.owners(node, key),
             rule(key),
             `the owners of ${key}, according to ${node}`,
@@ -34,13 +34,13 @@ export const check: Check = {
       }),
     );
     for (const node of NODES) {
-      trial.expectEqual(
+      context.expectEqual(
         await store.owners(node, 'banana'),
         rule('banana'),
         `the owners of banana, according to ${node}`,
       );
     }
-    trial.fact(
+    context.fact(
       `${keys.length} keys: ${NODES.map((node) => `${node} owns ${counts.get(node) ?? 0}`).join(', ')}`,
     );
   },

@@ -8,13 +8,13 @@ export const check = step({
   promise: 'An owner that was cut off catches up, even if nobody reads or writes',
   services: NODES,
   settings: refusing,
-  async run(trial) {
-    const store = new Store(trial);
+  async run(context) {
+    const store = new Store(context);
     for (const key of ['color', 'size']) await store.write('node1', key, 'old');
-    await trial.faults.isolate('node3');
+    await context.faults.isolate('node3');
     await store.write('node1', 'color', 'red');
     await store.erase('node1', 'size');
-    await trial.faults.heal();
+    await context.faults.heal();
     await store.expectHeld(NODES, 'color', 'red');
     await store.expectHeld(NODES, 'size', undefined);
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { failAfterEachMessage, failWithSlowDisks, type Operation } from '../../shared/power-failure.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -19,21 +19,21 @@ export const check: Check = {
   services: NODES,
   settings: refusing,
   liveCannotShow: 'whether a node calls fsync',
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const begin = () => writeTwice(trial, store);
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const begin = () => writeTwice(context, store);
     const count =
-      (await failAfterEachMessage(trial, NODES, begin)) + (await failWithSlowDisks(trial, NODES, begin));
-    trial.fact(`the power failed at ${count} different moments`);
+      (await failAfterEachMessage(context, NODES, begin)) + (await failWithSlowDisks(context, NODES, begin));
+    context.fact(`the power failed at ${count} different moments`);
   },
 };
 
 /** Two nodes get a write at about the same time. */
-async function writeTwice(trial: Trial, store: Store): Promise<Operation> {
+async function writeTwice(context: CheckContext, store: Store): Promise<Operation> {
   const written: string[] = [];
   const write = async (node: string) => {
-    const key = trial.unique('kept');
-    const { response } = await trial.node(node).try('PUT', pathOf(key), { value: key });
+    const key = context.unique('kept');
+    const { response } = await context.node(node).try('PUT', pathOf(key), { value: key });
     if (response?.status === 200) written.push(key);
   };
   return {
@@ -42,7 +42,7 @@ async function writeTwice(trial: Trial, store: Store): Promise<Operation> {
       const locals = await Promise.all(NODES.map((node) => store.local(node)));
       for (const key of written) {
         await store.expectValue('node3', key, key, 'written before the power failed');
-        trial.expect(locals.filter((local) => local.has(key)).length > NODES.length / 2, {
+        context.expect(locals.filter((local) => local.has(key)).length > NODES.length / 2, {
           expected: `more than half of the owners had ${key} on disk when the client got its response`,
           seen: 'after the power failure, only one of them has it',
           about: { values: [key] },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { killAll } from '../../shared/kill-all.ts';
 import { decided } from '../../shared/repeat-until.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -18,17 +18,17 @@ export const check: Check = {
   live: 'real processes are killed, and their disks are real',
   services: NODES,
   settings: refusing,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const mark = trial.unique('kept');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const mark = context.unique('kept');
     const written = new Map<string, number>();
     for (let n = 0; n < KEYS; n++) {
       const { version } = await store.write(NODES[n % 3]!, `${mark}-${n}`, n);
       written.set(`${mark}-${n}`, version);
     }
     const deletion = await store.erase('node1', `${mark}-0`);
-    await killAll(trial, NODES);
-    await trial.eventually('the nodes find each other again', async () => {
+    await killAll(context, NODES);
+    await context.eventually('the nodes find each other again', async () => {
       const response = await store.get('node1', `${mark}-1`);
       return response.status !== 503;
     });
@@ -39,13 +39,13 @@ export const check: Check = {
         n,
         'written before all nodes were killed',
       );
-      trial.expectEqual(entry.version, written.get(`${mark}-${n}`), `the version of ${mark}-${n}`);
+      context.expectEqual(entry.version, written.get(`${mark}-${n}`), `the version of ${mark}-${n}`);
     }
     await store.expectGone('node2', `${mark}-0`, 'deleted before all nodes were killed');
-    const { body } = await decided(trial, `GET /${mark}-0 at node3`, 404, () =>
+    const { body } = await decided(context, `GET /${mark}-0 at node3`, 404, () =>
       store.get('node3', `${mark}-0`),
     );
-    trial.expectEqual(body?.version, deletion.version, `the version of the deleted ${mark}-0`);
-    trial.fact(`${KEYS} writes and a deletion were there after all three nodes were killed`);
+    context.expectEqual(body?.version, deletion.version, `the version of the deleted ${mark}-0`);
+    context.fact(`${KEYS} writes and a deletion were there after all three nodes were killed`);
   },
 };

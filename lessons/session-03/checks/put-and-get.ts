@@ -8,10 +8,10 @@ export const check = step({
   promise: 'A node stores a value and returns it',
   services: NODES,
   settings: ring,
-  async run(trial) {
+  async run(context) {
     // node1 owns this key, so the check still passes once there's a ring.
     const entry = { key: 'banana', value: 'ripe', version: 1, servedBy: 'node1' };
-    await expectFields(trial, 'node1', 'PUT /banana', entry, { body: { value: 'ripe' } });
-    await expectFields(trial, 'node1', 'GET /banana', entry);
+    await expectFields(context, 'node1', 'PUT /banana', entry, { body: { value: 'ripe' } });
+    await expectFields(context, 'node1', 'GET /banana', entry);
   },
 });

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -11,17 +11,17 @@ export const check = step({
   services: NODES,
   settings: { ...refusing, REPLICA_TIMEOUT_MS: '500', RECONCILE_MS: '200' },
   timeLimits: ['REPLICA_TIMEOUT_MS'],
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('tie');
-    const value = trial.unique('only-at-node1');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('tie');
+    const value = context.unique('only-at-node1');
     for (const to of ['node2', 'node3'])
-      await trial.wire.trap({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 });
+      await context.wire.trap({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 });
     const { status } = await store.put('node1', key, value);
-    if (status !== 504) tooBusy(trial, `The first write got a ${status} rather than a 504.`);
-    await trial.faults.isolate('node1');
+    if (status !== 504) tooBusy(context, `The first write got a ${status} rather than a 504.`);
+    await context.faults.isolate('node1');
     await store.write('node2', key, 'by the larger writer');
-    await trial.faults.heal();
+    await context.faults.heal();
     await store.expectHeld(NODES, key, 'by the larger writer');
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { refusing } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -16,13 +16,13 @@ export const check: Check = {
   chapter: 'promises/store.md#client-api',
   services: NODES,
   settings: refusing,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('busy');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('busy');
     const numbers = Array.from({ length: WRITES }, (_, at) => at);
     const written = await Promise.all(numbers.map((value) => store.write('node1', key, value)));
     const versions = new Set(written.map(({ version }) => version));
-    trial.expect(versions.size === WRITES, {
+    context.expect(versions.size === WRITES, {
       expected: `${WRITES} simultaneous writes of ${key} at node1 have ${WRITES} different versions`,
       seen: `only ${versions.size}, so nobody can tell which write came last`,
       damage: `different writes of ${key} get the same version, so no node can tell which came last`,
@@ -31,6 +31,6 @@ export const check: Check = {
     const last = written.reduce((one, other) => (one.version > other.version ? one : other));
     for (const node of NODES)
       await store.expectValue(node, key, last.value, `has the highest version, ${last.version}`);
-    trial.fact(`${WRITES} writes at once had ${WRITES} versions`);
+    context.fact(`${WRITES} writes at once had ${WRITES} versions`);
   },
 };

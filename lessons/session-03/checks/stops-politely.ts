@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../../shared/polite-end.ts';
 import { NODES } from '../../store/nodes.ts';
 import { available } from '../settings.ts';
@@ -15,19 +15,19 @@ export const check: Check = {
   live: 'a real process gets a real signal',
   services: NODES,
   settings: available,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('polite');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('polite');
     await store.write('node3', key, 'kept');
-    const ms = await expectPoliteEnd(trial, 'node3');
-    await trial.faults.restart('node3');
-    await trial.faults.isolate('node3');
+    const ms = await expectPoliteEnd(context, 'node3');
+    await context.faults.restart('node3');
+    await context.faults.isolate('node3');
     await store.expectValue(
       'node3',
       key,
       'kept',
       'acknowledged before the stop, and read while only node3 can be reached',
     );
-    trial.fact(`exited ${ms} ms after the SIGTERM, and nothing was lost`);
+    context.fact(`exited ${ms} ms after the SIGTERM, and nothing was lost`);
   },
 };

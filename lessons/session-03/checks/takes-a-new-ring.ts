@@ -10,10 +10,10 @@ export const check = step({
   promise: 'All nodes switch to a new ring, and still have it after a crash',
   services: NODES,
   settings: ring,
-  async run(trial) {
+  async run(context) {
     const nodes = ['node1', 'node2'];
-    await new Store(trial).changeRing('node1', nodes);
-    await killAll(trial, NODES);
-    for (const node of NODES) await expectFields(trial, node, 'GET /_ring', { nodes });
+    await new Store(context).changeRing('node1', nodes);
+    await killAll(context, NODES);
+    for (const node of NODES) await expectFields(context, node, 'GET /_ring', { nodes });
   },
 });

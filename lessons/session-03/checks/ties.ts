@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { available } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -22,21 +22,21 @@ export const check: Check = {
   chapter: 'data-store/05-cap-theorem.md#last-write-wins',
   services: NODES,
   settings: available,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const mark = trial.unique('tie');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const mark = context.unique('tie');
     const keys = Array.from({ length: PAIRS }, (_, n) => `${mark}-${n}`);
-    await trial.faults.partition([['node1'], ['node2', 'node3']]);
+    await context.faults.partition([['node1'], ['node2', 'node3']]);
     for (let round = 0; round < ROUNDS; round++) {
       const some = keys.slice(round * AT_ONCE, (round + 1) * AT_ONCE);
       await Promise.all(
         some.flatMap((key) => [store.write('node1', key, 'one'), store.write('node3', key, 'three')]),
       );
     }
-    await trial.faults.heal();
+    await context.faults.heal();
     let seen = '';
     let differing: string | undefined;
-    await trial.eventually(
+    await context.eventually(
       `all three nodes return the same value for each of ${PAIRS} keys`,
       async () => {
         for (const key of keys) {
@@ -57,6 +57,6 @@ export const check: Check = {
         damage: 'the network heals, but the nodes keep different values for one key',
       },
     );
-    trial.fact(`${PAIRS} keys were written on both sides at once, and all owners agree on each of them`);
+    context.fact(`${PAIRS} keys were written on both sides at once, and all owners agree on each of them`);
   },
 };

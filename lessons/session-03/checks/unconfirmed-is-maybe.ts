@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { refusing } from '../settings.ts';
@@ -17,46 +17,46 @@ export const check: Check = {
   chapter: 'data-store/05-cap-theorem.md#refuse',
   services: ['node1', 'node2', 'node3'],
   settings: refusing,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('maybe');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('maybe');
     await store.write('node2', key, 'before');
     // No matter how a solution's nodes communicate, the message that replicates a write contains its value.
-    const value = trial.unique('told-to-nobody');
+    const value = context.unique('told-to-nobody');
     const traps = await Promise.all(
       OTHERS.map((to) =>
-        trial.wire.trap({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 }),
+        context.wire.trap({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 }),
       ),
     );
-    const response = await store.put('node1', key, value, { timeoutMs: trial.patience(10_000) });
+    const response = await store.put('node1', key, value, { timeoutMs: context.patience(10_000) });
     const caught = async () => (await Promise.all(traps.map((trap) => trap.caught()))).flat().length;
     // If node1 doesn't wait for the other nodes, its response may arrive before its messages leave.
-    const until = performance.now() + trial.patience(NOTICED_WITHIN_MS);
-    while ((await caught()) === 0 && performance.now() < until) await trial.elapse(20);
+    const until = performance.now() + context.patience(NOTICED_WITHIN_MS);
+    while ((await caught()) === 0 && performance.now() < until) await context.elapse(20);
     const lost = await caught();
     if (lost === 0 && response.status === 503)
-      tooBusy(trial, "node1 refused the write, because the other owners didn't respond in time.");
+      tooBusy(context, "node1 refused the write, because the other owners didn't respond in time.");
     if (lost === 0) {
-      trial.inconclusive(
+      context.inconclusive(
         "No message with the value left node1, so dsc couldn't lose any.",
         'A node reaches its peers only by their URLs in PEERS. The provided code does that.',
       );
     }
-    trial.expectStatus(
+    context.expectStatus(
       response,
       504,
       `PUT /${key} at node1, when no other owner could get the write`,
       response.status === 200 ? `a write of ${key} is acknowledged, though only node1 has it` : undefined,
     );
-    trial.expectEqual(response.body?.error, 'timeout', 'the error of that PUT');
+    context.expectEqual(response.body?.error, 'timeout', 'the error of that PUT');
     await Promise.all(traps.map((trap) => trap.remove()));
     // The write may or may not have happened. But no other value may appear.
     await repeatUntil(
-      trial,
+      context,
       'the key can be read again',
       () => store.get('node3', key),
       ({ status, body }) => status === 200 && ['before', value].includes(body.value),
     );
-    trial.fact(`${lost} messages were lost, and the client was told "maybe"`);
+    context.fact(`${lost} messages were lost, and the client was told "maybe"`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -13,14 +13,14 @@ export const check: Check = {
   chapter: 'promises/store.md#client-api',
   services: NODES,
   settings: ring,
-  async run(trial: Trial) {
-    const store = new Store(trial);
-    const key = trial.unique('counted');
+  async run(context: CheckContext) {
+    const store = new Store(context);
+    const key = context.unique('counted');
     await store.expectGone('node1', key, 'it was never written');
     let last = 0;
     for (const [n, node] of [...NODES, ...NODES].entries()) {
       const { version } = await store.write(node, key, n);
-      trial.expect(version > last, {
+      context.expect(version > last, {
         expected: `the write of ${key} at ${node} has a higher version than ${last}`,
         seen: `version ${version}`,
       });
@@ -28,7 +28,7 @@ export const check: Check = {
     }
     for (const node of ['node2', 'node3']) {
       const { version } = await store.erase(node, key);
-      trial.expect(version > last, {
+      context.expect(version > last, {
         expected: `the deletion of ${key} at ${node} has a higher version than ${last}`,
         seen: `version ${version}`,
       });
@@ -36,11 +36,11 @@ export const check: Check = {
     }
     for (const node of NODES) await store.expectGone(node, key, 'deleted at node2 and node3');
     const { version } = await store.write('node3', key, 'again');
-    trial.expect(version > last, {
+    context.expect(version > last, {
       expected: `a write after the deletion has a higher version than ${last}`,
       seen: `version ${version}`,
     });
     for (const node of NODES) await store.expectValue(node, key, 'again', 'written after it was deleted');
-    trial.fact(`six writes, two deletions, and another write: versions up to ${version}`);
+    context.fact(`six writes, two deletions, and another write: versions up to ${version}`);
   },
 };

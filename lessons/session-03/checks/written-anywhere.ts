@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ringRule } from '../ring-rule.ts';
 import { ring } from '../settings.ts';
@@ -14,17 +14,17 @@ export const check: Check = {
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,
   settings: ring,
-  async run(trial: Trial) {
-    const store = new Store(trial);
+  async run(context: CheckContext) {
+    const store = new Store(context);
     const rule = ringRule(NODES, { vnodes: 64, replicas: 1 });
     // Like the README: curl, without a header.
-    const curl = await trial.node('node1').call('PUT', '/key', undefined, {
+    const curl = await context.node('node1').call('PUT', '/key', undefined, {
       raw: '{"value": "data"}',
       headers: { 'content-type': 'application/x-www-form-urlencoded' },
     });
-    trial.expectStatus(curl, 200, `curl -X PUT /key -d '{"value": "data"}' at node1`);
+    context.expectStatus(curl, 200, `curl -X PUT /key -d '{"value": "data"}' at node1`);
     await store.expectValue('node2', 'key', 'data', 'written through node1');
-    const prefix = trial.unique('anywhere');
+    const prefix = context.unique('anywhere');
     const values: unknown[] = [
       null,
       false,
@@ -42,26 +42,26 @@ export const check: Check = {
       const first = await store.write(NODES[n % 3]!, key, value);
       for (const node of NODES) {
         const entry = await store.expectValue(node, key, value, `written at ${NODES[n % 3]}`);
-        trial.expectEqual(entry.servedBy, owner, `servedBy of ${key} at ${node}`);
-        trial.expectEqual(entry.version, first.version, `the version of ${key} at ${node}`);
+        context.expectEqual(entry.servedBy, owner, `servedBy of ${key} at ${node}`);
+        context.expectEqual(entry.version, first.version, `the version of ${key} at ${node}`);
       }
     }
     for (const node of NODES) {
       const held = [...(await store.local(node)).keys()].filter((key) => key.startsWith(prefix));
       const foreign = held.filter((key) => rule(key)[0] !== node);
-      trial.expect(foreign.length === 0, {
+      context.expect(foreign.length === 0, {
         expected: `with REPLICAS=1, ${node} holds only its own keys`,
         seen: `GET /_local shows ${foreign[0]}, which belongs to ${rule(foreign[0] ?? '')[0]}`,
         about: { nodes: [node], values: [foreign[0]] },
       });
       const own = values.map((_, n) => `${prefix}-${n}`).filter((key) => rule(key)[0] === node);
       const missing = own.filter((key) => !held.includes(key));
-      trial.expect(missing.length === 0, {
+      context.expect(missing.length === 0, {
         expected: `GET /_local at ${node} shows all keys that it owns`,
         seen: `${missing[0]} is missing`,
         about: { nodes: [node], values: [missing[0]] },
       });
     }
-    trial.fact(`${values.length} values came back unchanged from all three nodes`);
+    context.fact(`${values.length} values came back unchanged from all three nodes`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { readsAndWrites, withEachNodeDown } from '../../shared/each-node-down.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
@@ -15,6 +15,6 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-next',
   services: NODES,
   settings: electing,
-  run: (trial: Trial) =>
-    withEachNodeDown(trial, readsAndWrites(trial, new KeyValues(trial)), new StoreCluster(trial)),
+  run: (context: CheckContext) =>
+    withEachNodeDown(context, readsAndWrites(context, new KeyValues(context)), new StoreCluster(context)),
 };

@@ -19,5 +19,5 @@ export const check: Check = {
   sizes: [3, 4, 5, 7],
   deepSizes: [2, 3, 3, 4, 5, 6],
   ...underNemesis,
-  run: (trial) => surviveBadDay(trial, { hasLevels: false }),
+  run: (context) => surviveBadDay(context, { hasLevels: false }),
 };

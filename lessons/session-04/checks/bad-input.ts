@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
@@ -31,22 +31,22 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'The routes are given; the check shows learners who change them what broke.',
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const store = new KeyValues(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const store = new KeyValues(context);
     await cluster.leader();
     const before = await cluster.logsAgree();
     for (const node of NODES) {
-      for (const request of BAD_REQUESTS) await expectRefused(trial, node, request);
+      for (const request of BAD_REQUESTS) await expectRefused(context, node, request);
     }
     const after = await cluster.logsAgree();
-    trial.expectEqual(after.length, before.length, 'the length of the log after nothing but bad input');
-    const mark = trial.unique('any');
+    context.expectEqual(after.length, before.length, 'the length of the log after nothing but bad input');
+    const mark = context.unique('any');
     for (const [n, name] of KEYS.entries()) {
       const key = `${mark} ${name}`;
       await store.write(NODES[n % 3]!, key, { n: [n, null] });
       await store.expectValue(NODES[(n + 1) % 3]!, key, { n: [n, null] }, 'an unusual name');
     }
-    trial.fact(`${BAD_REQUESTS.length * NODES.length} bad requests and ${KEYS.length} unusual keys`);
+    context.fact(`${BAD_REQUESTS.length * NODES.length} bad requests and ${KEYS.length} unusual keys`);
   },
 };

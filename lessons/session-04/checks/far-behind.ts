@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { pathOf } from '../../store/key-values.ts';
@@ -13,13 +13,13 @@ const WRITES = 200;
  * The dead node has far fewer entries than the others. No matter how the code counts copies, the leader alone
  * isn't a majority.
  */
-async function nobodyElseHasIt(trial: Trial, leader: string): Promise<void> {
-  await trial.faults.isolate(leader);
-  const key = trial.unique('alone');
-  const { response } = await trial.node(leader).try('PUT', pathOf(key), { value: 'alone' });
+async function nobodyElseHasIt(context: CheckContext, leader: string): Promise<void> {
+  await context.faults.isolate(leader);
+  const key = context.unique('alone');
+  const { response } = await context.node(leader).try('PUT', pathOf(key), { value: 'alone' });
   if (response)
-    trial.expectStatus(response, [503, 504], `PUT /${key} at ${leader}, which can't reach the others,`);
-  await trial.faults.heal();
+    context.expectStatus(response, [503, 504], `PUT /${key} at ${leader}, which can't reach the others,`);
+  await context.faults.heal();
 }
 
 export const check: Check = {
@@ -33,19 +33,19 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: "It's how a follower falls behind in real life; what-fits-is-taken is narrower.",
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
     const { node: leader } = await cluster.leader();
     const [away] = without(leader) as [string];
-    await trial.faults.kill(away);
-    const writers = startWriters(trial, without(away), CLIENTS);
+    await context.faults.kill(away);
+    const writers = startWriters(context, without(away), CLIENTS);
     await writers.more(WRITES);
     await writers.stop();
-    await nobodyElseHasIt(trial, leader);
-    await trial.faults.restart(away);
+    await nobodyElseHasIt(context, leader);
+    await context.faults.restart(away);
     const began = performance.now();
-    expectInLog(trial, writers.acknowledged, await cluster.logsAgree(), 'all logs');
+    expectInLog(context, writers.acknowledged, await cluster.logsAgree(), 'all logs');
     const ms = Math.round(performance.now() - began);
-    trial.fact(`${away} missed ${WRITES} writes and had them all ${ms} ms after the last one`);
+    context.fact(`${away} missed ${WRITES} writes and had them all ${ms} ms after the last one`);
   },
 };

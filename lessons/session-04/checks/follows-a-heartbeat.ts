@@ -8,10 +8,14 @@ export const check = step({
   promise: 'A node follows the sender of a heartbeat',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    const peer = await StorePeer.meet(trial);
+  async run(context) {
+    const peer = await StorePeer.meet(context);
     const { success } = await peer.heartbeat(peer.term);
-    trial.expectEqual(success, true, `"ok" in node1's response to a heartbeat`);
-    await expectFields(trial, SUBJECT, 'GET /health', { role: 'follower', term: peer.term, leader: 'node2' });
+    context.expectEqual(success, true, `"ok" in node1's response to a heartbeat`);
+    await expectFields(context, SUBJECT, 'GET /health', {
+      role: 'follower',
+      term: peer.term,
+      leader: 'node2',
+    });
   },
 });

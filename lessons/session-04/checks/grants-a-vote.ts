@@ -7,8 +7,8 @@ export const check = step({
   promise: 'A node votes for the first candidate of each term',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    const peer = await StorePeer.meet(trial);
+  async run(context) {
+    const peer = await StorePeer.meet(context);
     await peer.expectVote(true, peer.term, 'node2', 'the first candidate');
     await peer.expectVote(false, peer.term, 'node3', 'the second candidate');
     await peer.expectVote(true, peer.term + 1, 'node3', 'the first candidate');

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { electing } from '../../store/settings.ts';
@@ -16,8 +16,8 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-next',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
     const { node, term } = await cluster.leader();
     const [candidate] = without(node) as [string];
     const later = term + AHEAD;
@@ -25,7 +25,7 @@ export const check: Check = {
     const data = { lastLogIndex: 0, lastLogTerm: 0 };
     const envelope = { term: later, from: candidate, to: node };
     let response = await cluster.send({ type: 'RequestVote', ...envelope, data });
-    trial.expectEqual(
+    context.expectEqual(
       response.data.granted,
       false,
       `"granted" in ${node}'s response to a candidate with an empty log`,
@@ -35,12 +35,12 @@ export const check: Check = {
       const heartbeat = { leader: candidate, commitIndex: 0, lastLogIndex: 0 };
       response = await cluster.send({ type: 'Heartbeat', ...envelope, data: heartbeat });
     }
-    trial.expect(response.term >= later, {
+    context.expect(response.term >= later, {
       expected: `${node} responds in term ${later}, which it has just heard of`,
       seen: `it responds in term ${response.term}`,
     });
     const health = await cluster.health(node);
-    trial.expect(
+    context.expect(
       health !== undefined &&
         health.term >= later &&
         ((health.role !== 'leader' && health.leader !== node) || health.term > later),
@@ -53,7 +53,7 @@ export const check: Check = {
       },
     );
     const next = await cluster.leader({ after: term });
-    trial.fact(
+    context.fact(
       `when it heard of term ${later}, ${node} stepped down; ${next.node} now leads in term ${next.term}`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
@@ -23,22 +23,22 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const store = new KeyValues(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const store = new KeyValues(context);
     const old = await cluster.leader();
-    const writers = startWriters(trial, NODES, CLIENTS);
+    const writers = startWriters(context, NODES, CLIENTS);
     await writers.more(WRITES);
     const before = writers.acknowledged.length;
-    await trial.faults.kill(old.node);
+    await context.faults.kill(old.node);
     const began = performance.now();
     const next = await cluster.successorOf(old, WITHIN_MS);
     const electedMs = Math.round(performance.now() - began);
     await writers.more(WRITES);
     await writers.stop();
-    for (const node of without(old.node)) await store.write(node, trial.unique('after'), 'the election');
-    await trial.faults.restart(old.node);
-    expectInLog(trial, writers.acknowledged, await cluster.logsAgree(), 'all logs');
+    for (const node of without(old.node)) await store.write(node, context.unique('after'), 'the election');
+    await context.faults.restart(old.node);
+    expectInLog(context, writers.acknowledged, await cluster.logsAgree(), 'all logs');
     const last = writers.acknowledged[before - 1]!;
     await store.expectValue(
       old.node,
@@ -46,7 +46,7 @@ export const check: Check = {
       last.value,
       `acknowledged by ${old.node} before it was killed`,
     );
-    trial.fact(
+    context.fact(
       `${next.node} led after ${electedMs} ms, and all ${writers.acknowledged.length} acknowledged writes are there, ${before} of them from before the kill`,
     );
   },

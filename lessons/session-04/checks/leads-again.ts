@@ -1,4 +1,4 @@
-import type { NodeResponse, Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 import { step } from '../../shared/stages.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
@@ -26,11 +26,11 @@ export const check = step({
   sizes: [5],
   liveCannotShow: 'what a leader remembers about its followers in a cluster of five',
   ...campaigning,
-  async run(trial: Trial) {
-    const others = trial.services.filter((node) => node !== SUBJECT);
-    await Promise.all(trial.services.map((node) => trial.faults.kill(node)));
-    const followers = await Followers.play(trial, others);
-    await trial.faults.restart(SUBJECT, { wipe: true });
+  async run(context: CheckContext) {
+    const others = context.services.filter((node) => node !== SUBJECT);
+    await Promise.all(context.services.map((node) => context.faults.kill(node)));
+    const followers = await Followers.play(context, others);
+    await context.faults.restart(SUBJECT, { wipe: true });
     // Along with node1, each of the first two groups is one node short of a majority, and the third one is enough.
     const short = others.length / 2 - 1;
     const [prompt, loyal, late] = [
@@ -39,17 +39,17 @@ export const check = step({
       others.slice(-short - 1),
     ];
 
-    const { base, responses, releaseLate } = await writeDrafts(trial, followers, prompt, late);
-    const other = await (await StorePeer.meet(trial)).overrule(base, others[short]!);
+    const { base, responses, releaseLate } = await writeDrafts(context, followers, prompt, late);
+    const other = await (await StorePeer.meet(context)).overrule(base, others[short]!);
     for (const to of loyal)
       followers.take({ to, data: { prevIndex: base.index, prevTerm: base.term, entries: [other] } });
     followers.onReplicate = (message) => (loyal.includes(message.to) ? followers.take(message) : undefined);
     const { term } = await followers.leads(other.term);
     releaseLate();
-    await trial.holds(
+    await context.holds(
       'old responses commit nothing',
       async () => {
-        const { commitIndex } = (await trial.node(SUBJECT).call('GET', '/health')).body ?? {};
+        const { commitIndex } = (await context.node(SUBJECT).call('GET', '/health')).body ?? {};
         if (!(commitIndex > other.index)) return undefined;
         return {
           expected: `${SUBJECT} commits nothing after entry ${other.index}, because no majority has confirmed that in term ${term}`,
@@ -59,10 +59,10 @@ export const check = step({
           conclusive: true,
         };
       },
-      { forMs: trial.patience(MOMENT_MS) },
+      { forMs: context.patience(MOMENT_MS) },
     );
     for (const response of responses)
-      trial.expectStatus(
+      context.expectStatus(
         response,
         [503, 504],
         `a write whose entry the leader of term ${other.term} has replaced`,
@@ -76,10 +76,10 @@ export const check = step({
  * @param late the followers whose confirmations are held back until `releaseLate` is called. The rest are silent.
  * @returns the committed entry, and a list that gets the responses to the other writes as they arrive
  */
-async function writeDrafts(trial: Trial, followers: Followers, prompt: string[], late: string[]) {
-  const cluster = new StoreCluster(trial);
+async function writeDrafts(context: CheckContext, followers: Followers, prompt: string[], late: string[]) {
+  const cluster = new StoreCluster(context);
   const { term } = await followers.leads();
-  const { version } = await new KeyValues(trial).write(SUBJECT, 'before', 0);
+  const { version } = await new KeyValues(context).write(SUBJECT, 'before', 0);
   const base = { index: version + 1, term };
   const written = Promise.withResolvers<void>();
   const released = Promise.withResolvers<void>();
@@ -97,12 +97,12 @@ async function writeDrafts(trial: Trial, followers: Followers, prompt: string[],
     if (end > base.index && late.includes(to)) await released.promise;
     return reply;
   };
-  const write = (key: string) => trial.node(SUBJECT).try('PUT', pathOf(key), { value: 1 });
+  const write = (key: string) => context.node(SUBJECT).try('PUT', pathOf(key), { value: 1 });
   const unlessDeposed = (what: string, isDone: () => boolean) =>
-    trial.eventually(what, async () => {
+    context.eventually(what, async () => {
       const health = await cluster.health(SUBJECT);
       if (health?.role !== 'leader' || health.term !== term)
-        tooBusy(trial, `${SUBJECT} stepped down before it could send its entries.`);
+        tooBusy(context, `${SUBJECT} stepped down before it could send its entries.`);
       return isDone();
     });
 
@@ -117,11 +117,11 @@ async function writeDrafts(trial: Trial, followers: Followers, prompt: string[],
       ({ response }) => response && responses.push(response),
       () => {},
     );
-  await trial.elapse(trial.patience(MOMENT_MS));
+  await context.elapse(context.patience(MOMENT_MS));
   written.resolve();
   await unlessDeposed(`${SUBJECT} sends its other entries`, () =>
     [...prompt, ...late].every((node) => hasDrafts.has(node)),
   );
-  await trial.elapse(trial.patience(MOMENT_MS));
+  await context.elapse(context.patience(MOMENT_MS));
   return { base, responses, releaseLate: released.resolve };
 }

@@ -9,15 +9,15 @@ export const check = step({
   promise: 'The leader begins its log with an empty entry, and adds each write',
   services: NODES,
   settings: electing,
-  async run(trial) {
-    const cluster = new StoreCluster(trial);
-    const store = new KeyValues(trial);
+  async run(context) {
+    const cluster = new StoreCluster(context);
+    const store = new KeyValues(context);
     const { node } = await cluster.leader();
     const { version } = await store.write(node, 'color', 'blue');
     const log = await cluster.log(node);
-    trial.expectEqual(log[0]?.key, null, `"key" in the first entry of ${node}'s log`);
+    context.expectEqual(log[0]?.key, null, `"key" in the first entry of ${node}'s log`);
     const { key, value, deleted } = log[version - 1] ?? {};
-    trial.expectEqual(
+    context.expectEqual(
       { key, value, deleted },
       { key: 'color', value: 'blue', deleted: false },
       `entry ${version} of ${node}'s log`,

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues, pathOf } from '../../store/key-values.ts';
 import { NODES, without } from '../../store/nodes.ts';
@@ -16,44 +16,44 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-may-not',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const store = new KeyValues(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const store = new KeyValues(context);
     const old = await cluster.leader();
     await cluster.logsAgree();
-    await trial.faults.isolate(old.node);
+    await context.faults.isolate(old.node);
     const drafts = Array.from({ length: DRAFTS }, () =>
-      trial.node(old.node).try('PUT', pathOf(trial.unique('draft')), { value: 'draft' }),
+      context.node(old.node).try('PUT', pathOf(context.unique('draft')), { value: 'draft' }),
     );
     const next = await cluster.successorOf(old);
-    const key = trial.unique('kept');
+    const key = context.unique('kept');
     const { version } = await store.write(next.node, key, 'acknowledged');
     const acknowledged = (await Promise.all(drafts)).filter(
       ({ response }) => response?.status === 200,
     ).length;
-    trial.expectEqual(acknowledged, 0, `how many writes ${old.node} acknowledged while it was cut off`, {
+    context.expectEqual(acknowledged, 0, `how many writes ${old.node} acknowledged while it was cut off`, {
       nodes: [old.node],
     });
     const [long, short] = await Promise.all([cluster.log(old.node), cluster.log(next.node)]);
     if (long.length < short.length) {
-      trial.inconclusive(
+      context.inconclusive(
         `The log of ${old.node} didn't become the longer one: ${long.length} entries against ${short.length}.`,
         'dsc verify long-wrong-log',
       );
     }
-    await trial.faults.kill(next.node);
-    await trial.faults.heal();
+    await context.faults.kill(next.node);
+    await context.faults.heal();
     const survivor = without(old.node, next.node)[0]!;
     const among = [old.node, survivor];
     const won = await cluster.leader({ among, after: next.term, withinMs: 8 * ELECTION_MAX_MS });
-    trial.expect(won.node === survivor, {
+    context.expect(won.node === survivor, {
       expected: `${survivor} is elected: its log is shorter (${short.length} entries), but ends in term ${short.at(-1)?.term} and has the acknowledged write of ${key}`,
       seen: `${won.node} leads in term ${won.term}: its log is longer (${long.length} entries), ends in term ${long.at(-1)?.term}, and lacks that write`,
       damage: `${won.node} is elected without the acknowledged write of ${key}`,
       about: { nodes: [survivor, won.node], fields: { type: 'RequestVote', term: won.term } },
     });
     const log = await cluster.logsAgree(among);
-    trial.expect(log[version - 1]?.key === key, {
+    context.expect(log[version - 1]?.key === key, {
       expected: `entry ${version} is the acknowledged write of ${key}`,
       seen: JSON.stringify(log[version - 1]) ?? 'the log ends before it',
       about: { values: [key], fields: { index: version } },
@@ -64,7 +64,7 @@ export const check: Check = {
     });
     for (const node of among)
       await store.expectValue(node, key, 'acknowledged', 'although a node with a longer log ran for leader');
-    trial.fact(
+    context.fact(
       `${old.node} had ${long.length} entries, the last one from term ${long.at(-1)!.term}; ${survivor} had ${short.length}, the last one from term ${short.at(-1)!.term}, and won`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Acknowledged, expectInLog } from '../../shared/acknowledged.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
@@ -20,16 +20,16 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const store = new KeyValues(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const store = new KeyValues(context);
     const { node: leader } = await cluster.leader();
     const [near, far] = without(leader) as [string, string];
-    await trial.faults.isolate(far);
+    await context.faults.isolate(far);
     const written: Acknowledged[] = [];
     let slowest = 0;
     for (let n = 0; n < WRITES; n++) {
-      const key = trial.unique('m');
+      const key = context.unique('m');
       const began = performance.now();
       const { version } = await store.write(leader, key, n);
       slowest = Math.max(slowest, performance.now() - began);
@@ -37,17 +37,17 @@ export const check: Check = {
       // What a node shows in /_log is on its disk.
       for (const node of [leader, near]) {
         const log = await cluster.log(node, version);
-        expectInLog(trial, written.slice(-1), log, `the log of ${node} at the moment of the response`);
+        expectInLog(context, written.slice(-1), log, `the log of ${node} at the moment of the response`);
       }
     }
-    trial.expect(slowest <= PROMPT_MS + trial.slackMs, {
+    context.expect(slowest <= PROMPT_MS + context.slackMs, {
       expected: `with ${far} isolated, two of three nodes acknowledge a write within ${PROMPT_MS} ms`,
       seen: `it took ${Math.round(slowest)} ms`,
       about: { nodes: [far] },
     });
-    await trial.faults.heal();
-    expectInLog(trial, written, await cluster.logsAgree(), 'all logs after the network healed');
-    trial.fact(
+    await context.faults.heal();
+    expectInLog(context, written, await cluster.logsAgree(), 'all logs after the network healed');
+    context.fact(
       `${WRITES} writes, each on ${leader} and ${near} when it was acknowledged (at most ${Math.round(slowest)} ms)`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
@@ -19,14 +19,14 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const store = new KeyValues(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const store = new KeyValues(context);
     const old = await cluster.leader();
-    const key = trial.unique('account');
+    const key = context.unique('account');
     await store.write(old.node, key, 'before');
-    await trial.faults.isolate(old.node);
-    const timeoutMs = trial.patience(BOUND_MS);
+    await context.faults.isolate(old.node);
+    const timeoutMs = context.patience(BOUND_MS);
     const write = store.put(old.node, key, 'from the minority', { timeoutMs });
     const next = await cluster.successorOf(old);
     const { version } = await store.write(next.node, key, 'from the majority');
@@ -35,18 +35,18 @@ export const check: Check = {
       [await store.put(old.node, key, 'later', { timeoutMs }), `a second PUT /${key} there`],
       [await store.get(old.node, key, { timeoutMs }), `GET /${key} there, after ${next.node} was elected,`],
     ];
-    for (const [response, what] of responses) trial.expectStatus(response, [503, 504], what);
+    for (const [response, what] of responses) context.expectStatus(response, [503, 504], what);
     if (responses[0]![0].status === 503) {
       const tail = await cluster.log(old.node);
-      trial.expect(!tail.some((entry) => entry.key === key && entry.value === 'from the minority'), {
+      context.expect(!tail.some((entry) => entry.key === key && entry.value === 'from the minority'), {
         expected: `503 promises that nothing happened; if ${old.node} has the write in its log, it may survive, so the response is 504`,
         seen: `it returned 503, but has the entry ${brief(tail.find((entry) => entry.value === 'from the minority'))}`,
         about: { nodes: [old.node], values: ['from the minority'] },
       });
     }
-    await trial.faults.heal();
+    await context.faults.heal();
     const log = await cluster.logsAgree();
-    trial.expectEqual(
+    context.expectEqual(
       log[version - 1]?.value,
       'from the majority',
       `entry ${version} of all logs, acknowledged by the majority`,
@@ -54,13 +54,13 @@ export const check: Check = {
     );
     // A write that got a 504 may have survived. In that case, it comes after the other write, on every node.
     const values = await Promise.all(NODES.map(async (node) => (await store.read(node, key)).value));
-    trial.expect(new Set(values).size === 1, {
+    context.expect(new Set(values).size === 1, {
       expected: `all nodes return the same value of ${key} after the network heals`,
       seen: brief(values),
       about: { nodes: [old.node], values: [key] },
     });
     const statuses = responses.map(([{ status }]) => status).join(', ');
-    trial.fact(
+    context.fact(
       `while it was isolated, ${old.node} returned ${statuses}, and ${next.node} led in term ${next.term}; after the network healed, all agreed`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { SUBJECT } from '../../shared/peer.ts';
 import { BEGINNING } from '../../shared/position.ts';
 import { UNAVAILABLE } from '../../shared/repeat-until.ts';
@@ -17,24 +17,29 @@ export const check = step({
   promise: 'A new leader answers no reads until its own first entry is committed',
   services: [SUBJECT],
   ...campaigning,
-  async run(trial: Trial) {
-    const peer = await StorePeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await StorePeer.meet(context);
     const term = peer.term + 100;
-    const [entry] = peer.entries(0, [term], trial.unique('left'));
+    const [entry] = peer.entries(0, [term], context.unique('left'));
     await peer.expectAccepted('its first entry', BEGINNING, [entry], { term });
-    const followers = await Followers.play(trial, without(SUBJECT));
+    const followers = await Followers.play(context, without(SUBJECT));
     const released = Promise.withResolvers<void>();
     followers.onReplicate = (message) => released.promise.then(() => followers.take(message));
     await followers.leads(term);
-    const timeoutMs = trial.patience(WAITS_MS);
-    const { response } = await trial.node(SUBJECT).try('GET', pathOf(entry.key!), undefined, { timeoutMs });
+    const timeoutMs = context.patience(WAITS_MS);
+    const { response } = await context.node(SUBJECT).try('GET', pathOf(entry.key!), undefined, { timeoutMs });
     if (response)
-      trial.expectStatus(
+      context.expectStatus(
         response,
         UNAVAILABLE,
         `a read at ${SUBJECT}, whose first entry no follower has confirmed,`,
       );
     released.resolve();
-    await new KeyValues(trial).expectValue(SUBJECT, entry.key!, entry.value, 'the previous leader wrote it');
+    await new KeyValues(context).expectValue(
+      SUBJECT,
+      entry.key!,
+      entry.value,
+      'the previous leader wrote it',
+    );
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { expectMaybeWhenLost } from '../../shared/lost-response.ts';
 import { StoreCluster } from '../../store/cluster.ts';
@@ -17,22 +17,22 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'Forwarding is given; the check shows learners who change it what broke.',
-  async run(trial: Trial) {
-    const { node: leader } = await new StoreCluster(trial).leader();
+  async run(context: CheckContext) {
+    const { node: leader } = await new StoreCluster(context).leader();
     const [one, other] = without(leader) as [string, string];
     const headers = { 'x-forwarded-by': other };
-    const key = trial.unique('circle');
+    const key = context.unique('circle');
     for (const [method, body] of [['PUT', { value: 1 }], ['GET']] as const) {
-      const response = await trial.node(one).call(method, pathOf(key), body, { headers });
+      const response = await context.node(one).call(method, pathOf(key), body, { headers });
       const what = `${method} /${key}, which ${other} forwarded to ${one}, a follower,`;
-      trial.expectStatus(response, 503, what);
-      trial.expectEqual(response.body?.error, 'no_leader', `the error of ${what}`);
-      trial.expect(response.headers['retry-after'] !== undefined, {
+      context.expectStatus(response, 503, what);
+      context.expectEqual(response.body?.error, 'no_leader', `the error of ${what}`);
+      context.expect(response.headers['retry-after'] !== undefined, {
         expected: 'a 503 says in Retry-After when to try again',
         seen: `its headers are ${brief(Object.keys(response.headers))}`,
       });
     }
-    await expectMaybeWhenLost(trial, one, leader, pathOf(trial.unique('lost')));
-    trial.fact(`${one} refused what ${other} had forwarded to it`);
+    await expectMaybeWhenLost(context, one, leader, pathOf(context.unique('lost')));
+    context.fact(`${one} refused what ${other} had forwarded to it`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { StorePeer } from '../../store/peer.ts';
 
@@ -12,22 +12,22 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-next',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await StorePeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await StorePeer.meet(context);
     const { end, term: old } = peer;
     const present = old + 2;
-    const mark = trial.unique('e');
+    const mark = context.unique('e');
     const entries = peer.entries(end.index, [present, present], mark);
     const leader = { term: present, from: 'node3' };
     await peer.expectAccepted(`entries from node3, which leads in term ${present}`, end, entries, leader);
     const late = peer.entries(end.index, [old, old, old], `${mark}-late`);
     const replicate = await peer.expectRefused(`entries from term ${old}`, end, late, { term: old });
     const heartbeat = await peer.heartbeat(old);
-    trial.expectEqual(heartbeat.success, false, `"ok" in node1's response to a heartbeat from term ${old}`);
+    context.expectEqual(heartbeat.success, false, `"ok" in node1's response to a heartbeat from term ${old}`);
     for (const { term } of [replicate, heartbeat]) {
-      trial.expectEqual(term, present, `"term" in node1's response to a message from term ${old}`);
+      context.expectEqual(term, present, `"term" in node1's response to a message from term ${old}`);
     }
     await peer.expectLog(entries, 'after that');
-    trial.fact(`in term ${present}, node1 refused what node2 sent as the leader of term ${old}`);
+    context.fact(`in term ${present}, node1 refused what node2 sent as the leader of term ${old}`);
   },
 };

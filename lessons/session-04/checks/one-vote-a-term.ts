@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { StorePeer } from '../../store/peer.ts';
 
@@ -12,8 +12,8 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-next',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await StorePeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await StorePeer.meet(context);
     const { term } = peer;
     await peer.expectVote(true, term, 'node2', 'whose log is equal to its own');
     await peer.expectVote(false, term, 'node3', 'when it has already voted for node2');
@@ -23,8 +23,8 @@ export const check: Check = {
       'node2',
       'which asks again because the first response may have gotten lost',
     );
-    await trial.faults.kill(SUBJECT);
-    await trial.faults.restart(SUBJECT);
+    await context.faults.kill(SUBJECT);
+    await context.faults.restart(SUBJECT);
     await peer.expectVote(false, term, 'node3', 'when it voted for node2 and was then killed');
     const responseTerm = await peer.expectVote(
       false,
@@ -32,8 +32,12 @@ export const check: Check = {
       'node2',
       `when it is already in term ${term}`,
     );
-    trial.expectEqual(responseTerm, term, "the term in node1's response to a candidate from an earlier one");
+    context.expectEqual(
+      responseTerm,
+      term,
+      "the term in node1's response to a candidate from an earlier one",
+    );
     await peer.expectVote(true, term + 1, 'node3', 'because a new term comes with a new vote');
-    trial.fact(`in term ${term} node1 voted only for node2, even after it was killed`);
+    context.fact(`in term ${term} node1 voted only for node2, even after it was killed`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Acknowledged, expectOnDisks } from '../../shared/acknowledged.ts';
 import { failAfterEachMessage, failWithSlowDisks, type Operation } from '../../shared/power-failure.ts';
 import { StoreCluster } from '../../store/cluster.ts';
@@ -23,44 +23,44 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   liveCannotShow: 'whether a node calls fsync',
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
     const count =
-      (await failAfterEachMessage(trial, NODES, () => writeToLeader(trial, cluster))) +
-      (await failWithSlowDisks(trial, NODES, () => writeAndRead(trial, cluster)));
-    trial.fact(`the power failed at ${count} different moments`);
+      (await failAfterEachMessage(context, NODES, () => writeToLeader(context, cluster))) +
+      (await failWithSlowDisks(context, NODES, () => writeAndRead(context, cluster)));
+    context.fact(`the power failed at ${count} different moments`);
   },
 };
 
 /** Two clients write at about the same time. */
-async function writeToLeader(trial: Trial, cluster: StoreCluster): Promise<Operation> {
+async function writeToLeader(context: CheckContext, cluster: StoreCluster): Promise<Operation> {
   const { node } = await cluster.leader();
   const written: Acknowledged[] = [];
   const write = async (value: number) => {
-    const key = trial.unique('kept');
-    const { response } = await trial.node(node).try('PUT', pathOf(key), { value });
+    const key = context.unique('kept');
+    const { response } = await context.node(node).try('PUT', pathOf(key), { value });
     if (response?.status === 200) written.push({ key, value, index: response.body.version });
   };
   return {
     run: () => Promise.all([write(1), write(2)]),
     expectKept: async () =>
-      expectOnDisks(trial, written, await Promise.all(NODES.map((each) => cluster.log(each)))),
+      expectOnDisks(context, written, await Promise.all(NODES.map((each) => cluster.log(each)))),
   };
 }
 
 /** One client writes, and another one reads that key. It's over as soon as either gets a 200. */
-async function writeAndRead(trial: Trial, cluster: StoreCluster): Promise<Operation> {
+async function writeAndRead(context: CheckContext, cluster: StoreCluster): Promise<Operation> {
   const { node } = await cluster.leader();
-  const key = trial.unique('kept');
+  const key = context.unique('kept');
   const seen: Acknowledged[] = [];
   let isOver = false;
   const ask = async (method: 'PUT' | 'GET', body?: object) => {
-    const { response } = await trial.node(node).try(method, pathOf(key), body);
+    const { response } = await context.node(node).try(method, pathOf(key), body);
     if (response?.status === 200) seen.push({ key, value: 1, index: response.body.version });
   };
   const poll = async () => {
     while (!isOver && seen.length === 0) {
-      await trial.elapse(POLL_MS);
+      await context.elapse(POLL_MS);
       if (!isOver) await ask('GET');
     }
   };
@@ -71,6 +71,6 @@ async function writeAndRead(trial: Trial, cluster: StoreCluster): Promise<Operat
       isOver = true;
     },
     expectKept: async () =>
-      expectOnDisks(trial, seen, await Promise.all(NODES.map((each) => cluster.log(each)))),
+      expectOnDisks(context, seen, await Promise.all(NODES.map((each) => cluster.log(each)))),
   };
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Acknowledged, expectInLog } from '../../shared/acknowledged.ts';
 import { killAll } from '../../shared/kill-all.ts';
 import { StoreCluster } from '../../store/cluster.ts';
@@ -19,22 +19,22 @@ export const check: Check = {
   live: 'real processes are killed, and their disks are real',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const store = new KeyValues(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const store = new KeyValues(context);
     const { node: leader, term } = await cluster.leader();
     const written: Acknowledged[] = [];
     for (let n = 0; n < WRITES; n++) {
-      const key = trial.unique('kept');
+      const key = context.unique('kept');
       const { version } = await store.write(leader, key, n);
       written.push({ key, value: n, index: version });
     }
-    await killAll(trial, NODES);
+    await killAll(context, NODES);
     await cluster.leader({ after: term });
-    expectInLog(trial, written, await cluster.logsAgree(), 'all logs after all nodes were killed');
+    expectInLog(context, written, await cluster.logsAgree(), 'all logs after all nodes were killed');
     const { key, value } = written.at(-1)!;
     for (const node of NODES)
       await store.expectValue(node, key, value, 'written before all nodes were killed');
-    trial.fact(`${WRITES} writes were there after all three nodes were killed`);
+    context.fact(`${WRITES} writes were there after all three nodes were killed`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../store/settings.ts';
@@ -13,8 +13,8 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-next',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const { node, term } = await new StoreCluster(trial).leader({ withinMs: 6 * ELECTION_MAX_MS });
-    trial.fact(`${node} leads in term ${term}, and all three say so`);
+  async run(context: CheckContext) {
+    const { node, term } = await new StoreCluster(context).leader({ withinMs: 6 * ELECTION_MAX_MS });
+    context.fact(`${node} leads in term ${term}, and all three say so`);
   },
 };

@@ -9,9 +9,9 @@ export const check = step({
   promise: 'The leader sends its entries to the followers',
   services: NODES,
   settings: electing,
-  async run(trial) {
-    const cluster = new StoreCluster(trial);
-    await new KeyValues(trial).write((await cluster.leader()).node, 'color', 'blue');
+  async run(context) {
+    const cluster = new StoreCluster(context);
+    await new KeyValues(context).write((await cluster.leader()).node, 'color', 'blue');
     await cluster.logsAgree();
   },
 });

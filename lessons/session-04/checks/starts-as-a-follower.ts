@@ -8,9 +8,9 @@ export const check = step({
   promise: 'A new node is a follower with an empty log',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
+  async run(context) {
     const health = { role: 'follower', term: 0, leader: null, lastLogIndex: 0, commitIndex: 0 };
-    await expectFields(trial, SUBJECT, 'GET /health', health);
-    trial.expectEqual(await new StoreCluster(trial).log(SUBJECT), [], 'the log of a new node');
+    await expectFields(context, SUBJECT, 'GET /health', health);
+    context.expectEqual(await new StoreCluster(context).log(SUBJECT), [], 'the log of a new node');
   },
 });

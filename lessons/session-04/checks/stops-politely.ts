@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../../shared/polite-end.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -17,9 +17,9 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'The code that stops a node is given; the check shows learners whether their own code holds it up.',
-  async run(trial: Trial) {
-    const { node } = await new StoreCluster(trial).leader();
-    const ms = await expectPoliteEnd(trial, node);
-    trial.fact(`exited ${ms} ms after the SIGTERM`);
+  async run(context: CheckContext) {
+    const { node } = await new StoreCluster(context).leader();
+    const ms = await expectPoliteEnd(context, node);
+    context.fact(`exited ${ms} ms after the SIGTERM`);
   },
 };

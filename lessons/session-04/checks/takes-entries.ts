@@ -7,8 +7,8 @@ export const check = step({
   promise: "A follower adds the leader's entries to its log",
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    const peer = await StorePeer.meet(trial);
+  async run(context) {
+    const peer = await StorePeer.meet(context);
     const entries = peer.entries(peer.end.index, Array<number>(256).fill(peer.term), 'color');
     await peer.expectAccepted('an entry that follows its log', peer.end, entries.slice(0, 1));
     await peer.expectLog(entries.slice(0, 1), 'once it has accepted one');

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
@@ -18,25 +18,25 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#one-list',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const store = new KeyValues(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const store = new KeyValues(context);
     const { node: leader } = await cluster.leader();
-    const key = trial.unique('twice');
+    const key = context.unique('twice');
     const first = await store.write('node1', key, 1);
     const second = await store.write('node2', key, 2);
-    trial.expect(second.version > first.version, {
+    context.expect(second.version > first.version, {
       expected: `the second write of ${key} has a larger version than ${first.version}`,
       seen: `${second.version}`,
     });
     const read = await store.read('node3', key);
-    trial.expectEqual(read.version, second.version, `the version that GET /${key} returns`);
-    const writers = startWriters(trial, NODES, 8);
+    context.expectEqual(read.version, second.version, `the version that GET /${key} returns`);
+    const writers = startWriters(context, NODES, 8);
     await writers.more(WRITES);
     await writers.stop();
     const log = await cluster.logsAgree();
-    expectInLog(trial, writers.acknowledged, log, 'all logs');
-    trial.fact(
+    expectInLog(context, writers.acknowledged, log, 'all logs');
+    context.fact(
       `${writers.acknowledged.length} writes from 8 clients, ordered by ${leader}, and the same in three logs`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectVotesForNewerLogs } from '../../shared/newer-logs.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { StorePeer } from '../../store/peer.ts';
@@ -14,5 +14,5 @@ export const check: Check = {
   services: [SUBJECT],
   settings: quiet,
   worthKeeping: 'It names the cause of what long-wrong-log shows in a cluster.',
-  run: async (trial: Trial) => expectVotesForNewerLogs(trial, await StorePeer.meet(trial)),
+  run: async (context: CheckContext) => expectVotesForNewerLogs(context, await StorePeer.meet(context)),
 };

@@ -12,17 +12,17 @@ export const check = step({
   promise: "The leader doesn't acknowledge or show a write that no follower has",
   services: NODES,
   settings: electing,
-  async run(trial) {
-    const store = new KeyValues(trial);
-    const { node } = await new StoreCluster(trial).leader();
+  async run(context) {
+    const store = new KeyValues(context);
+    const { node } = await new StoreCluster(context).leader();
     await store.write(node, 'color', 'blue');
-    await trial.faults.isolate(node);
+    await context.faults.isolate(node);
     const writes = Promise.all([store.put(node, 'alone', 'alone'), store.remove(node, 'color')]);
-    const read = trial
+    const read = context
       .elapse(WRITTEN_MS)
       .then(() => store.expectValueOrNothing(node, 'color', 'blue', "its deletion isn't committed"));
     const [responses] = await Promise.all([writes, read]);
     for (const response of responses)
-      trial.expectStatus(response, [503, 504], `a write at ${node}, which is cut off,`);
+      context.expectStatus(response, [503, 504], `a write at ${node}, which is cut off,`);
   },
 });

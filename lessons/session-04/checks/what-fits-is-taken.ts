@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
 import { StorePeer } from '../../store/peer.ts';
@@ -14,10 +14,10 @@ export const check: Check = {
   services: [SUBJECT],
   settings: quiet,
   liveCannotShow: 'whether a node calls fsync',
-  async run(trial: Trial) {
-    const peer = await StorePeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await StorePeer.meet(context);
     const { term, end } = peer;
-    const mark = trial.unique('e');
+    const mark = context.unique('e');
     const [one, two, three] = peer.entries(end.index, [term, term, term], mark);
     await peer.expectRefused(`entry ${two.index} while the one before it is missing`, position(one), [two]);
     await peer.expectLog([], 'after an entry that would leave a gap');
@@ -35,13 +35,13 @@ export const check: Check = {
     const replacing = `entries ${two.index}, which it has, and ${other.index}, which differs from its own`;
     await peer.expectAccepted(replacing, position(one), [two, other, last], next);
     // Kills the node before anything else can write the entries to disk.
-    await trial.faults.kill(SUBJECT);
-    await trial.faults.restart(SUBJECT);
+    await context.faults.kill(SUBJECT);
+    await context.faults.restart(SUBJECT);
     await peer.expectLog([one, two, other, last], 'after it accepted them and was killed');
     const lateCopy = `a late message that ends with entry ${two.index}, the last one of its term`;
     await peer.expectAccepted(lateCopy, position(one), [two], next);
     await peer.expectLog([one, two, other, last], noReason);
-    trial.fact(
+    context.fact(
       'it refused a gap and a mismatch, ignored an old copy, and replaced conflicting entries, all of it on disk',
     );
   },

@@ -8,9 +8,9 @@ export const check = step({
   promise: 'A node that hears from no leader runs for election, and wins',
   services: NODES,
   settings: electing,
-  async run(trial) {
-    const cluster = new StoreCluster(trial);
-    await trial.eventually('some node has the role "leader" in its health', async () => {
+  async run(context) {
+    const cluster = new StoreCluster(context);
+    await context.eventually('some node has the role "leader" in its health', async () => {
       const all = await Promise.all(NODES.map((node) => cluster.health(node)));
       return all.some((health) => health?.role === 'leader');
     });

@@ -15,8 +15,8 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#one-list',
   services: NODES,
   settings: electing,
-  run: (trial) =>
-    expectWrittenAnywhere(trial, new StoreCluster(trial), new KeyValues(trial), (leader) =>
-      trial.terminate(leader),
+  run: (context) =>
+    expectWrittenAnywhere(context, new StoreCluster(context), new KeyValues(context), (leader) =>
+      context.terminate(leader),
     ),
 };

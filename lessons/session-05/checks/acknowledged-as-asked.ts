@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { StoreCluster } from '../../store/cluster.ts';
@@ -19,35 +19,35 @@ export const check: Check = {
   live: 'the copies are on real nodes',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const client = new SessionClient(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const client = new SessionClient(context);
     await cluster.leader();
     for (let n = 0; n < WRITES; n++) {
-      const key = trial.unique('all');
+      const key = context.unique('all');
       const { version: index } = await client.write(NODES[n % 3]!, key, n, { ack: 'all' });
       for (const node of NODES) {
         const where = `the log of ${node} when the write with ack=all was acknowledged`;
-        expectInLog(trial, [{ key, value: n, index }], await cluster.log(node, index), where);
+        expectInLog(context, [{ key, value: n, index }], await cluster.log(node, index), where);
       }
     }
     const { node: leader, term } = await cluster.leader();
     const [away, near] = without(leader) as [string, string];
-    await trial.faults.isolate(away);
-    const all = client.put(leader, trial.unique('all'), 'for all', { ack: 'all' });
+    await context.faults.isolate(away);
+    const all = client.put(leader, context.unique('all'), 'for all', { ack: 'all' });
     // This write comes after the one with ack=all in the log, so now that one is on a majority, too.
-    await client.write(leader, trial.unique('two'), 'for two', { ack: 'majority' });
-    await trial.faults.isolate(near);
+    await client.write(leader, context.unique('two'), 'for two', { ack: 'majority' });
+    await context.faults.isolate(near);
     const now = await cluster.health(leader);
     if (now?.role !== 'leader' || now.term !== term) {
-      tooBusy(trial, `${leader} was no longer the leader when ${away} and ${near} were cut off.`);
+      tooBusy(context, `${leader} was no longer the leader when ${away} and ${near} were cut off.`);
     }
     const alone = `at ${leader}, while ${away} and ${near} are isolated,`;
-    const one = await client.put(leader, trial.unique('one'), 'for one', { ack: 'one' });
-    trial.expectStatus(one, 200, `PUT with ack=one ${alone}`);
-    const two = await client.put(leader, trial.unique('two'), 'for two', {});
-    trial.expectStatus(two, [503, 504], `PUT without ack, which means ack=majority, ${alone}`);
-    trial.expectStatus(
+    const one = await client.put(leader, context.unique('one'), 'for one', { ack: 'one' });
+    context.expectStatus(one, 200, `PUT with ack=one ${alone}`);
+    const two = await client.put(leader, context.unique('two'), 'for two', {});
+    context.expectStatus(two, [503, 504], `PUT without ack, which means ack=majority, ${alone}`);
+    context.expectStatus(
       await all,
       504,
       `PUT with ack=all at ${leader}, while ${away} is isolated,`,
@@ -55,10 +55,10 @@ export const check: Check = {
         ? `a write with ack=all is acknowledged, though ${away} doesn't have it`
         : undefined,
     );
-    await trial.faults.heal();
+    await context.faults.heal();
     const log = await cluster.logsAgree();
     const fate = log.some(({ value }) => value === 'for one') ? 'survived' : 'was lost';
-    trial.fact(
+    context.fact(
       `while it was alone, ${leader} acknowledged a write with ack=one; after the network healed, that write ${fate}`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { withEachNodeDown } from '../../shared/each-node-down.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
@@ -16,16 +16,16 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#ask-a-majority',
   services: NODES,
   settings: electing,
-  run(trial: Trial) {
+  run(context: CheckContext) {
     const requests = async (node: string, when: string) => {
-      const client = new SessionClient(trial);
-      const key = trial.unique('any');
+      const client = new SessionClient(context);
+      const key = context.unique('any');
       await client.write(node, key, 'first', { ack: 'one' });
       await client.write(node, key, when, { ack: 'majority' });
       for (const level of ['strong', 'quorum', 'session'] as const)
         await client.expectValue(node, key, when, when, { level });
-      await expectEventually(trial, node, key, when);
+      await expectEventually(context, node, key, when);
     };
-    return withEachNodeDown(trial, requests, new StoreCluster(trial));
+    return withEachNodeDown(context, requests, new StoreCluster(context));
   },
 };

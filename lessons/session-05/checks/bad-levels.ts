@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
 import { electing } from '../../store/settings.ts';
@@ -22,18 +22,18 @@ export const check: Check = {
   chapter: 'promises/store.md#levels',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    await new StoreCluster(trial).leader();
+  async run(context: CheckContext) {
+    await new StoreCluster(context).leader();
     for (const node of NODES) {
       for (const [method, query, token] of CASES) {
         const headers: Record<string, string> = token === undefined ? {} : { 'x-session-token': token };
         const body = method === 'PUT' ? { value: 1 } : undefined;
-        const response = await trial.node(node).call(method, `/bad${query}`, body, { headers });
+        const response = await context.node(node).call(method, `/bad${query}`, body, { headers });
         const what = `${method} /bad${query} ${token === undefined ? '' : `with the token "${token}" `}at ${node}`;
-        trial.expectStatus(response, 400, what);
-        trial.expectEqual(response.body?.error, 'bad_request', `the error of ${what}`);
+        context.expectStatus(response, 400, what);
+        context.expectEqual(response.body?.error, 'bad_request', `the error of ${what}`);
       }
     }
-    trial.fact(`${CASES.length * NODES.length} requests with values that don't exist`);
+    context.fact(`${CASES.length * NODES.length} requests with values that don't exist`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
 import { NODES, without } from '../../store/nodes.ts';
@@ -15,15 +15,15 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#the-ladder',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const client = new SessionClient(trial);
-    const key = trial.unique('timetable');
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const client = new SessionClient(context);
+    const key = context.unique('timetable');
     const { node: leader } = await cluster.leader();
     const [away] = without(leader) as [string];
     await client.write(leader, key, 'old');
-    await expectEventually(trial, away, key, 'old');
-    await trial.faults.isolate(away);
+    await expectEventually(context, away, key, 'old');
+    await context.faults.isolate(away);
     await client.write(leader, key, 'new');
     const began = performance.now();
     await cluster.forgetsLeader(away);
@@ -35,18 +35,18 @@ export const check: Check = {
     for (const request of [{ level: 'strong' }, { level: 'quorum' }, {}] as const) {
       const response = await client.get(away, key, request);
       const how = 'level' in request ? `?consistency=${request.level}` : ', which means strong,';
-      trial.expectStatus(response, [503, 504], `GET /${key}${how} at ${away}, which is isolated,`);
+      context.expectStatus(response, [503, 504], `GET /${key}${how} at ${away}, which is isolated,`);
     }
     const there = `written there while ${away} is isolated`;
     await client.expectValue(leader, key, 'new', there, { level: 'strong' });
-    await trial.faults.heal();
-    await expectEventually(trial, away, key, 'new');
+    await context.faults.heal();
+    await expectEventually(context, away, key, 'new');
     // Even a leader that can't reach the others doesn't have to ask them.
     const { node } = await cluster.leader();
-    await trial.faults.isolate(node);
+    await context.faults.isolate(node);
     const response = await client.get(node, key, { level: 'eventual' });
-    trial.expectStatus(response, 200, `GET /${key}?consistency=eventual at ${node}, an isolated leader,`);
-    trial.fact(
+    context.expectStatus(response, 200, `GET /${key}?consistency=eventual at ${node}, an isolated leader,`);
+    context.fact(
       `${away} still returned the old value ${staleMs} ms after the new one was written, and took ${respondedMs} ms to respond`,
     );
   },

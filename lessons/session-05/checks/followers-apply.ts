@@ -10,11 +10,11 @@ export const check = step({
   promise: 'Every node applies committed entries, and serves eventual reads on its own',
   services: NODES,
   settings: electing,
-  async run(trial) {
-    await new KeyValues(trial).write('node1', 'color', 'blue');
+  async run(context) {
+    await new KeyValues(context).write('node1', 'color', 'blue');
     for (const node of NODES) {
-      await expectEventually(trial, node, 'color', 'blue');
-      await expectFields(trial, node, 'GET /color?consistency=eventual', { servedBy: node });
+      await expectEventually(context, node, 'color', 'blue');
+      await expectFields(context, node, 'GET /color?consistency=eventual', { servedBy: node });
     }
   },
 });

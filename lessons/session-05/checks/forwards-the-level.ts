@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { step } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
@@ -10,16 +10,16 @@ export const check = step({
   promise: "A follower that's behind forwards a session read, and a write keeps its ack when it's forwarded",
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const client = new SessionClient(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const client = new SessionClient(context);
     const { node: leader } = await cluster.leader();
     const [behind, other] = without(leader) as [string, string];
-    const key = trial.unique('forwarded');
-    const value = trial.unique('value');
+    const key = context.unique('forwarded');
+    const value = context.unique('value');
     // One follower hears the heartbeats, but never gets this entry, not even by asking for it.
     for (const from of without(behind))
-      await trial.wire.trap({
+      await context.wire.trap({
         from,
         to: behind,
         path: '/_rpc',
@@ -28,9 +28,9 @@ export const check = step({
         times: 0,
       });
     for (const to of without(behind))
-      await trial.wire.trap({ from: behind, to, contains: '"Sync"', action: 'lose-request', times: 0 });
+      await context.wire.trap({ from: behind, to, contains: '"Sync"', action: 'lose-request', times: 0 });
     const response = await client.put(other, key, value, { ack: 'all' });
-    trial.expectStatus(
+    context.expectStatus(
       response,
       [503, 504],
       `PUT with ack=all at ${other}, a follower, when ${behind} doesn't get the entry,`,

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { decided } from '../../shared/repeat-until.ts';
 import { step } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';
@@ -11,9 +11,9 @@ export const check = step({
   promise: 'Every read and write returns a session token',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const store = new KeyValues(trial);
-    await new StoreCluster(trial).leader();
+  async run(context: CheckContext) {
+    const store = new KeyValues(context);
+    await new StoreCluster(context).leader();
     for (const node of NODES) {
       for (const send of [
         () => store.put(node, 'color', 'blue'),
@@ -21,8 +21,8 @@ export const check = step({
         () => store.get(node, 'size'),
         () => store.remove(node, 'color'),
       ]) {
-        const { headers, body } = await decided(trial, `a request at ${node}`, [200, 404], send);
-        trial.expect(Number(headers['x-session-token']) >= body?.version, {
+        const { headers, body } = await decided(context, `a request at ${node}`, [200, 404], send);
+        context.expect(Number(headers['x-session-token']) >= body?.version, {
           expected: `the response from ${node} has the header X-Session-Token, with ${body?.version} or more`,
           seen: headers['x-session-token'] ?? 'no such header',
         });

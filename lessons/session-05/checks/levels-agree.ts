@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
@@ -19,13 +19,13 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#the-ladder',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const { node: leader } = await new StoreCluster(trial).leader();
-    const client = new SessionClient(trial);
+  async run(context: CheckContext) {
+    const { node: leader } = await new StoreCluster(context).leader();
+    const client = new SessionClient(context);
     for (const node of NODES) {
-      const key = trial.unique('level');
+      const key = context.unique('level');
       await client.write(node, key, 'new');
-      trial.expect(client.token !== undefined, {
+      context.expect(client.token !== undefined, {
         expected: 'the response to every write has an X-Session-Token header',
         seen: `PUT /${key} at ${node} had none`,
       });
@@ -35,23 +35,23 @@ export const check: Check = {
           await client.expectValue(other, key, 'new', why, { level });
         }
         await client.expectValue(other, key, 'new', why);
-        await expectEventually(trial, other, key, 'new');
+        await expectEventually(context, other, key, 'new');
       }
     }
-    const missing = trial.unique('never-written');
+    const missing = context.unique('never-written');
     for (const level of LEVELS) {
       const response = await client.get('node2', missing, { level });
       const what = `GET /${missing}?consistency=${level}, which was never written,`;
-      trial.expectStatus(response, 404, what);
-      trial.expect(Number.isInteger(response.body?.version), {
+      context.expectStatus(response, 404, what);
+      context.expect(Number.isInteger(response.body?.version), {
         expected: `the response to ${what} has a version: 404 says "no such key, as of then"`,
         seen: brief(response.body),
       });
-      trial.expect(response.headers['x-session-token'] !== undefined, {
+      context.expect(response.headers['x-session-token'] !== undefined, {
         expected: `the response to ${what} has a session token, too`,
         seen: `its headers are ${brief(Object.keys(response.headers))}`,
       });
     }
-    trial.fact(`${leader} led; ${LEVELS.join(', ')} returned the same at all nodes`);
+    context.fact(`${leader} led; ${LEVELS.join(', ')} returned the same at all nodes`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
@@ -14,36 +14,39 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const client = new SessionClient(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const client = new SessionClient(context);
     const old = await cluster.leader();
     const [one, other] = without(old.node) as [string, string];
-    const key = trial.unique('promised');
+    const key = context.unique('promised');
     await client.write(old.node, key, 'before', { ack: 'all' });
     await cluster.logsAgree();
     // The entry arrives everywhere, but no node hears that it's committed.
-    for (const to of [one, other]) await lose(trial, 'Heartbeat', old.node, to);
+    for (const to of [one, other]) await lose(context, 'Heartbeat', old.node, to);
     await client.write(old.node, key, 'acknowledged', { ack: 'all' });
     // The new leader's first entry doesn't arrive anywhere, so it can't be committed.
-    const traps = [await lose(trial, 'Replicate', one, other), await lose(trial, 'Replicate', other, one)];
-    await trial.faults.kill(old.node);
+    const traps = [
+      await lose(context, 'Replicate', one, other),
+      await lose(context, 'Replicate', other, one),
+    ];
+    await context.faults.kill(old.node);
     const next = await cluster.successorOf(old);
     const read = (why: string) =>
       client.expectValueOrNothing(next.node, key, 'acknowledged', why, { level: 'strong' });
     const blind = await read(`it was just elected, and ${old.node} had acknowledged this before it died`);
     await Promise.all(traps.map((trap) => trap.remove()));
-    await trial.eventually(
+    await context.eventually(
       'the new leader responds',
       async () => (await read('a little later')).status === 200,
     );
-    trial.fact(
+    context.fact(
       `${next.node} returned ${blind.status} until its own first entry was committed, and then the value`,
     );
   },
 };
 
 /** Loses all messages of this type from now on. */
-function lose(trial: Trial, type: string, from: string, to: string) {
-  return trial.wire.trap({ from, to, contains: `"${type}"`, action: 'lose-request', times: 0 });
+function lose(context: CheckContext, type: string, from: string, to: string) {
+  return context.wire.trap({ from, to, contains: `"${type}"`, action: 'lose-request', times: 0 });
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
@@ -18,18 +18,18 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   services: NODES,
   settings: longBelief,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
-    const client = new SessionClient(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
+    const client = new SessionClient(context);
     const strong = { level: 'strong' } as const;
-    await expectOwnRound(trial, client, (await cluster.leader()).node);
+    await expectOwnRound(context, client, (await cluster.leader()).node);
     let believed = 0;
     for (let round = 1; round <= ROUNDS && believed === 0; round++) {
       const old = await cluster.leader();
-      const key = trial.unique('belief');
+      const key = context.unique('belief');
       await client.write(old.node, key, 'old');
       await client.expectValue(old.node, key, 'old', 'it leads', strong);
-      await trial.faults.isolate(old.node);
+      await context.faults.isolate(old.node);
       const next = await cluster.successorOf(old, 10_000);
       await client.write(next.node, key, 'new');
       const why = `it led in term ${old.term}; ${next.node} leads in term ${next.term} and has acknowledged "new"`;
@@ -38,9 +38,9 @@ export const check: Check = {
       const health = await cluster.health(old.node);
       if (health?.role === 'leader' && health.term === old.term) believed += 1;
       await client.expectValue(without(old.node)[0]!, key, 'new', `${next.node} leads`, strong);
-      await trial.faults.heal();
+      await context.faults.heal();
     }
-    trial.fact(
+    context.fact(
       believed > 0
         ? "an old leader thought that it still led, and didn't return a value"
         : 'each old leader had stepped down before it could be asked',
@@ -49,21 +49,21 @@ export const check: Check = {
 };
 
 /** Responses to heartbeats that left before a read arrived say nothing about who leads now. */
-async function expectOwnRound(trial: Trial, client: SessionClient, from: string): Promise<void> {
-  const key = trial.unique('late');
+async function expectOwnRound(context: CheckContext, client: SessionClient, from: string): Promise<void> {
+  const key = context.unique('late');
   await client.write(from, key, 'old');
   const traps = await Promise.all(
-    without(from).map((to) => trial.wire.trap({ from, to, action: 'hold-response', times: 0 })),
+    without(from).map((to) => context.wire.trap({ from, to, action: 'hold-response', times: 0 })),
   );
-  const read = () => trial.node(from).try('GET', `/${key}?consistency=strong`);
+  const read = () => context.node(from).try('GET', `/${key}?consistency=strong`);
   const first = read();
-  await trial.elapse(MOMENT_MS);
-  for (const to of without(from)) await trial.faults.cut(from, to);
+  await context.elapse(MOMENT_MS);
+  for (const to of without(from)) await context.faults.cut(from, to);
   const second = read();
-  await trial.elapse(MOMENT_MS);
+  await context.elapse(MOMENT_MS);
   await Promise.all(traps.map((trap) => trap.release()));
   const [, { response }] = await Promise.all([first, second]);
   const what = `a strong read at ${from}, whose heartbeats have reached nobody since the read arrived,`;
-  if (response) trial.expectStatus(response, [503, 504], what);
-  await trial.faults.heal();
+  if (response) context.expectStatus(response, [503, 504], what);
+  await context.faults.heal();
 }

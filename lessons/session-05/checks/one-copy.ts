@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { startRecordedClients } from '../../shared/histories.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
@@ -21,34 +21,34 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
     let led = await cluster.leader();
-    const clients = startRecordedClients(trial, NODES, strongWorkload, { clients: CLIENTS, keys: KEYS });
+    const clients = startRecordedClients(context, NODES, strongWorkload, { clients: CLIENTS, keys: KEYS });
     const replaced = async () => {
       led = await cluster.successorOf(led);
       await clients.more(OPERATIONS);
     };
     await clients.more(OPERATIONS);
     const victim = led.node;
-    await trial.faults.isolate(victim);
+    await context.faults.isolate(victim);
     await replaced();
-    await trial.faults.heal();
+    await context.faults.heal();
     await clients.more(OPERATIONS);
     led = await cluster.leader();
     const asleep = led.node;
-    await trial.faults.pause(asleep);
+    await context.faults.pause(asleep);
     await replaced();
-    await trial.faults.resume(asleep);
+    await context.faults.resume(asleep);
     led = await cluster.leader();
     const dead = led.node;
-    await trial.faults.kill(dead);
+    await context.faults.kill(dead);
     await replaced();
-    await trial.faults.restart(dead);
+    await context.faults.restart(dead);
     await clients.more(OPERATIONS);
     await clients.stop();
     const operations = await clients.expectLinearizable();
-    trial.fact(
+    context.fact(
       `${operations} operations from ${CLIENTS} clients, while ${victim} was isolated, ${asleep} paused, and ${dead} killed, looked as if there were one copy`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
 import { StorePeer } from '../../store/peer.ts';
@@ -14,25 +14,25 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#the-ladder',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await StorePeer.meet(trial);
-    const client = new SessionClient(trial);
+  async run(context: CheckContext) {
+    const peer = await StorePeer.meet(context);
+    const client = new SessionClient(context);
     const { term, end } = peer;
-    const mark = trial.unique('e');
+    const mark = context.unique('e');
     const [one, two] = peer.entries(end.index, [term, term], mark);
     const eventual = { level: 'eventual' } as const;
     const misses = async (key: string, when: string) =>
-      trial.expectStatus(await client.get(SUBJECT, key, eventual), 404, `GET of ${key} at node1, ${when},`);
+      context.expectStatus(await client.get(SUBJECT, key, eventual), 404, `GET of ${key} at node1, ${when},`);
 
     await peer.append(end, [one, two]);
     await misses(one.key!, 'when it is in the log, but not yet known to be committed');
     await peer.heartbeat(term, { commitIndex: one.index });
-    await expectEventually(trial, SUBJECT, one.key!, one.value);
+    await expectEventually(context, SUBJECT, one.key!, one.value);
     await misses(two.key!, 'which comes after the committed entries');
     // Another leader has a different entry at that index, and has committed it. node1 doesn't have it yet.
     await peer.heartbeat(term + 1, { from: 'node3', commitIndex: two.index });
     await misses(two.key!, `after the leader of term ${term + 1} has committed another entry ${two.index}`);
-    trial.fact(
+    context.fact(
       'one entry could be read once it was committed; another one never was committed, and never could be read',
     );
   },

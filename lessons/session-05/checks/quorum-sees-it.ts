@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
@@ -14,11 +14,11 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#ask-a-majority',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
     const { node: leader } = await cluster.leader();
-    const client = new SessionClient(trial);
-    const key = trial.unique('quorum');
+    const client = new SessionClient(context);
+    const key = context.unique('quorum');
     await client.write(leader, key, 'old', { ack: 'all' });
     await cluster.logsAgree();
     const followers = without(leader);
@@ -28,7 +28,7 @@ export const check: Check = {
     // The entry reaches the followers, but no later heartbeat does, so they don't learn that it's committed.
     const traps = await Promise.all(
       followers.map((to) =>
-        trial.wire.trap({ from: leader, to, contains: '"Heartbeat"', action: 'hold-request', times: 0 }),
+        context.wire.trap({ from: leader, to, contains: '"Heartbeat"', action: 'hold-request', times: 0 }),
       ),
     );
     await client.write(leader, key, 'new');
@@ -42,11 +42,11 @@ export const check: Check = {
     // Now only one follower gets the entry, and it can ask only the other one.
     const { node: next } = await cluster.leader();
     const [near, far] = without(next) as [string, string];
-    await trial.faults.cut(next, far);
+    await context.faults.cut(next, far);
     await client.write(next, key, 'newer');
-    await trial.faults.partition([[next], [near, far]]);
+    await context.faults.partition([[next], [near, far]]);
     await client.expectValueOrNothing(near, key, 'newer', `${near} has it, but ${far} doesn't`, quorum);
-    trial.fact(
+    context.fact(
       `without a heartbeat, ${followers.join(' and ')} returned ${responses.map(({ status }) => status).join(' and ')}`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { decided } from '../../shared/repeat-until.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { Guarantees } from '../../store/guarantees.ts';
@@ -21,17 +21,17 @@ export const check: Check = {
   live: 'a real client moves between real nodes',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const { node: leader } = await new StoreCluster(trial).leader();
+  async run(context: CheckContext) {
+    const { node: leader } = await new StoreCluster(context).leader();
     const [slow, other] = without(leader) as [string, string];
-    await trial.faults.delay(SLOW_MS, leader, slow);
+    await context.faults.delay(SLOW_MS, leader, slow);
     const hops = [slow, leader, other, slow] as const;
     const clients = ['Ann', 'Ben'].map((name) => ({
       name,
-      client: new SessionClient(trial),
-      guarantees: new Guarantees(trial, name),
+      client: new SessionClient(context),
+      guarantees: new Guarantees(context, name),
     }));
-    const keys = [trial.unique('ann'), trial.unique('ben')];
+    const keys = [context.unique('ann'), context.unique('ben')];
     let reads = 0;
     const work = async (who: (typeof clients)[number], own: string) => {
       for (let round = 0; round < ROUNDS; round++) {
@@ -40,7 +40,7 @@ export const check: Check = {
           // The client takes turns reading its own key and the other client's, because one token covers both.
           const key = n % 2 === 0 ? own : keys.find((each) => each !== own)!;
           const what = `GET /${key}?consistency=session at ${node}`;
-          const response = await decided(trial, what, [200, 404], () =>
+          const response = await decided(context, what, [200, 404], () =>
             who.client.get(node, key, { level: 'session' }),
           );
           who.guarantees.read(key, response.body?.version, `at ${node}, with the token ${who.client.token}`);
@@ -49,19 +49,19 @@ export const check: Check = {
       }
     };
     await Promise.all(clients.map((who, n) => work(who, keys[n]!)));
-    await toldByAnother(trial, leader, slow);
-    trial.fact(
+    await toldByAnother(context, leader, slow);
+    context.fact(
       `${reads} reads by two clients at ${NODES.length} nodes, of which ${slow} was ${SLOW_MS} ms behind`,
     );
   },
 };
 
 /** Ann tells Ben what she wrote, and gives him her token. */
-async function toldByAnother(trial: Trial, leader: string, slow: string): Promise<void> {
-  const ann = new SessionClient(trial);
-  const key = trial.unique('post');
+async function toldByAnother(context: CheckContext, leader: string, slow: string): Promise<void> {
+  const ann = new SessionClient(context);
+  const key = context.unique('post');
   await ann.write(leader, key, 'edited');
-  const ben = new SessionClient(trial, ann.token);
+  const ben = new SessionClient(context, ann.token);
   const why = 'with the token of the client that wrote it';
   await ben.expectValue(slow, key, 'edited', why, { level: 'session' });
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
 import { NODES, without } from '../../store/nodes.ts';
@@ -19,22 +19,22 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#a-slip-of-paper',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new StoreCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new StoreCluster(context);
     const { node: leader } = await cluster.leader();
     const [away] = without(leader) as [string];
-    const key = trial.unique('profile');
-    const ann = new SessionClient(trial);
-    const ben = new SessionClient(trial);
+    const key = context.unique('profile');
+    const ann = new SessionClient(context);
+    const ben = new SessionClient(context);
     await ann.write(leader, key, 'first', { ack: 'all' });
     const first = ann.token;
     ben.token = first;
-    const timeoutMs = trial.patience(BOUND_MS);
+    const timeoutMs = context.patience(BOUND_MS);
     const session = { level: 'session', timeoutMs } as const;
     await ben.expectValue(away, key, 'first', 'before it was isolated', session);
     // Another node may have served that read, so wait until this one has its own copy.
-    await expectEventually(trial, away, key, 'first');
-    await trial.faults.isolate(away);
+    await expectEventually(context, away, key, 'first');
+    await context.faults.isolate(away);
     await ann.write(leader, key, 'second');
     await cluster.forgetsLeader(away);
     const wroteIt = 'isolated, and the client has written "second"';
@@ -42,18 +42,23 @@ export const check: Check = {
     // The last response's token may include later entries, which the isolated node doesn't have.
     ben.token = first;
     await ben.expectValue(away, key, 'first', 'isolated, and the client has only seen "first"', session);
-    await trial.faults.heal();
+    await context.faults.heal();
     await cluster.leader();
     await ann.expectValue(away, key, 'second', 'after the network healed', session);
-    await Promise.all(NODES.map((node) => fromTheFuture(trial, node, key, timeoutMs)));
-    trial.fact(`the isolated ${away} returned the old value to one client, and none to the other`);
+    await Promise.all(NODES.map((node) => fromTheFuture(context, node, key, timeoutMs)));
+    context.fact(`the isolated ${away} returned the old value to one client, and none to the other`);
   },
 };
 
 /** Sends a token that's far ahead of every node. */
-async function fromTheFuture(trial: Trial, node: string, key: string, timeoutMs: number): Promise<void> {
-  const client = new SessionClient(trial, FROM_THE_FUTURE);
+async function fromTheFuture(
+  context: CheckContext,
+  node: string,
+  key: string,
+  timeoutMs: number,
+): Promise<void> {
+  const client = new SessionClient(context, FROM_THE_FUTURE);
   const response = await client.get(node, key, { level: 'session', timeoutMs });
   const what = `GET /${key}?consistency=session at ${node} with the token ${FROM_THE_FUTURE}`;
-  trial.expectStatus(response, [503, 504], what);
+  context.expectStatus(response, [503, 504], what);
 }

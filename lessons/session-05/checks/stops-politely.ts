@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../../shared/polite-end.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
@@ -19,13 +19,13 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'The code that stops a node is given; the check shows learners whether their own code holds it up.',
-  async run(trial: Trial) {
-    const { node: leader } = await new StoreCluster(trial).leader();
+  async run(context: CheckContext) {
+    const { node: leader } = await new StoreCluster(context).leader();
     const node = without(leader)[0]!;
-    const client = new SessionClient(trial, '999999999');
+    const client = new SessionClient(context, '999999999');
     const waiting = client.get(node, 'any', { level: 'session' }).catch(() => undefined);
-    const ms = await expectPoliteEnd(trial, node);
+    const ms = await expectPoliteEnd(context, node);
     await waiting;
-    trial.fact(`exited ${ms} ms after the SIGTERM, with a read still waiting`);
+    context.fact(`exited ${ms} ms after the SIGTERM, with a read still waiting`);
   },
 };

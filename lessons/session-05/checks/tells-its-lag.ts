@@ -9,13 +9,13 @@ export const check = step({
   promise: 'A node says how far behind it is',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    const peer = await StorePeer.meet(trial);
+  async run(context) {
+    const peer = await StorePeer.meet(context);
     const [first, second] = peer.entries(0, [peer.term, peer.term], 'color');
     await peer.expectAccepted('two entries', peer.end, [first!, second!], { leaderCommit: 1 });
     await peer.heartbeat(peer.term, { commitIndex: 1, lastLogIndex: 2 });
-    await expectEventually(trial, SUBJECT, first!.key!, first!.value);
-    await expectFields(trial, SUBJECT, 'GET /_lag', {
+    await expectEventually(context, SUBJECT, first!.key!, first!.value);
+    await expectFields(context, SUBJECT, 'GET /_lag', {
       lastLogIndex: 2,
       appliedIndex: 1,
       leaderLastLogIndex: 2,

@@ -8,17 +8,17 @@ export const check = step({
   promise: 'A node tells a peer where its log ends',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    const peer = await StorePeer.meet(trial);
+  async run(context) {
+    const peer = await StorePeer.meet(context);
     const { term, end } = peer;
     await peer.expectAccepted('two entries', end, peer.entries(end.index, [term, term], 'color'));
-    const { data } = await new StoreCluster(trial).send({
+    const { data } = await new StoreCluster(context).send({
       type: 'LastLogIndex',
       term,
       from: 'node2',
       to: SUBJECT,
       data: {},
     });
-    trial.expectEqual(data.lastLogIndex, end.index + 2, `"lastLogIndex" in node1's response`);
+    context.expectEqual(data.lastLogIndex, end.index + 2, `"lastLogIndex" in node1's response`);
   },
 });

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { step } from '../../shared/stages.ts';
 
@@ -7,9 +7,9 @@ export const check = step({
   promise: 'A client can open a WebSocket at /ws',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    const socket = await trial.connect('chat1', '/ws?userId=alice', 'alice');
-    await trial.elapse(100);
-    trial.expect(socket.isOpen, { expected: 'the WebSocket stays open', seen: 'the server closed it' });
+  async run(context: CheckContext) {
+    const socket = await context.connect('chat1', '/ws?userId=alice', 'alice');
+    await context.elapse(100);
+    context.expect(socket.isOpen, { expected: 'the WebSocket stays open', seen: 'the server closed it' });
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient, expectClosed } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
@@ -22,27 +22,32 @@ export const check: Check = {
   services: ['chat1'],
   settings: calm,
   worthKeeping: 'The rooms are kept in a given Map; the check shows learners who change it what broke.',
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const clients = [];
-    for (const user of USERS) clients.push(await ChatClient.connect(trial, 'chat1', user));
+    for (const user of USERS) clients.push(await ChatClient.connect(context, 'chat1', user));
     const [first, second] = clients as [ChatClient, ChatClient];
     for (const client of clients) await client.ping();
     // Messages keep their whitespace and special characters, too.
-    const content = ` \t"Quoted" \\ <i>tag</i>\n\t\u0000 ü日本👩 ${trial.unique('said')} \n`;
+    const content = ` \t"Quoted" \\ <i>tag</i>\n\t\u0000 ü日本👩 ${context.unique('said')} \n`;
     for (const room of ROOMS) {
       const { sequenceNumber } = await first.join(room);
       for (const client of clients.slice(1)) await client.join(room);
       const posted = await first.say(room, content);
-      trial.expectEqual(posted.sequenceNumber, sequenceNumber + 1, `the next number in the room ${room}`);
+      context.expectEqual(posted.sequenceNumber, sequenceNumber + 1, `the next number in the room ${room}`);
       const [heard] = (await second.upTo(room, posted.sequenceNumber)).slice(-1);
-      trial.expectEqual(heard, posted, `the message that ${second.user} gets in the room ${room}`);
-      expectOnline(trial, await presenceOf(trial, 'chat1', room), USERS, `the presence in the room ${room}`);
+      context.expectEqual(heard, posted, `the message that ${second.user} gets in the room ${room}`);
+      expectOnline(
+        context,
+        await presenceOf(context, 'chat1', room),
+        USERS,
+        `the presence in the room ${room}`,
+      );
     }
     for (const query of ['', '?userId=', `?userId=${encodeURIComponent(`${LONGEST}x`)}`]) {
-      const socket = await trial.connect('chat1', `/ws${query}`, 'nobody');
+      const socket = await context.connect('chat1', `/ws${query}`, 'nobody');
       const how = query.includes('%') ? 'with a name of 129 bytes' : `to /ws${query}, without a name,`;
-      await expectClosed(trial, socket, 1008, `a connection ${how} is closed with 1008`);
+      await expectClosed(context, socket, 1008, `a connection ${how} is closed with 1008`);
     }
-    trial.fact(`${ROOMS.length} rooms with unusual names`);
+    context.fact(`${ROOMS.length} rooms with unusual names`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatModel } from '../../chat/chat-model.ts';
 import { Day } from '../../chat/day.ts';
 import { watchful } from '../../chat/heartbeats.ts';
@@ -21,16 +21,16 @@ export const check: Check = {
   worthKeeping: 'It finds bugs that no other check looks for.',
   services: ['chat1'],
   settings: watchful,
-  async run(trial: Trial) {
-    const chat = new ChatModel(trial, false);
-    const day = new Day(trial, chat);
-    await slowDown(trial, trial.services);
+  async run(context: CheckContext) {
+    const chat = new ChatModel(context, false);
+    const day = new Day(context, chat);
+    await slowDown(context, context.services);
     for (let round = 1; round <= ROUNDS; round++) {
       await day.bustle(STEPS, 10);
       await chat.settle();
       if (round === ROUNDS / 2) await day.surprise();
     }
     await chat.finish();
-    trial.fact(`${chat.size} messages reached everyone in the room, while users came and went at random`);
+    context.fact(`${chat.size} messages reached everyone in the room, while users came and went at random`);
   },
 };

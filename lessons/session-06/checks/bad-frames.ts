@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { brief } from '../../shared/brief.ts';
@@ -45,10 +45,10 @@ export const check: Check = {
   services: ['chat1'],
   settings: calm,
   worthKeeping: 'Reading frames is given; the check shows learners who change it what broke.',
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
-    const mallory = await ChatClient.enter(trial, 'chat1', 'mallory', room);
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
+    const mallory = await ChatClient.enter(context, 'chat1', 'mallory', room);
     for (const [data, what, codes] of FRAMES) {
       await mallory.expectError(codes, what, () => mallory.socket.sendRaw(data, what));
     }
@@ -56,19 +56,19 @@ export const check: Check = {
       const frame = { type: 'message', ...fields };
       await mallory.expectError(BAD_FRAME, what, () => mallory.socket.sendRaw(JSON.stringify(frame), what));
     }
-    const elsewhere = trial.unique('elsewhere');
+    const elsewhere = context.unique('elsewhere');
     const what = `a message to ${elsewhere}, which mallory hasn't joined,`;
     await mallory.expectError('not_joined', what, () => mallory.post(elsewhere, 'hello?'));
     await mallory.say(room, 'now in earnest');
     const [first] = await alice.upTo(room, 1);
     const foreign = alice.socket.frames.find(({ body }) => body?.type === 'error')?.body;
-    trial.expect(foreign === undefined, {
+    context.expect(foreign === undefined, {
       expected: 'alice, who sent nothing wrong, gets no error',
       seen: brief(foreign),
       about: { nodes: ['alice'], fields: { type: 'error' } },
     });
-    trial.expectEqual(first?.content, 'now in earnest', `the first message that alice gets in ${room}`);
-    trial.fact(`${FRAMES.length + 7} bad frames: each got an error, and nothing else happened`);
+    context.expectEqual(first?.content, 'now in earnest', `the first message that alice gets in ${room}`);
+    context.fact(`${FRAMES.length + 7} bad frames: each got an error, and nothing else happened`);
   },
 };
 

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 
@@ -16,13 +16,13 @@ export const check: Check = {
   live: 'messages go over real WebSockets',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    const room = trial.unique('den');
+  async run(context: CheckContext) {
+    const room = context.unique('den');
     const clients = [];
     for (const name of NAMES) {
-      const client = await ChatClient.connect(trial, 'chat1', name);
+      const client = await ChatClient.connect(context, 'chat1', name);
       const { sequenceNumber } = await client.join(room);
-      trial.expectEqual(sequenceNumber, 0, `the sequenceNumber of ${room} before its first message`);
+      context.expectEqual(sequenceNumber, 0, `the sequenceNumber of ${room} before its first message`);
       clients.push(client);
     }
     // A client that joins twice is still in the room once.
@@ -30,7 +30,7 @@ export const check: Check = {
     for (let n = 1; n <= ROUNDS * clients.length; n++) {
       const speaker = clients[n % clients.length]!;
       const { sequenceNumber } = await speaker.say(room, `number ${n}`);
-      trial.expectEqual(
+      context.expectEqual(
         sequenceNumber,
         n,
         `the number of the message that ${speaker.user} sent as number ${n} to ${room}`,
@@ -38,18 +38,18 @@ export const check: Check = {
     }
     const last = ROUNDS * clients.length;
     const ids = new Set((await clients[0]!.upTo(room, last)).map(({ id }) => id));
-    trial.expectEqual(ids.size, last, `how many different ids the ${last} messages of ${room} have`);
+    context.expectEqual(ids.size, last, `how many different ids the ${last} messages of ${room} have`);
     for (const client of clients) {
       const messages = await client.upTo(room, last);
       for (const [index, { content, userId, roomId }] of messages.entries()) {
         const posted = { content: `number ${index + 1}`, userId: NAMES[(index + 1) % 3], roomId: room };
-        trial.expectEqual(
+        context.expectEqual(
           { content, userId, roomId },
           posted,
           `message ${index + 1} as ${client.who} gets it`,
         );
       }
     }
-    trial.fact(`${last} messages of three users reached all three, in the same order`);
+    context.fact(`${last} messages of three users reached all three, in the same order`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { attentive } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
@@ -18,34 +18,34 @@ export const check: Check = {
   settings: attentive,
   worthKeeping:
     "The given server doesn't wait for a client's close frame; the check shows learners who change that what broke.",
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room, { mayBeMissed: true });
-    const bob = await ChatClient.enter(trial, 'chat1', 'bob', room, { silent: true });
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room, { mayBeMissed: true });
+    const bob = await ChatClient.enter(context, 'chat1', 'bob', room, { silent: true });
     await alice.sees('bob', room, 'online', 'he joined');
     // The laptop is closed: it reads nothing, sends nothing, and doesn't tell the other side.
     bob.socket.pauseReading();
     const began = performance.now();
     await alice.sees('bob', room, 'offline', `the server has heard nothing from him for ${TIMEOUT_MS} ms`);
     const ms = Math.round(performance.now() - began);
-    expectOnline(trial, await presenceOf(trial, 'chat1', room), ['alice'], `GET /rooms/${room}/presence`);
-    const back = await ChatClient.enter(trial, 'chat1', 'bob', room, {
+    expectOnline(context, await presenceOf(context, 'chat1', room), ['alice'], `GET /rooms/${room}/presence`);
+    const back = await ChatClient.enter(context, 'chat1', 'bob', room, {
       name: 'bob again',
       mayBeMissed: true,
     });
     await alice.sees('bob', room, 'online', 'he has opened his laptop again');
     // When the old connection ends, the new one must stay in the room.
     bob.socket.resumeReading();
-    await trial.eventually("bob's old connection is gone", () => bob.socket.ended, { withinMs: 5_000 });
+    await context.eventually("bob's old connection is gone", () => bob.socket.ended, { withinMs: 5_000 });
     await back.ping();
     await back.say(room, 'here I am');
     await alice.upTo(room, 1);
     const status = alice.view(room).statusesOf('bob').at(-1);
-    trial.expect(status === 'online', {
+    context.expect(status === 'online', {
       expected: 'bob is online with his new connection, whatever happens to the old one',
       seen: `alice was told that he is ${status}`,
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
-    trial.fact(`bob was offline ${ms} ms after he disappeared without a goodbye`);
+    context.fact(`bob was offline ${ms} ms after he disappeared without a goodbye`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { step } from '../../shared/stages.ts';
@@ -8,9 +8,9 @@ export const check = step({
   promise: 'A client that joins a room is told that it has joined',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    const alice = await ChatClient.connect(trial, 'chat1', 'alice');
+  async run(context: CheckContext) {
+    const alice = await ChatClient.connect(context, 'chat1', 'alice');
     const { sequenceNumber } = await alice.join('garden');
-    trial.expectEqual(sequenceNumber, 0, 'the sequenceNumber of a room without messages');
+    context.expectEqual(sequenceNumber, 0, 'the sequenceNumber of a room without messages');
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { brief } from '../../shared/brief.ts';
@@ -14,11 +14,11 @@ export const check: Check = {
   chapter: 'real-time/09-pub-sub.md#who-is-in-the-room',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const hall = trial.unique('hall');
-    const alice = await ChatClient.connect(trial, 'chat1', 'alice');
-    const bob = await ChatClient.connect(trial, 'chat1', 'bob');
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const hall = context.unique('hall');
+    const alice = await ChatClient.connect(context, 'chat1', 'alice');
+    const bob = await ChatClient.connect(context, 'chat1', 'bob');
     for (const client of [alice, bob]) {
       await client.join(room);
       await client.join(hall);
@@ -32,14 +32,14 @@ export const check: Check = {
     await alice.say(hall, 'can you hear me?');
     await bob.upTo(hall, 1);
     const heard = bob.view(room).messages.length;
-    trial.expect(heard === 1, {
+    context.expect(heard === 1, {
       expected: `bob, who left ${room}, gets none of its messages`,
       seen: `he got ${brief(bob.view(room).messages.at(-1))}`,
       damage: `bob has left ${room}, and still gets its messages`,
       about: { nodes: ['bob'], values: [room] },
     });
     const stillThere = alice.view(hall).statusesOf('bob').at(-1);
-    trial.expect(stillThere === 'online', {
+    context.expect(stillThere === 'online', {
       expected: `bob left ${room}, and is still online in ${hall}`,
       seen: `alice was told that he is ${stillThere}`,
       about: { nodes: ['alice'], fields: { userId: 'bob', roomId: hall } },
@@ -52,21 +52,21 @@ export const check: Check = {
     const leaveAgain = () => bob.socket.send({ type: 'leave', roomId: room });
     await bob.expectError('not_joined', `a second leave of ${room} by bob`, leaveAgain);
     const { presence } = await alice.join(room);
-    trial.expect(!presence.some((each) => each?.userId === 'bob' && each.status === 'online'), {
+    context.expect(!presence.some((each) => each?.userId === 'bob' && each.status === 'online'), {
       expected: `the presence in ${room} doesn't show bob, who left, as online`,
       seen: brief(presence),
     });
-    const back = await ChatClient.enter(trial, 'chat1', 'bob', room, { name: 'bob again' });
+    const back = await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob again' });
     await alice.sees('bob', room, 'online', 'he came back');
     await alice.say(room, 'welcome');
     await back.upTo(room, 3);
     for (const client of [alice, back]) await client.leave(room);
     const { sequenceNumber } = await alice.join(room);
-    trial.expectEqual(
+    context.expectEqual(
       sequenceNumber,
       3,
       `the sequenceNumber of ${room} for alice, the first to come back after everyone left,`,
     );
-    trial.fact('bob left, got no messages, was refused, came back, and got messages again');
+    context.fact('bob left, got no messages, was refused, came back, and got messages again');
   },
 };

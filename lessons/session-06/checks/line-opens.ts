@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 
@@ -12,11 +12,11 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#one-line-both-may-speak',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    const alice = await ChatClient.connect(trial, 'chat1', 'alice');
+  async run(context: CheckContext) {
+    const alice = await ChatClient.connect(context, 'chat1', 'alice');
     const began = performance.now();
     await alice.ping();
     const ms = performance.now() - began;
-    trial.fact(`a pong came ${ms.toFixed(0)} ms after the ping`);
+    context.fact(`a pong came ${ms.toFixed(0)} ms after the ping`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { expectOnline, listedRoom, presenceOf } from '../../chat/presence.ts';
@@ -9,10 +9,14 @@ export const check = step({
   promise: 'The rooms and their users can be read over HTTP',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    for (const user of ['alice', 'bob', 'bob']) await ChatClient.enter(trial, 'chat1', user, 'garden');
-    trial.expectEqual((await listedRoom(trial, 'chat1', 'garden')).users, 2, 'the number of users in garden');
-    const presence = await presenceOf(trial, 'chat1', 'garden');
-    expectOnline(trial, presence, ['alice', 'bob'], 'GET /rooms/garden/presence');
+  async run(context: CheckContext) {
+    for (const user of ['alice', 'bob', 'bob']) await ChatClient.enter(context, 'chat1', user, 'garden');
+    context.expectEqual(
+      (await listedRoom(context, 'chat1', 'garden')).users,
+      2,
+      'the number of users in garden',
+    );
+    const presence = await presenceOf(context, 'chat1', 'garden');
+    expectOnline(context, presence, ['alice', 'bob'], 'GET /rooms/garden/presence');
   },
 });

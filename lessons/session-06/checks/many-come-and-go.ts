@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
@@ -17,17 +17,17 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#when-a-line-dies',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const hall = trial.unique('hall');
-    const alice = await ChatClient.connect(trial, 'chat1', 'alice');
-    const bob = await ChatClient.connect(trial, 'chat1', 'bob');
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const hall = context.unique('hall');
+    const alice = await ChatClient.connect(context, 'chat1', 'alice');
+    const bob = await ChatClient.connect(context, 'chat1', 'bob');
     for (const client of [alice, bob]) {
       await client.join(room);
       await client.join(hall);
     }
-    const health = (await trial.node('chat1').call('GET', '/health')).body;
-    trial.expect(Number.isInteger(health?.connections), {
+    const health = (await context.node('chat1').call('GET', '/health')).body;
+    context.expect(Number.isInteger(health?.connections), {
       expected: '/health has "connections", the number of connected clients',
       seen: brief(health),
       hints: [
@@ -37,7 +37,7 @@ export const check: Check = {
     });
     for (let round = 0; round < ROUNDS; round++) {
       const names = Array.from({ length: AT_ONCE }, (_, n) => `guest${round}-${n}`);
-      const guests = await Promise.all(names.map((name) => ChatClient.connect(trial, 'chat1', name)));
+      const guests = await Promise.all(names.map((name) => ChatClient.connect(context, 'chat1', name)));
       await Promise.all(guests.flatMap((guest) => [guest.join(room), guest.join(hall)]));
       for (const [n, guest] of guests.entries()) {
         alice.post(room, `round ${round}, ${n}`);
@@ -50,24 +50,29 @@ export const check: Check = {
     await alice.upTo(room, last);
     await bob.upTo(room, last);
     await bob.upTo(hall, ROUNDS);
-    for (const name of [room, hall]) await expectAlone(trial, bob, name);
+    for (const name of [room, hall]) await expectAlone(context, bob, name);
     let count: unknown;
-    await trial.eventually(
+    await context.eventually(
       '"connections" in /health is 2, for alice and bob',
       async () => {
-        count = (await trial.node('chat1').call('GET', '/health')).body?.connections;
+        count = (await context.node('chat1').call('GET', '/health')).body?.connections;
         return count === 2;
       },
       { seen: () => `it's ${count ?? 'missing'}` },
     );
-    trial.fact(`${last} guests came and went; ${last + ROUNDS} messages reached those who stayed`);
+    context.fact(`${last} guests came and went; ${last + ROUNDS} messages reached those who stayed`);
   },
 };
 
-async function expectAlone(trial: Trial, bob: ChatClient, room: string): Promise<void> {
+async function expectAlone(context: CheckContext, bob: ChatClient, room: string): Promise<void> {
   for (let n = 0; n < AT_ONCE; n++) {
     await bob.sees(`guest${ROUNDS - 1}-${n}`, room, 'offline', 'the guest is gone');
   }
-  const presence = await presenceOf(trial, 'chat1', room);
-  expectOnline(trial, presence, ['alice', 'bob'], `GET /rooms/${room}/presence, after all guests have gone,`);
+  const presence = await presenceOf(context, 'chat1', room);
+  expectOnline(
+    context,
+    presence,
+    ['alice', 'bob'],
+    `GET /rooms/${room}/presence, after all guests have gone,`,
+  );
 }

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { step } from '../../shared/stages.ts';
@@ -8,11 +8,11 @@ export const check = step({
   promise: "A message gets its room's next number, and its sender gets an ack",
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', 'garden');
+  async run(context: CheckContext) {
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', 'garden');
     for (const number of [1, 2]) {
       const { sequenceNumber } = await alice.say('garden', 'Hello!');
-      trial.expectEqual(sequenceNumber, number, `the sequenceNumber of message ${number}`);
+      context.expectEqual(sequenceNumber, number, `the sequenceNumber of message ${number}`);
     }
   },
 });

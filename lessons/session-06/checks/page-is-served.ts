@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { expectPage } from '../../chat/page.ts';
 
@@ -14,8 +14,8 @@ export const check: Check = {
   services: ['chat1'],
   settings: calm,
   worthKeeping: 'The page is given; the check shows learners who change it what broke.',
-  async run(trial: Trial) {
-    await expectPage(trial, 'chat1');
-    trial.fact('the page and everything it loads arrived');
+  async run(context: CheckContext) {
+    await expectPage(context, 'chat1');
+    context.fact('the page and everything it loads arrived');
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
@@ -16,31 +16,34 @@ export const check: Check = {
   live: 'real connections open and close',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
-    const first = await ChatClient.connect(trial, 'chat1', 'bob', { silent: true });
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
+    const first = await ChatClient.connect(context, 'chat1', 'bob', { silent: true });
     const { presence } = await first.join(room);
-    expectOnline(trial, presence, ['alice'], `the presence that bob gets when he joins ${room}`, ['bob']);
+    expectOnline(context, presence, ['alice'], `the presence that bob gets when he joins ${room}`, ['bob']);
     await alice.sees('bob', room, 'online', 'he joined');
-    const second = await ChatClient.enter(trial, 'chat1', 'bob', room, { name: "bob's tab 2", silent: true });
+    const second = await ChatClient.enter(context, 'chat1', 'bob', room, {
+      name: "bob's tab 2",
+      silent: true,
+    });
     await second.say(room, 'two of me');
     // Both windows show the message.
     for (const window of [first, second]) await window.upTo(room, 1);
     const path = `GET /rooms/${room}/presence`;
     expectOnline(
-      trial,
-      await presenceOf(trial, 'chat1', room),
+      context,
+      await presenceOf(context, 'chat1', room),
       ['alice', 'bob'],
       `with bob there twice, ${path}`,
     );
     let before = 0;
     for (const window of [first, second, first]) {
-      await trial.elapse(PAUSE_MS);
+      await context.elapse(PAUSE_MS);
       await window.ping();
-      const all: any[] = [await presenceOf(trial, 'chat1', room)].flat();
+      const all: any[] = [await presenceOf(context, 'chat1', room)].flat();
       const lastSeen = all.find((each) => each?.userId === 'bob')?.lastSeen;
-      trial.expect(lastSeen > before + PAUSE_MS / 2, {
+      context.expect(lastSeen > before + PAUSE_MS / 2, {
         expected: `bob's lastSeen is the time of his latest ping, which came from ${window.who}`,
         seen: `it was ${before} before that ping, and is ${lastSeen} after it`,
         hints: [
@@ -51,32 +54,35 @@ export const check: Check = {
       before = lastSeen;
     }
     first.socket.close();
-    await trial.eventually("the connection that bob's first window closed is gone", () => first.socket.ended);
+    await context.eventually(
+      "the connection that bob's first window closed is gone",
+      () => first.socket.ended,
+    );
     // By the time alice gets the next message, the server has noticed that the first connection is closed. If
     // it had told her that bob is offline, she'd know by then.
     await second.ping();
     await second.say(room, 'one of me');
     await alice.upTo(room, 2);
-    trial.expect(!alice.view(room).statusesOf('bob').includes('offline'), {
+    context.expect(!alice.view(room).statusesOf('bob').includes('offline'), {
       expected: 'bob closes one of his two connections and is still online',
       seen: 'alice was told that he is offline',
       damage: 'bob closes one of his two windows, and alice sees him go offline',
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
-    expectOnline(trial, await presenceOf(trial, 'chat1', room), ['alice', 'bob'], path);
+    expectOnline(context, await presenceOf(context, 'chat1', room), ['alice', 'bob'], path);
     second.socket.cut();
     const { lastSeen } = await alice.sees('bob', room, 'offline', 'his last connection is gone');
-    expectRecent(trial, lastSeen);
-    expectOnline(trial, await presenceOf(trial, 'chat1', room), ['alice'], path);
-    await ChatClient.enter(trial, 'chat1', 'bob', room, { name: 'bob again' });
+    expectRecent(context, lastSeen);
+    expectOnline(context, await presenceOf(context, 'chat1', room), ['alice'], path);
+    await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob again' });
     await alice.sees('bob', room, 'online', 'he is back');
-    trial.fact('bob was online with two connections, with one, then offline, and online again');
+    context.fact('bob was online with two connections, with one, then offline, and online again');
   },
 };
 
-function expectRecent(trial: Trial, lastSeen: unknown): void {
+function expectRecent(context: CheckContext, lastSeen: unknown): void {
   const isRecent = typeof lastSeen === 'number' && Math.abs(lastSeen - Date.now()) < 60_000;
-  trial.expect(isRecent, {
+  context.expect(isRecent, {
     expected: 'the lastSeen of bob, who was here a moment ago, is the current time in epoch ms',
     seen: `${lastSeen}`,
   });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { BEAT_MS, ChatClient } from '../../chat/client.ts';
 import { attentive } from '../../chat/heartbeats.ts';
 
@@ -19,23 +19,23 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   services: ['chat1'],
   settings: attentive,
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    await idleStays(trial, room);
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room, { mayBeMissed: true });
-    const bob = await ChatClient.enter(trial, 'chat1', 'bob', room, { silent: true });
-    const loner = await ChatClient.connect(trial, 'chat1', 'loner', { silent: true });
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    await idleStays(context, room);
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room, { mayBeMissed: true });
+    const bob = await ChatClient.enter(context, 'chat1', 'bob', room, { silent: true });
+    const loner = await ChatClient.connect(context, 'chat1', 'loner', { silent: true });
     const pingedAt = Date.now();
     const { at: respondedAt } = await bob.ping();
     const { lastSeen } = await alice.sees('bob', room, 'offline', `he was silent for ${TIMEOUT_MS} ms`);
     const silentMs = Date.now() - pingedAt;
-    trial.expect(silentMs >= TIMEOUT_MS - GRAIN_MS, {
+    context.expect(silentMs >= TIMEOUT_MS - GRAIN_MS, {
       expected: `bob stays online until he has been silent for ${TIMEOUT_MS} ms`,
       seen: `alice was told that he is offline ${silentMs} ms after his last ping`,
       damage: `bob is shown as offline only ${silentMs} ms after his last ping`,
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
-    trial.expect(lastSeen >= pingedAt - GRAIN_MS && lastSeen <= respondedAt + GRAIN_MS, {
+    context.expect(lastSeen >= pingedAt - GRAIN_MS && lastSeen <= respondedAt + GRAIN_MS, {
       expected: `lastSeen is the time of bob's last ping, between ${pingedAt} and ${respondedAt}`,
       seen: `${lastSeen}, ${Math.round(lastSeen - respondedAt)} ms after its pong`,
       hints: [
@@ -50,16 +50,16 @@ export const check: Check = {
         `the silent connection of ${silent.who}, ${where}, is closed with 4001`,
       );
     }
-    await goesOfflineInBusyRoom(trial);
-    trial.fact(`bob was offline ${silentMs} ms after his last ping; the timeout is ${TIMEOUT_MS} ms`);
+    await goesOfflineInBusyRoom(context);
+    context.fact(`bob was offline ${silentMs} ms after his last ping; the timeout is ${TIMEOUT_MS} ms`);
   },
 };
 
 /** Sending to a client succeeds long after it's gone, so that's no sign of life. */
-async function goesOfflineInBusyRoom(trial: Trial): Promise<void> {
-  const room = trial.unique('hall');
-  const erin = await ChatClient.enter(trial, 'chat1', 'erin', room, { mayBeMissed: true });
-  await ChatClient.enter(trial, 'chat1', 'dave', room, { silent: true });
+async function goesOfflineInBusyRoom(context: CheckContext): Promise<void> {
+  const room = context.unique('hall');
+  const erin = await ChatClient.enter(context, 'chat1', 'erin', room, { mayBeMissed: true });
+  await ChatClient.enter(context, 'chat1', 'dave', room, { silent: true });
   const talking = setInterval(() => erin.post(room, 'anyone?'), TIMEOUT_MS / 2);
   try {
     await erin.sees('dave', room, 'offline', `he sent nothing for ${TIMEOUT_MS} ms, while she kept writing`);
@@ -69,10 +69,10 @@ async function goesOfflineInBusyRoom(trial: Trial): Promise<void> {
 }
 
 /** A client that only sends pings must stay connected for several timeouts. */
-async function idleStays(trial: Trial, room: string): Promise<void> {
+async function idleStays(context: CheckContext, room: string): Promise<void> {
   for (let n = 1; ; n++) {
-    const carol = await ChatClient.enter(trial, 'chat1', 'carol', room);
-    await trial.elapse(1.5 * TIMEOUT_MS);
+    const carol = await ChatClient.enter(context, 'chat1', 'carol', room);
+    await context.elapse(1.5 * TIMEOUT_MS);
     if (!carol.socket.ended) return carol.socket.close();
     if (n === TRIES)
       carol.expectOpen(`carol, who pings every ${BEAT_MS} ms, stays connected for longer than the timeout`);

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 
@@ -20,11 +20,11 @@ export const check: Check = {
   chapter: 'real-time/09-pub-sub.md#fan-out',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const alice = await ChatClient.connect(trial, 'chat1', 'alice');
-    const slow = await ChatClient.connect(trial, 'chat1', 'slow');
-    const listeners = await Promise.all(LISTENERS.map((name) => ChatClient.connect(trial, 'chat1', name)));
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const alice = await ChatClient.connect(context, 'chat1', 'alice');
+    const slow = await ChatClient.connect(context, 'chat1', 'slow');
+    const listeners = await Promise.all(LISTENERS.map((name) => ChatClient.connect(context, 'chat1', name)));
     for (const client of [alice, slow, ...listeners]) await client.join(room);
     // This client still sends heartbeats, so it's slow rather than dead.
     slow.socket.pauseReading();
@@ -32,7 +32,7 @@ export const check: Check = {
     let sent = 0;
     let slowest = 0;
     while (!alice.view(room).statusesOf('slow').includes('offline')) {
-      trial.expect(sent * MESSAGE_BYTES < MAX_BYTES, {
+      context.expect(sent * MESSAGE_BYTES < MAX_BYTES, {
         expected: `the server gives up on a client that doesn't read when more than MAX_BUFFER_BYTES (${LIMIT_BYTES}) are waiting for it`,
         seen: `${Math.round((sent * MESSAGE_BYTES) / 1e6)} MB were sent to the room, and the client is still in it, so the server keeps them in memory`,
         damage: "one client stops reading, and the server's memory fills up with its messages",
@@ -43,7 +43,7 @@ export const check: Check = {
       await Promise.all(listeners.map((listener) => listener.upTo(room, sent)));
       slowest = Math.max(slowest, performance.now() - began);
     }
-    await trial.eventually(
+    await context.eventually(
       "the slow reader's connection is closed",
       () => {
         slow.socket.resumeReading();
@@ -52,15 +52,15 @@ export const check: Check = {
       { seen: () => 'it reads again, and the connection is still open' },
     );
     const { code } = slow.socket.ended!;
-    trial.expect(code === 4002 || code === 1006, {
+    context.expect(code === 4002 || code === 1006, {
       expected: "a slow reader's connection is closed with 4002, or cut off if it doesn't read even that",
       seen: `it was closed with ${code}`,
     });
-    const back = await ChatClient.enter(trial, 'chat1', 'slow', room, { name: 'slow again' });
+    const back = await ChatClient.enter(context, 'chat1', 'slow', room, { name: 'slow again' });
     const { sequenceNumber } = await alice.say(room, 'better now?');
     await back.upTo(room, sequenceNumber);
     const megabytes = ((sent * MESSAGE_BYTES) / 1e6).toFixed(1);
-    trial.fact(
+    context.fact(
       `the slow reader was dropped (${code}) after ${megabytes} MB; for the others, no message took longer than ${Math.round(slowest)} ms`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectGoodbye } from '../../chat/goodbye.ts';
 import { calm } from '../../chat/heartbeats.ts';
@@ -16,12 +16,12 @@ export const check: Check = {
   settings: calm,
   worthKeeping:
     'The code that stops a node is given; the check shows learners whether their own code holds it up.',
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
-    const asleep = await ChatClient.enter(trial, 'chat1', 'asleep', room);
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
+    const asleep = await ChatClient.enter(context, 'chat1', 'asleep', room);
     asleep.socket.pauseReading();
     await alice.say(room, 'good night');
-    await expectGoodbye(trial, 'chat1', [alice]);
+    await expectGoodbye(context, 'chat1', [alice]);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { calm } from '../../chat/heartbeats.ts';
 
@@ -15,22 +15,22 @@ export const check: Check = {
   services: ['chat1'],
   settings: calm,
   worthKeeping: 'The provided code sets the limit; the check shows learners who change it what broke.',
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
-    const bob = await ChatClient.enter(trial, 'chat1', 'bob', room);
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
+    const bob = await ChatClient.enter(context, 'chat1', 'bob', room);
     const fits = await bob.say(room, contentFor(room, LIMIT_BYTES), ID);
-    trial.expectEqual((await alice.upTo(room, 1))[0]?.content.length, fits.content.length, 'its length');
+    context.expectEqual((await alice.upTo(room, 1))[0]?.content.length, fits.content.length, 'its length');
     bob.post(room, contentFor(room, LIMIT_BYTES + 1), ID);
     await bob.expectClosed(1009, 'a frame of one byte more than 64 KiB closes its connection with 1009');
     await alice.sees('bob', room, 'offline', 'his connection was closed');
     const next = await alice.say(room, 'that was long');
-    trial.expectEqual(
+    context.expectEqual(
       next.sequenceNumber,
       2,
       "the number of the next message, because the large frame isn't one,",
     );
-    trial.fact('65,536 bytes arrived whole, 65,537 were refused with 1009');
+    context.fact('65,536 bytes arrived whole, 65,537 were refused with 1009');
   },
 };
 

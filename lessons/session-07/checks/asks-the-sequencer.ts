@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { readPage } from '../../chat/history.ts';
 import { expectMessages } from '../../chat/message.ts';
@@ -11,13 +11,13 @@ export const check = step({
   promise: "A message to another server's room gets its number there",
   services: SERVERS,
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const room = ROOM_OF.chat2;
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const said = await alice.sayMany(room, 2);
     expectMessages(
-      trial,
-      await readPage(trial, 'chat2', room, 0, 10),
+      context,
+      await readPage(context, 'chat2', room, 0, 10),
       said,
       `the history of ${room} at chat2`,
     );

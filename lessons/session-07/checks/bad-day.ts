@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatModel } from '../../chat/chat-model.ts';
 import { Day } from '../../chat/day.ts';
 import { SERVERS } from '../../chat/servers.ts';
@@ -24,12 +24,12 @@ export const check: Check = {
   deepSizes: [2, 3, 2, 4, 1],
   settings: watchful,
   timeLimits: ['PUBLISH_TIMEOUT_MS'],
-  async run(trial: Trial) {
-    const chat = new ChatModel(trial, true);
-    const day = new Day(trial, chat);
+  async run(context: CheckContext) {
+    const chat = new ChatModel(context, true);
+    const day = new Day(context, chat);
     await day.bustle(50, 10);
     await chat.settle();
-    const nemesis = new Nemesis(trial, trial.services);
+    const nemesis = new Nemesis(context, context.services);
     await chat.storm(async () => {
       await Promise.all([nemesis.rage(FAULTS, FAULT_EVERY_MS), day.bustle(120, 250)]);
       await nemesis.expectProgress('a room works', async (server, healthy) => {
@@ -43,6 +43,6 @@ export const check: Check = {
     await chat.settle();
     await day.surprise();
     await chat.finish();
-    trial.fact(`${chat.size} messages were sent during ${FAULTS} faults, and each is there exactly once`);
+    context.fact(`${chat.size} messages were sent during ${FAULTS} faults, and each is there exactly once`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectHistory } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';
@@ -30,24 +30,24 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#when-a-server-dies',
   services: SERVERS,
   settings: brisk,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const sides: Side[] = [];
     for (const sequencer of SERVERS) {
-      const { room, last } = await roomOf(trial, sequencer);
-      const near = await ChatClient.enter(trial, sequencer, 'near', room, { name: `near ${sequencer}` });
-      const far = await ChatClient.enter(trial, otherThan(sequencer), 'far', room, {
+      const { room, last } = await roomOf(context, sequencer);
+      const near = await ChatClient.enter(context, sequencer, 'near', room, { name: `near ${sequencer}` });
+      const far = await ChatClient.enter(context, otherThan(sequencer), 'far', room, {
         name: `far ${sequencer}`,
       });
       sides.push({ sequencer, room, last, near, far });
     }
     const [one, two] = sides as [Side, Side];
-    const id = trial.unique('outbox');
-    await trial.faults.partition([['chat1'], ['chat2']]);
-    await expectNoEntry(trial, one.near, two.room);
-    await Promise.all(sides.map((side) => whileCut(trial, side, id)));
-    await trial.faults.heal();
-    await Promise.all(sides.map((side) => afterward(trial, side, id)));
-    trial.fact(
+    const id = context.unique('outbox');
+    await context.faults.partition([['chat1'], ['chat2']]);
+    await expectNoEntry(context, one.near, two.room);
+    await Promise.all(sides.map((side) => whileCut(context, side, id)));
+    await context.faults.heal();
+    await Promise.all(sides.map((side) => afterward(context, side, id)));
+    context.fact(
       `during the cut, each server refused the other's room; after the network healed, ${2 * MISSED} missed messages arrived`,
     );
   },
@@ -57,36 +57,40 @@ export const check: Check = {
  * If a room's server can't be reached, a client can't join the room, or gets only the messages that its own
  * server already has. The attempt must not keep it from getting messages from the rooms it's in.
  */
-async function expectNoEntry(trial: Trial, client: ChatClient, room: string): Promise<void> {
+async function expectNoEntry(context: CheckContext, client: ChatClient, room: string): Promise<void> {
   const what = `the join of ${room}, which is numbered on the other side of the cut,`;
   const expected = `${what} gets an error frame with the code room_unavailable, or the messages that are known here`;
   const from = client.socket.frames.length;
   client.socket.send({ type: 'join', roomId: room });
-  const response = await trial.eventually(expected, () => {
+  const response = await context.eventually(expected, () => {
     client.expectOpen(expected);
     const frames = client.socket.frames.slice(from).map(({ body }) => body);
     return frames.find((body) => body?.type === 'error' || (body?.type === 'joined' && body.roomId === room));
   });
-  trial.expect(response.type === 'joined' || response.code === 'room_unavailable', {
+  context.expect(response.type === 'joined' || response.code === 'room_unavailable', {
     expected,
     seen: JSON.stringify(response),
   });
 }
 
-async function whileCut(trial: Trial, { sequencer, room, last, near, far }: Side, id: string): Promise<void> {
+async function whileCut(
+  context: CheckContext,
+  { sequencer, room, last, near, far }: Side,
+  id: string,
+): Promise<void> {
   const what = `a message from ${far.who} to ${room}, which the unreachable ${sequencer} numbers,`;
   const error = await far.expectError('room_unavailable', what, () => far.post(room, 'anybody?', id));
-  trial.expect(typeof error.retryAfterMs === 'number' && error.retryAfterMs > 0, {
+  context.expect(typeof error.retryAfterMs === 'number' && error.retryAfterMs > 0, {
     expected: 'room_unavailable says with retryAfterMs when to try again',
     seen: JSON.stringify(error),
   });
   for (let n = 1; n <= MISSED; n++) {
     const { sequenceNumber } = await near.say(room, `during the cut, ${n}`);
-    trial.expectEqual(sequenceNumber, last + n, `the number of message ${n} in ${room} during the cut`);
+    context.expectEqual(sequenceNumber, last + n, `the number of message ${n} in ${room} during the cut`);
   }
   await near.upTo(room, last + MISSED);
   const heard = far.view(room).messages.find(({ sequenceNumber }) => sequenceNumber > last);
-  trial.expect(heard === undefined, {
+  context.expect(heard === undefined, {
     expected: `${far.who}, cut off from ${sequencer}, gets nothing new, because no other server may number messages`,
     seen: JSON.stringify(heard),
     about: { nodes: [far.user, sequencer], values: [room] },
@@ -94,13 +98,13 @@ async function whileCut(trial: Trial, { sequencer, room, last, near, far }: Side
 }
 
 async function afterward(
-  trial: Trial,
+  context: CheckContext,
   { sequencer, room, last, near, far }: Side,
   id: string,
 ): Promise<void> {
   const again = await far.say(room, 'anybody?', id);
   const wanted = last + MISSED + 1;
-  trial.expectEqual(
+  context.expectEqual(
     again.sequenceNumber,
     wanted,
     `the number of the repeated message in ${room} after the network healed`,
@@ -108,8 +112,8 @@ async function afterward(
   for (const client of [near, far]) await client.upTo(room, wanted, HEALED_WITHIN_MS);
   await near.say(room, 'all here?');
   for (const client of [near, far]) await client.upTo(room, wanted + 1);
-  const history = await expectHistory(trial, room, wanted + 1);
-  trial.note(
+  const history = await expectHistory(context, room, wanted + 1);
+  context.note(
     `${room}, numbered by ${sequencer}: ${history.length} messages at both servers after the network healed`,
   );
 }

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { listedRoom } from '../../chat/presence.ts';
 import { SERVERS } from '../../chat/servers.ts';
@@ -10,18 +10,18 @@ export const check = step({
   promise: 'Each server knows which server numbers the messages of a room',
   services: SERVERS,
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const rooms = {
       chat1: ['cellar', 'library', 'den', 'studio'],
       chat2: ['garden', 'attic', 'porch', 'hall'],
     };
     for (const server of SERVERS) {
-      const client = await ChatClient.connect(trial, server, 'alice');
+      const client = await ChatClient.connect(context, server, 'alice');
       for (const room of rooms[server]) {
         await client.join(room);
-        const { sequencer, sequenceNumber } = await listedRoom(trial, server, room);
+        const { sequencer, sequenceNumber } = await listedRoom(context, server, room);
         const what = `what GET /rooms at ${server} says about ${room}`;
-        trial.expectEqual({ sequencer, sequenceNumber }, { sequencer: server, sequenceNumber: 0 }, what);
+        context.expectEqual({ sequencer, sequenceNumber }, { sequencer: server, sequenceNumber: 0 }, what);
       }
     }
   },

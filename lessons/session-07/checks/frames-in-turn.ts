@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
@@ -17,32 +17,39 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   services: SERVERS,
   settings: roomy,
-  async run(trial: Trial) {
-    const { room: far } = await roomOf(trial, 'chat2');
-    const { room: near } = await roomOf(trial, 'chat1');
-    const alice = await ChatClient.connect(trial, 'chat1', 'alice');
+  async run(context: CheckContext) {
+    const { room: far } = await roomOf(context, 'chat2');
+    const { room: near } = await roomOf(context, 'chat1');
+    const alice = await ChatClient.connect(context, 'chat1', 'alice');
     for (const room of [far, near]) await alice.join(room);
     const published = { from: 'chat1', to: 'chat2', path: '/_publish', contains: far } as const;
-    const trap = await trial.wire.trap({ ...published, action: 'hold-request', times: 1 });
+    const trap = await context.wire.trap({ ...published, action: 'hold-request', times: 1 });
     const sent = [alice.post(far, 'this takes a while'), alice.post(near, 'this would be quick')];
-    await trial.eventually('chat1 asks chat2 for a number', async () => (await trap.caught()).length > 0);
+    await context.eventually('chat1 asks chat2 for a number', async () => (await trap.caught()).length > 0);
     await alice.ping();
-    await trial.elapse(WRITTEN_MS);
+    await context.elapse(WRITTEN_MS);
     await trap.release();
     const acknowledged = () =>
       alice.socket.frames.flatMap(({ body }) => (body?.type === 'ack' ? [body.clientMessageId] : []));
-    await trial.eventually('both messages are acknowledged', () => acknowledged().length === sent.length);
-    trial.expectEqual(acknowledged(), sent, 'the order in which two messages of one client are acknowledged');
-    const asked = await trial.wire.trap({
+    await context.eventually('both messages are acknowledged', () => acknowledged().length === sent.length);
+    context.expectEqual(
+      acknowledged(),
+      sent,
+      'the order in which two messages of one client are acknowledged',
+    );
+    const asked = await context.wire.trap({
       ...published,
       path: '/_subscribe',
       action: 'hold-response',
       times: 0,
     });
-    const bob = await ChatClient.connect(trial, 'chat1', 'bob');
+    const bob = await ChatClient.connect(context, 'chat1', 'bob');
     bob.socket.send({ type: 'join', roomId: far });
-    await trial.eventually('chat1 asks chat2 for the history', async () => (await asked.caught()).length > 0);
+    await context.eventually(
+      'chat1 asks chat2 for the history',
+      async () => (await asked.caught()).length > 0,
+    );
     await bob.ping();
-    trial.fact('a pong came while a message was waiting for the other server, and the next message waited');
+    context.fact('a pong came while a message was waiting for the other server, and the next message waited');
   },
 };

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
 import { ROOM_OF } from '../../chat/servers.ts';
@@ -10,9 +10,9 @@ export const check = step({
   promise: 'A server shows the users that another server tells it about',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const room = ROOM_OF.chat1;
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const tell = async (version: number, ...users: string[]) => {
       const presence = users.map((userId) => ({
         userId,
@@ -20,10 +20,10 @@ export const check = step({
         status: 'online',
         lastSeen: Date.now(),
       }));
-      const response = await trial
+      const response = await context
         .node('chat1')
         .call('POST', '/_presence', { server: 'chat2', version, presence });
-      trial.expectStatus(response, 200, 'POST /_presence');
+      context.expectStatus(response, 200, 'POST /_presence');
     };
     await tell(7, 'alice', 'bob');
     await alice.sees('bob', room, 'online', 'he is in the list of chat2');
@@ -31,6 +31,6 @@ export const check = step({
     await alice.sees('bob', room, 'offline', 'he is no longer in the list of chat2');
     await tell(8, 'bob');
     const what = `after version 9 and then 8, GET /rooms/${room}/presence`;
-    expectOnline(trial, await presenceOf(trial, 'chat1', room), ['alice', 'carol'], what);
+    expectOnline(context, await presenceOf(context, 'chat1', room), ['alice', 'carol'], what);
   },
 });

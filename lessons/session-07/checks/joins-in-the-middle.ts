@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
@@ -23,11 +23,11 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#what-did-i-miss',
   services: SERVERS,
   settings: roomy,
-  async run(trial: Trial) {
-    await whileItIsRead(trial);
-    await whileItIsSent(trial);
-    const longest = await atAnyMoment(trial);
-    trial.fact(
+  async run(context: CheckContext) {
+    await whileItIsRead(context);
+    await whileItIsSent(context);
+    const longest = await atAnyMoment(context);
+    context.fact(
       `clients joined while a history was being read, while one was being sent, and ${JOINS} times at random, with up to ${longest} messages before them: no gaps`,
     );
   },
@@ -37,45 +37,45 @@ export const check: Check = {
  * The other server has the history, and its response takes a while. In the meantime, a client sends messages
  * there.
  */
-async function whileItIsRead(trial: Trial): Promise<void> {
-  const { room, last } = await roomOf(trial, 'chat2');
-  const bob = await ChatClient.enter(trial, 'chat2', 'bob', room);
+async function whileItIsRead(context: CheckContext): Promise<void> {
+  const { room, last } = await roomOf(context, 'chat2');
+  const bob = await ChatClient.enter(context, 'chat2', 'bob', room);
   const subscribed = { from: 'chat1', to: 'chat2', path: '/_subscribe', contains: room } as const;
-  const trap = await trial.wire.trap({ ...subscribed, action: 'hold-response', times: 1 });
-  const alice = await ChatClient.connect(trial, 'chat1', 'alice');
-  const hall = trial.unique('hall');
+  const trap = await context.wire.trap({ ...subscribed, action: 'hold-response', times: 1 });
+  const alice = await ChatClient.connect(context, 'chat1', 'alice');
+  const hall = context.unique('hall');
   for (const client of [alice, bob]) await client.join(hall);
   const joining = alice.join(room, 0);
   joining.catch(() => {});
-  await trial.eventually('chat1 asks chat2 for the history', async () => (await trap.caught()).length > 0);
+  await context.eventually('chat1 asks chat2 for the history', async () => (await trap.caught()).length > 0);
   for (let n = 1; n <= LIVE; n++) await bob.say(room, `while the history is being read, ${n}`);
   await bob.say(hall, 'next door, meanwhile');
-  await trial.eventually('chat2 delivers the new messages to chat1', async () => {
-    const delivered = await trial.wire.messages({ from: 'chat2', to: 'chat1', path: '/_deliver' });
+  await context.eventually('chat2 delivers the new messages to chat1', async () => {
+    const delivered = await context.wire.messages({ from: 'chat2', to: 'chat1', path: '/_deliver' });
     // chat1 may refuse them, because alice isn't in the room yet.
     return delivered.some(({ body, status }) => Boolean(status) && body.includes(`"${room}"`));
   });
   await trap.release();
   await joining;
   const { sequenceNumber } = await bob.say(room, 'after the history');
-  trial.expectEqual(sequenceNumber, last + LIVE + 1, `the number of the last message in ${room}`);
+  context.expectEqual(sequenceNumber, last + LIVE + 1, `the number of the last message in ${room}`);
   await alice.upTo(room, sequenceNumber);
   await alice.upTo(hall, 1);
 }
 
 /** The history is long, and the client reads it only after others have sent more messages. */
-async function whileItIsSent(trial: Trial): Promise<void> {
-  const { room } = await roomOf(trial, 'chat1');
-  const bob = await ChatClient.enter(trial, 'chat1', 'bob', room);
+async function whileItIsSent(context: CheckContext): Promise<void> {
+  const { room } = await roomOf(context, 'chat1');
+  const bob = await ChatClient.enter(context, 'chat1', 'bob', room);
   const content = 'z'.repeat(LONG.bytes);
   for (let n = 1; n < LONG.messages; n++) bob.post(room, content);
   await bob.say(room, content);
   for (const server of SERVERS) {
-    const late = await ChatClient.connect(trial, server, `late-${server}`);
+    const late = await ChatClient.connect(context, server, `late-${server}`);
     late.socket.pauseReading();
     const joining = late.join(room, 0);
     joining.catch(() => {});
-    await noticed(trial, bob, late.user, room);
+    await noticed(context, bob, late.user, room);
     for (let n = 1; n <= LIVE; n++) await bob.say(room, `while the history is being sent, ${n}`);
     late.socket.resumeReading();
     await joining;
@@ -89,25 +89,25 @@ async function whileItIsSent(trial: Trial): Promise<void> {
  * Waits until the others are told that the user has joined. Some servers do that only after sending the
  * history, so it waits only briefly.
  */
-async function noticed(trial: Trial, bob: ChatClient, user: string, room: string): Promise<void> {
+async function noticed(context: CheckContext, bob: ChatClient, user: string, room: string): Promise<void> {
   const until = performance.now() + NOTICED_MS;
-  while (bob.view(room).statusesOf(user).length === 0 && performance.now() < until) await trial.elapse(10);
+  while (bob.view(room).statusesOf(user).length === 0 && performance.now() < until) await context.elapse(10);
 }
 
 /** Many clients join while two send messages. Returns the length of the longest history. */
-async function atAnyMoment(trial: Trial): Promise<number> {
-  const room = trial.unique('den');
+async function atAnyMoment(context: CheckContext): Promise<number> {
+  const room = context.unique('den');
   const speakers = await Promise.all(
-    SERVERS.map((server) => ChatClient.connect(trial, server, `speaker-${server}`)),
+    SERVERS.map((server) => ChatClient.connect(context, server, `speaker-${server}`)),
   );
   for (const speaker of speakers) await speaker.join(room);
   await speakers[0]!.say(room, 'before');
   let over = false;
-  const speaking = Promise.all(speakers.map((speaker) => speakUntil(trial, speaker, room, () => over)));
+  const speaking = Promise.all(speakers.map((speaker) => speakUntil(context, speaker, room, () => over)));
   speaking.catch(() => {});
   const histories = [];
   for (let n = 0; n < JOINS; n += AT_ONCE) {
-    const batch = Array.from({ length: AT_ONCE }, (_, k) => joinOnce(trial, room, n + k));
+    const batch = Array.from({ length: AT_ONCE }, (_, k) => joinOnce(context, room, n + k));
     histories.push(...(await Promise.all(batch)));
   }
   over = true;
@@ -116,21 +116,21 @@ async function atAnyMoment(trial: Trial): Promise<number> {
 }
 
 async function speakUntil(
-  trial: Trial,
+  context: CheckContext,
   speaker: ChatClient,
   room: string,
   over: () => boolean,
 ): Promise<void> {
   for (let n = 0; !over(); n++) {
     speaker.post(room, `${n}`);
-    await trial.elapse(3);
+    await context.elapse(3);
   }
 }
 
 /** Joins, reads for a while, and leaves. Returns the length of the history. */
-async function joinOnce(trial: Trial, room: string, n: number): Promise<number> {
-  const client = await ChatClient.connect(trial, SERVERS[n % 2]!, `late${n}`);
-  await trial.elapse(trial.random() * 20);
+async function joinOnce(context: CheckContext, room: string, n: number): Promise<number> {
+  const client = await ChatClient.connect(context, SERVERS[n % 2]!, `late${n}`);
+  await context.elapse(context.random() * 20);
   // Half of the clients already have part of the history.
   const { sequenceNumber, messages } = await client.join(room, n % 4 < 2 ? 0 : 1);
   await client.upTo(room, sequenceNumber + LIVE);

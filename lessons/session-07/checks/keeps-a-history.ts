@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectMessages } from '../../chat/message.ts';
 import { ROOM_OF } from '../../chat/servers.ts';
@@ -10,14 +10,14 @@ export const check = step({
   promise: 'A client that joins gets the messages that it missed',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const room = ROOM_OF.chat1;
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const said = await alice.sayMany(room, 55);
     for (const after of [53, 0, 55, undefined]) {
-      const bob = await ChatClient.connect(trial, 'chat1', 'bob');
+      const bob = await ChatClient.connect(context, 'chat1', 'bob');
       const { messages } = await bob.join(room, after);
-      expectMessages(trial, messages, said.slice(after ?? -50), `a join with after ${after ?? 'left out'}`);
+      expectMessages(context, messages, said.slice(after ?? -50), `a join with after ${after ?? 'left out'}`);
     }
   },
 });

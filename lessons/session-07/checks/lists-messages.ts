@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectMessages } from '../../chat/message.ts';
 import { ROOM_OF } from '../../chat/servers.ts';
@@ -10,9 +10,9 @@ export const check = step({
   promise: "A room's messages can be read over HTTP",
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const room = ROOM_OF.chat1;
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const said = await alice.sayMany(room, 55);
     for (const [query, from, to] of [
       ['', 5, 55],
@@ -20,9 +20,9 @@ export const check = step({
       ['?after=17&limit=5', 17, 22],
     ] as const) {
       const path = `/rooms/${room}/messages${query}`;
-      const response = await trial.node('chat1').call('GET', path);
-      trial.expectStatus(response, 200, `GET ${path}`);
-      expectMessages(trial, response.body, said.slice(from, to), `GET ${path}`);
+      const response = await context.node('chat1').call('GET', path);
+      context.expectStatus(response, 200, `GET ${path}`);
+      expectMessages(context, response.body, said.slice(from, to), `GET ${path}`);
     }
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
@@ -25,16 +25,16 @@ export const check: Check = {
   services: SERVERS,
   settings: calm,
   worthKeeping: 'Counting bytes is given; the check shows learners who change it what broke.',
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     // chat1 numbers this room, so chat2 has to get the history from it.
-    const { room } = await roomOf(trial, 'chat1');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const { room } = await roomOf(context, 'chat1');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const content = 'z'.repeat(BYTES);
     for (let posted = 0; posted < MESSAGES; posted += AT_ONCE) {
       await Promise.all(Array.from({ length: AT_ONCE }, () => alice.say(room, content)));
     }
     for (const server of SERVERS) {
-      const late = await ChatClient.connect(trial, server, `late-${server}`);
+      const late = await ChatClient.connect(context, server, `late-${server}`);
       const joining = late.join(room, 0);
       alice.post(room, 'sent in the meantime');
       await joining;
@@ -42,6 +42,6 @@ export const check: Check = {
       await late.upTo(room, sequenceNumber);
     }
     const megabytes = ((MESSAGES * BYTES) / 1e6).toFixed(1);
-    trial.fact(`a history of ${megabytes} MB arrived at both servers; MAX_BUFFER_BYTES is ${LIMIT_BYTES}`);
+    context.fact(`a history of ${megabytes} MB arrived at both servers; MAX_BUFFER_BYTES is ${LIMIT_BYTES}`);
   },
 };

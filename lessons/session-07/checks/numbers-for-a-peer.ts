@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { readMessage } from '../../chat/message.ts';
 import { ROOM_OF } from '../../chat/servers.ts';
@@ -11,15 +11,15 @@ export const check = step({
   promise: 'A sequencer numbers the messages that another server sends it',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const room = ROOM_OF.chat1;
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const draft = { roomId: room, userId: 'bob', content: 'Hello!', clientMessageId: 'm-1' };
-    const response = await trial.node('chat1').call('POST', '/_publish', draft);
-    trial.expectStatus(response, 200, 'POST /_publish');
-    const message = readMessage(trial, response.body?.message, '"message" in the response');
-    trial.expectEqual(await alice.upTo(room, 1), [message], 'the messages that alice gets');
+    const response = await context.node('chat1').call('POST', '/_publish', draft);
+    context.expectStatus(response, 200, 'POST /_publish');
+    const message = readMessage(context, response.body?.message, '"message" in the response');
+    context.expectEqual(await alice.upTo(room, 1), [message], 'the messages that alice gets');
     const foreign = { ...draft, roomId: ROOM_OF.chat2 };
-    await expectRefused(trial, 'chat1', ['POST', '/_publish', foreign, 400, 'wrong_node']);
+    await expectRefused(context, 'chat1', ['POST', '/_publish', foreign, 400, 'wrong_node']);
   },
 });

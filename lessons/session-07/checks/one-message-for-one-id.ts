@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectHistory } from '../../chat/history.ts';
 import type { ChatMessage } from '../../chat/message.ts';
@@ -34,62 +34,67 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#did-my-message-count',
   services: SERVERS,
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     for (const sequencer of SERVERS) {
-      const { room, last } = await roomOf(trial, sequencer);
-      const here = await ChatClient.connect(trial, 'chat1', 'alice', { name: 'alice at 1' });
-      const there = await ChatClient.connect(trial, 'chat2', 'alice', { name: 'alice at 2' });
-      const bob = await ChatClient.connect(trial, 'chat2', 'bob');
+      const { room, last } = await roomOf(context, sequencer);
+      const here = await ChatClient.connect(context, 'chat1', 'alice', { name: 'alice at 1' });
+      const there = await ChatClient.connect(context, 'chat2', 'alice', { name: 'alice at 2' });
+      const bob = await ChatClient.connect(context, 'chat2', 'bob');
       for (const client of [here, there, bob]) await client.join(room);
-      const id = trial.unique('once');
+      const id = context.unique('once');
       const requests = Array.from({ length: AT_ONCE }, (_, n) =>
         (n % 2 ? there : here).say(room, 'once', id),
       );
       const responses = await Promise.all(requests);
       const later = await there.say(room, 'once', id);
       for (const response of responses)
-        trial.expectEqual(
+        context.expectEqual(
           response,
           later,
           `the message with the id ${id}`,
           { values: [id] },
           'a message is sent again, and gets two different acknowledgments',
         );
-      trial.expectEqual(later.sequenceNumber, last + 1, `its number in ${room}`);
+      context.expectEqual(later.sequenceNumber, last + 1, `its number in ${room}`);
       const other = await bob.say(room, 'from another user', id);
-      trial.expectEqual(other.sequenceNumber, last + 2, `the number of bob's message with the same id`);
-      await trial.faults.restart(sequencer);
-      const back = await ChatClient.enter(trial, sequencer, 'alice', room, { name: 'alice again' });
+      context.expectEqual(other.sequenceNumber, last + 2, `the number of bob's message with the same id`);
+      await context.faults.restart(sequencer);
+      const back = await ChatClient.enter(context, sequencer, 'alice', room, { name: 'alice again' });
       const again = await back.say(room, 'once', id);
-      trial.expectEqual(again, later, `the message with the id ${id}, after ${sequencer} was killed,`, {
+      context.expectEqual(again, later, `the message with the id ${id}, after ${sequencer} was killed,`, {
         values: [id],
       });
       const next = await back.say(room, 'something new');
-      trial.expectEqual(next.sequenceNumber, last + 3, `the number of the next message in ${room}`);
-      await expectNoOther(trial, back, room, id, later);
-      await expectHistory(trial, room, last + 3);
+      context.expectEqual(next.sequenceNumber, last + 3, `the number of the next message in ${room}`);
+      await expectNoOther(context, back, room, id, later);
+      await expectHistory(context, room, last + 3);
       if (sequencer === 'chat2') continue;
-      await expectOneEach(trial, sequencer, room, last + 4);
+      await expectOneEach(context, sequencer, room, last + 4);
       // They all say the same, and each has its own id.
       const others = await Promise.all(Array.from({ length: SINCE }, () => back.say(room, 'ha')));
       const numbers = new Set(others.map(({ sequenceNumber }) => sequenceNumber));
-      trial.expectEqual(numbers.size, SINCE, `how many numbers ${SINCE} messages with the same text have`);
+      context.expectEqual(numbers.size, SINCE, `how many numbers ${SINCE} messages with the same text have`);
       const muchLater = await back.say(room, 'once', id);
-      trial.expectEqual(muchLater, later, `the message with the id ${id}, after ${SINCE} others,`, {
+      context.expectEqual(muchLater, later, `the message with the id ${id}, after ${SINCE} others,`, {
         values: [id],
       });
       await bob.upTo(room, last + 3 + PAIRS.length + SINCE);
     }
-    trial.fact(`sent ${AT_ONCE + 4} times, at two servers and after a restart, and it's still one message`);
+    context.fact(`sent ${AT_ONCE + 4} times, at two servers and after a restart, and it's still one message`);
   },
 };
 
 /** Each pair of a user and an id is a separate message, numbered from `first` on. */
-async function expectOneEach(trial: Trial, server: string, room: string, first: number): Promise<void> {
+async function expectOneEach(
+  context: CheckContext,
+  server: string,
+  room: string,
+  first: number,
+): Promise<void> {
   for (const [n, [user, id]] of PAIRS.entries()) {
-    const client = await ChatClient.enter(trial, server, user, room);
+    const client = await ChatClient.enter(context, server, user, room);
     const { sequenceNumber } = await client.say(room, `${user} and ${id}`, id);
-    trial.expectEqual(
+    context.expectEqual(
       sequenceNumber,
       first + n,
       `the number of the message from the user "${user}" with the id "${id}"`,
@@ -100,7 +105,7 @@ async function expectOneEach(trial: Trial, server: string, room: string, first: 
 
 /** The same id with different content is the same message, or an error that the client is told about, but never a second message. */
 async function expectNoOther(
-  trial: Trial,
+  context: CheckContext,
   client: ChatClient,
   room: string,
   id: string,
@@ -110,7 +115,7 @@ async function expectNoOther(
   client.post(room, 'with different content', id);
   const isResponse = (body: any) =>
     body?.type === 'error' || (body?.type === 'ack' && body.clientMessageId === id);
-  const response = await trial.eventually(
+  const response = await context.eventually(
     `sending ${id} again with different content gets a response`,
     () => {
       client.expectOpen(`sending ${id} again with different content gets a response`);
@@ -118,7 +123,7 @@ async function expectNoOther(
     },
   );
   if (response.type === 'ack')
-    trial.expectEqual(
+    context.expectEqual(
       response.message,
       known,
       `the message with the id ${id}, sent with different content,`,

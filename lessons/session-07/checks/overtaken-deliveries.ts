@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { readPage } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';
@@ -19,17 +19,17 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#ordering-buffer',
   services: SERVERS,
   settings: brisk,
-  async run(trial: Trial) {
-    const { room, last } = await roomOf(trial, 'chat2');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
-    const bob = await ChatClient.enter(trial, 'chat2', 'bob', room);
+  async run(context: CheckContext) {
+    const { room, last } = await roomOf(context, 'chat2');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
+    const bob = await ChatClient.enter(context, 'chat2', 'bob', room);
     let number = last;
     const say = async (content: string) => {
       number = (await bob.say(room, content)).sequenceNumber;
     };
     const delivered = { from: 'chat2', to: 'chat1', path: '/_deliver', contains: room } as const;
 
-    const twice = await trial.wire.trap({ ...delivered, action: 'duplicate', times: 2 });
+    const twice = await context.wire.trap({ ...delivered, action: 'duplicate', times: 2 });
     await say('delivered twice');
     await alice.upTo(room, number);
     await say('delivered twice, too');
@@ -40,34 +40,39 @@ export const check: Check = {
     // Requests for missing messages are lost. Otherwise, the server would get the missing messages at once,
     // and nothing would arrive too early.
     const asking = { from: 'chat1', to: 'chat2', path: '/_subscribe', action: 'lose-request' } as const;
-    const askedInVain = await trial.wire.trap({ ...asking, times: 0 });
-    const late = await trial.wire.trap({ ...delivered, action: 'hold-request', times: 1 });
+    const askedInVain = await context.wire.trap({ ...asking, times: 0 });
+    const late = await context.wire.trap({ ...delivered, action: 'hold-request', times: 1 });
     await say('held on the way');
     await say('overtakes it');
     await say('and this, too');
-    await deliverByHand(trial, alice, room, number);
+    await deliverByHand(context, alice, room, number);
     await askedInVain.remove();
     await late.release();
     await say('after the late one');
     await alice.upTo(room, number, HEALED_WITHIN_MS);
 
-    const lost = await trial.wire.trap({ ...delivered, action: 'lose-request', times: 1 });
+    const lost = await context.wire.trap({ ...delivered, action: 'lose-request', times: 1 });
     await say('lost on the way');
     await say('after the lost one');
     await alice.upTo(room, number, HEALED_WITHIN_MS);
     const missing = (await lost.caught()).length;
     await bob.upTo(room, number);
-    trial.fact(
+    context.fact(
       `${doubled} deliveries arrived twice, one late, and ${missing} not at all; alice saw ${last + 1} to ${number}`,
     );
   },
 };
 
 /** Delivers the last message before those that are held. The server must wait for them, or ask for them. */
-async function deliverByHand(trial: Trial, alice: ChatClient, room: string, number: number): Promise<void> {
-  const messages = await readPage(trial, 'chat2', room, number - 1, 1);
-  const delivery = await trial.node('chat1').call('POST', '/_deliver', { messages });
-  trial.expectStatus(delivery, 200, `POST /_deliver of number ${number} of ${room} at chat1`);
+async function deliverByHand(
+  context: CheckContext,
+  alice: ChatClient,
+  room: string,
+  number: number,
+): Promise<void> {
+  const messages = await readPage(context, 'chat2', room, number - 1, 1);
+  const delivery = await context.node('chat1').call('POST', '/_deliver', { messages });
+  context.expectStatus(delivery, 200, `POST /_deliver of number ${number} of ${room} at chat1`);
   await alice.ping();
   alice.expectInOrder(room);
 }

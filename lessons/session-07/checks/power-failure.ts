@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { history } from '../../chat/history.ts';
 import type { ChatMessage } from '../../chat/message.ts';
@@ -20,17 +20,17 @@ export const check: Check = {
   services: SERVERS,
   settings: calm,
   liveCannotShow: 'whether a node calls fsync',
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const count = await failAfterEachMessage(trial, SERVERS, () => talkAtOnce(trial, room));
-    trial.fact(`the power failed at ${count} different moments`);
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const count = await failAfterEachMessage(context, SERVERS, () => talkAtOnce(context, room));
+    context.fact(`the power failed at ${count} different moments`);
   },
 };
 
 /** A user at each server sends a message at about the same time, and one of them sends it twice. */
-async function talkAtOnce(trial: Trial, room: string): Promise<Operation> {
+async function talkAtOnce(context: CheckContext, room: string): Promise<Operation> {
   const clients = await Promise.all(
-    SERVERS.map((server) => ChatClient.enter(trial, server, `user-${server}`, room)),
+    SERVERS.map((server) => ChatClient.enter(context, server, `user-${server}`, room)),
   );
   const seen = () => clients.flatMap((client) => messagesIn(client, room));
   return {
@@ -42,13 +42,13 @@ async function talkAtOnce(trial: Trial, room: string): Promise<Operation> {
           ({ socket }, n) =>
             socket.ended || socket.frames.some(({ body }) => body?.clientMessageId === sent[n]),
         );
-      while (!isOver()) await trial.elapse(1);
+      while (!isOver()) await context.elapse(1);
     },
     expectKept: async () => {
       for (const server of SERVERS) {
-        const kept = await history(trial, server, room);
+        const kept = await history(context, server, room);
         for (const { id, content, sequenceNumber } of seen()) {
-          trial.expect(kept[sequenceNumber - 1]?.id === id, () => ({
+          context.expect(kept[sequenceNumber - 1]?.id === id, () => ({
             expected: `"${content}", which somebody saw as number ${sequenceNumber} before the power failed, still has that number at ${server}`,
             seen: kept[sequenceNumber - 1]
               ? 'a different message does'

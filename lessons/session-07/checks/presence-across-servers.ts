@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectOnline } from '../../chat/presence.ts';
 import { SERVERS } from '../../chat/servers.ts';
@@ -24,102 +24,102 @@ export const check: Check = {
   settings: attentive,
   worthKeeping:
     'Exchanging presence between servers is given; the check shows learners who change it what broke.',
-  async run(trial: Trial) {
-    const room = trial.unique('den');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room, { mayBeMissed: true });
-    await oneUserAtTwoServers(trial, room, alice);
-    await aClientFallsSilent(trial, room, alice);
-    const ms = await aServerDies(trial, room, alice);
-    trial.fact(`carol was offline ${ms} ms after her server was killed; the timeout is ${TIMEOUT_MS} ms`);
+  async run(context: CheckContext) {
+    const room = context.unique('den');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room, { mayBeMissed: true });
+    await oneUserAtTwoServers(context, room, alice);
+    await aClientFallsSilent(context, room, alice);
+    const ms = await aServerDies(context, room, alice);
+    context.fact(`carol was offline ${ms} ms after her server was killed; the timeout is ${TIMEOUT_MS} ms`);
   },
 };
 
-async function oneUserAtTwoServers(trial: Trial, room: string, alice: ChatClient): Promise<void> {
-  const bob = await ChatClient.enter(trial, 'chat2', 'bob', room, { mayBeMissed: true });
+async function oneUserAtTwoServers(context: CheckContext, room: string, alice: ChatClient): Promise<void> {
+  const bob = await ChatClient.enter(context, 'chat2', 'bob', room, { mayBeMissed: true });
   await alice.sees('bob', room, 'online', 'he joined at chat2');
   await bob.sees('alice', room, 'online', 'she is in the room at chat1');
-  await expectBothShow(trial, room, ['alice', 'bob']);
-  const here = await ChatClient.enter(trial, 'chat1', 'bob', room, {
+  await expectBothShow(context, room, ['alice', 'bob']);
+  const here = await ChatClient.enter(context, 'chat1', 'bob', room, {
     name: 'bob at chat1',
     mayBeMissed: true,
   });
   bob.socket.close();
-  await trial.eventually("bob's connection to chat2 is gone", () => bob.socket.ended);
+  await context.eventually("bob's connection to chat2 is gone", () => bob.socket.ended);
   // Long enough for chat2 to have told chat1, and chat1 to have told alice.
-  await trial.elapse(3 * Number(attentive.HEARTBEAT_MS));
+  await context.elapse(3 * Number(attentive.HEARTBEAT_MS));
   await alice.sees('bob', room, 'online', 'he still has one of his two connections');
-  await expectBothShow(trial, room, ['alice', 'bob']);
+  await expectBothShow(context, room, ['alice', 'bob']);
   here.socket.cut();
   await alice.sees('bob', room, 'offline', 'his last connection is gone');
-  await expectBothShow(trial, room, ['alice']);
+  await expectBothShow(context, room, ['alice']);
 }
 
-async function aClientFallsSilent(trial: Trial, room: string, alice: ChatClient): Promise<void> {
-  const silent = await ChatClient.enter(trial, 'chat2', 'silent', room, { silent: true });
+async function aClientFallsSilent(context: CheckContext, room: string, alice: ChatClient): Promise<void> {
+  const silent = await ChatClient.enter(context, 'chat2', 'silent', room, { silent: true });
   silent.socket.pauseReading();
   await alice.sees('silent', room, 'online', 'it joined at chat2');
   await alice.sees('silent', room, 'offline', `the server has heard nothing from it for ${TIMEOUT_MS} ms`);
 }
 
 /** Returns how long it took until its user was offline, ms. */
-async function aServerDies(trial: Trial, room: string, alice: ChatClient): Promise<number> {
-  const carol = await ChatClient.enter(trial, 'chat2', 'carol', room);
+async function aServerDies(context: CheckContext, room: string, alice: ChatClient): Promise<number> {
+  const carol = await ChatClient.enter(context, 'chat2', 'carol', room);
   await alice.sees('carol', room, 'online', 'she joined at chat2');
   // A lot happens at chat2 before it dies. After its restart, chat1 must still believe it.
   for (let n = 0; n < WALKS; n++) {
     await carol.join(`${room}-${n}`);
     await carol.leave(`${room}-${n}`);
   }
-  await trial.faults.kill('chat2');
+  await context.faults.kill('chat2');
   const began = performance.now();
   await alice.sees('carol', room, 'offline', 'her server is dead');
   const ms = Math.round(performance.now() - began);
-  await trial.faults.restart('chat2');
-  await carolComesBack(trial, room, alice);
+  await context.faults.restart('chat2');
+  await carolComesBack(context, room, alice);
   return ms;
 }
 
-async function carolComesBack(trial: Trial, room: string, alice: ChatClient): Promise<void> {
-  const toldBefore = await updatesAbout(trial, 'carol');
-  await ChatClient.enter(trial, 'chat2', 'carol', room, {
+async function carolComesBack(context: CheckContext, room: string, alice: ChatClient): Promise<void> {
+  const toldBefore = await updatesAbout(context, 'carol');
+  await ChatClient.enter(context, 'chat2', 'carol', room, {
     name: 'carol again',
     mayBeMissed: true,
   });
   const isBack = () => alice.view(room).statusesOf('carol').at(-1) === 'online';
-  await trial.eventually(
+  await context.eventually(
     'alice is told that carol is back, or chat2 has told chat1 about her again and again',
-    async () => isBack() || (await updatesAbout(trial, 'carol')) >= toldBefore + ENOUGH_UPDATES,
+    async () => isBack() || (await updatesAbout(context, 'carol')) >= toldBefore + ENOUGH_UPDATES,
   );
   // Frames arrive in order, so after the pong, alice has everything that was sent before it.
   await alice.ping();
-  trial.expect(isBack(), {
+  context.expect(isBack(), {
     expected:
       'alice at chat1 is told that carol is online: her server was killed and restarted, and she is back',
     seen: `chat2 has told chat1 about her ${ENOUGH_UPDATES} times since, and alice was told: ${alice.view(room).statusesOf('carol').join(', ')}`,
     about: { nodes: ['chat1', 'chat2'], fields: { userId: 'carol' } },
   });
-  await expectBothShow(trial, room, ['alice', 'carol']);
+  await expectBothShow(context, room, ['alice', 'carol']);
 }
 
 /** How many times chat2 has told chat1 about a user and gotten a response. */
-async function updatesAbout(trial: Trial, user: string): Promise<number> {
-  const words = await trial.wire.messages({ from: 'chat2', to: 'chat1', path: '/_presence' });
+async function updatesAbout(context: CheckContext, user: string): Promise<number> {
+  const words = await context.wire.messages({ from: 'chat2', to: 'chat1', path: '/_presence' });
   return words.filter(({ body, status }) => status === 200 && body.includes(`"${user}"`)).length;
 }
 
-async function expectBothShow(trial: Trial, room: string, users: readonly string[]): Promise<void> {
+async function expectBothShow(context: CheckContext, room: string, users: readonly string[]): Promise<void> {
   for (const server of SERVERS) {
     let seen: unknown;
-    await trial.eventually(
+    await context.eventually(
       `${server} shows ${users.join(' and ')} online in ${room}`,
       async () => {
-        const { body } = await trial.node(server).call('GET', `/rooms/${room}/presence`);
+        const { body } = await context.node(server).call('GET', `/rooms/${room}/presence`);
         seen = body;
         const online = body.filter((each: any) => each?.status === 'online').map((each: any) => each.userId);
         return users.every((user) => online.includes(user)) && new Set(online).size === users.length;
       },
       { seen: () => JSON.stringify(seen) },
     );
-    expectOnline(trial, seen, users, `GET /rooms/${room}/presence at ${server}`);
+    expectOnline(context, seen, users, `GET /rooms/${room}/presence at ${server}`);
   }
 }

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { ROOM_OF, SERVERS } from '../../chat/servers.ts';
 import { calm } from '../../chat/settings.ts';
@@ -9,11 +9,11 @@ export const check = step({
   promise: "After a sequencer's restart, the other server's clients get messages again",
   services: SERVERS,
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const room = ROOM_OF.chat2;
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
-    await trial.faults.restart('chat2');
-    const bob = await ChatClient.enter(trial, 'chat2', 'bob', room);
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
+    await context.faults.restart('chat2');
+    const bob = await ChatClient.enter(context, 'chat2', 'bob', room);
     await bob.sayMany(room, 2);
     await alice.upTo(room, 2);
   },

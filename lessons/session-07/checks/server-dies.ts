@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatModel } from '../../chat/chat-model.ts';
 import { ROOM_OF, SERVERS } from '../../chat/servers.ts';
 import { calm } from '../../chat/settings.ts';
@@ -17,8 +17,8 @@ export const check: Check = {
   live: 'a real server is killed, and its disk is real',
   services: SERVERS,
   settings: calm,
-  async run(trial: Trial) {
-    const chat = new ChatModel(trial, true);
+  async run(context: CheckContext) {
+    const chat = new ChatModel(context, true);
     const room = chat.addRoom(ROOM_OF.chat1);
     let isKilling = false;
     const talk = async () => {
@@ -26,7 +26,7 @@ export const check: Check = {
         chat.look();
         for (const window of chat.windows)
           if (window.pending.length < ROUNDS) chat.say(window, room, `message ${room.drafts.length + 1}`);
-        await trial.elapse(5);
+        await context.elapse(5);
       }
     };
     for (const server of SERVERS) for (const user of ['ann', 'ben']) await chat.enter(user, server, room);
@@ -34,13 +34,13 @@ export const check: Check = {
     await talk();
     await chat.storm(async () => {
       isKilling = true;
-      const killed = trial.elapse(20).then(() => trial.faults.kill('chat1'));
+      const killed = context.elapse(20).then(() => context.faults.kill('chat1'));
       await Promise.all([talk(), killed.finally(() => (isKilling = false))]);
-      await trial.faults.restart('chat1');
+      await context.faults.restart('chat1');
     });
     await chat.enter('cem', 'chat1', room, 0);
     await talk();
     await chat.finish();
-    trial.fact(`${chat.size} messages before, during, and after the kill: all of them are there once`);
+    context.fact(`${chat.size} messages before, during, and after the kill: all of them are there once`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectMessages } from '../../chat/message.ts';
 import { ROOM_OF } from '../../chat/servers.ts';
@@ -11,16 +11,16 @@ export const check = step({
   promise: 'A sequencer gives another server the messages that it asks for',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const room = ROOM_OF.chat1;
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const said = await alice.sayMany(room, 18);
     const request = { roomId: room, server: 'chat2', after: 17 };
-    const response = await trial.node('chat1').call('POST', '/_subscribe', request);
-    trial.expectStatus(response, 200, 'POST /_subscribe');
-    expectMessages(trial, response.body?.messages, said.slice(17), 'POST /_subscribe with after 17');
-    trial.expectEqual(response.body.sequenceNumber, 18, '"sequenceNumber" in the response');
+    const response = await context.node('chat1').call('POST', '/_subscribe', request);
+    context.expectStatus(response, 200, 'POST /_subscribe');
+    expectMessages(context, response.body?.messages, said.slice(17), 'POST /_subscribe with after 17');
+    context.expectEqual(response.body.sequenceNumber, 18, '"sequenceNumber" in the response');
     const foreign = { ...request, roomId: ROOM_OF.chat2 };
-    await expectRefused(trial, 'chat1', ['POST', '/_subscribe', foreign, 400, 'wrong_node']);
+    await expectRefused(context, 'chat1', ['POST', '/_subscribe', foreign, 400, 'wrong_node']);
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectGoodbye } from '../../chat/goodbye.ts';
 import { history } from '../../chat/history.ts';
@@ -20,14 +20,14 @@ export const check: Check = {
   settings: calm,
   worthKeeping:
     'The code that stops a node is given; the check shows learners whether their own code holds it up.',
-  async run(trial: Trial) {
-    const { room } = await roomOf(trial, 'chat1');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+  async run(context: CheckContext) {
+    const { room } = await roomOf(context, 'chat1');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const { id, sequenceNumber } = await alice.say(room, 'good night');
-    await expectGoodbye(trial, 'chat1', [alice]);
-    await trial.faults.restart('chat1');
-    const messages = await history(trial, 'chat1', room);
-    trial.expectEqual(
+    await expectGoodbye(context, 'chat1', [alice]);
+    await context.faults.restart('chat1');
+    const messages = await history(context, 'chat1', room);
+    context.expectEqual(
       messages[sequenceNumber - 1]?.id,
       id,
       `the id of message ${sequenceNumber} after the restart`,

@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectMessages } from '../../chat/message.ts';
 import { ROOM_OF } from '../../chat/servers.ts';
@@ -10,18 +10,18 @@ export const check = step({
   promise: 'After a restart, a server has its messages and knows their ids',
   services: ['chat1'],
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     const room = ROOM_OF.chat1;
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const said = [await alice.say(room, 'Hello!', 'first'), await alice.say(room, 'Anybody?')];
-    await trial.faults.restart('chat1');
-    const back = await ChatClient.connect(trial, 'chat1', 'alice', { name: 'alice again' });
-    expectMessages(trial, (await back.join(room, 0)).messages, said, 'a join after the restart');
-    trial.expectEqual(
+    await context.faults.restart('chat1');
+    const back = await ChatClient.connect(context, 'chat1', 'alice', { name: 'alice again' });
+    expectMessages(context, (await back.join(room, 0)).messages, said, 'a join after the restart');
+    context.expectEqual(
       await back.say(room, 'Hello!', 'first'),
       said[0],
       'the message in the second ack of "first"',
     );
-    trial.expectEqual((await back.say(room, 'Again!')).sequenceNumber, 3, 'the number of the next message');
+    context.expectEqual((await back.say(room, 'Again!')).sequenceNumber, 3, 'the number of the next message');
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectHistory } from '../../chat/history.ts';
 import { SERVERS } from '../../chat/servers.ts';
@@ -17,11 +17,11 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#two-servers-and-a-wire',
   services: SERVERS,
   settings: calm,
-  async run(trial: Trial) {
-    const alice = await ChatClient.connect(trial, 'chat1', 'alice');
-    const bob = await ChatClient.connect(trial, 'chat2', 'bob');
+  async run(context: CheckContext) {
+    const alice = await ChatClient.connect(context, 'chat1', 'alice');
+    const bob = await ChatClient.connect(context, 'chat2', 'bob');
     for (let n = 0; n < ROOMS; n++) {
-      const room = trial.unique('den');
+      const room = context.unique('den');
       await alice.join(room);
       await bob.join(room);
       for (let round = 0; round < ROUNDS; round++) {
@@ -31,12 +31,12 @@ export const check: Check = {
         ] as const) {
           const message = await speaker.say(room, `${speaker.user} ${round}`);
           const heard = await listener.upTo(room, message.sequenceNumber);
-          trial.expectEqual(heard.at(-1), message, `the message that ${listener.who} gets`);
+          context.expectEqual(heard.at(-1), message, `the message that ${listener.who} gets`);
         }
       }
-      await expectHistory(trial, room, 2 * ROUNDS);
+      await expectHistory(context, room, 2 * ROUNDS);
       await alice.upTo(room, 2 * ROUNDS);
     }
-    trial.fact(`${ROOMS * ROUNDS * 2} messages in ${ROOMS} rooms, each delivered once at the other server`);
+    context.fact(`${ROOMS * ROUNDS * 2} messages in ${ROOMS} rooms, each delivered once at the other server`);
   },
 };

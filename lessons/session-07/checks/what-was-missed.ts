@@ -1,4 +1,4 @@
-import { type Check, runs, type Trial } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, runs } from '../../../src/verify/authoring.ts';
 import { ChatClient, type Joined } from '../../chat/client.ts';
 import { expectHistory, readPage } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';
@@ -33,59 +33,63 @@ export const check: Check = {
   live: 'a real client comes back to real servers',
   services: SERVERS,
   settings: calm,
-  async run(trial: Trial) {
+  async run(context: CheckContext) {
     // chat1 numbers this room, so chat2 has to get the history from it.
-    const { room, last } = await roomOf(trial, 'chat1');
-    const alice = await ChatClient.enter(trial, 'chat1', 'alice', room);
+    const { room, last } = await roomOf(context, 'chat1');
+    const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     await Promise.all(Array.from({ length: ALL - last }, (_, n) => alice.say(room, `${n}`)));
     for (const server of SERVERS) {
-      await Promise.all(CASES.map(([after, first]) => expectFrom(trial, server, room, after, first)));
-      await expectOverHttp(trial, server, room);
-      await expectFutureIsEmpty(trial, server, room);
+      await Promise.all(CASES.map(([after, first]) => expectFrom(context, server, room, after, first)));
+      await expectOverHttp(context, server, room);
+      await expectFutureIsEmpty(context, server, room);
     }
     for (let n = 1; n <= LATER; n++) await alice.say(room, `while the other server has no clients, ${n}`);
-    await expectHistory(trial, room, ALL + LATER);
-    trial.fact(`${CASES.length} ways to ask for missed messages, at both servers`);
+    await expectHistory(context, room, ALL + LATER);
+    context.fact(`${CASES.length} ways to ask for missed messages, at both servers`);
   },
 };
 
 async function expectFrom(
-  trial: Trial,
+  context: CheckContext,
   server: string,
   room: string,
   after: number | undefined,
   first: number,
 ): Promise<void> {
-  const late = await ChatClient.connect(trial, server, 'late');
+  const late = await ChatClient.connect(context, server, 'late');
   const joined = await late.join(room, after);
   const request =
     after === undefined ? 'a client that joins without "after"' : `a client that joins with after ${after}`;
-  expectSpan(trial, joined, first, `the history of ${room} that ${request} gets at ${server}`);
+  expectSpan(context, joined, first, `the history of ${room} that ${request} gets at ${server}`);
   late.socket.close();
 }
 
-function expectSpan(trial: Trial, joined: Joined, first: number, what: string): void {
+function expectSpan(context: CheckContext, joined: Joined, first: number, what: string): void {
   const numbers = joined.messages.map(({ sequenceNumber }) => sequenceNumber);
   const wanted = Array.from({ length: ALL - first + 1 }, (_, n) => first + n);
-  trial.expect(numbers.join() === wanted.join(), {
+  context.expect(numbers.join() === wanted.join(), {
     expected: `${what} is ${runs(wanted)}`,
     seen: runs(numbers),
   });
-  trial.expectEqual(joined.sequenceNumber, ALL, `the sequenceNumber with ${what}`);
+  context.expectEqual(joined.sequenceNumber, ALL, `the sequenceNumber with ${what}`);
 }
 
-async function expectOverHttp(trial: Trial, server: string, room: string): Promise<void> {
-  const page = await readPage(trial, server, room, 9, 5);
+async function expectOverHttp(context: CheckContext, server: string, room: string): Promise<void> {
+  const page = await readPage(context, server, room, 9, 5);
   const numbers = page.map(({ sequenceNumber }) => sequenceNumber);
   const what = `the numbers of GET /rooms/${room}/messages?after=9&limit=5 at ${server}`;
-  trial.expectEqual(numbers, [10, 11, 12, 13, 14], what);
+  context.expectEqual(numbers, [10, 11, 12, 13, 14], what);
 }
 
 /** A client that claims to have messages that don't exist yet gets nothing, and does no harm. */
-async function expectFutureIsEmpty(trial: Trial, server: string, room: string): Promise<void> {
-  const early = await ChatClient.connect(trial, server, 'early');
+async function expectFutureIsEmpty(context: CheckContext, server: string, room: string): Promise<void> {
+  const early = await ChatClient.connect(context, server, 'early');
   const { messages } = await early.join(room, 999);
-  trial.expectEqual(messages, [], `the messages for a client that joins ${room} at ${server} with after 999`);
+  context.expectEqual(
+    messages,
+    [],
+    `the messages for a client that joins ${room} at ${server} with after 999`,
+  );
   await early.ping();
   early.socket.close();
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
@@ -16,13 +16,13 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   services: [SUBJECT],
   settings: campaigning,
-  async run(trial: Trial) {
-    const voters = await Voters.play(trial);
+  async run(context: CheckContext) {
+    const voters = await Voters.play(context);
     voters.fallSilent();
     const before = await voters.status();
     const { message: first } = await voters.candidacy(before.currentTerm);
     const { term } = first;
-    await trial.eventually(
+    await context.eventually(
       `${SUBJECT} asks ${voters.names.join(' and ')} for their votes in term ${term}`,
       () =>
         voters.names.every((name) =>
@@ -32,14 +32,14 @@ export const check: Check = {
     );
     // The log hasn't changed since, so a RequestVote that claims a longer one is wrong.
     const { from, data } = first;
-    trial.expectEqual(
+    context.expectEqual(
       { from, lastLogIndex: data?.lastLogIndex, lastLogTerm: data?.lastLogTerm },
       { from: SUBJECT, lastLogIndex: before.lastLogIndex, lastLogTerm: before.lastLogTerm },
       `what ${SUBJECT} says about itself and its log in its RequestVote`,
       { nodes: [SUBJECT], fields: { type: 'RequestVote' } },
     );
     const { state, currentTerm, votedFor } = await voters.status();
-    trial.expect(state === 'candidate' && currentTerm >= term && votedFor === SUBJECT, {
+    context.expect(state === 'candidate' && currentTerm >= term && votedFor === SUBJECT, {
       expected: `${SUBJECT} is a candidate in term ${term} or later and has voted for itself`,
       seen: brief({ state, currentTerm, votedFor }),
     });
@@ -48,16 +48,16 @@ export const check: Check = {
     const lastTerm = Math.max(...voters.votes.map(({ message }) => message.term));
     let killing: Promise<void> | undefined;
     voters.onVote = ({ message }) => {
-      if (message.term > lastTerm) killing ??= trial.faults.kill(SUBJECT);
+      if (message.term > lastTerm) killing ??= context.faults.kill(SUBJECT);
       return undefined;
     };
     await voters.candidacy(lastTerm);
     await killing;
-    await trial.faults.restart(SUBJECT, { settings: quiet });
+    await context.faults.restart(SUBJECT, { settings: quiet });
     const candidateTerm = Math.max(...voters.votes.map(({ message }) => message.term));
-    const peer = await RaftPeer.meet(trial);
+    const peer = await RaftPeer.meet(context);
     const second = await peer.askForVote(candidateTerm, { index: 99, term: candidateTerm });
-    trial.expect(!second.granted && second.term >= candidateTerm, {
+    context.expect(!second.granted && second.term >= candidateTerm, {
       expected: `${SUBJECT}, which asked for votes in term ${candidateTerm} and was then killed, votes for no other node in that term`,
       seen: `voteGranted ${second.granted}, in term ${second.term}`,
       about: { nodes: [SUBJECT], fields: { type: 'RequestVote', term: candidateTerm } },
@@ -66,7 +66,7 @@ export const check: Check = {
         'The new term and the vote must be on disk before the node asks for other votes.',
       ],
     });
-    trial.fact(
+    context.fact(
       `it ran in term ${term}, and after it was killed, it remembered its vote for itself in term ${candidateTerm}`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES, SIZES } from '../../consensus/nodes.ts';
 import { electionMaxOf, TIME_LIMITS, underNemesis } from '../../consensus/settings.ts';
@@ -25,26 +25,26 @@ export const check: Check = {
   deepSizes: SIZES,
   settings: underNemesis,
   timeLimits: TIME_LIMITS,
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial, trial.services);
-    const nemesis = new Nemesis(trial, cluster.nodes, { onRestart: (node) => cluster.status(node) });
-    const elections = new Elections(trial, cluster);
-    if (trial.turnsOn('lonely starts', 3)) await elections.expectAllKeepTrying();
-    if (trial.turnsOn('different logs')) await elections.leaveLogsBehind();
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context, context.services);
+    const nemesis = new Nemesis(context, cluster.nodes, { onRestart: (node) => cluster.status(node) });
+    const elections = new Elections(context, cluster);
+    if (context.turnsOn('lonely starts', 3)) await elections.expectAllKeepTrying();
+    if (context.turnsOn('different logs')) await elections.leaveLogsBehind();
     await elections.watch(async () => {
-      await nemesis.rage(FAULTS, 1.5 * electionMaxOf(trial));
+      await nemesis.rage(FAULTS, 1.5 * electionMaxOf(context));
       await nemesis.expectProgress('a leader lasts', async (node, healthy) => {
         // That's a promise of all healthy nodes together, so once is enough.
         if (node === healthy[0]) await elections.expectLastingLeader(healthy);
         return true;
       });
       await nemesis.end();
-      if (trial.turnsOn('long partitions', 3)) await elections.expectAllKeepTrying();
+      if (context.turnsOn('long partitions', 3)) await elections.expectAllKeepTrying();
     });
     await cluster.leader();
     await cluster.expectFigure3();
     await elections.expectFair();
-    trial.fact(
+    context.fact(
       `a test cluster of ${cluster.nodes.length} nodes went through ${FAULTS} faults, and then agreed on a leader`,
     );
   },

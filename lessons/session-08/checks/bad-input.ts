@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -37,20 +37,20 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const { term } = await cluster.leader();
     for (const to of NODES) {
-      for (const request of BAD_REQUESTS) await expectRefused(trial, to, request);
+      for (const request of BAD_REQUESTS) await expectRefused(context, to, request);
       const [from] = without(to);
       const data = { lastLogIndex: 0, lastLogTerm: 0 };
       const vote = { type: 'RequestVote', term: term + 5, from, to, data };
       for (const wrong of WRONG_VOTES) {
-        const response = await trial.node(to).call('POST', '/raft', { ...vote, ...wrong });
-        trial.expectStatus(response, 400, `a RequestVote at ${to} with ${brief(wrong)}`);
+        const response = await context.node(to).call('POST', '/raft', { ...vote, ...wrong });
+        context.expectStatus(response, 400, `a RequestVote at ${to} with ${brief(wrong)}`);
       }
     }
     await cluster.leader();
-    trial.fact(`${(BAD_REQUESTS.length + WRONG_VOTES.length) * NODES.length} bad requests`);
+    context.fact(`${(BAD_REQUESTS.length + WRONG_VOTES.length) * NODES.length} bad requests`);
   },
 };

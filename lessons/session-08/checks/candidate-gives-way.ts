@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
@@ -15,10 +15,10 @@ export const check: Check = {
   services: [SUBJECT],
   // Leaves enough time for a message between two elections.
   settings: { ...campaigning, ELECTION_MIN_MS: '700', ELECTION_MAX_MS: '800' },
-  async run(trial: Trial) {
-    const voters = await Voters.play(trial);
+  async run(context: CheckContext) {
+    const voters = await Voters.play(context);
     voters.fallSilent();
-    const peer = await RaftPeer.meet(trial);
+    const peer = await RaftPeer.meet(context);
     let { currentTerm } = await voters.status();
     for (;;) {
       const { message } = await voters.candidacy(currentTerm);
@@ -29,19 +29,19 @@ export const check: Check = {
         currentTerm = message.term;
         continue;
       }
-      trial.expectEqual(
+      context.expectEqual(
         success,
         true,
         `"success" in the response of ${SUBJECT} to a heartbeat from its own term ${message.term},`,
       );
       const status = await peer.status();
       const follows = status.state === 'follower' && status.leader === 'node3';
-      trial.expect(follows || status.currentTerm > message.term, {
+      context.expect(follows || status.currentTerm > message.term, {
         expected: `${SUBJECT}, a candidate in term ${message.term}, follows node3, which leads in that term`,
         seen: `it is ${status.state}, and says that ${status.leader ?? 'no node'} leads`,
         about: { nodes: [SUBJECT], fields: { from: 'node3', term: message.term } },
       });
-      trial.fact(`${SUBJECT} was a candidate in term ${message.term} and then followed node3 in that term`);
+      context.fact(`${SUBJECT} was a candidate in term ${message.term} and then followed node3 in that term`);
       return;
     }
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { divided } from '../../consensus/nodes.ts';
 import { CAMPAIGNING_MAX_MS, campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
@@ -17,13 +17,13 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#counting-votes',
   services: [SUBJECT],
   settings: campaigning,
-  async run(trial: Trial) {
-    const voters = await Voters.play(trial);
+  async run(context: CheckContext) {
+    const voters = await Voters.play(context);
     const { currentTerm: before } = await voters.status();
     const expectNoLeader = async (why: string) => {
       const { state, currentTerm } = await voters.status();
       const led = voters.appends.filter(({ message }) => message.term > before);
-      trial.expect(state !== 'leader' && led.length === 0, {
+      context.expect(state !== 'leader' && led.length === 0, {
         expected: `${SUBJECT} doesn't lead: ${why}`,
         seen: `in term ${currentTerm} it says that it is ${state}, and it has sent ${led.length} AppendEntries`,
         about: { nodes: [SUBJECT], fields: { type: 'RequestVote', term: currentTerm } },
@@ -36,8 +36,8 @@ export const check: Check = {
     await voters.candidacy(refused.message.term);
     await expectNoLeader('all others refused, and a refusal is a response but not a vote');
 
-    const late = await grantTooLate(trial, voters);
-    await trial.holds(
+    const late = await grantTooLate(context, voters);
+    await context.holds(
       "late votes don't count",
       async () => {
         await expectNoLeader(`the votes it got are from term ${late}, and it is a candidate in a later one`);
@@ -51,13 +51,13 @@ export const check: Check = {
     voters.onAppend = ({ message }) => ({ data: voters.take(message) });
     voters.onVote = ({ message }) => ({ data: { voteGranted: needed.includes(message.to) } });
     const { currentTerm: term } = await voters.leads(late);
-    await trial.eventually(
+    await context.eventually(
       `${SUBJECT} tells all others that it leads`,
       () => voters.names.every((name) => voters.appends.some(({ message }) => message.to === name)),
       { about: { nodes: [SUBJECT] } },
     );
-    await leadsOn(trial, voters, needed, term);
-    trial.fact(
+    await leadsOn(context, voters, needed, term);
+    context.fact(
       `refusals and votes from term ${late} didn't count; with the votes of ${needed.length} of ${voters.names.length} it led in term ${term}`,
     );
   },
@@ -67,7 +67,7 @@ export const check: Check = {
  * Lets all others grant their votes, but delivers the responses when node1 is already in a later term.
  * Returns the term of the votes.
  */
-async function grantTooLate(trial: Trial, voters: Voters): Promise<number> {
+async function grantTooLate(context: CheckContext, voters: Voters): Promise<number> {
   const past = Math.max(...voters.votes.map(({ message }) => message.term));
   const isOver = Promise.withResolvers<void>();
   let term: number | undefined;
@@ -80,13 +80,16 @@ async function grantTooLate(trial: Trial, voters: Voters): Promise<number> {
     granted.add(message.to);
     return { data: { voteGranted: true } };
   };
-  await trial.eventually(
+  await context.eventually(
     `${SUBJECT} starts another election when it gets no response`,
     () => voters.votes.some(({ message }) => term !== undefined && message.term > term),
     { about: { nodes: [SUBJECT] } },
   );
   isOver.resolve();
-  await trial.eventually('the votes from an earlier term arrive', () => granted.size === voters.names.length);
+  await context.eventually(
+    'the votes from an earlier term arrive',
+    () => granted.size === voters.names.length,
+  );
   return term!;
 }
 
@@ -94,17 +97,22 @@ async function grantTooLate(trial: Trial, voters: Voters): Promise<number> {
  * Expects node1 to keep leading while just enough nodes for a majority respond. A busy machine can interrupt
  * that, but not every time.
  */
-async function leadsOn(trial: Trial, voters: Voters, needed: readonly string[], term: number): Promise<void> {
+async function leadsOn(
+  context: CheckContext,
+  voters: Voters,
+  needed: readonly string[],
+  term: number,
+): Promise<void> {
   voters.onAppend = ({ message }) =>
     needed.includes(message.to) ? { data: voters.take(message) } : undefined;
   const ended: number[] = [];
   for (let led = term; ended.length < TRIES; led = (await voters.leads(led)).currentTerm) {
-    await trial.elapse(3 * CAMPAIGNING_MAX_MS);
+    await context.elapse(3 * CAMPAIGNING_MAX_MS);
     const { state, currentTerm } = await voters.status();
     if (state === 'leader' && currentTerm === led) return;
     ended.push(led);
   }
-  trial.broken({
+  context.broken({
     expected: `${SUBJECT} keeps leading while it gets responses from ${needed.join(' and ')}, because together they are a majority`,
     seen: `it led in terms ${ended.join(', ')}, and stepped down each time`,
     about: { nodes: [SUBJECT] },

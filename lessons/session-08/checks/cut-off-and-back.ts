@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
@@ -16,13 +16,13 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'It shows terms that drift apart and meet again. Every way to fail it that we know of is caught earlier, by a narrower check.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const old = await cluster.leader();
-    await trial.faults.isolate(old.node);
+    await context.faults.isolate(old.node);
     const next = await cluster.successorOf(old);
     let alone = await cluster.health(old.node);
-    await trial.eventually(
+    await context.eventually(
       `the isolated ${old.node} no longer leads`,
       async () => {
         alone = await cluster.health(old.node);
@@ -35,12 +35,12 @@ export const check: Check = {
       },
     );
     // The isolated node keeps asking for votes, and no other node hears it.
-    await trial.elapse(ELECTION_MAX_MS);
+    await context.elapse(ELECTION_MAX_MS);
     alone = await cluster.health(old.node);
-    await trial.faults.heal();
+    await context.faults.heal();
     const led = await cluster.leader({ after: old.term, withinMs: 12 * ELECTION_MAX_MS });
     await cluster.expectOneLeaderATerm();
-    trial.fact(
+    context.fact(
       `while it was isolated, ${old.node} got to term ${alone?.term} and the others to ${next.term}; then ${led.node} led all of them in term ${led.term}`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 
@@ -14,36 +14,41 @@ export const check: Check = {
   chapter: 'consensus/12-raft-algorithm.md#terms',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
     const present = peer.term + LATER;
     // Two later terms in a row. The second one changes nothing except the term, which still has to be on
     // disk.
     await peer.append(peer.end, [], { term: present - 2, from: 'node3' });
     const heartbeat = { term: present, from: 'node3' };
     const { term } = await peer.expectAccepted(`a heartbeat from term ${present}`, peer.end, [], heartbeat);
-    trial.expectEqual(term, present, `"term" in node1's response to a heartbeat from term ${present}`);
-    await expectRefusals(trial, peer, present, `when it is in term ${present}`);
+    context.expectEqual(term, present, `"term" in node1's response to a heartbeat from term ${present}`);
+    await expectRefusals(context, peer, present, `when it is in term ${present}`);
     const { leader } = await peer.status();
     const what = 'the leader according to node1, after a heartbeat from node2 in an earlier term,';
-    trial.expectEqual(leader, 'node3', what);
-    await trial.faults.kill(SUBJECT);
-    await trial.faults.restart(SUBJECT);
-    await expectRefusals(trial, peer, present, `when it was in term ${present} and was then killed`);
-    trial.fact(
+    context.expectEqual(leader, 'node3', what);
+    await context.faults.kill(SUBJECT);
+    await context.faults.restart(SUBJECT);
+    await expectRefusals(context, peer, present, `when it was in term ${present} and was then killed`);
+    context.fact(
       `node1 heard of term ${present} from node3, and then refused everything from term ${present - 1}`,
     );
   },
 };
 
 /** node1 must refuse a candidate and a leader from the previous term, and tell them the current one. */
-async function expectRefusals(trial: Trial, peer: RaftPeer, present: number, when: string): Promise<void> {
+async function expectRefusals(
+  context: CheckContext,
+  peer: RaftPeer,
+  present: number,
+  when: string,
+): Promise<void> {
   const past = present - 1;
   const log = { index: peer.end.index + 9, term: past };
   const vote = await peer.expectVote(false, past, 'node2', when, log);
   const what = `a heartbeat from term ${past}, ${when}`;
   const { term: heartbeat } = await peer.expectRefused(what, peer.end, [], { term: past });
   for (const term of [vote, heartbeat]) {
-    trial.expectEqual(term, present, `"term" in node1's response to a message from term ${past}, ${when},`);
+    context.expectEqual(term, present, `"term" in node1's response to a message from term ${past}, ${when},`);
   }
 }

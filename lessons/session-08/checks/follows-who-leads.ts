@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 
@@ -13,8 +13,8 @@ export const check: Check = {
   chapter: 'consensus/12-raft-algorithm.md#terms',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
     const { term, end } = peer;
     await peer.expectVote(true, term, 'node3', 'the first to ask');
     await peer.append(end, [], { term, from: 'node3' });
@@ -22,23 +22,23 @@ export const check: Check = {
     const later = term + 3;
     await peer.expectAccepted(`a heartbeat from term ${later}`, end, [], { term: later, from: 'node2' });
     const { state, currentTerm, votedFor, leader } = await peer.status();
-    trial.expectEqual(
+    context.expectEqual(
       { state, currentTerm, leader },
       { state: 'follower', currentTerm: later, leader: 'node2' },
       `node1's status after a heartbeat from node2 in term ${later}`,
       { nodes: ['node1'], fields: { term: later } },
     );
-    trial.expect(votedFor === null || votedFor === 'node2', {
+    context.expect(votedFor === null || votedFor === 'node2', {
       expected: `node1 still has its vote in term ${later}, because no candidate has asked for it`,
       seen: `votedFor is ${JSON.stringify(votedFor)}`,
       about: { nodes: ['node1'], fields: { term: later } },
     });
-    const health = await trial.node(SUBJECT).call('GET', '/health');
-    trial.expectEqual(
+    const health = await context.node(SUBJECT).call('GET', '/health');
+    context.expectEqual(
       [health.body?.role, health.body?.term, health.body?.leader],
       ['follower', later, 'node2'],
       'the role, term, and leader in /health at node1',
     );
-    trial.fact(`node1 followed node3 in term ${term} and node2 in term ${later}`);
+    context.fact(`node1 followed node3 in term ${term} and node2 in term ${later}`);
   },
 };

@@ -7,12 +7,12 @@ export const check = step({
   promise: 'A node votes for the first candidate that asks in a term',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context) {
+    const peer = await RaftPeer.meet(context);
     const term = await peer.expectVote(true, peer.term, 'node2', 'the first to ask');
-    trial.expectEqual(term, peer.term, '"term" in the response');
+    context.expectEqual(term, peer.term, '"term" in the response');
     await peer.expectVote(false, term, 'node3', 'when it has already voted for node2');
     const { currentTerm, votedFor } = await peer.status();
-    trial.expectEqual({ currentTerm, votedFor }, { currentTerm: term, votedFor: 'node2' }, 'its status');
+    context.expectEqual({ currentTerm, votedFor }, { currentTerm: term, votedFor: 'node2' }, 'its status');
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
@@ -13,15 +13,15 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#check-quorum',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const old = await cluster.leader();
     const others = without(old.node);
     // The cut is one-way: the others' responses don't reach the leader.
-    await Promise.all(others.map((node) => trial.faults.cut(node, old.node)));
+    await Promise.all(others.map((node) => context.faults.cut(node, old.node)));
     const began = performance.now();
     let seen = '';
-    await trial.eventually(
+    await context.eventually(
       `${old.node}, which gets no responses, no longer leads in term ${old.term}`,
       async () => {
         const health = await cluster.health(old.node);
@@ -31,10 +31,10 @@ export const check: Check = {
       { withinMs: 8 * ELECTION_MAX_MS, seen: () => `it is ${seen}`, about: { nodes: [old.node] } },
     );
     const ms = Math.round(performance.now() - began);
-    await trial.faults.heal();
+    await context.faults.heal();
     const next = await cluster.leader();
     await cluster.expectOneLeaderATerm();
-    trial.fact(
+    context.fact(
       `${old.node} stepped down after ${ms} ms; after the network healed, ${next.node} led in term ${next.term}`,
     );
   },

@@ -7,9 +7,9 @@ export const check = step({
   promise: "A node refuses unknown paths, wrong methods, and bodies that aren't JSON",
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    await expectRefused(trial, SUBJECT, ['GET', '/nothing-of-the-kind', undefined, 404, 'not_found']);
-    await expectRefused(trial, SUBJECT, ['GET', '/raft', undefined, 405, 'method_not_allowed']);
-    await expectRefused(trial, SUBJECT, ['POST', '/raft', '{"type":', 400, 'bad_json']);
+  async run(context) {
+    await expectRefused(context, SUBJECT, ['GET', '/nothing-of-the-kind', undefined, 404, 'not_found']);
+    await expectRefused(context, SUBJECT, ['GET', '/raft', undefined, 405, 'method_not_allowed']);
+    await expectRefused(context, SUBJECT, ['POST', '/raft', '{"type":', 400, 'bad_json']);
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -17,17 +17,17 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const old = await cluster.leader();
-    await trial.faults.kill(old.node);
+    await context.faults.kill(old.node);
     const began = performance.now();
     const next = await cluster.successorOf(old);
     const ms = Math.round(performance.now() - began);
-    await trial.faults.restart(old.node);
+    await context.faults.restart(old.node);
     const led = await cluster.leader({ after: old.term });
     await cluster.expectOneLeaderATerm();
-    trial.fact(
+    context.fact(
       `${next.node} led ${ms} ms after ${old.node} was killed, in term ${next.term}; in the end, all followed ${led.node}`,
     );
   },

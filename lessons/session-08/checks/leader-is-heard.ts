@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import type { AppendEntries } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { CAMPAIGNING_MIN_MS, campaigning } from '../../consensus/settings.ts';
@@ -23,11 +23,11 @@ export const check: Check = {
   chapter: 'consensus/12-raft-algorithm.md#terms',
   services: [SUBJECT],
   settings: campaigning,
-  async run(trial: Trial) {
-    const voters = await Voters.play(trial);
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const voters = await Voters.play(context);
+    const peer = await RaftPeer.meet(context);
     await voters.expectHeartbeats();
-    for (const name of voters.names) await isInTime(trial, voters, name);
+    for (const name of voters.names) await isInTime(context, voters, name);
 
     // node1 hears of a later term in the response to a heartbeat.
     const { currentTerm: one } = await voters.leads();
@@ -37,7 +37,7 @@ export const check: Check = {
       data: { success: false, matchIndex: 0 },
     });
     voters.onVote = ({ message }) => ({ data: { voteGranted: message.term > one + AHEAD } });
-    await stepsDown(trial, voters, one, 'in a response');
+    await stepsDown(context, voters, one, 'in a response');
     voters.onAppend = take;
 
     // This time, it hears of a later term from a candidate.
@@ -46,8 +46,8 @@ export const check: Check = {
     // A leader may ignore a candidate, but not another leader.
     const isIgnored = !vote.granted && vote.term < two + AHEAD;
     if (isIgnored) await peer.append(BEGINNING, [], { term: two + AHEAD, from: 'node3' });
-    await stepsDown(trial, voters, two, isIgnored ? 'from its leader' : 'from a candidate');
-    trial.fact(`it led in terms ${one} and ${two}, each time until it heard of a later one`);
+    await stepsDown(context, voters, two, isIgnored ? 'from its leader' : 'from a candidate');
+    context.fact(`it led in terms ${one} and ${two}, each time until it heard of a later one`);
   },
 };
 
@@ -55,9 +55,9 @@ export const check: Check = {
  * Expects heartbeats to come in time. A single short pause shows that they can. If there are many long pauses
  * and no short one, the cause is the timer, not a busy machine.
  */
-async function isInTime(trial: Trial, voters: Voters, name: string): Promise<void> {
+async function isInTime(context: CheckContext, voters: Voters, name: string): Promise<void> {
   const expected = `${name} hears from ${SUBJECT} more often than every ${CAMPAIGNING_MIN_MS} ms, or else it would start an election (HEARTBEAT_MS is ${campaigning.HEARTBEAT_MS})`;
-  const pauses = await trial.eventually(
+  const pauses = await context.eventually(
     expected,
     () => {
       const all = pausesBetween(voters.appends.filter(({ message }) => message.to === name));
@@ -65,7 +65,7 @@ async function isInTime(trial: Trial, voters: Voters, name: string): Promise<voi
     },
     { withinMs: PAUSES_WITHIN_MS },
   );
-  trial.expect(Math.min(...pauses) < CAMPAIGNING_MIN_MS, {
+  context.expect(Math.min(...pauses) < CAMPAIGNING_MIN_MS, {
     expected,
     seen: `the pauses between messages from ${SUBJECT} were ${pauses.join(', ')} ms`,
     about: { nodes: [SUBJECT] },
@@ -92,9 +92,9 @@ function pausesBetween(heard: readonly Received<AppendEntries>[]): number[] {
  * Expects node1, the leader of term `old`, to step down after hearing of a much later term, in which no node
  * has voted for it.
  */
-async function stepsDown(trial: Trial, voters: Voters, old: number, how: string): Promise<void> {
+async function stepsDown(context: CheckContext, voters: Voters, old: number, how: string): Promise<void> {
   const later = old + AHEAD;
-  const { state, currentTerm } = await trial.eventually(
+  const { state, currentTerm } = await context.eventually(
     `${SUBJECT}, which led in term ${old}, enters term ${later}, which it heard of ${how}`,
     async () => {
       const status = await voters.status();
@@ -103,7 +103,7 @@ async function stepsDown(trial: Trial, voters: Voters, old: number, how: string)
     { withinMs: HEARD_WITHIN_MS, about: { nodes: [SUBJECT], fields: { term: later } } },
   );
   const led = voters.appends.filter(({ message }) => message.term === later);
-  trial.expect(led.length === 0 && (state !== 'leader' || currentTerm > later), {
+  context.expect(led.length === 0 && (state !== 'leader' || currentTerm > later), {
     expected: `${SUBJECT}, which led in term ${old}, doesn't lead in term ${later}, which it heard of ${how}`,
     seen: `it is ${state} in term ${currentTerm}, and has sent ${led.length} AppendEntries in term ${later}`,
     about: { nodes: [SUBJECT], fields: { term: later } },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -15,17 +15,17 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'It shows two leaders in two terms side by side. What can go wrong is caught earlier, by a check of a single node.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const old = await cluster.leader();
-    await trial.faults.pause(old.node);
+    await context.faults.pause(old.node);
     const next = await cluster.successorOf(old);
-    await trial.faults.resume(old.node);
+    await context.faults.resume(old.node);
     const awake = await cluster.health(old.node);
     const led = await cluster.leader({ after: old.term });
     await cluster.expectOneLeaderATerm();
     const response = awake ? `${awake.role} in term ${awake.term}` : 'nothing';
-    trial.fact(
+    context.fact(
       `${old.node} woke up and said "${response}" while ${next.node} led in term ${next.term}; then all followed ${led.node}`,
     );
   },

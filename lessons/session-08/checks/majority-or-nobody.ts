@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { divided, MAJORITY, NODES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
@@ -15,19 +15,21 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'It shows that without a majority there is no leader. A wrong count is caught earlier, by counts-the-votes or hears-no-majority.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const old = await cluster.leader();
     const { needed, spare } = divided(old.node);
     // The leader and some others: one node short of a majority.
     const [other] = needed as [string];
     const left = [...needed.slice(1), ...spare];
-    await Promise.all([old.node, other, ...left.splice(MAJORITY - 1)].map((node) => trial.faults.kill(node)));
+    await Promise.all(
+      [old.node, other, ...left.splice(MAJORITY - 1)].map((node) => context.faults.kill(node)),
+    );
     const who = left.join(' and ');
     const healths = () => Promise.all(left.map((node) => cluster.health(node)));
     const last = Math.max(old.term, ...(await healths()).map((health) => health?.term ?? 0));
     let term = last;
-    await trial.holds(
+    await context.holds(
       `${who} elect no leader without a majority`,
       async () => {
         for (const health of await healths()) {
@@ -43,15 +45,15 @@ export const check: Check = {
       },
       { forMs: 3 * ELECTION_MAX_MS },
     );
-    await trial.eventually(
+    await context.eventually(
       `without a majority, none of ${who} still leads`,
       async () => (await healths()).every((health) => health !== undefined && health.role !== 'leader'),
       { about: { nodes: left } },
     );
-    await trial.faults.restart(other);
+    await context.faults.restart(other);
     const among = [...left, other];
     const next = await cluster.leader({ among, withinMs: 12 * ELECTION_MAX_MS });
     await cluster.expectOneLeaderATerm();
-    trial.fact(`${who} got to term ${term} without a leader; when ${other} was back, ${next.node} led`);
+    context.fact(`${who} got to term ${term} without a leader; when ${other} was back, ${next.node} led`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { BEGINNING, position } from '../../shared/position.ts';
@@ -13,10 +13,10 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
     const { term } = peer;
-    const [entry] = peer.entries(peer.end.index, [term], trial.unique('e'));
+    const [entry] = peer.entries(peer.end.index, [term], context.unique('e'));
     await peer.append(peer.end, [entry], { from: 'node3' });
     const equal = position(entry);
     const [first, second, third] = [term + 1, term + 2, term + 3];
@@ -28,17 +28,17 @@ export const check: Check = {
     const next = 'the first to ask in a new term with a good enough log';
     await peer.expectVote(true, second, 'node3', next, equal);
     // Kills node1 a moment after its response: whatever isn't on disk by now is gone.
-    await trial.faults.kill(SUBJECT);
-    await trial.faults.restart(SUBJECT);
+    await context.faults.kill(SUBJECT);
+    await context.faults.restart(SUBJECT);
     await peer.expectVote(false, second, 'node2', 'when it voted for node3 and was then killed', equal);
     const { votedFor } = await peer.status();
-    trial.expectEqual(
+    context.expectEqual(
       votedFor,
       'node3',
       `"votedFor" in /status at node1, after it was killed in term ${second},`,
       { nodes: ['node1'], fields: { term: second } },
     );
     await peer.expectVote(true, third, 'node2', 'the first to ask in a new term', equal);
-    trial.fact(`three terms, three votes, and node1 remembered one of them after it was killed`);
+    context.fact(`three terms, three votes, and node1 remembered one of them after it was killed`);
   },
 };

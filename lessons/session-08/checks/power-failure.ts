@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
@@ -22,18 +22,18 @@ export const check: Check = {
   // Few heartbeats, because it's the messages before them that matter.
   settings: { ...electing, HEARTBEAT_MS: '200' },
   liveCannotShow: 'whether a node calls fsync',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const count = await failAfterEachMessage(
-      trial,
+      context,
       NODES,
       async () => ({
-        run: () => trial.elapse(ELECTION_MAX_MS),
+        run: () => context.elapse(ELECTION_MAX_MS),
         expectKept: async () => void (await Promise.all(NODES.map((node) => cluster.status(node)))),
       }),
       MOMENTS,
     );
     await cluster.expectFigure3();
-    trial.fact(`the power failed at ${count} different moments`);
+    context.fact(`the power failed at ${count} different moments`);
   },
 };

@@ -8,8 +8,8 @@ export const check = step({
   promise: 'A node that hears from no leader becomes a candidate, and votes for itself',
   services: [SUBJECT],
   settings: campaigning,
-  async run(trial) {
-    const voters = await Voters.play(trial);
+  async run(context) {
+    const voters = await Voters.play(context);
     voters.fallSilent();
     let seen = '';
     const runs = async () => {
@@ -17,6 +17,6 @@ export const check = step({
       seen = `it's a ${state} in term ${currentTerm}, and votedFor is ${votedFor}`;
       return state === 'candidate' && currentTerm > 0 && votedFor === SUBJECT;
     };
-    await trial.eventually(`${SUBJECT} becomes a candidate in a new term`, runs, { seen: () => seen });
+    await context.eventually(`${SUBJECT} becomes a candidate in a new term`, runs, { seen: () => seen });
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
@@ -15,11 +15,11 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const { node, term } = await cluster.leader({ withinMs: 6 * ELECTION_MAX_MS });
     for (const name of NODES) await cluster.status(name);
     await cluster.expectOneLeaderATerm();
-    trial.fact(`${node} leads in term ${term}, and all say so`);
+    context.fact(`${node} leads in term ${term}, and all say so`);
   },
 };

@@ -8,5 +8,5 @@ export const check = step({
   promise: 'A leader sends heartbeats to all others, again and again',
   services: [SUBJECT],
   settings: campaigning,
-  run: async (trial) => (await Voters.play(trial)).expectHeartbeats(),
+  run: async (context) => (await Voters.play(context)).expectHeartbeats(),
 });

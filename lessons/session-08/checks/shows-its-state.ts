@@ -7,10 +7,10 @@ export const check = step({
   promise: 'A new node says that it follows no leader yet',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    const { state, leader } = await (await RaftPeer.meet(trial)).status();
-    trial.expectEqual({ state, leader }, { state: 'follower', leader: null }, "a new node's status");
-    const { body } = await trial.node(SUBJECT).call('GET', '/health');
-    trial.expectEqual([body?.role, body?.leader], ['follower', null], 'the role and the leader in /health');
+  async run(context) {
+    const { state, leader } = await (await RaftPeer.meet(context)).status();
+    context.expectEqual({ state, leader }, { state: 'follower', leader: null }, "a new node's status");
+    const { body } = await context.node(SUBJECT).call('GET', '/health');
+    context.expectEqual([body?.role, body?.leader], ['follower', null], 'the role and the leader in /health');
   },
 });

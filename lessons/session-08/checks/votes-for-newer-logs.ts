@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { expectVotesForNewerLogs } from '../../shared/newer-logs.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
@@ -13,5 +13,5 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#who-may-not-lead',
   services: [SUBJECT],
   settings: quiet,
-  run: async (trial: Trial) => expectVotesForNewerLogs(trial, await RaftPeer.meet(trial)),
+  run: async (context: CheckContext) => expectVotesForNewerLogs(context, await RaftPeer.meet(context)),
 };

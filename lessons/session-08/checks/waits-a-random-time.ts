@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { electing } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { SUBJECT } from '../../shared/peer.ts';
@@ -20,8 +20,8 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#split-votes',
   services: [SUBJECT],
   settings: { ...electing, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
-  async run(trial: Trial) {
-    const voters = await Voters.play(trial);
+  async run(context: CheckContext) {
+    const voters = await Voters.play(context);
     voters.fallSilent();
     const elections = new Map<number, number>();
     const waits = () => {
@@ -32,7 +32,7 @@ export const check: Check = {
       return times.slice(1).map((at, n) => at - times[n]!);
     };
     const spread = () => Math.max(...waits()) - Math.min(...waits());
-    await trial.eventually(
+    await context.eventually(
       `${SUBJECT}, which gets no votes, starts ${ROUNDS} more elections`,
       () => waits().length >= ROUNDS,
       {
@@ -42,18 +42,18 @@ export const check: Check = {
       },
     );
     const { state } = await voters.status();
-    trial.expect(state !== 'leader', {
+    context.expect(state !== 'leader', {
       expected: `${SUBJECT}, which got no votes, doesn't lead`,
       seen: 'it says that it leads',
       about: { nodes: [SUBJECT] },
     });
     if (spread() < SPREAD_MS) {
-      await trial.eventually('more rounds', () => waits().length >= MAX_ROUNDS, {
+      await context.eventually('more rounds', () => waits().length >= MAX_ROUNDS, {
         withinMs: 12 * MAX_ROUNDS * MAX_MS,
       });
     }
     const all = waits().map((ms) => Math.round(ms));
-    trial.expect(spread() >= SPREAD_MS, {
+    context.expect(spread() >= SPREAD_MS, {
       expected: `${SUBJECT} waits for a random time between ${MIN_MS} and ${MAX_MS} ms before the next election`,
       seen: `it waited ${all.join(', ')} ms`,
       about: { nodes: [SUBJECT] },
@@ -63,11 +63,11 @@ export const check: Check = {
       ],
     });
     const sum = all.reduce((a, b) => a + b, 0);
-    trial.expect(sum + trial.slackMs >= (all.length * MIN_MS) / 2, {
+    context.expect(sum + context.slackMs >= (all.length * MIN_MS) / 2, {
       expected: `${SUBJECT} waits for at least ${MIN_MS} ms before the next election`,
       seen: `it waited ${all.join(', ')} ms`,
       about: { nodes: [SUBJECT] },
     });
-    trial.fact(`it waited ${all.join(', ')} ms`);
+    context.fact(`it waited ${all.join(', ')} ms`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { electing } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
@@ -27,14 +27,16 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#what-resets-the-timer',
   services: [SUBJECT],
   settings: { ...electing, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
-  async run(trial: Trial) {
-    const voters = await Voters.play(trial);
+  async run(context: CheckContext) {
+    const voters = await Voters.play(context);
     voters.fallSilent();
-    const peer = await RaftPeer.meet(trial);
-    await expectWait(trial, "the leader's heartbeat", () => electionDuringHeartbeats(trial, voters, peer));
-    await expectWait(trial, 'granting its vote', () => electionAfterVote(trial, voters, peer));
-    const refused = await refusalsDontHoldItUp(trial, voters, peer);
-    trial.fact(
+    const peer = await RaftPeer.meet(context);
+    await expectWait(context, "the leader's heartbeat", () =>
+      electionDuringHeartbeats(context, voters, peer),
+    );
+    await expectWait(context, 'granting its vote', () => electionAfterVote(context, voters, peer));
+    const refused = await refusalsDontHoldItUp(context, voters, peer);
+    context.fact(
       `${HEARTBEATS} heartbeats and a vote restarted its timer, and ${refused} refused messages didn't`,
     );
   },
@@ -45,7 +47,7 @@ export const check: Check = {
  * anyway, ms
  */
 async function expectWait(
-  trial: Trial,
+  context: CheckContext,
   what: string,
   election: () => Promise<number | undefined>,
 ): Promise<void> {
@@ -55,7 +57,7 @@ async function expectWait(
     if (ms === undefined) return;
     seen.push(ms);
   }
-  trial.broken({
+  context.broken({
     expected: `after ${what}, ${SUBJECT} waits at least ${MIN_MS} ms before it starts an election`,
     seen: `in ${TRIES} tries, it started one ${seen.join(', ')} ms after that message was sent`,
     about: { nodes: [SUBJECT] },
@@ -67,7 +69,7 @@ async function expectWait(
 }
 
 async function electionDuringHeartbeats(
-  trial: Trial,
+  context: CheckContext,
   voters: Voters,
   peer: RaftPeer,
 ): Promise<number | undefined> {
@@ -76,26 +78,30 @@ async function electionDuringHeartbeats(
     const at = Date.now();
     const term = Math.max(peer.term + 10, currentTerm);
     const { success } = await peer.append(peer.end, [], { term });
-    await trial.elapse(EVERY_MS);
+    await context.elapse(EVERY_MS);
     const ms = success ? earlyElection(voters, at, term) : undefined;
     if (ms !== undefined) return ms;
   }
   return undefined;
 }
 
-async function electionAfterVote(trial: Trial, voters: Voters, peer: RaftPeer): Promise<number | undefined> {
+async function electionAfterVote(
+  context: CheckContext,
+  voters: Voters,
+  peer: RaftPeer,
+): Promise<number | undefined> {
   const { end } = peer;
   // Once it runs for leader, its timer has just started, and it knows no leader that it could stay with.
   await voters.candidacy((await peer.status()).currentTerm);
   // node1 has waited for half of its timeout. If it grants a vote now, it must start over.
-  await trial.elapse(MIN_MS / 2);
+  await context.elapse(MIN_MS / 2);
   let at = 0;
   const { granted, term } = await peer.inLaterTerm((later) => {
     at = Date.now();
     return peer.askForVote(later, { index: end.index + 1, term: later - 1 });
   });
-  trial.expectEqual(granted, true, `"voteGranted" in node1's response to node2 in term ${term}`);
-  await trial.elapse(MIN_MS);
+  context.expectEqual(granted, true, `"voteGranted" in node1's response to node2 in term ${term}`);
+  await context.elapse(MIN_MS);
   return earlyElection(voters, at, term);
 }
 
@@ -116,12 +122,12 @@ function earlyElection(voters: Voters, at: number, term: number): number | undef
  * A candidate or an old leader that is refused again and again must not hold up an election. Returns the
  * number of refusals.
  */
-async function refusalsDontHoldItUp(trial: Trial, voters: Voters, peer: RaftPeer): Promise<number> {
+async function refusalsDontHoldItUp(context: CheckContext, voters: Voters, peer: RaftPeer): Promise<number> {
   const { end } = peer;
   const voteRequests = voters.votes.length;
   const { currentTerm: before } = await peer.status();
   let refused = 0;
-  await trial.eventually(
+  await context.eventually(
     `${SUBJECT} starts an election although node3 keeps asking for its vote, which it refuses, and node2 keeps sending heartbeats from an earlier term`,
     async () => {
       const vote = await peer.askForVote(before, end, 'node3');

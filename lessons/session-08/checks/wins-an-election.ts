@@ -9,5 +9,5 @@ export const check = step({
   services: [SUBJECT],
   settings: campaigning,
   timeLimits: TIME_LIMITS,
-  run: async (trial) => void (await (await Voters.play(trial)).leads()),
+  run: async (context) => void (await (await Voters.play(context)).leads()),
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES, SIZES } from '../../consensus/nodes.ts';
@@ -24,19 +24,19 @@ export const check: Check = {
   deepSizes: SIZES,
   settings: underNemesis,
   timeLimits: TIME_LIMITS,
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial, trial.services);
-    if (trial.turnsOn('nodes with different settings', 3)) {
-      const settings = { ...trial.settings, MAX_ENTRIES_PER_APPEND: '10' };
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context, context.services);
+    if (context.turnsOn('nodes with different settings', 3)) {
+      const settings = { ...context.settings, MAX_ENTRIES_PER_APPEND: '10' };
       for (const node of cluster.nodes.filter((_, n) => n % 2 === 0))
-        await trial.faults.restart(node, { settings });
+        await context.faults.restart(node, { settings });
     }
-    const clients = startCommandClients(trial, cluster.nodes, CLIENTS, { pauseMs: 50, timeoutMs: 500 });
-    const nemesis = new Nemesis(trial, cluster.nodes, {
+    const clients = startCommandClients(context, cluster.nodes, CLIENTS, { pauseMs: 50, timeoutMs: 500 });
+    const nemesis = new Nemesis(context, cluster.nodes, {
       onRestart: (node) => cluster.status(node),
       ownPath: '/raft',
     });
-    await nemesis.rage(FAULTS, 1.5 * electionMaxOf(trial));
+    await nemesis.rage(FAULTS, 1.5 * electionMaxOf(context));
     await nemesis.expectProgress('a command succeeds (or is redirected, and then succeeds)', async (node) => {
       if (!(await clients.sendVia(node))) return false;
       await cluster.applied(clients.acknowledged.at(-1)!.index, [node]);
@@ -51,7 +51,7 @@ export const check: Check = {
     await cluster.expectCommittedIsFinal();
     await cluster.applied(clients.acknowledged.at(-1)!.index);
     await cluster.expectFigure3();
-    trial.fact(
+    context.fact(
       `a test cluster of ${cluster.nodes.length} nodes went through ${FAULTS} faults, and kept ${clients.acknowledged.length} commands`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
@@ -32,27 +32,27 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const { node: leader, term } = await cluster.leader();
     const before = await cluster.logsAgree();
     for (const to of NODES) {
       // A node that doesn't lead may say so before it looks at the command.
       const status = to === leader ? 400 : [400, 421];
-      for (const body of BAD_COMMANDS) await expectRefused(trial, to, ['POST', '/command', body, status]);
-      for (const request of BAD_REQUESTS) await expectRefused(trial, to, request);
+      for (const body of BAD_COMMANDS) await expectRefused(context, to, ['POST', '/command', body, status]);
+      for (const request of BAD_REQUESTS) await expectRefused(context, to, request);
       const [from] = without(to);
       for (const wrong of WRONG_APPENDS) {
         const data = { prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0, ...wrong };
         const message = { type: 'AppendEntries', term: term + 5, from, to, data };
-        const response = await trial.node(to).call('POST', '/raft', message);
-        trial.expectStatus(response, 400, `AppendEntries at ${to} with ${brief(wrong)}`);
+        const response = await context.node(to).call('POST', '/raft', message);
+        context.expectStatus(response, 400, `AppendEntries at ${to} with ${brief(wrong)}`);
       }
     }
-    const key = trial.unique('good');
-    const { index } = await command(trial, leader, key, 'good');
+    const key = context.unique('good');
+    const { index } = await command(context, leader, key, 'good');
     const between = (await cluster.logsAgree()).slice(before.length, index - 1);
-    trial.expect(
+    context.expect(
       between.every((entry) => entry.command === null || entry.command.key === key),
       {
         expected: 'bad input adds no command to a log',
@@ -60,6 +60,6 @@ export const check: Check = {
       },
     );
     const requests = BAD_COMMANDS.length + BAD_REQUESTS.length + WRONG_APPENDS.length;
-    trial.fact(`${requests * NODES.length} bad requests`);
+    context.fact(`${requests * NODES.length} bad requests`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
@@ -26,27 +26,27 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const { node: leader } = await cluster.leader();
-    const clients = startCommandClients(trial, NODES, CLIENTS);
-    for (const node of NODES) await trial.faults.loss(LOSS, node);
+    const clients = startCommandClients(context, NODES, CLIENTS);
+    for (const node of NODES) await context.faults.loss(LOSS, node);
     await clients.more(COMMANDS);
     await cluster.expectCommittedIsFinal();
-    await trial.faults.heal();
+    await context.faults.heal();
     // A bridge: the leader can reach both others, but they can't reach each other.
     const [one, other] = without(leader) as [string, string];
-    await trial.faults.cut(one, other);
-    await trial.faults.cut(other, one);
+    await context.faults.cut(one, other);
+    await context.faults.cut(other, one);
     await clients.more(COMMANDS);
     await cluster.expectCommittedIsFinal();
-    await trial.faults.heal();
+    await context.faults.heal();
     await clients.stop();
     const log = await cluster.logsAgree();
-    expectInLog(trial, clients.acknowledged, log, 'all logs');
+    expectInLog(context, clients.acknowledged, log, 'all logs');
     await cluster.applied(clients.acknowledged.at(-1)!.index);
     await cluster.expectCommittedIsFinal();
     await cluster.expectOneLeaderATerm();
-    trial.fact(`${clients.acknowledged.length} acknowledged commands, all of them in all logs`);
+    context.fact(`${clients.acknowledged.length} acknowledged commands, all of them in all logs`);
   },
 };

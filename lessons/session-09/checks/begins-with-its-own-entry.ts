@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import type { AppendEntries, LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
@@ -19,24 +19,24 @@ export const check: Check = {
   settings: campaigning,
   timeLimits: TIME_LIMITS,
   worthKeeping: 'The entry is provided; if a learner changes what a leader sends, the check says what broke.',
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
-    const left = peer.entries(0, [1, 1, 2], trial.unique('left'));
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
+    const left = peer.entries(0, [1, 1, 2], context.unique('left'));
     const before = await peer.overrule('the first three entries', BEGINNING, () => left);
-    const voters = await Voters.play(trial, { log: left });
+    const voters = await Voters.play(context, { log: left });
     const { currentTerm: term } = await voters.leads();
     const { data } = (
-      await trial.eventually(`${SUBJECT} sends AppendEntries`, () => voters.appends[0], {
+      await context.eventually(`${SUBJECT} sends AppendEntries`, () => voters.appends[0], {
         about: { nodes: [SUBJECT] },
       })
     ).message;
     const shape = ['prevLogIndex', 'prevLogTerm', 'leaderCommit'] as const;
-    trial.expect(shape.every((name) => Number.isInteger(data?.[name])) && Array.isArray(data?.entries), {
+    context.expect(shape.every((name) => Number.isInteger(data?.[name])) && Array.isArray(data?.entries), {
       expected: 'AppendEntries carries prevLogIndex, prevLogTerm, entries, and leaderCommit',
       seen: brief(data),
       about: { nodes: [SUBJECT], fields: { type: 'AppendEntries' } },
     });
-    const status = await trial.eventually(
+    const status = await context.eventually(
       `${SUBJECT}, which all others follow, commits an entry from its own term`,
       async () => {
         const now = await voters.status();
@@ -49,28 +49,28 @@ export const check: Check = {
     );
     const log = await voters.log();
     const own = log.slice(left.length);
-    trial.expect(own.length > 0 && own.every((entry) => entry.command === null && entry.term > before), {
+    context.expect(own.length > 0 && own.every((entry) => entry.command === null && entry.term > before), {
       expected: `after entry ${left.length} come entries without a command, from the terms in which ${SUBJECT} led`,
       seen: brief(own),
     });
-    trial.expectEqual(
+    context.expectEqual(
       log.slice(0, left.length),
       left,
       `the part of the log that ${SUBJECT} had before it was elected`,
     );
     for (const { message } of voters.appends) {
-      trial.expect(isPartOf(log, message.data), () => ({
+      context.expect(isPartOf(log, message.data), () => ({
         expected: `what ${SUBJECT} sends is one piece of its log, whose terms are ${brief(log.map((entry) => entry.term))}`,
         seen: brief(message.data),
         about: { nodes: [SUBJECT], fields: { prevLogIndex: message.data.prevLogIndex } },
       }));
     }
-    await trial.eventually(
+    await context.eventually(
       `${SUBJECT} sends a leaderCommit of ${status.commitIndex} or more`,
       () => voters.appends.some(({ message }) => message.data.leaderCommit >= status.commitIndex),
       { about: { nodes: [SUBJECT], fields: { type: 'AppendEntries' } } },
     );
-    trial.fact(
+    context.fact(
       `in term ${term} it wrote entry ${own[0]!.index}, and committed ${status.commitIndex} entries with it`,
     );
   },

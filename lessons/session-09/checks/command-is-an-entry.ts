@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
@@ -17,44 +17,44 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const { node: leader } = await cluster.leader({ withinMs: 8 * ELECTION_MAX_MS });
-    const first = await command(trial, leader, trial.unique('first'), 1);
-    const second = await command(trial, leader, trial.unique('second'), { two: [2, null] });
-    trial.expect(second.index > first.index && first.index >= 2, {
+    const first = await command(context, leader, context.unique('first'), 1);
+    const second = await command(context, leader, context.unique('second'), { two: [2, null] });
+    context.expect(second.index > first.index && first.index >= 2, {
       expected:
         'the first command has index 2 or higher (1 is the entry that the leader wrote itself), and the second a higher one',
       seen: `${first.index} and ${second.index}`,
     });
     await cluster.applied(second.index);
     const log = await cluster.logsAgree();
-    trial.expectEqual(
+    context.expectEqual(
       log[first.index - 1]?.command?.value,
       1,
       `the value in entry ${first.index} of all logs`,
       { fields: { index: first.index } },
     );
-    trial.expectEqual(
+    context.expectEqual(
       log[second.index - 1]?.command?.value,
       { two: [2, null] },
       `the value in entry ${second.index} of all logs`,
       { fields: { index: second.index } },
     );
-    expectInLog(trial, [first], log, 'all logs');
+    expectInLog(context, [first], log, 'all logs');
     for (const node of without(leader)) {
       const what = `POST /command at ${node}, while ${leader} leads,`;
-      const response = await trial.node(node).call('POST', '/command', { key: 'elsewhere', value: 1 });
+      const response = await context.node(node).call('POST', '/command', { key: 'elsewhere', value: 1 });
       // This node may have just been elected.
       if (response.status === 200) continue;
-      trial.expectStatus(response, 421, what);
-      trial.expectEqual(response.body?.error, 'not_leader', `the error of ${what}`);
+      context.expectStatus(response, 421, what);
+      context.expectEqual(response.body?.error, 'not_leader', `the error of ${what}`);
       const named = response.body?.leader;
-      trial.expect(named === null || (NODES as readonly string[]).includes(named), {
+      context.expect(named === null || (NODES as readonly string[]).includes(named), {
         expected: `${what} names the leader, or null`,
         seen: JSON.stringify(named),
       });
     }
-    trial.fact(`two commands became entries ${first.index} and ${second.index} on all nodes`);
+    context.fact(`two commands became entries ${first.index} and ${second.index} on all nodes`);
   },
 };

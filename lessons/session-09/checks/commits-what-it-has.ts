@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
@@ -14,58 +14,68 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#commit-of-a-follower',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
     const { term, end } = peer;
-    const [one, two, three, four] = peer.entries(end.index, [term, term, term, term], trial.unique('e'));
+    const [one, two, three, four] = peer.entries(end.index, [term, term, term, term], context.unique('e'));
     await peer.append(end, [one, two, three, four]);
-    await expectCommit(trial, peer, peer.commitIndex, 'after four entries with leaderCommit 0');
+    await expectCommit(context, peer, peer.commitIndex, 'after four entries with leaderCommit 0');
 
     // This message shows only that the next term's leader has the first of the four entries.
     const next = term + 1;
     const follows = `a heartbeat that follows entry ${one.index}`;
     const ahead = { term: next, leaderCommit: four.index };
     const beat = await peer.expectAccepted(follows, position(one), [], ahead);
-    trial.expectEqual(
+    context.expectEqual(
       beat.matchIndex,
       one.index,
       `"matchIndex" in node1's response to ${follows}, which says nothing about later entries,`,
     );
     const differ = `because node1's entries after ${one.index} may differ`;
-    await expectCommit(trial, peer, one.index, `after ${follows} with leaderCommit ${four.index}, ${differ}`);
+    await expectCommit(
+      context,
+      peer,
+      one.index,
+      `after ${follows} with leaderCommit ${four.index}, ${differ}`,
+    );
 
-    const [other] = peer.entries(one.index, [next], trial.unique('other'));
+    const [other] = peer.entries(one.index, [next], context.unique('other'));
     const { index } = other;
     await peer.append(position(one), [other], { term: next, leaderCommit: index + 10 });
-    await expectCommit(trial, peer, index, `after entry ${index} with leaderCommit ${index + 10}`);
+    await expectCommit(context, peer, index, `after entry ${index} with leaderCommit ${index + 10}`);
     await peer.append(position(other), [], { term: next, leaderCommit: end.index });
-    await expectCommit(trial, peer, index, `after a heartbeat with an older leaderCommit, ${end.index}`);
+    await expectCommit(context, peer, index, `after a heartbeat with an older leaderCommit, ${end.index}`);
 
     const gap = { index: index + 3, term: next };
     const tooFar = { term: next, leaderCommit: gap.index };
     await peer.expectRefused('a heartbeat that would leave a gap', gap, [], tooFar);
     await expectCommit(
-      trial,
+      context,
       peer,
       index,
       `after a heartbeat that it refused, with leaderCommit ${gap.index}`,
     );
 
-    const [more] = peer.entries(index, [next], trial.unique('more'));
+    const [more] = peer.entries(index, [next], context.unique('more'));
     await peer.append(position(other), [more], { term: next, leaderCommit: index });
     const differs = { index: more.index, term: next + 1 };
     const unlike = `a heartbeat that follows an entry ${more.index} from term ${next + 1}, when its own is from term ${next}`;
     await peer.expectRefused(unlike, differs, [], { term: next + 1, leaderCommit: more.index });
-    await expectCommit(trial, peer, index, `after ${unlike}, with leaderCommit ${more.index}`);
-    trial.fact(`committed up to ${index}; five times, that was less than the leader had said`);
+    await expectCommit(context, peer, index, `after ${unlike}, with leaderCommit ${more.index}`);
+    context.fact(`committed up to ${index}; five times, that was less than the leader had said`);
   },
 };
 
 /** Expects node1 to have committed everything up to this index, and to apply it soon. */
-async function expectCommit(trial: Trial, peer: RaftPeer, commitIndex: number, when: string): Promise<void> {
+async function expectCommit(
+  context: CheckContext,
+  peer: RaftPeer,
+  commitIndex: number,
+  when: string,
+): Promise<void> {
   const status = await peer.status();
-  trial.expectEqual(status.commitIndex, commitIndex, `the commitIndex of node1 ${when}`);
-  await trial.eventually(
+  context.expectEqual(status.commitIndex, commitIndex, `the commitIndex of node1 ${when}`);
+  await context.eventually(
     `node1 applies the committed entries, up to ${commitIndex}`,
     async () => (await peer.status()).lastApplied === commitIndex,
   );

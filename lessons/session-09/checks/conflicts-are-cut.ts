@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
@@ -15,10 +15,10 @@ export const check: Check = {
   services: [SUBJECT],
   settings: quiet,
   liveCannotShow: 'whether a node calls fsync',
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
     const { term, end } = peer;
-    const [one, two, three, four] = peer.entries(end.index, [term, term, term, term], trial.unique('e'));
+    const [one, two, three, four] = peer.entries(end.index, [term, term, term, term], context.unique('e'));
     await peer.expectAccepted('four entries that follow its log', end, [one, two, three, four]);
 
     // The leader of the next term has the first two entries, and then the third one's command again, because
@@ -27,10 +27,10 @@ export const check: Check = {
     const other = { ...three, term: next.term };
     const entries = `entries ${two.index}, which it already has, and ${other.index}, which differs from its own`;
     const { matchIndex } = await peer.expectAccepted(entries, position(one), [two, other], next);
-    trial.expectEqual(matchIndex, other.index, `"matchIndex" in node1's response to ${entries},`);
+    context.expectEqual(matchIndex, other.index, `"matchIndex" in node1's response to ${entries},`);
     // Kills node1 a moment after its response: whatever isn't on disk by now is gone.
-    await trial.faults.kill(SUBJECT);
-    await trial.faults.restart(SUBJECT);
+    await context.faults.kill(SUBJECT);
+    await context.faults.restart(SUBJECT);
     await peer.expectLog(
       [one, two, other],
       `after it accepted a different entry ${other.index} and was killed`,
@@ -44,6 +44,6 @@ export const check: Check = {
     const earlier = `entry ${three.index} from term ${term}, which the leader of term ${last.term} has at that index`;
     await peer.expectAccepted(earlier, position(two), [three], last);
     await peer.expectLog([one, two, three], `after ${earlier}, replaced one from term ${next.term}`);
-    trial.fact(`entries ${other.index} and ${other.index + 1} were replaced by the leader's, on disk`);
+    context.fact(`entries ${other.index} and ${other.index + 1} were replaced by the leader's, on disk`);
   },
 };

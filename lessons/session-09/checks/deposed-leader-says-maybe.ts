@@ -13,8 +13,8 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#what-may-go-wrong',
   services: [SUBJECT],
   settings: unhurried,
-  run: (trial) =>
-    expectMaybeWhenReplaced(trial, (node, key, timeoutMs) =>
+  run: (context) =>
+    expectMaybeWhenReplaced(context, (node, key, timeoutMs) =>
       node.try('POST', '/command', { key, value: 1 }, { timeoutMs }),
     ),
 };

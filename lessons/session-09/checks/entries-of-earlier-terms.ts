@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { MAJORITY } from '../../consensus/nodes.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
@@ -19,11 +19,11 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
   services: [SUBJECT],
   settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
-    const [old] = peer.entries(0, [2], trial.unique('old'));
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
+    const [old] = peer.entries(0, [2], context.unique('old'));
     await peer.overrule('its first entry', BEGINNING, () => [old]);
-    const voters = await Voters.play(trial);
+    const voters = await Voters.play(context);
     // All followers accept the old entry, but nothing after it yet.
     const holders = new Set<string>();
     voters.onAppend = ({ message }) => {
@@ -41,23 +41,23 @@ export const check: Check = {
         ({ message: { data } }) => data.entries.length === 1 && data.entries[0]?.index === old.index,
       );
     const began = performance.now();
-    await trial.eventually(
+    await context.eventually(
       `${SUBJECT} sends the old entry, alone or with others`,
       () => {
         const sentTogether = voters.appends.some(({ message: { data } }) => data.entries.length > 1);
         return (
-          holders.size >= MAJORITY - 1 || sentTogether || performance.now() - began > trial.patience(3_000)
+          holders.size >= MAJORITY - 1 || sentTogether || performance.now() - began > context.patience(3_000)
         );
       },
       { about: { nodes: [SUBJECT], fields: { index: old.index } } },
     );
     if (!alone()) {
-      trial.fact(
+      context.fact(
         `${SUBJECT} sends an old entry together with its own, so there is no moment when it could be wrong`,
       );
       return;
     }
-    await trial.holds(
+    await context.holds(
       "the old entry isn't committed",
       async () => {
         const { commitIndex } = await voters.status();
@@ -72,7 +72,7 @@ export const check: Check = {
       { forMs: HOLDS_MS },
     );
     voters.onAppend = ({ message }) => ({ data: voters.take(message) });
-    const { commitIndex } = await trial.eventually(
+    const { commitIndex } = await context.eventually(
       `${SUBJECT} commits the old entry together with one from its own term`,
       async () => {
         const status = await voters.status();
@@ -80,7 +80,7 @@ export const check: Check = {
       },
       { about: { nodes: [SUBJECT], fields: { index: old.index } } },
     );
-    trial.fact(
+    context.fact(
       `entry ${old.index} from term ${old.term} was on a majority, but was committed only with entry ${commitIndex}`,
     );
   },

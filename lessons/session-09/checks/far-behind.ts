@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
@@ -19,21 +19,21 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: "It's how a follower falls behind in real life; finds-where-logs-part is narrower.",
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const { node: leader } = await cluster.leader();
     const [away] = without(leader) as [string];
-    await trial.faults.kill(away);
-    const clients = startCommandClients(trial, without(away), CLIENTS);
+    await context.faults.kill(away);
+    const clients = startCommandClients(context, without(away), CLIENTS);
     await clients.more(COMMANDS);
-    await trial.faults.restart(away);
+    await context.faults.restart(away);
     const began = performance.now();
     await clients.more(CLIENTS);
     await clients.stop();
     const log = await cluster.logsAgree();
     const ms = Math.round(performance.now() - began);
-    expectInLog(trial, clients.acknowledged, log, 'all logs');
+    expectInLog(context, clients.acknowledged, log, 'all logs');
     await cluster.applied(clients.acknowledged.at(-1)!.index);
-    trial.fact(`${away} missed ${COMMANDS} commands and had them all ${ms} ms after it came back`);
+    context.fact(`${away} missed ${COMMANDS} commands and had them all ${ms} ms after it came back`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
@@ -17,12 +17,12 @@ export const check: Check = {
   services: [SUBJECT],
   settings: campaigning,
   timeLimits: TIME_LIMITS,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
-    const mark = trial.unique('e');
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
+    const mark = context.unique('e');
     const own = peer.entries(0, [1, 1, 4, 4, 5, 5, 5], mark);
     await peer.overrule('the first seven entries', BEGINNING, () => own);
-    const voters = await Voters.play(trial);
+    const voters = await Voters.play(context);
     // node2 has nothing and gives no hints. node3 has many entries that no other node has, and does give hints.
     const wrong = peer.entries(2, [2, 2, 3, 3, 3, 3], `${mark}-wrong`);
     const far = voters.logs.get('node3')!;
@@ -35,7 +35,7 @@ export const check: Check = {
       return entries.length >= own.length && entries.every(({ term }, n) => term === log[n]?.term);
     };
     for (const name of voters.names) {
-      await trial.eventually(
+      await context.eventually(
         `${name} gets the log of ${SUBJECT} from the point where the two differ`,
         async () => {
           log = await voters.log();
@@ -50,7 +50,7 @@ export const check: Check = {
         },
       );
     }
-    await trial.eventually(
+    await context.eventually(
       `${SUBJECT} commits once the logs are the same`,
       async () => {
         const { commitIndex } = await voters.status();
@@ -58,7 +58,7 @@ export const check: Check = {
       },
       { about: { nodes: [SUBJECT] } },
     );
-    trial.expectEqual(
+    context.expectEqual(
       log.slice(0, own.length),
       own,
       `the start of the log of ${SUBJECT}, which leads and so removes nothing,`,
@@ -66,6 +66,6 @@ export const check: Check = {
     const messages = voters.names.map(
       (name) => `${voters.appends.filter(({ message }) => message.to === name).length} to ${name}`,
     );
-    trial.fact(`both logs repaired, with ${messages.join(' and ')}`);
+    context.fact(`both logs repaired, with ${messages.join(' and ')}`);
   },
 };

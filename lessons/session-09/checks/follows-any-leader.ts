@@ -19,31 +19,31 @@ export const check = step({
   ],
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context) {
+    const peer = await RaftPeer.meet(context);
     const model = new FollowerLog();
     const log: LogEntry[] = [];
     let { term, commitIndex } = peer;
     let leaderCommit = 0;
     const endAt = (index: number) => ({ index, term: log[index - 1]?.term ?? 0 });
     const write = (value: string) =>
-      log.push({ index: log.length + 1, term, command: { op: 'put', key: trial.unique('e'), value } });
+      log.push({ index: log.length + 1, term, command: { op: 'put', key: context.unique('e'), value } });
     for (let n = 0; n < MESSAGES; n++) {
-      if (below(trial, 6) === 0) {
+      if (below(context, 6) === 0) {
         term += 1;
-        log.length = Math.max(leaderCommit, log.length - below(trial, 4));
+        log.length = Math.max(leaderCommit, log.length - below(context, 4));
       }
-      if (below(trial, 2) === 0) write('small');
-      if (below(trial, 4) === 0 && log.at(-1)?.term === term) leaderCommit = log.length;
-      const prev = endAt(Math.max(0, Math.min(log.length, model.entries.length + 1) - below(trial, 4)));
-      const entries = log.slice(prev.index, prev.index + below(trial, 5));
+      if (below(context, 2) === 0) write('small');
+      if (below(context, 4) === 0 && log.at(-1)?.term === term) leaderCommit = log.length;
+      const prev = endAt(Math.max(0, Math.min(log.length, model.entries.length + 1) - below(context, 4)));
+      const entries = log.slice(prev.index, prev.index + below(context, 5));
       const taken = model.take({ prevLogIndex: prev.index, prevLogTerm: prev.term, entries, leaderCommit });
       const what = `a message with prevLogIndex ${prev.index}, ${entries.length} entries, and leaderCommit ${leaderCommit}`;
       const options = { term, leaderCommit, from: `node${2 + (term % 2)}` };
       await peer[taken.success ? 'expectAccepted' : 'expectRefused'](what, prev, entries, options);
       const after = `after ${what} (it was ${commitIndex})`;
       commitIndex = Math.max(commitIndex, Math.min(leaderCommit, taken.matchIndex));
-      trial.expectEqual((await peer.status()).commitIndex, commitIndex, `node1's commitIndex ${after}`);
+      context.expectEqual((await peer.status()).commitIndex, commitIndex, `node1's commitIndex ${after}`);
       await peer.expectLog(model.entries, `after ${what}`);
     }
     for (let n = 0; n < LARGE_VALUES; n++) write('x'.repeat(1_000_000));

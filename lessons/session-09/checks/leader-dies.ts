@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
@@ -21,24 +21,24 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const old = await cluster.leader();
-    const clients = startCommandClients(trial, NODES, CLIENTS);
+    const clients = startCommandClients(context, NODES, CLIENTS);
     await clients.more(COMMANDS);
     await cluster.expectCommittedIsFinal();
     const before = clients.acknowledged.length;
-    await trial.faults.kill(old.node);
+    await context.faults.kill(old.node);
     const next = await cluster.successorOf(old);
     await clients.more(COMMANDS);
     await cluster.expectCommittedIsFinal(without(old.node));
     await clients.stop();
-    await trial.faults.restart(old.node);
+    await context.faults.restart(old.node);
     const log = await cluster.logsAgree();
-    expectInLog(trial, clients.acknowledged, log, 'all logs');
+    expectInLog(context, clients.acknowledged, log, 'all logs');
     await cluster.applied(clients.acknowledged.at(-1)!.index);
     await cluster.expectCommittedIsFinal();
-    trial.fact(
+    context.fact(
       `${next.node} took over from ${old.node}, and all ${clients.acknowledged.length} acknowledged commands are there, ${before} of them from before the kill`,
     );
   },

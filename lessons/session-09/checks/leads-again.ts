@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { divided } from '../../consensus/nodes.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
@@ -20,20 +20,20 @@ export const check = step({
   services: [SUBJECT],
   settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },
   timeLimits: TIME_LIMITS,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
-    const first = peer.entries(0, [1, 1, 1, 1], trial.unique('first'));
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
+    const first = peer.entries(0, [1, 1, 1, 1], context.unique('first'));
     const before = await peer.overrule('its first four entries', BEGINNING, () => first);
-    const voters = await Voters.play(trial);
-    await replicateOldEntries(trial, voters, first.length, before);
+    const voters = await Voters.play(context);
+    await replicateOldEntries(context, voters, first.length, before);
 
     voters.fallSilent();
-    const second = peer.entries(0, [2], trial.unique('second'));
+    const second = peer.entries(0, [2], context.unique('second'));
     const between = await peer.overrule('another entry 1', BEGINNING, () => second, {
       from: voters.names.at(-1)!,
     });
-    await replicateOldEntries(trial, voters, second.length, between);
-    await trial.holds('nothing is committed', () => expectNothingCommitted(trial, voters), {
+    await replicateOldEntries(context, voters, second.length, between);
+    await context.holds('nothing is committed', () => expectNothingCommitted(context, voters), {
       forMs: HOLDS_MS,
     });
   },
@@ -46,7 +46,7 @@ export const check = step({
  * @param after the term before this election
  */
 async function replicateOldEntries(
-  trial: Trial,
+  context: CheckContext,
   voters: Voters,
   count: number,
   after: number,
@@ -63,19 +63,19 @@ async function replicateOldEntries(
     return undefined;
   };
   await voters.leads(after);
-  await trial.eventually(
+  await context.eventually(
     `${SUBJECT} goes back to where the log of ${needed.join(' and ')} agrees with its own, and sends the rest`,
     async () => {
-      await expectNothingCommitted(trial, voters);
+      await expectNothingCommitted(context, voters);
       return done.size === needed.length;
     },
     { about: { nodes: [SUBJECT, ...needed] } },
   );
 }
 
-async function expectNothingCommitted(trial: Trial, voters: Voters): Promise<undefined> {
+async function expectNothingCommitted(context: CheckContext, voters: Voters): Promise<undefined> {
   const { commitIndex, currentTerm } = await voters.status();
-  trial.expect(commitIndex === 0, {
+  context.expect(commitIndex === 0, {
     expected: `${SUBJECT} commits nothing, because no follower has confirmed an entry from term ${currentTerm}`,
     seen: `its commitIndex is ${commitIndex}`,
     about: { nodes: [SUBJECT], fields: { index: commitIndex } },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
 import { divided, NODES } from '../../consensus/nodes.ts';
@@ -22,31 +22,31 @@ export const check: Check = {
   settings: electing,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   liveCannotShow: 'whether a node calls fsync',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const { node: leader } = await cluster.leader();
     const { needed, spare } = divided(leader);
     const majority = [leader, ...needed];
-    for (const far of spare) await trial.faults.isolate(far);
+    for (const far of spare) await context.faults.isolate(far);
     const written: Acknowledged[] = [];
     let slowest = 0;
     for (let n = 0; n < COMMANDS; n++) {
-      const entry = await command(trial, leader, trial.unique('m'), n, majority);
+      const entry = await command(context, leader, context.unique('m'), n, majority);
       slowest = Math.max(slowest, entry.ms);
       written.push(entry);
       for (const node of majority) {
         const log = await cluster.log(node, entry.index);
-        expectInLog(trial, [entry], log, `the log of ${node} at the moment of the response`);
+        expectInLog(context, [entry], log, `the log of ${node} at the moment of the response`);
       }
     }
-    trial.expect(slowest <= PROMPT_MS + trial.slackMs, {
+    context.expect(slowest <= PROMPT_MS + context.slackMs, {
       expected: `with ${spare.join(' and ')} isolated, ${majority.length} of ${NODES.length} nodes commit a command within ${PROMPT_MS} ms`,
       seen: `it took ${Math.round(slowest)} ms`,
       about: { nodes: spare },
     });
-    await trial.faults.heal();
-    expectInLog(trial, written, await cluster.logsAgree(), 'all logs after the network healed');
-    trial.fact(
+    await context.faults.heal();
+    expectInLog(context, written, await cluster.logsAgree(), 'all logs after the network healed');
+    context.fact(
       `${COMMANDS} commands, each on ${majority.join(' and ')} when it was acknowledged (at most ${Math.round(slowest)} ms)`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { tryCommand } from '../../consensus/commands.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { divided } from '../../consensus/nodes.ts';
@@ -19,20 +19,20 @@ export const check: Check = {
   settings: { ...electing, ELECTION_MIN_MS: '900', ELECTION_MAX_MS: '1000', RPC_TIMEOUT_MS: '200' },
   worthKeeping:
     'In half a second, it finds what majority-is-enough sees only with luck: an entry that is committed too early.',
-  async run(trial: Trial) {
-    const voters = await Voters.play(trial);
+  async run(context: CheckContext) {
+    const voters = await Voters.play(context);
     const { lastLogIndex: before } = await voters.leadsAndCommits();
     // No other node has accepted the new entries. Silence doesn't mean that a node has them.
     voters.onAppend = ({ message }) => {
       const { prevLogIndex, entries } = message.data;
       return prevLogIndex + entries.length <= before ? { data: voters.take(message) } : undefined;
     };
-    const waiting = tryCommand(trial, SUBJECT, trial.unique('c'), 'alone');
+    const waiting = tryCommand(context, SUBJECT, context.unique('c'), 'alone');
     let acknowledged = false;
     void waiting.then((response) => {
       acknowledged = response?.status === 200;
     });
-    await trial.holds(
+    await context.holds(
       "entries that only the leader has aren't committed",
       async () => {
         const { commitIndex } = await voters.status();
@@ -50,7 +50,7 @@ export const check: Check = {
     voters.onAppend = ({ message }) =>
       needed.includes(message.to) ? { data: voters.take(message) } : undefined;
     const response = await waiting;
-    await trial.eventually(
+    await context.eventually(
       `${SUBJECT} commits the entries that ${needed.join(' and ')} accepted`,
       async () => {
         const { commitIndex } = await voters.status();
@@ -58,19 +58,19 @@ export const check: Check = {
       },
       { about: { nodes: [SUBJECT] } },
     );
-    if (response?.status === 200) await expectKept(trial, voters, response.body);
-    trial.fact(
+    if (response?.status === 200) await expectKept(context, voters, response.body);
+    context.fact(
       `nothing was committed before there was a response; after ${needed.join(' and ')} responded, the client got ${response?.status ?? 'no response'}`,
     );
   },
 };
 
 /** A leader counts itself toward the majority, so the entry must be on its own disk, too. */
-async function expectKept(trial: Trial, voters: Voters, { index, term }: LogEntry): Promise<void> {
-  await trial.faults.kill(SUBJECT);
-  await trial.faults.restart(SUBJECT);
+async function expectKept(context: CheckContext, voters: Voters, { index, term }: LogEntry): Promise<void> {
+  await context.faults.kill(SUBJECT);
+  await context.faults.restart(SUBJECT);
   const [kept] = await voters.log(index);
-  trial.expect(kept?.term === term, {
+  context.expect(kept?.term === term, {
     expected: `entry ${index} from term ${term}, which ${SUBJECT} acknowledged and counted itself for, is still in its log after it was killed`,
     seen: kept === undefined ? 'its log ends before it' : brief(kept),
     about: { nodes: [SUBJECT], fields: { index } },

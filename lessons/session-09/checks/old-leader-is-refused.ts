@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
@@ -14,11 +14,11 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#old-messages',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
     const { end, term: old } = peer;
     const present = old + 2;
-    const mark = trial.unique('e');
+    const mark = context.unique('e');
     const entries = peer.entries(end.index, [present, present], mark);
     const leader = { term: present, from: 'node3' };
     await peer.expectAccepted(`entries from node3, which leads in term ${present}`, end, entries, leader);
@@ -31,15 +31,15 @@ export const check: Check = {
     ] as const) {
       const what = `entries from the leader of term ${old}, when it is in term ${present}`;
       const { term } = await peer.expectRefused(what, prev, late, { term: old, leaderCommit: end.index + 3 });
-      trial.expectEqual(term, present, `"term" in node1's response to a message from term ${old}`);
+      context.expectEqual(term, present, `"term" in node1's response to a message from term ${old}`);
     }
     await peer.expectLog(entries, 'after that');
     const status = await peer.status();
-    trial.expectEqual(
+    context.expectEqual(
       [status.leader, status.commitIndex],
       ['node3', commitIndex],
       'the leader according to node1 after that, and its commitIndex',
     );
-    trial.fact(`in term ${present}, node1 refused what node2 sent as the leader of term ${old}`);
+    context.fact(`in term ${present}, node1 refused what node2 sent as the leader of term ${old}`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { type Position, position } from '../../shared/position.ts';
@@ -15,16 +15,16 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#old-messages',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
     const { term, end } = peer;
     const terms = Array.from({ length: ENTRIES }, () => term);
-    const entries = peer.entries(end.index, terms, trial.unique('e'));
+    const entries = peer.entries(end.index, terms, context.unique('e'));
     const expectTaken = async (prev: Position, count: number, what: string) => {
       const sent = entries.slice(prev.index - end.index, prev.index - end.index + count);
       const { matchIndex } = await peer.expectAccepted(what, prev, sent);
       const reach = prev.index + count;
-      trial.expect(matchIndex >= reach && matchIndex <= end.index + ENTRIES, {
+      context.expect(matchIndex >= reach && matchIndex <= end.index + ENTRIES, {
         expected: `"matchIndex" in node1's response to ${what} is ${reach}, because its log matches the leader's up to there`,
         seen: `${matchIndex}`,
       });
@@ -38,11 +38,11 @@ export const check: Check = {
 
     const next = { term: term + 1 };
     const last = entries[ENTRIES - 1]!;
-    const newer = peer.entries(last.index, [next.term], trial.unique('newer'));
+    const newer = peer.entries(last.index, [next.term], context.unique('newer'));
     await peer.expectAccepted('an entry from the next term', position(last), newer, next);
     const lateCopy = `a late message that ends with entry ${last.index}, the last one of its term`;
     await peer.expectAccepted(lateCopy, end, entries, next);
     await peer.expectLog([...entries, ...newer], `after it got ${lateCopy}`);
-    trial.fact(`${ENTRIES + 1} entries stayed when five older messages arrived`);
+    context.fact(`${ENTRIES + 1} entries stayed when five older messages arrived`);
   },
 };

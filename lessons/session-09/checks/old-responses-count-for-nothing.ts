@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { tryCommand } from '../../consensus/commands.ts';
 import type { Status } from '../../consensus/messages.ts';
 import { divided } from '../../consensus/nodes.ts';
@@ -22,17 +22,17 @@ export const check: Check = {
   services: [SUBJECT],
   // Leaves enough time for a message between two elections.
   settings: { ...campaigning, ELECTION_MIN_MS: '800', ELECTION_MAX_MS: '900' },
-  async run(trial: Trial) {
-    const voters = await Voters.play(trial);
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const voters = await Voters.play(context);
+    const peer = await RaftPeer.meet(context);
     const first = await voters.leadsAndCommits();
     const base = (await voters.log()).at(-1) ?? BEGINNING;
     // With these nodes, node1 would have a majority. The others are silent.
     const { needed } = divided(SUBJECT);
-    const held = await holdResponses(trial, voters, needed, first);
+    const held = await holdResponses(context, voters, needed, first);
 
     const other = `entry ${base.index + 1} from the leader of a later term`;
-    const entries = (term: number) => peer.entries(base.index, [term], trial.unique('other'));
+    const entries = (term: number) => peer.entries(base.index, [term], context.unique('other'));
     const leader = { from: 'node3', leaderCommit: base.index };
     const elsewhere = await peer.overrule(other, position(base), entries, leader);
 
@@ -41,7 +41,7 @@ export const check: Check = {
     voters.onAppend = () => undefined;
     const { currentTerm } = await voters.leads(elsewhere);
     held.release();
-    await trial.holds(
+    await context.holds(
       'old responses commit nothing',
       async () => {
         const { commitIndex } = await voters.status();
@@ -56,7 +56,7 @@ export const check: Check = {
       },
       { forMs: 400 },
     );
-    trial.fact(
+    context.fact(
       `a response from term ${first.currentTerm} arrived in term ${currentTerm} and committed nothing`,
     );
   },
@@ -68,7 +68,7 @@ export const check: Check = {
  * @returns the index that the responses confirm, and a function that releases them
  */
 async function holdResponses(
-  trial: Trial,
+  context: CheckContext,
   voters: Voters,
   needed: readonly string[],
   { currentTerm, lastLogIndex }: Status,
@@ -95,16 +95,18 @@ async function holdResponses(
   };
 
   const unlessDeposed = (what: string, isDone: (status: Status) => boolean) =>
-    trial.eventually(`${what}, or ${SUBJECT} no longer leads`, async () => {
+    context.eventually(`${what}, or ${SUBJECT} no longer leads`, async () => {
       const status = await voters.status();
       return isDone(status) || status.state !== 'leader' || status.currentTerm !== currentTerm;
     });
   const who = needed.join(' and ');
   await unlessDeposed(`${who} get a heartbeat`, () => beaten.size === needed.length);
-  for (let n = 0; n < COMMANDS; n++) void tryCommand(trial, SUBJECT, trial.unique('c'), n).catch(() => {});
+  for (let n = 0; n < COMMANDS; n++)
+    void tryCommand(context, SUBJECT, context.unique('c'), n).catch(() => {});
   await unlessDeposed(`${SUBJECT} writes the commands to its log`, (status) => status.lastLogIndex >= index);
   written.resolve();
   await unlessDeposed(`${who} accept the commands`, () => held.size === needed.length);
-  if (held.size < needed.length) tooBusy(trial, `${SUBJECT} stepped down before it could send the commands.`);
+  if (held.size < needed.length)
+    tooBusy(context, `${SUBJECT} stepped down before it could send the commands.`);
   return { index, release: released.resolve };
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES } from '../../consensus/nodes.ts';
@@ -19,22 +19,22 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const { node: leader } = await cluster.leader();
-    const clients = startCommandClients(trial, NODES, CLIENTS);
+    const clients = startCommandClients(context, NODES, CLIENTS);
     await clients.more(COMMANDS);
     await clients.stop();
     const { acknowledged } = clients;
     const indexes = new Set(acknowledged.map(({ index }) => index));
-    trial.expectEqual(
+    context.expectEqual(
       indexes.size,
       acknowledged.length,
       'the number of different indexes that the commands got',
     );
     await cluster.applied(Math.max(...indexes));
-    expectInLog(trial, acknowledged, await cluster.logsAgree(), 'all logs');
-    trial.fact(
+    expectInLog(context, acknowledged, await cluster.logsAgree(), 'all logs');
+    context.fact(
       `${acknowledged.length} commands from ${CLIENTS} clients, ordered by ${leader}, and the same in all logs`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
 import { type Position, position } from '../../shared/position.ts';
@@ -14,10 +14,10 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#the-consistency-check',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
     const { term, end } = peer;
-    const [one, two, three] = peer.entries(end.index, [term, term, term], trial.unique('e'));
+    const [one, two, three] = peer.entries(end.index, [term, term, term], context.unique('e'));
     await peer.expectRefused(`entry ${two.index} while the one before it is missing`, position(one), [two]);
     const gap = { index: end.index + 5, term };
     await peer.expectRefused(`a heartbeat that follows entry ${gap.index}, which it doesn't have`, gap, []);
@@ -34,11 +34,11 @@ export const check: Check = {
     await peer.expectRefused(`an entry ${after(later)}`, later, [{ ...three, ...next }], next);
     await peer.expectRefused(`a heartbeat ${after(earlier)}`, earlier, [], next);
     const log = await peer.logAfter(end.index);
-    trial.expect(log.length <= 2 && log.every((entry, n) => entry.term === [one, two][n]!.term), {
+    context.expect(log.length <= 2 && log.every((entry, n) => entry.term === [one, two][n]!.term), {
       expected: "entries that don't fit aren't added to the log",
       seen: JSON.stringify(log),
     });
-    trial.fact(
+    context.fact(
       "it refused two gaps, two heartbeats, and an entry that didn't match its log, and accepted what did",
     );
   },

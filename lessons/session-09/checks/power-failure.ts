@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { tryCommand } from '../../consensus/commands.ts';
 import { NODES } from '../../consensus/nodes.ts';
@@ -20,22 +20,22 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   liveCannotShow: 'whether a node calls fsync',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
-    const begin = () => commandTheLeader(trial, cluster);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
+    const begin = () => commandTheLeader(context, cluster);
     const count =
-      (await failAfterEachMessage(trial, NODES, begin)) + (await failWithSlowDisks(trial, NODES, begin));
-    trial.fact(`the power failed at ${count} different moments`);
+      (await failAfterEachMessage(context, NODES, begin)) + (await failWithSlowDisks(context, NODES, begin));
+    context.fact(`the power failed at ${count} different moments`);
   },
 };
 
 /** Two clients send a command at about the same time. */
-async function commandTheLeader(trial: Trial, cluster: RaftCluster): Promise<Operation> {
+async function commandTheLeader(context: CheckContext, cluster: RaftCluster): Promise<Operation> {
   const { node } = await cluster.leader();
   const written: Acknowledged[] = [];
   const send = async (value: number) => {
-    const key = trial.unique('kept');
-    const response = await tryCommand(trial, node, key, value);
+    const key = context.unique('kept');
+    const response = await tryCommand(context, node, key, value);
     if (response?.status === 200) written.push({ key, value, ...response.body });
   };
   return {
@@ -43,8 +43,8 @@ async function commandTheLeader(trial: Trial, cluster: RaftCluster): Promise<Ope
     run: () => Promise.all([send(1), send(2)]),
     expectKept: async () => {
       const logs = await Promise.all(NODES.map((each) => cluster.log(each)));
-      expectOnDisks(trial, written, logs);
-      await expectConfirmedOnDisks(trial, '/raft', new Map(NODES.map((each, n) => [each, logs[n]!])));
+      expectOnDisks(context, written, logs);
+      await expectConfirmedOnDisks(context, '/raft', new Map(NODES.map((each, n) => [each, logs[n]!])));
     },
   };
 }

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
 import { NODES } from '../../consensus/nodes.ts';
@@ -22,16 +22,17 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     "It's the promise itself; taken-is-on-disk is narrower, and doesn't depend on which node leads.",
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const { node: leader, term } = await cluster.leader();
     const written: Acknowledged[] = [];
-    for (let n = 0; n < COMMANDS; n++) written.push(await command(trial, leader, trial.unique('kept'), n));
-    await killAll(trial, NODES);
+    for (let n = 0; n < COMMANDS; n++)
+      written.push(await command(context, leader, context.unique('kept'), n));
+    await killAll(context, NODES);
     await cluster.leader({ after: term });
-    expectInLog(trial, written, await cluster.logsAgree(), 'all logs after all nodes were killed');
+    expectInLog(context, written, await cluster.logsAgree(), 'all logs after all nodes were killed');
     // No client sends anything, so the new leader commits what it found with an entry of its own.
     await cluster.applied(written.at(-1)!.index);
-    trial.fact(`${COMMANDS} commands were there, and committed, after all nodes were killed`);
+    context.fact(`${COMMANDS} commands were there, and committed, after all nodes were killed`);
   },
 };

@@ -9,10 +9,10 @@ export const check = step({
   services: [SUBJECT],
   settings: campaigning,
   timeLimits: TIME_LIMITS,
-  async run(trial) {
-    const voters = await Voters.play(trial);
+  async run(context) {
+    const voters = await Voters.play(context);
     await voters.leads();
-    await trial.eventually(`${SUBJECT} sends all others an entry whose command is null`, () =>
+    await context.eventually(`${SUBJECT} sends all others an entry whose command is null`, () =>
       [...voters.logs.values()].every(({ entries }) => entries[0]?.command === null),
     );
   },

@@ -7,13 +7,13 @@ export const check = step({
   promise: 'A node shows the entries of its log',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context) {
+    const peer = await RaftPeer.meet(context);
     const entries = peer.entries(0, [peer.term, peer.term], 'e');
     await peer.expectAccepted('two entries', peer.end, entries);
     await peer.expectLog(entries, 'after it accepted two entries');
-    trial.expectEqual(await peer.logAfter(1), entries.slice(1), 'the response to GET /log?from=2');
-    const { body } = await trial.node(SUBJECT).call('GET', '/log?limit=1');
-    trial.expectEqual(body, entries.slice(0, 1), 'the response to GET /log?limit=1');
+    context.expectEqual(await peer.logAfter(1), entries.slice(1), 'the response to GET /log?from=2');
+    const { body } = await context.node(SUBJECT).call('GET', '/log?limit=1');
+    context.expectEqual(body, entries.slice(0, 1), 'the response to GET /log?limit=1');
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
@@ -16,19 +16,19 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const peer = await RaftPeer.meet(context);
     const kept: LogEntry[] = [];
     for (let round = 1; round <= ROUNDS; round++) {
       const end = position(kept.at(-1) ?? peer.end);
-      const [entry] = peer.entries(end.index, [peer.term], trial.unique('kept'));
+      const [entry] = peer.entries(end.index, [peer.term], context.unique('kept'));
       await peer.expectAccepted(`entry ${entry.index}`, end, [entry]);
       kept.push(entry);
-      await trial.faults.kill(SUBJECT);
-      await trial.faults.restart(SUBJECT);
+      await context.faults.kill(SUBJECT);
+      await context.faults.restart(SUBJECT);
       await peer.expectLog(kept, `after it accepted entry ${entry.index} and was killed`);
       const { commitIndex } = await peer.status();
-      trial.expect(commitIndex < entry.index, {
+      context.expect(commitIndex < entry.index, {
         expected: `after the restart, node1 has entry ${entry.index}, but doesn't treat it as committed, because no leader has said so`,
         seen: `its commitIndex is ${commitIndex}`,
         about: { nodes: ['node1'], fields: { index: entry.index } },
@@ -39,6 +39,6 @@ export const check: Check = {
       });
       await peer.expectAccepted(`a heartbeat that follows entry ${entry.index}`, position(entry), []);
     }
-    trial.fact(`${ROUNDS} entries accepted, node1 killed after each of them, and all were there`);
+    context.fact(`${ROUNDS} entries accepted, node1 killed after each of them, and all were there`);
   },
 };

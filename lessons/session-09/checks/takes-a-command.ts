@@ -10,11 +10,11 @@ export const check = step({
   services: [SUBJECT],
   settings: campaigning,
   timeLimits: TIME_LIMITS,
-  async run(trial) {
-    const voters = await Voters.play(trial);
+  async run(context) {
+    const voters = await Voters.play(context);
     await voters.leadsAndCommits();
-    const { index } = await command(trial, SUBJECT, 'color', 'blue', [SUBJECT]);
+    const { index } = await command(context, SUBJECT, 'color', 'blue', [SUBJECT]);
     const { key, value } = (await voters.log(index))[0]?.command ?? {};
-    trial.expectEqual({ key, value }, { key: 'color', value: 'blue' }, `the command in entry ${index}`);
+    context.expectEqual({ key, value }, { key: 'color', value: 'blue' }, `the command in entry ${index}`);
   },
 });

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command, tryCommand } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
@@ -19,36 +19,36 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'It shows in a cluster what conflicts-are-cut checks on a single node.',
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context);
     const old = await cluster.leader();
     await cluster.logsAgree();
-    await trial.faults.isolate(old.node);
+    await context.faults.isolate(old.node);
     const drafts = Array.from({ length: DRAFTS }, () =>
-      tryCommand(trial, old.node, trial.unique('draft'), 'draft'),
+      tryCommand(context, old.node, context.unique('draft'), 'draft'),
     );
     const among = without(old.node);
     const next = await cluster.successorOf(old);
     const written = [
-      await command(trial, next.node, trial.unique('kept'), 1, among),
-      await command(trial, next.node, trial.unique('kept'), 2, among),
+      await command(context, next.node, context.unique('kept'), 1, among),
+      await command(context, next.node, context.unique('kept'), 2, among),
     ];
     await cluster.expectCommittedIsFinal();
     const responses = await Promise.all(drafts);
     for (const response of responses) {
-      trial.expect(response?.status !== 200, {
+      context.expect(response?.status !== 200, {
         expected: `the isolated ${old.node} acknowledges no command, because the others don't have it`,
         seen: `200 ${JSON.stringify(response?.body)}`,
         about: { nodes: [old.node], message: response },
       });
     }
     const statuses = responses.map((response) => response?.status ?? 'nothing').join(', ');
-    await trial.faults.heal();
-    expectInLog(trial, written, await cluster.logsAgree(), 'all logs after the network healed');
+    await context.faults.heal();
+    expectInLog(context, written, await cluster.logsAgree(), 'all logs after the network healed');
     await cluster.applied(written[1]!.index);
     await cluster.expectCommittedIsFinal();
     await cluster.expectOneLeaderATerm();
-    trial.fact(
+    context.fact(
       `${old.node} returned ${statuses} while it was isolated, and what ${next.node} committed is in all logs`,
     );
   },

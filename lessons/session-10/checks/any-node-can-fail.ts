@@ -1,4 +1,4 @@
-import type { Trial } from '../../../src/verify/authoring.ts';
+import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -11,6 +11,6 @@ export const check = step({
   promise: 'Whichever node is down, you can read and write at each of the others',
   services: NODES,
   settings: electing,
-  run: (trial: Trial) =>
-    withEachNodeDown(trial, readsAndWrites(trial, new KeyValues(trial)), new Cluster(trial, NODES)),
+  run: (context: CheckContext) =>
+    withEachNodeDown(context, readsAndWrites(context, new KeyValues(context)), new Cluster(context, NODES)),
 });

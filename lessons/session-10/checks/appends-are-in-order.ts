@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -20,17 +20,17 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const store = new KeyValues(trial);
-    await new Cluster(trial, NODES).leader();
-    const key = trial.unique('list');
+  async run(context: CheckContext) {
+    const store = new KeyValues(context);
+    await new Cluster(context, NODES).leader();
+    const key = context.unique('list');
     const acknowledged = new Map<string, number>();
     const maybe = new Set<string>();
-    const clients = startClients(trial, CLIENTS, 'appends are acknowledged', async (client, n) => {
+    const clients = startClients(context, CLIENTS, 'appends are acknowledged', async (client, n) => {
       const node = NODES[(client + n) % NODES.length]!;
       const token = `${client}.${n}`;
-      const { response } = await trial.node(node).try('POST', pathOf(key), { append: `${token} ` });
-      if (response) trial.expectStatus(response, [200, 503, 504], `POST ${pathOf(key)} at ${node}`);
+      const { response } = await context.node(node).try('POST', pathOf(key), { append: `${token} ` });
+      if (response) context.expectStatus(response, [200, 503, 504], `POST ${pathOf(key)} at ${node}`);
       if (response?.status === 200) acknowledged.set(token, n);
       else if (response?.status !== 503) maybe.add(token);
       return response?.status === 200;
@@ -38,12 +38,12 @@ export const check: Check = {
     await clients.more(APPENDS);
     await clients.stop();
     const list = await store.readWords('node2', key);
-    expectOnceEach(trial, list, acknowledged, maybe);
-    for (let client = 1; client <= CLIENTS; client++) expectInOrder(trial, list, acknowledged, client);
+    expectOnceEach(context, list, acknowledged, maybe);
+    for (let client = 1; client <= CLIENTS; client++) expectInOrder(context, list, acknowledged, client);
     await store.write('node1', key, 7);
     const what = `an append to ${key}, which holds a number,`;
-    await decided(trial, what, 409, () => store.append('node1', key, 'text'));
-    trial.fact(`${acknowledged.size} appends from ${CLIENTS} clients, each once and in order`);
+    await decided(context, what, 409, () => store.append('node1', key, 'text'));
+    context.fact(`${acknowledged.size} appends from ${CLIENTS} clients, each once and in order`);
   },
 };
 
@@ -52,12 +52,12 @@ export const check: Check = {
  * outcome.
  */
 function expectOnceEach(
-  trial: Trial,
+  context: CheckContext,
   list: readonly string[],
   acknowledged: ReadonlyMap<string, number>,
   maybe: ReadonlySet<string>,
 ): void {
-  trial.expect(new Set(list).size === list.length, {
+  context.expect(new Set(list).size === list.length, {
     expected: 'no append takes effect twice',
     seen: list.filter((token, n) => list.indexOf(token) !== n).join(' '),
     damage: 'a client appends once, and it takes effect twice',
@@ -68,14 +68,14 @@ function expectOnceEach(
     ],
   });
   for (const token of acknowledged.keys()) {
-    trial.expect(list.includes(token), {
+    context.expect(list.includes(token), {
       expected: `${token}, which was acknowledged, is in the list`,
       seen: list.join(' '),
       about: { values: [token] },
     });
   }
   for (const token of list) {
-    trial.expect(acknowledged.has(token) || maybe.has(token), {
+    context.expect(acknowledged.has(token) || maybe.has(token), {
       expected: 'the list contains nothing that was never appended, or that was refused with a 503',
       seen: token,
       about: { values: [token] },
@@ -84,14 +84,14 @@ function expectOnceEach(
 }
 
 function expectInOrder(
-  trial: Trial,
+  context: CheckContext,
   list: readonly string[],
   acknowledged: ReadonlyMap<string, number>,
   client: number,
 ): void {
   const own = list.filter((token) => token.startsWith(`${client}.`) && acknowledged.has(token));
   const order = own.map((token) => acknowledged.get(token)!);
-  trial.expect(
+  context.expect(
     order.every((n, at) => at === 0 || n > order[at - 1]!),
     {
       expected: `the appends of client ${client} are in the list in the order in which they were sent`,

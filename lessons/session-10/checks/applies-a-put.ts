@@ -7,9 +7,9 @@ export const check = step({
   promise: 'A node applies committed writes to its own copy',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
+  async run(context) {
     const put = { op: 'put', key: 'color', value: 'blue' };
     const commands = [put, null, { ...put, key: 'size' }, { op: 'delete', key: 'size' }];
-    await expectApplied(trial, commands, { color: 'blue', size: undefined });
+    await expectApplied(context, commands, { color: 'blue', size: undefined });
   },
 });

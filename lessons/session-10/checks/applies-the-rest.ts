@@ -7,9 +7,9 @@ export const check = step({
   promise: 'A node applies compare-and-set and append commands',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial) {
+  async run(context) {
     const cas = { op: 'cas', key: 'k', expected: null, value: 'a' };
     const commands = [cas, { ...cas, expected: 'x', value: 'y' }, { op: 'append', key: 'k', value: 'b' }];
-    await expectApplied(trial, commands, { k: 'ab' });
+    await expectApplied(context, commands, { k: 'ab' });
   },
 });

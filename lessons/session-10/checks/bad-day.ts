@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES, SIZES } from '../../consensus/nodes.ts';
@@ -37,51 +37,51 @@ export const check: Check = {
   deepSizes: SIZES,
   settings: underNemesis,
   timeLimits: TIME_LIMITS,
-  async run(trial: Trial) {
-    const cluster = new RaftCluster(trial, trial.services);
+  async run(context: CheckContext) {
+    const cluster = new RaftCluster(context, context.services);
     const { nodes } = cluster;
-    const models = Array.from({ length: CLIENTS }, () => new StoreModel(trial));
-    const step = (client: number) => models[client - 1]!.step(oneOf(trial, nodes));
-    const owners = startClients(trial, CLIENTS, 'requests get a result', step, PAUSE_MS);
-    const others = startRecordedClients(trial, nodes, everyKindOfRequest(), {
+    const models = Array.from({ length: CLIENTS }, () => new StoreModel(context));
+    const step = (client: number) => models[client - 1]!.step(oneOf(context, nodes));
+    const owners = startClients(context, CLIENTS, 'requests get a result', step, PAUSE_MS);
+    const others = startRecordedClients(context, nodes, everyKindOfRequest(), {
       clients: CLIENTS,
       keys: KEYS,
       pauseMs: PAUSE_MS,
     });
-    const nemesis = new Nemesis(trial, nodes, {
+    const nemesis = new Nemesis(context, nodes, {
       onRestart: (node) => cluster.status(node),
       ownPath: '/raft',
     });
-    await nemesis.rage(FAULTS, 1.5 * electionMaxOf(trial));
-    await nemesis.expectProgress('a write and a read succeed', (node) => writeAndRead(trial, node));
+    await nemesis.rage(FAULTS, 1.5 * electionMaxOf(context));
+    await nemesis.expectProgress('a write and a read succeed', (node) => writeAndRead(context, node));
     await nemesis.end();
     await Promise.all([owners.more(CLIENTS), others.more(CLIENTS)]);
     await Promise.all([owners.stop(), others.stop()]);
     const operations = models.reduce((sum, { size }) => sum + size, await others.expectLinearizable());
     await cluster.logsAgree();
     await cluster.expectFigure3();
-    if (trial.turnsOn('crowds', 12)) await letCrowdIn(trial, cluster);
-    await silence(trial);
+    if (context.turnsOn('crowds', 12)) await letCrowdIn(context, cluster);
+    await silence(context);
     for (const model of models) await model.expectAll(nodes);
-    trial.fact(
+    context.fact(
       `a test cluster of ${nodes.length} nodes went through ${FAULTS} faults and ${operations} operations`,
     );
   },
 };
 
-async function writeAndRead(trial: Trial, node: string): Promise<boolean> {
-  const path = pathOf(trial.unique('probe'));
+async function writeAndRead(context: CheckContext, node: string): Promise<boolean> {
+  const path = pathOf(context.unique('probe'));
   const succeeds = async (method: string, body?: unknown) =>
-    (await trial.node(node).try(method, path, body)).response?.status === 200;
+    (await context.node(node).try(method, path, body)).response?.status === 200;
   return (await succeeds('PUT', { value: 1 })) && succeeds('GET');
 }
 
 /** Each of many new clients writes a new key. A node that makes room for them forgets something that it needs. */
-async function letCrowdIn(trial: Trial, cluster: RaftCluster): Promise<void> {
+async function letCrowdIn(context: CheckContext, cluster: RaftCluster): Promise<void> {
   const { node } = await cluster.leader();
-  const store = new KeyValues(trial);
+  const store = new KeyValues(context);
   const write = (client: string) => store.write(node, client, 1, { numbered: { client, request: 1 } });
   for (let n = 0; n < CROWD; n += AT_ONCE) {
-    await Promise.all(Array.from({ length: AT_ONCE }, () => write(trial.unique('guest'))));
+    await Promise.all(Array.from({ length: AT_ONCE }, () => write(context.unique('guest'))));
   }
 }

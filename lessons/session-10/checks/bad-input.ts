@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -36,17 +36,17 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',
-  async run(trial: Trial) {
-    const store = new KeyValues(trial);
-    await new Cluster(trial, NODES).leader();
+  async run(context: CheckContext) {
+    const store = new KeyValues(context);
+    await new Cluster(context, NODES).leader();
     for (const node of NODES) {
-      for (const request of BAD_REQUESTS) await expectRefused(trial, node, request);
+      for (const request of BAD_REQUESTS) await expectRefused(context, node, request);
       const headers = { 'x-client-id': 'somebody', 'x-request-id': 'soon' };
-      const response = await trial.node(node).call('PUT', '/kv/bad', { value: 1 }, { headers });
-      trial.expectStatus(response, 400, `PUT /kv/bad with X-Request-Id: soon at ${node}`);
+      const response = await context.node(node).call('PUT', '/kv/bad', { value: 1 }, { headers });
+      context.expectStatus(response, 400, `PUT /kv/bad with X-Request-Id: soon at ${node}`);
     }
     await store.expectGone('node1', 'bad', 'it got nothing but bad input');
-    const mark = trial.unique('any');
+    const mark = context.unique('any');
     for (const [n, name] of KEYS.entries()) {
       // Every JavaScript object already has properties with these two names.
       const key = ['__proto__', 'constructor'].includes(name) ? name : `${mark} ${name}`;
@@ -57,6 +57,6 @@ export const check: Check = {
       await store.erase(NODES[n % NODES.length]!, key);
       await store.expectGone(NODES[(n + 2) % NODES.length]!, key, 'it was deleted');
     }
-    trial.fact(`${(BAD_REQUESTS.length + 1) * NODES.length} bad requests and ${KEYS.length} unusual keys`);
+    context.fact(`${(BAD_REQUESTS.length + 1) * NODES.length} bad requests and ${KEYS.length} unusual keys`);
   },
 };

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -18,18 +18,18 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const store = new KeyValues(trial);
-    await new Cluster(trial, NODES).leader();
-    await oneAfterTheOther(trial, store);
-    for (let round = 1; round <= ROUNDS; round++) await race(trial, store, round);
-    trial.fact(`${ROUNDS} races of ${CLIENTS} clients, and never two winners`);
+  async run(context: CheckContext) {
+    const store = new KeyValues(context);
+    await new Cluster(context, NODES).leader();
+    await oneAfterTheOther(context, store);
+    for (let round = 1; round <= ROUNDS; round++) await race(context, store, round);
+    context.fact(`${ROUNDS} races of ${CLIENTS} clients, and never two winners`);
   },
 };
 
 /** A request writes only if the key holds what it expects. */
-async function oneAfterTheOther(trial: Trial, store: KeyValues): Promise<void> {
-  const key = trial.unique('lock');
+async function oneAfterTheOther(context: CheckContext, store: KeyValues): Promise<void> {
+  const key = context.unique('lock');
   const steps: [expected: unknown, value: unknown, holds: boolean, why: string][] = [
     ['anything', 'one', false, "when there's no such key"],
     [null, 'two', true, "when there's no such key"],
@@ -46,13 +46,13 @@ async function oneAfterTheOther(trial: Trial, store: KeyValues): Promise<void> {
   let holding: unknown;
   for (const [expected, value, holds, why] of steps) {
     const what = `PUT with expected ${JSON.stringify(expected)}, ${why},`;
-    const response = await trial.eventually(`${what} gets a definite response`, async () => {
+    const response = await context.eventually(`${what} gets a definite response`, async () => {
       const one = await store.compareAndSet('node2', key, expected, value);
       // The write may or may not have taken effect. The next steps depend on that, so the check can't go on.
-      if (one.status === 504) trial.inconclusive(`${what} got no response in time.`, 'Run it again.');
+      if (one.status === 504) context.inconclusive(`${what} got no response in time.`, 'Run it again.');
       return one.status !== 503 && one;
     });
-    trial.expectStatus(
+    context.expectStatus(
       response,
       holds ? 200 : 409,
       what,
@@ -62,22 +62,22 @@ async function oneAfterTheOther(trial: Trial, store: KeyValues): Promise<void> {
       holding = value;
       continue;
     }
-    trial.expectEqual(response.body?.error, 'mismatch', `the error of ${what}`);
+    context.expectEqual(response.body?.error, 'mismatch', `the error of ${what}`);
     const current = `the current value in the response to ${what}`;
-    trial.expectEqual(response.body?.value ?? undefined, holding ?? undefined, current);
+    context.expectEqual(response.body?.value ?? undefined, holding ?? undefined, current);
   }
 }
 
 /** Many clients want to be the first to write a key. */
-async function race(trial: Trial, store: KeyValues, round: number): Promise<void> {
-  const key = trial.unique('race');
+async function race(context: CheckContext, store: KeyValues, round: number): Promise<void> {
+  const key = context.unique('race');
   const responses = await Promise.all(
     Array.from({ length: CLIENTS }, (_, n) => store.compareAndSet(NODES[n % NODES.length]!, key, null, n)),
   );
   const winners = responses.flatMap(({ status }, n) => (status === 200 ? [n] : []));
   for (const response of responses)
-    trial.expectStatus(response, [200, 409, 503, 504], `PUT /kv/${key} with expected null`);
-  trial.expect(winners.length <= 1, {
+    context.expectStatus(response, [200, 409, 503, 504], `PUT /kv/${key} with expected null`);
+  context.expect(winners.length <= 1, {
     expected: `of ${CLIENTS} clients that expect ${key} not to exist, at most one is told that it was first`,
     seen: `clients ${winners.join(', ')} were told so`,
     damage: `${winners.length} clients are each told that they were the first to set ${key}`,

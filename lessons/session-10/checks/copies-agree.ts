@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -18,19 +18,19 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'It shows on all nodes what state-follows-the-log checks on a single one.',
-  async run(trial: Trial) {
-    const cluster = new Cluster(trial, NODES);
-    const store = new KeyValues(trial);
+  async run(context: CheckContext) {
+    const cluster = new Cluster(context, NODES);
+    const store = new KeyValues(context);
     const old = await cluster.leader();
-    const keys = Array.from({ length: KEYS }, () => trial.unique('copy'));
+    const keys = Array.from({ length: KEYS }, () => context.unique('copy'));
     for (const [n, key] of keys.entries()) await store.write(NODES[n % NODES.length]!, key, `v${n}`);
     await store.erase('node1', keys[0]!);
-    const text = trial.unique('text');
+    const text = context.unique('text');
     await store.write('node2', text, '');
     const appended: string[] = [];
     for (const [n, node] of NODES.entries()) {
       const numbered = { client: text, request: n + 1 };
-      await trial.eventually(`${node} appends to ${text}`, async () => {
+      await context.eventually(`${node} appends to ${text}`, async () => {
         return (await store.append(node, text, `<${n}>`, { numbered })).status === 200;
       });
       appended.push(`<${n}>`);
@@ -42,20 +42,20 @@ export const check: Check = {
     };
     await expectCopies(keys.slice(1), 'when nothing is going on');
     // What a leader writes while it's isolated must be in its log, but not in its copy.
-    await trial.faults.isolate(old.node);
-    const draft = trial.node(old.node).try('PUT', pathOf(keys[1]!), { value: 'draft' });
+    await context.faults.isolate(old.node);
+    const draft = context.node(old.node).try('PUT', pathOf(keys[1]!), { value: 'draft' });
     const next = await cluster.successorOf(old);
     await draft;
-    trial.expectEqual(
+    context.expectEqual(
       await store.local(old.node, keys[1]!),
       'v1',
       `the value in the copy of ${old.node}, which is isolated and has a different one in its log,`,
     );
-    await trial.faults.heal();
+    await context.faults.heal();
     await cluster.leader();
     // The isolated leader's write may have been committed since, or replaced.
     await expectCopies(keys.slice(2), `after ${next.node} took over from ${old.node}`);
-    trial.fact(
+    context.fact(
       `${KEYS + 1} keys were the same on all nodes, before and after ${next.node} took over from ${old.node}`,
     );
   },

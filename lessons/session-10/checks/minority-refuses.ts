@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -15,13 +15,13 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#maybe',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new Cluster(trial, NODES);
-    const store = new KeyValues(trial);
+  async run(context: CheckContext) {
+    const cluster = new Cluster(context, NODES);
+    const store = new KeyValues(context);
     const old = await cluster.leader();
-    const key = trial.unique('cut');
+    const key = context.unique('cut');
     await store.write(old.node, key, 'before');
-    await trial.faults.isolate(old.node);
+    await context.faults.isolate(old.node);
     const requests = [
       { what: 'PUT', value: 'alone', response: store.put(old.node, key, 'alone') },
       { what: 'GET', response: store.get(old.node, key) },
@@ -37,37 +37,37 @@ export const check: Check = {
     for (const { what, value, response } of requests) {
       const { status } = await response;
       refusals.push(`${what} ${status}`);
-      trial.expect(status === 503 || status === 504, {
+      context.expect(status === 503 || status === 504, {
         expected: `the isolated ${old.node} returns 503 or 504 for ${what}, because it can't know what the majority does`,
         seen: `${status}`,
         about: { nodes: [old.node] },
       });
       if (value !== undefined) (status === 503 ? never : maybe).push(value);
     }
-    await trial.faults.heal();
+    await context.faults.heal();
     await cluster.leader();
     const allowed = ['meanwhile', ...maybe];
-    const { value } = await trial.eventually(
+    const { value } = await context.eventually(
       `${old.node} responds to a read after the network healed`,
       async () => {
         const response = await store.get(old.node, key);
         return response.status === 200 && response.body;
       },
     );
-    trial.expect(allowed.includes(value), {
+    context.expect(allowed.includes(value), {
       expected: `${old.node} returns "meanwhile", which the majority wrote while it was isolated, or a value that got a 504`,
       seen: JSON.stringify(value),
     });
     for (const refused of never) {
       const copies = await Promise.all(NODES.map((node) => store.local(node, key)));
-      trial.expect(!copies.includes(refused), {
+      context.expect(!copies.includes(refused), {
         expected: `a write that got a 503 never happens, so no key holds ${JSON.stringify(refused)}`,
         seen: JSON.stringify(copies),
         about: { nodes: [old.node], values: [refused] },
       });
     }
-    const deaf = await heardAndDeaf(trial, cluster, store);
-    trial.fact(`the isolated ${old.node} returned ${refusals.join(', ')}; ${next.node} went on; ${deaf}`);
+    const deaf = await heardAndDeaf(context, cluster, store);
+    context.fact(`the isolated ${old.node} returned ${refusals.join(', ')}; ${next.node} went on; ${deaf}`);
   },
 };
 
@@ -77,19 +77,19 @@ export const check: Check = {
  *
  * @returns what was seen
  */
-async function heardAndDeaf(trial: Trial, cluster: Cluster, store: KeyValues): Promise<string> {
+async function heardAndDeaf(context: CheckContext, cluster: Cluster, store: KeyValues): Promise<string> {
   const { node } = await cluster.leader();
-  const key = trial.unique('deaf');
-  await Promise.all(without(node).map((other) => trial.faults.cut(other, node)));
+  const key = context.unique('deaf');
+  await Promise.all(without(node).map((other) => context.faults.cut(other, node)));
   const { status } = await store.append(node, key, 'once');
-  await trial.faults.heal();
+  await context.faults.heal();
   await cluster.leader();
-  const { body } = await decided(trial, `GET ${pathOf(key)} at ${node}`, [200, 404], () =>
+  const { body } = await decided(context, `GET ${pathOf(key)} at ${node}`, [200, 404], () =>
     store.get(node, key),
   );
   const value = body?.value ?? '';
   const allowed = { 200: ['once'], 503: [''] }[status] ?? ['', 'once'];
-  trial.expect(allowed.includes(value), {
+  context.expect(allowed.includes(value), {
     expected: `${node}, which led but got no responses, returned ${status} for an append, so it ${{ 200: 'happened once', 503: 'never happened' }[status] ?? 'happened once or not at all'}`,
     seen: value === '' ? "there's nothing" : `the key holds ${JSON.stringify(value)}`,
   });

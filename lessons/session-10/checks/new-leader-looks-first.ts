@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
@@ -21,32 +21,32 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   services: [SUBJECT],
   settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },
-  async run(trial: Trial) {
-    const store = new KeyValues(trial);
-    const peer = await RaftPeer.meet(trial);
-    const key = trial.unique('promised');
+  async run(context: CheckContext) {
+    const store = new KeyValues(context);
+    const peer = await RaftPeer.meet(context);
+    const key = context.unique('promised');
     // The previous leader committed both, but only told the others about the first.
     const old = [
       { index: 1, term: 1, command: { op: 'put', key, value: 'before' } },
       { index: 2, term: 1, command: { op: 'put', key, value: 'acknowledged' } },
     ];
     await peer.overrule('the first two entries', BEGINNING, () => old, { leaderCommit: 1 });
-    const voters = await Voters.play(trial, { log: old });
+    const voters = await Voters.play(context, { log: old });
     // The other nodes follow, but can't write anything new to disk for now.
     voters.onAppend = async ({ message }) => {
       const { prevLogIndex, entries } = message.data;
       if (prevLogIndex + entries.length <= old.length) return { data: voters.take(message) };
       // This slows down leaders that try again at once.
-      await trial.elapse(REFUSES_AFTER_MS);
+      await context.elapse(REFUSES_AFTER_MS);
       return { data: { success: false, matchIndex: 0 } };
     };
     await voters.leads();
     const read = async (ms: number, when: string) => {
-      const timeoutMs = trial.patience(ms);
-      const { response } = await trial.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs });
+      const timeoutMs = context.patience(ms);
+      const { response } = await context.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs });
       const { status, body } = response ?? {};
       const isStale = response && !UNAVAILABLE.includes(response.status) && body?.value !== 'acknowledged';
-      trial.expect(!isStale, {
+      context.expect(!isStale, {
         expected: `${SUBJECT}, which leads ${when}, returns "acknowledged" for a read, or no value`,
         seen: `${status} ${JSON.stringify(body)}`,
         damage: `a write was acknowledged, but the new leader doesn't return it`,
@@ -57,11 +57,11 @@ export const check: Check = {
     // This read is waiting when the first entry is committed. It must get a response only after that entry is applied.
     const waiting = read(3_000, 'and has just committed the first entry of its own term');
     waiting.catch(() => {});
-    await trial.elapse(ASKED_MS);
+    await context.elapse(ASKED_MS);
     voters.onAppend = ({ message }) => ({ data: voters.take(message) });
     await waiting;
     await store.expectValue(SUBJECT, key, 'acknowledged', 'its first entry can now be committed');
-    trial.fact(
+    context.fact(
       `${SUBJECT} returned ${blind ?? 'nothing'} until its own first entry was committed, and then the value`,
     );
   },

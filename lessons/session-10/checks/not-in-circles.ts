@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { pathOf } from '../../consensus/key-values.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -19,25 +19,27 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'Forwarding is provided; the check shows learners who change it what broke.',
-  async run(trial: Trial) {
-    const cluster = new Cluster(trial, NODES);
+  async run(context: CheckContext) {
+    const cluster = new Cluster(context, NODES);
     const { node: leader, term } = await cluster.leader();
     const [one, other] = without(leader) as [string, string];
     const headers = { 'x-forwarded-by': other };
-    const key = trial.unique('circle');
+    const key = context.unique('circle');
     for (const [method, body] of [['PUT', { value: 1 }], ['GET']] as const) {
-      const response = await trial.node(one).call(method, pathOf(key), body, { headers });
+      const response = await context.node(one).call(method, pathOf(key), body, { headers });
       const what = `${method} ${pathOf(key)}, which ${other} forwarded to ${one}, a follower,`;
       const health = await cluster.health(one);
-      if (health?.term !== term) tooBusy(trial, `The leader changed during the request to ${one}.`);
-      trial.expectStatus(response, 503, what);
-      trial.expectEqual(response.body?.error, 'no_leader', `the error of ${what}`);
-      trial.expect(response.headers['retry-after'] !== undefined, {
+      if (health?.term !== term) tooBusy(context, `The leader changed during the request to ${one}.`);
+      context.expectStatus(response, 503, what);
+      context.expectEqual(response.body?.error, 'no_leader', `the error of ${what}`);
+      context.expect(response.headers['retry-after'] !== undefined, {
         expected: 'a 503 says in Retry-After when to try again',
         seen: `its headers are ${brief(Object.keys(response.headers))}`,
       });
     }
-    await expectMaybeWhenLost(trial, one, leader, pathOf(trial.unique('lost')));
-    trial.fact(`${one} refused what ${other} had forwarded to it, and said "maybe" when a response got lost`);
+    await expectMaybeWhenLost(context, one, leader, pathOf(context.unique('lost')));
+    context.fact(
+      `${one} refused what ${other} had forwarded to it, and said "maybe" when a response got lost`,
+    );
   },
 };

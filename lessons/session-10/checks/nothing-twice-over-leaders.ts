@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { startLedgerClients } from '../../consensus/ledger.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -19,19 +19,19 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#did-it-count',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const cluster = new Cluster(trial, NODES);
+  async run(context: CheckContext) {
+    const cluster = new Cluster(context, NODES);
     const old = await cluster.leader();
-    const clients = startLedgerClients(trial, NODES, CLIENTS);
+    const clients = startLedgerClients(context, NODES, CLIENTS);
     await clients.more(REQUESTS);
-    await trial.faults.kill(old.node);
+    await context.faults.kill(old.node);
     const next = await cluster.successorOf(old);
     await clients.more(REQUESTS);
-    await killAll(trial, NODES);
+    await killAll(context, NODES);
     await clients.more(REQUESTS);
     await clients.stop();
     const done = await clients.expectOnce();
-    trial.fact(
+    context.fact(
       `${done} requests took effect once each, although ${old.node} was killed, ${next.node} took over, and then all were killed`,
     );
   },

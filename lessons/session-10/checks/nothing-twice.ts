@@ -1,4 +1,4 @@
-import type { Check, NodeResponse, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
 import { KeyValues, type RequestOptions } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -19,27 +19,27 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#did-it-count',
   services: NODES,
   settings: electing,
-  async run(trial: Trial) {
-    const store = new KeyValues(trial);
-    await new Cluster(trial, NODES).leader();
-    const client = new RepeatingClient(trial, trial.unique('client'));
-    const key = trial.unique('account');
-    await appendRepeatedly(trial, store, client, key);
-    await lockRepeatedly(trial, store, client, key);
-    await writeRepeatedly(trial, store, client);
-    await appendAsOthers(trial, store, client, key);
-    await repeatLate(trial, store, client);
-    trial.fact(`nine requests were sent ${NODES.length + COPIES + 17} times, and took effect once each`);
+  async run(context: CheckContext) {
+    const store = new KeyValues(context);
+    await new Cluster(context, NODES).leader();
+    const client = new RepeatingClient(context, context.unique('client'));
+    const key = context.unique('account');
+    await appendRepeatedly(context, store, client, key);
+    await lockRepeatedly(context, store, client, key);
+    await writeRepeatedly(context, store, client);
+    await appendAsOthers(context, store, client, key);
+    await repeatLate(context, store, client);
+    context.fact(`nine requests were sent ${NODES.length + COPIES + 17} times, and took effect once each`);
   },
 };
 
 /** A client that numbers its requests. */
 class RepeatingClient {
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly name: string;
 
-  constructor(trial: Trial, name: string) {
-    this.#trial = trial;
+  constructor(context: CheckContext, name: string) {
+    this.#context = context;
     this.name = name;
   }
 
@@ -54,18 +54,18 @@ class RepeatingClient {
     send: (options: RequestOptions) => Promise<NodeResponse>,
   ): Promise<NodeResponse> {
     const name = `request ${request} of ${this.name}, ${what},`;
-    const response = await this.#trial.eventually(`${name} gets a definite response`, async () => {
+    const response = await this.#context.eventually(`${name} gets a definite response`, async () => {
       const one = await send({ numbered: { client: this.name, request } });
       return one.status < 500 && one;
     });
-    this.#trial.expectStatus(response, status, name);
+    this.#context.expectStatus(response, status, name);
     return response;
   }
 }
 
 /** Request 1 is sent to one node after another, and request 2 to all of them at once. */
 async function appendRepeatedly(
-  trial: Trial,
+  context: CheckContext,
   store: KeyValues,
   client: RepeatingClient,
   key: string,
@@ -75,7 +75,7 @@ async function appendRepeatedly(
     const again = await client.send(1, 200, `sent again to ${node}`, (options) =>
       store.append(node, key, 'a', options),
     );
-    trial.expectEqual(
+    context.expectEqual(
       { value: again.body?.value, version: again.body?.version },
       { value: first.body?.value, version: first.body?.version },
       `the value and version in the response to request 1, sent again to ${node},`,
@@ -89,7 +89,7 @@ async function appendRepeatedly(
     Array.from({ length: COPIES }, (_, n) => store.append(NODES[n % NODES.length]!, key, 'b', { numbered })),
   );
   for (const copy of copies)
-    trial.expectStatus(copy, [200, 503, 504], `one of ${COPIES} simultaneous copies of request 2`);
+    context.expectStatus(copy, [200, 503, 504], `one of ${COPIES} simultaneous copies of request 2`);
   let tries = 0;
   await client.send(2, 200, 'sent again', (options) =>
     store.append(NODES[tries++ % NODES.length]!, key, 'b', options),
@@ -103,12 +103,12 @@ async function appendRepeatedly(
  * one is refused.
  */
 async function lockRepeatedly(
-  trial: Trial,
+  context: CheckContext,
   store: KeyValues,
   client: RepeatingClient,
   key: string,
 ): Promise<void> {
-  const lock = trial.unique('lock');
+  const lock = context.unique('lock');
   const take = (node: string, expected: string | null) => (options: RequestOptions) =>
     store.compareAndSet(node, lock, expected, client.name, options);
   await client.send(3, 200, `which takes ${lock}`, take('node1', null));
@@ -117,12 +117,12 @@ async function lockRepeatedly(
   await store.write('node1', lock, 'nobody');
   const late = 'which got a 409, would succeed by now, and is sent again';
   const { body } = await client.send(4, 409, late, take('node1', 'nobody'));
-  trial.expectEqual(body?.error, 'mismatch', `the error of request 4, ${late},`);
+  context.expectEqual(body?.error, 'mismatch', `the error of request 4, ${late},`);
 
   const old = await client.send(2, 409, 'which is older than the last one', (options) =>
     store.append('node3', key, 'b', options),
   );
-  trial.expectEqual(
+  context.expectEqual(
     old.body?.error,
     'stale_request',
     'the error of a request that is older than the last one',
@@ -132,8 +132,12 @@ async function lockRepeatedly(
 }
 
 /** Puts and deletes are no exception: executing them again would undo what others have written since. */
-async function writeRepeatedly(trial: Trial, store: KeyValues, client: RepeatingClient): Promise<void> {
-  const page = trial.unique('page');
+async function writeRepeatedly(
+  context: CheckContext,
+  store: KeyValues,
+  client: RepeatingClient,
+): Promise<void> {
+  const page = context.unique('page');
   const put = (node: string, options: RequestOptions) => store.put(node, page, client.name, options);
   const remove = (node: string, options: RequestOptions) => store.remove(node, page, options);
   for (const [request, what, write] of [
@@ -150,21 +154,21 @@ async function writeRepeatedly(trial: Trial, store: KeyValues, client: Repeating
 
 /** Each client has its own request numbers, and requests without a number take effect every time. */
 async function appendAsOthers(
-  trial: Trial,
+  context: CheckContext,
   store: KeyValues,
   { name }: RepeatingClient,
   key: string,
 ): Promise<void> {
-  const other = new RepeatingClient(trial, `${name}-2`);
+  const other = new RepeatingClient(context, `${name}-2`);
   for (const node of ['node2', 'node1']) {
     await other.send(0, 200, 'the first of another client', (options) =>
       store.append(node, key, 'c', options),
     );
   }
   const append = () => store.append('node2', key, 'd');
-  await repeatUntil(trial, 'an append without a number gets a 200', append, ({ status }) => {
+  await repeatUntil(context, 'an append without a number gets a 200', append, ({ status }) => {
     if (status === 504)
-      tooBusy(trial, 'An append without a number got a 504, so it may have happened or not.');
+      tooBusy(context, 'An append without a number got a 504, so it may have happened or not.');
     return status === 200;
   });
   const why = 'two other clients appended to it, one of them with a request 0 that was sent twice';
@@ -172,14 +176,14 @@ async function appendAsOthers(
 }
 
 /** A late copy gets the first response, whatever other clients have done to the key since. */
-async function repeatLate(trial: Trial, store: KeyValues, client: RepeatingClient): Promise<void> {
-  const list = trial.unique('list');
+async function repeatLate(context: CheckContext, store: KeyValues, client: RepeatingClient): Promise<void> {
+  const list = context.unique('list');
   const append = (sender: RepeatingClient, what: string) =>
     sender.send(7, 200, what, (options) => store.append('node1', list, 'e', options));
   const first = await append(client, 'an append');
-  await append(new RepeatingClient(trial, `${client.name}-3`), 'an append to the same key');
+  await append(new RepeatingClient(context, `${client.name}-3`), 'an append to the same key');
   const late = await append(client, 'sent again');
-  trial.expectEqual(
+  context.expectEqual(
     { value: late.body?.value, version: late.body?.version },
     { value: first.body?.value, version: first.body?.version },
     'the value and version in the response to request 7, sent again after another client appended to the key,',

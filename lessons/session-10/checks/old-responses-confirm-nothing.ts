@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { electing } from '../../consensus/settings.ts';
@@ -24,13 +24,13 @@ export const check: Check = {
     RPC_TIMEOUT_MS: '8000',
     REQUEST_TIMEOUT_MS: '400',
   },
-  async run(trial: Trial) {
-    const store = new KeyValues(trial);
-    const voters = await Voters.play(trial);
-    const peer = await RaftPeer.meet(trial);
-    const key = trial.unique('old');
+  async run(context: CheckContext) {
+    const store = new KeyValues(context);
+    const voters = await Voters.play(context);
+    const peer = await RaftPeer.meet(context);
+    const key = context.unique('old');
     const read = () =>
-      trial.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs: trial.patience(3_000) });
+      context.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs: context.patience(3_000) });
     await voters.leads();
     await store.write(SUBJECT, key, 'old');
     for (let n = 0; n < READS; n++) await store.expectValue(SUBJECT, key, 'old', 'all others follow it');
@@ -46,7 +46,7 @@ export const check: Check = {
       return { term: await later.promise, data: { success: false, matchIndex: 0 } };
     };
     const first = read();
-    await trial.eventually(
+    await context.eventually(
       'all others get a heartbeat for the read',
       () => held.size === voters.names.length,
       { about: { nodes: [SUBJECT] } },
@@ -57,19 +57,19 @@ export const check: Check = {
     silent = true;
     const appendsBefore = voters.appends.length;
     const second = read();
-    await trial.eventually(
+    await context.eventually(
       `${SUBJECT} sends heartbeats for the read`,
       () => voters.appends.length > appendsBefore,
       { about: { nodes: [SUBJECT] } },
     );
     later.resolve(now);
     const { response } = await second;
-    trial.expect(response?.status !== 200, {
+    context.expect(response?.status !== 200, {
       expected: `${SUBJECT}, which believes it leads in term ${now}, returns no value for a read, because the responses it gets belong to requests from term ${before}`,
       seen: `200 ${JSON.stringify(response?.body)}`,
       about: { message: response },
     });
-    trial.fact(
+    context.fact(
       `responses to requests from term ${before} confirmed no read in term ${now}, which got ${response?.status ?? 'no response'}`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
 import { everyKindOfRequest } from '../../consensus/workload.ts';
@@ -29,9 +29,9 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
-  async run(trial: Trial) {
-    const cluster = new Cluster(trial, NODES);
-    const clients = startRecordedClients(trial, NODES, everyKindOfRequest(), {
+  async run(context: CheckContext) {
+    const cluster = new Cluster(context, NODES);
+    const clients = startRecordedClients(context, NODES, everyKindOfRequest(), {
       clients: CLIENTS,
       keys: KEYS,
     });
@@ -43,25 +43,25 @@ export const check: Check = {
       await fault(node, without(node));
       faults.push(what);
       await clients.more(FEW_OPERATIONS);
-      await trial.faults.heal();
+      await context.faults.heal();
     };
-    await during('the leader was isolated', (leader) => trial.faults.isolate(leader));
-    await during('a follower was isolated', (_, [follower]) => trial.faults.isolate(follower!));
+    await during('the leader was isolated', (leader) => context.faults.isolate(leader));
+    await during('a follower was isolated', (_, [follower]) => context.faults.isolate(follower!));
     await during("the leader didn't hear a follower", (leader, [follower]) =>
-      trial.faults.cut(follower!, leader),
+      context.faults.cut(follower!, leader),
     );
     // The leader's commands arrive, and another leader may commit them, but the old one doesn't hear about
     // that.
     await during('the leader heard no other node', (leader, others) =>
-      Promise.all(others.map((follower) => trial.faults.cut(follower, leader))),
+      Promise.all(others.map((follower) => context.faults.cut(follower, leader))),
     );
     await during('many messages were lost', async () => {
-      for (const node of NODES) await trial.faults.loss(LOSS, node);
+      for (const node of NODES) await context.faults.loss(LOSS, node);
     });
     await clients.more(OPERATIONS);
     await clients.stop();
     const operations = await clients.expectLinearizable();
-    trial.fact(
+    context.fact(
       `${operations} operations from ${CLIENTS} clients looked as if there were one copy, while ${faults.join(', ')}`,
     );
   },

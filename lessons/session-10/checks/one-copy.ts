@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { electing } from '../../consensus/settings.ts';
 import { everyKindOfRequest } from '../../consensus/workload.ts';
@@ -23,10 +23,10 @@ export const check: Check = {
   settings: electing,
   worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
-  async run(trial: Trial) {
-    const cluster = new Cluster(trial, NODES);
+  async run(context: CheckContext) {
+    const cluster = new Cluster(context, NODES);
     let led = await cluster.leader();
-    const clients = startRecordedClients(trial, NODES, everyKindOfRequest(), {
+    const clients = startRecordedClients(context, NODES, everyKindOfRequest(), {
       clients: CLIENTS,
       keys: KEYS,
     });
@@ -36,19 +36,19 @@ export const check: Check = {
     };
     await clients.more(OPERATIONS);
     const asleep = led.node;
-    await trial.faults.pause(asleep);
+    await context.faults.pause(asleep);
     await replaced();
-    await trial.faults.resume(asleep);
+    await context.faults.resume(asleep);
     await clients.more(OPERATIONS);
     led = await cluster.leader();
     const dead = led.node;
-    await trial.faults.kill(dead);
+    await context.faults.kill(dead);
     await replaced();
-    await killAll(trial, NODES);
+    await killAll(context, NODES);
     await clients.more(OPERATIONS);
     await clients.stop();
     const operations = await clients.expectLinearizable();
-    trial.fact(
+    context.fact(
       `${operations} operations from ${CLIENTS} clients looked as if there were one copy, while ${asleep} was paused, ${dead} was killed, and then all nodes were`,
     );
   },

@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { electing } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
@@ -23,10 +23,10 @@ export const check: Check = {
     RPC_TIMEOUT_MS: '8000',
     REQUEST_TIMEOUT_MS: '400',
   },
-  async run(trial: Trial) {
-    const store = new KeyValues(trial);
-    const voters = await Voters.play(trial);
-    const key = trial.unique('old');
+  async run(context: CheckContext) {
+    const store = new KeyValues(context);
+    const voters = await Voters.play(context);
+    const key = context.unique('old');
     await voters.leads();
     await store.write(SUBJECT, key, 'old');
     await store.expectValue(SUBJECT, key, 'old', 'all others follow it');
@@ -45,31 +45,31 @@ export const check: Check = {
       responded += 1;
       return { data };
     };
-    await trial.eventually('all others get a heartbeat', () => held.size === voters.names.length);
+    await context.eventually('all others get a heartbeat', () => held.size === voters.names.length);
     const { currentTerm } = await voters.status();
     wasRequested = true;
-    const reading = trial
+    const reading = context
       .node(SUBJECT)
-      .try('GET', pathOf(key), undefined, { timeoutMs: trial.patience(3_000) });
-    await trial.elapse(WAITS_MS);
+      .try('GET', pathOf(key), undefined, { timeoutMs: context.patience(3_000) });
+    await context.elapse(WAITS_MS);
     later.resolve();
-    await trial.eventually(
+    await context.eventually(
       'the responses to heartbeats from before the read arrive',
       () => responded >= held.size,
     );
     const { response, silence } = await reading;
-    trial.expect(response?.status !== 200, {
+    context.expect(response?.status !== 200, {
       expected: `${SUBJECT}, which leads in term ${currentTerm} as far as it knows, returns no value for a read, because it has heard nothing since the read arrived, and another node may have been elected`,
       seen: `200 ${JSON.stringify(response?.body)}`,
       about: { message: response },
     });
-    trial.expect(silence === undefined, {
+    context.expect(silence === undefined, {
       expected: "a read that can't be confirmed gets a 503 or 504 before long",
       seen: `no response (${silence?.kind})`,
     });
     voters.onAppend = ({ message }) => ({ data: voters.take(message) });
     await store.expectValue(SUBJECT, key, 'old', 'all others follow it again');
-    trial.fact(
+    context.fact(
       `responses to heartbeats from before the read proved nothing, and the read got a ${response?.status}`,
     );
   },

@@ -14,8 +14,8 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#maybe',
   services: [SUBJECT],
   settings: unhurried,
-  run: (trial) =>
-    expectMaybeWhenReplaced(trial, (node, key, timeoutMs) =>
+  run: (context) =>
+    expectMaybeWhenReplaced(context, (node, key, timeoutMs) =>
       node.try('PUT', pathOf(key), { value: 1 }, { timeoutMs }),
     ),
 };

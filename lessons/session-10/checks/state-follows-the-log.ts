@@ -1,4 +1,4 @@
-import type { Check, Trial } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import type { Command } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
@@ -18,17 +18,17 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   services: [SUBJECT],
   settings: quiet,
-  async run(trial: Trial) {
-    const store = new KeyValues(trial);
-    const peer = await RaftPeer.meet(trial);
+  async run(context: CheckContext) {
+    const store = new KeyValues(context);
+    const peer = await RaftPeer.meet(context);
     const { term } = peer;
-    const keys = [trial.unique('k'), trial.unique('gone')] as const;
+    const keys = [context.unique('k'), context.unique('gone')] as const;
     const steps = commandsAndCopies(...keys);
     const entries = steps.map(([command], n) => ({ index: n + 1, term, command }));
     const last = entries.at(-1)!;
     const expectCopy = (applied: number, when: string) =>
       expectHeld(
-        trial,
+        context,
         peer,
         store,
         keys,
@@ -45,11 +45,11 @@ export const check: Check = {
       await peer.append(position(last), [], { leaderCommit: n });
       await expectCopy(n, 'entries are committed, one by one');
     }
-    await trial.faults.kill(SUBJECT);
-    await trial.faults.restart(SUBJECT);
+    await context.faults.kill(SUBJECT);
+    await context.faults.restart(SUBJECT);
     await peer.append(position(last), [], { leaderCommit: last.index });
     await expectCopy(last.index, 'entries are committed, all at once, after a restart');
-    trial.fact(`${entries.length} commands gave the same copy, one by one and all at once after a restart`);
+    context.fact(`${entries.length} commands gave the same copy, one by one and all at once after a restart`);
   },
 };
 
@@ -77,7 +77,7 @@ function commandsAndCopies(key: string, gone: string): Steps {
 
 /** Waits until node1's copy has the values that it should have after the applied steps. */
 async function expectHeld(
-  trial: Trial,
+  context: CheckContext,
   peer: RaftPeer,
   store: KeyValues,
   keys: readonly [string, string],
@@ -88,7 +88,7 @@ async function expectHeld(
   const words = (values: unknown[]) =>
     values.map((value) => JSON.stringify(value) ?? 'nothing').join(' and ');
   let seen = '';
-  await trial.eventually(
+  await context.eventually(
     `${when}, ${keys.join(' and ')} hold ${words(held)}`,
     async () => {
       seen = words([await store.local(SUBJECT, keys[0]), await store.local(SUBJECT, keys[1])]);

@@ -10,9 +10,9 @@ export const check = step({
   services: [SUBJECT],
   settings: campaigning,
   timeLimits: TIME_LIMITS,
-  async run(trial) {
-    await (await Voters.play(trial)).leadsAndCommits();
-    const store = new KeyValues(trial);
+  async run(context) {
+    await (await Voters.play(context)).leadsAndCommits();
+    const store = new KeyValues(context);
     await store.write(SUBJECT, 'color', 'blue');
     await store.expectValue(SUBJECT, 'color', 'blue', 'it was just written');
     await store.erase(SUBJECT, 'color');

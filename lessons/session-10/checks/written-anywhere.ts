@@ -17,8 +17,8 @@ export const check: Check = {
   services: NODES,
   settings: electing,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
-  run: (trial) =>
-    expectWrittenAnywhere(trial, new Cluster(trial, NODES), new KeyValues(trial), (leader) =>
-      trial.faults.kill(leader),
+  run: (context) =>
+    expectWrittenAnywhere(context, new Cluster(context, NODES), new KeyValues(context), (leader) =>
+      context.faults.kill(leader),
     ),
 };

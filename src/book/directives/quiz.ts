@@ -13,7 +13,7 @@ export const quiz: Directive = {
   html: (use) => {
     const chapter = chapterOf(use);
     if (!chapter) return '';
-    for (const question of chapter.quiz) checkTrial(question, use);
+    for (const question of chapter.quiz) checkExperiment(question, use);
     const questions = chapter.quiz.map((question, index) => questionHtml(question, index + 1));
     return [`<form class="quiz" data-quiz="${chapter.name}">`, ...questions, '</form>'].join('\n');
   },
@@ -24,14 +24,14 @@ export const quiz: Directive = {
 };
 
 /** The recorded run must show what the question's right answer predicts. */
-function checkTrial({ try: trial, line }: Question, { sources, report }: Use): void {
-  if (!trial) return;
-  const recorded = sources.transcripts.get(trial.transcript);
-  if (!recorded) report(`there is no ${fileOf(trial.transcript)}`, line);
-  else if (!recorded.steps.some(({ output }) => output.includes(trial.shows))) {
-    report(`no output in ${fileOf(trial.transcript)} shows ${trial.shows}`, line);
-  } else if (!recorded.steps.some(({ command }) => command.includes(trial.command))) {
-    report(`${fileOf(trial.transcript)} does not run "${trial.command}"`, line);
+function checkExperiment({ try: experiment, line }: Question, { sources, report }: Use): void {
+  if (!experiment) return;
+  const recorded = sources.transcripts.get(experiment.transcript);
+  if (!recorded) report(`there is no ${fileOf(experiment.transcript)}`, line);
+  else if (!recorded.steps.some(({ output }) => output.includes(experiment.shows))) {
+    report(`no output in ${fileOf(experiment.transcript)} shows ${experiment.shows}`, line);
+  } else if (!recorded.steps.some(({ command }) => command.includes(experiment.command))) {
+    report(`${fileOf(experiment.transcript)} does not run "${experiment.command}"`, line);
   }
 }
 

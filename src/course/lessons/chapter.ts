@@ -48,7 +48,7 @@ export interface Question {
   ask: string;
   options: Option[];
   /** How to test a prediction on the cluster. */
-  try?: Trial;
+  try?: CheckContext;
   /** Its line in the data file. */
   line: number;
 }
@@ -60,7 +60,7 @@ export interface Option {
   why: string;
 }
 
-export interface Trial {
+export interface CheckContext {
   /** The dsc command that tests it. */
   command: string;
   /** The transcript (`book/transcripts/`) that proves the right answer. */

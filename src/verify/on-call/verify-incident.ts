@@ -7,6 +7,7 @@ import { courseLanguages, type Language } from '../../course/lessons/languages.t
 import { hasChanges } from '../../course/workspace/incident-files.ts';
 import type { FaultLines } from '../../scenario/fault-lines.ts';
 import type { Check } from '../check.ts';
+import { VIRTUAL_PATIENCE } from '../context/patience.ts';
 import type { Client, Engine, Plan, Verified } from '../engine.ts';
 import type { BrokenPromise, Outcome } from '../outcome.ts';
 import type { JobResult } from '../pool/jobs.ts';
@@ -15,7 +16,6 @@ import type { VerifyResult } from '../result.ts';
 import { firstToExplain } from '../result.ts';
 import { judgeInOrder, resultOf } from '../run.ts';
 import type { IncidentReport, PlayedStep, ScenarioPlan } from '../scenario/scenario-plan.ts';
-import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import { showsHarm } from '../virtual/damage.ts';
 import { NARROWED, OLD_SETTINGS, REPRODUCED, YOUR_SCENARIO } from './incident-checks.ts';
 import { faultsOfPlan, Reproducer, type Reproduction } from './reproducer.ts';

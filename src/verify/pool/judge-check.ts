@@ -9,11 +9,11 @@ import {
 import type { BareStack } from '../../stack/bare-stack.ts';
 import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
 import type { Check, Simulation } from '../check.ts';
+import { attemptCheck } from '../context/attempt.ts';
+import { VIRTUAL_PATIENCE } from '../context/patience.ts';
 import { isFailure } from '../outcome.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
 import { DEEP } from '../seeds.ts';
-import { attemptCheck } from '../trial/attempt.ts';
-import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import {
   type Endless,
   type Job,

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Stack } from '../../stack/stack.ts';
 import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { NodeClient } from '../check.ts';
-import { CheckRecord } from '../trial/check-record.ts';
-import { RecordingClient } from '../trial/node-client.ts';
+import { CheckRecord } from '../context/check-record.ts';
+import { RecordingClient } from '../context/node-client.ts';
 import type { ProbedCluster } from './prediction.ts';
 
 /** The time limit for a response, ms. No node waits this long for the others. */

@@ -6,12 +6,12 @@ import { FRAME, type LogEvent, messageEvent, type NodeEvent, traceEvent } from '
 import { Protocol } from '../../systems/protocol.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
 import type { Broken } from '../check.ts';
+import type { CheckRecord, ClientMessage } from '../context/check-record.ts';
+import type { StackContext } from '../context/context.ts';
+import type { PromiseBroken } from '../context/endings.ts';
+import { formatSettings } from '../context/recorded-faults.ts';
 import type { BrokenPromise, NotStarted } from '../outcome.ts';
 import type { Attempt, Run } from '../run.ts';
-import type { CheckRecord, ClientMessage } from '../trial/check-record.ts';
-import type { PromiseBroken } from '../trial/endings.ts';
-import { formatSettings } from '../trial/recorded-faults.ts';
-import type { StackTrial } from '../trial/trial.ts';
 import { stubsIn } from './not-implemented.ts';
 import { buildTimeline } from './timeline.ts';
 
@@ -33,23 +33,23 @@ const SHOWN_TRACES = ['timeout', 'state', 'apply', 'deliver'];
  */
 export async function explain(
   error: PromiseBroken | NodeDidNotStart,
-  trial: StackTrial,
+  context: StackContext,
   { lesson, simulation }: Pick<Run, 'lesson' | 'simulation'>,
 ): Promise<Attempt> {
-  const { record, stack } = trial;
-  if (error instanceof NodeDidNotStart && trial.begunAt === undefined) return explainStart(error);
+  const { record, stack } = context;
+  if (error instanceof NodeDidNotStart && context.begunAt === undefined) return explainStart(error);
   const how: Broken =
     error instanceof NodeDidNotStart ? { ...startAgain(error), about: { nodes: [error.node] } } : error.how;
-  const outputs = await outputsOf(trial);
+  const outputs = await outputsOf(context);
   const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
   const printed = lines.map(({ text }) => text);
   const unwritten = stubsIn([how.seen]) ?? stubsIn(printed);
   let { damage } = how;
-  for (const node of trial.services) {
+  for (const node of context.services) {
     if (!record.stopped.has(node) && (await stack.state(node)).status === 'exited')
       damage = `${node} crashes`;
   }
-  const trouble = await troubleIn(outputs, trial);
+  const trouble = await troubleIn(outputs, context);
   const outcome: BrokenPromise = {
     kind: 'broken',
     expected: how.expected,
@@ -58,15 +58,15 @@ export async function explain(
     ...(how.hints && { hints: how.hints }),
     evidence: [...trouble, ...(how.evidence ?? [])],
     history: how.history ?? [],
-    settings: formatSettings(trial.settings),
+    settings: formatSettings(context.settings),
     timeline: buildTimeline({
       began: record.began,
       nodes: stack.services,
       events: [
-        ...(await eventsOf(trial, lines, new Protocol(lesson.system, lesson.number))),
-        ...(simulation ? await printsOf(trial) : []),
+        ...(await eventsOf(context, lines, new Protocol(lesson.system, lesson.number))),
+        ...(simulation ? await printsOf(context) : []),
       ],
-      stopped: stack.services.filter((node) => !trial.services.includes(node)),
+      stopped: stack.services.filter((node) => !context.services.includes(node)),
       history: how.history,
       about: how.about,
       until: how.at,
@@ -106,7 +106,7 @@ function newestOf(lines: readonly string[]): string[] {
 }
 
 /** What the nodes printed after they had started. Only virtual time knows exactly when. */
-async function printsOf({ stack, services, begunAt = 0 }: StackTrial): Promise<LogEvent[]> {
+async function printsOf({ stack, services, begunAt = 0 }: StackContext): Promise<LogEvent[]> {
   const prints: LogEvent[] = [];
   for (const service of services) {
     for await (const { at, node, text } of stack.logs(service)) {
@@ -141,11 +141,11 @@ function startAgain(error: NodeDidNotStart): Pick<NotStarted, 'expected' | 'seen
  * What's wrong with the nodes, regardless of the promise: they exited on their own, or they're printing
  * nonstop or hanging.
  */
-export async function findTrouble(trial: StackTrial): Promise<string[]> {
-  return troubleIn(await outputsOf(trial), trial);
+export async function findTrouble(context: StackContext): Promise<string[]> {
+  return troubleIn(await outputsOf(context), context);
 }
 
-async function troubleIn(outputs: Outputs, { record, stack }: StackTrial): Promise<string[]> {
+async function troubleIn(outputs: Outputs, { record, stack }: StackContext): Promise<string[]> {
   const found = [...outputs].map(async ([node, lines]) => {
     if (record.stopped.has(node)) return [];
     const state = await stack.state(node);
@@ -167,14 +167,14 @@ async function troubleIn(outputs: Outputs, { record, stack }: StackTrial): Promi
 
 type Outputs = ReadonlyMap<string, string[]>;
 
-async function outputsOf(trial: StackTrial): Promise<Outputs> {
-  const outputs = trial.services.map(async (node) => [node, await trial.output(node)] as const);
+async function outputsOf(context: StackContext): Promise<Outputs> {
+  const outputs = context.services.map(async (node) => [node, await context.output(node)] as const);
   return new Map(await Promise.all(outputs));
 }
 
 /** What happened during a check, except for the topics that timelines leave out. */
 async function eventsOf(
-  { record, wire, begunAt = 0 }: StackTrial,
+  { record, wire, begunAt = 0 }: StackContext,
   lines: readonly { node: string; text: string }[],
   protocol: Protocol,
 ): Promise<NodeEvent[]> {

@@ -4,9 +4,9 @@ import { UserError } from '../../machine/user-error.ts';
 import { Runner } from '../../scenario/runner.ts';
 import { type Line, withNames } from '../../scenario/scenario.ts';
 import { badStep, CLIENT, parseStep, type Step, type Wait } from '../../scenario/step.ts';
-import type { Trial } from '../check.ts';
+import type { CheckContext } from '../check.ts';
+import type { ContextDriver } from './context-driver.ts';
 import type { PlayedStep } from './scenario-plan.ts';
-import type { TrialDriver } from './trial-driver.ts';
 
 /** The time after each step, ms. It's enough for messages to arrive, and too short for the usual timeouts. */
 const SETTLE_MS = 120;
@@ -21,8 +21,8 @@ const MESSAGES_AT_EACH_END = 4;
 export class Play {
   /** The first harm that a client has seen. */
   harm: string | undefined;
-  readonly #trial: Trial;
-  readonly #driver: TrialDriver;
+  readonly #context: CheckContext;
+  readonly #driver: ContextDriver;
   readonly #runner: Runner;
   readonly #findHarm: Harm;
   readonly #played: PlayedStep[];
@@ -30,25 +30,25 @@ export class Play {
   readonly #openCalls: Promise<void>[] = [];
 
   /** @param played each step is added to it as soon as it begins */
-  constructor(trial: Trial, driver: TrialDriver, findHarm: Harm, played: PlayedStep[]) {
-    this.#trial = trial;
+  constructor(context: CheckContext, driver: ContextDriver, findHarm: Harm, played: PlayedStep[]) {
+    this.#context = context;
     this.#driver = driver;
     this.#runner = new Runner(driver);
     this.#findHarm = findHarm;
     this.#played = played;
   }
 
-  /** A step that can't be done gets a `problem`, and the scenario goes on. Without a first leader, the trial ends. */
+  /** A step that can't be done gets a `problem`, and the scenario goes on. Without a first leader, the check context ends. */
   async run(lines: readonly Line[], hasElections: boolean, bulk?: Bulk): Promise<void> {
     if (hasElections) await this.#electFirstNode();
     for (const person of this.#driver.people) {
       await this.#until(async () => (await this.#driver.screenOf(person))?.state === 'joined');
     }
-    await this.#trial.elapse(SETTLE_MS);
+    await this.#context.elapse(SETTLE_MS);
     await this.#look(this.#begin(0, 'at first'));
     const began = performance.now();
     for (const line of lines) {
-      if (line.at !== undefined) await this.#trial.elapse(Math.max(0, began + line.at - performance.now()));
+      if (line.at !== undefined) await this.#context.elapse(Math.max(0, began + line.at - performance.now()));
       const played = this.#begin(line.number, line.text);
       const step = await this.#resolve(line, played);
       if (step) await this.#take(step, line, played);
@@ -64,9 +64,9 @@ export class Play {
       const step = parseStep(text, this.#driver);
       if (step.kind === 'wait') throw new Error(`Only requests can be in bulk: ${text}`);
       const { call } = await this.#runner.perform(step);
-      await (call ?? this.#trial.elapse(LOOK_EVERY_MS));
+      await (call ?? this.#context.elapse(LOOK_EVERY_MS));
     }
-    this.#trial.virtual?.skip(skipMs);
+    this.#context.virtual?.skip(skipMs);
     await this.#look(played);
   }
 
@@ -77,7 +77,7 @@ export class Play {
     if (!(await isSent())) {
       const played = this.#begin(0, 'in the end');
       await this.#until(isSent);
-      await this.#trial.elapse(SETTLE_MS);
+      await this.#context.elapse(SETTLE_MS);
       await this.#look(played);
     }
     for (const { played, isLost } of this.#losses) {
@@ -106,15 +106,15 @@ export class Play {
   async #electFirstNode(): Promise<void> {
     const first = this.#driver.nodes[0]!;
     const leader = () => this.#driver.settledLeader();
-    this.#trial.virtual?.fireElectionTimer(first);
+    this.#context.virtual?.fireElectionTimer(first);
     for (let attempt = 1; attempt <= 3; attempt++) {
       const other = await this.#until(leader);
       if (other === first) return;
       if (other === undefined) {
         const seen = 'none does, so the scenario never began';
-        this.#trial.broken({ expected: 'one of the nodes should become the leader', seen });
+        this.#context.broken({ expected: 'one of the nodes should become the leader', seen });
       }
-      await this.#trial.elapse(SETTLE_MS);
+      await this.#context.elapse(SETTLE_MS);
       const trap = await this.#driver.trap({ from: other, to: first, action: 'lose-request', times: 0 });
       await this.#until(async () => (await leader()) !== other);
       await trap.remove();
@@ -157,11 +157,11 @@ export class Play {
     const { call } = await this.#runner.perform(step);
     if (step.kind === 'lose-reply') this.#expectLoss(step, played);
     const noted = Promise.resolve(call?.then((ended) => noteResponse(ended, played)));
-    // If the trial ends early, nothing waits for it.
+    // If the check context ends early, nothing waits for it.
     noted.catch(() => {});
     if (isInBackground) this.#openCalls.push(noted);
     else await noted;
-    if (at === undefined) await this.#trial.elapse(SETTLE_MS);
+    if (at === undefined) await this.#context.elapse(SETTLE_MS);
   }
 
   async #wait(wait: Wait, played: PlayedStep): Promise<void> {
@@ -169,7 +169,7 @@ export class Play {
       // What people see can be wrong for only a part of this time.
       const everyMs = this.#driver.people.length > 0 ? LOOK_EVERY_MS : wait.ms;
       for (let left = wait.ms; left > 0; left -= everyMs) {
-        await this.#trial.elapse(Math.min(left, everyMs));
+        await this.#context.elapse(Math.min(left, everyMs));
         await this.#watch();
       }
       return;
@@ -186,7 +186,7 @@ export class Play {
   /** The step before a wait might have caused the message already, so that counts, too. */
   async #findMessage({ from, to, text }: Wait & { until: 'message' }): Promise<string | undefined> {
     const since = this.#played.at(-2)!.at;
-    const messages = await this.#trial.wire.messages({ from, to });
+    const messages = await this.#context.wire.messages({ from, to });
     const found = messages.find(
       ({ deliveredAt, path, body }) => (deliveredAt ?? 0) >= since && `${path} ${body}`.includes(text),
     );
@@ -195,11 +195,11 @@ export class Play {
 
   /** @returns undefined if the time is up */
   async #until<Found>(look: () => Promise<Found>): Promise<Found | undefined> {
-    const deadline = performance.now() + this.#trial.patience(WAIT_WITHIN_MS);
+    const deadline = performance.now() + this.#context.patience(WAIT_WITHIN_MS);
     while (performance.now() < deadline) {
       const found = await look();
       if (found) return found;
-      await this.#trial.elapse(LOOK_EVERY_MS);
+      await this.#context.elapse(LOOK_EVERY_MS);
     }
     return undefined;
   }

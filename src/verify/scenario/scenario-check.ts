@@ -6,9 +6,9 @@ import { ON_CALL_PAGE } from '../../course/workspace/track.ts';
 import { peopleOf, preparePeople } from '../../scenario/chat-person.ts';
 import { parseScenario, type Venue } from '../../scenario/scenario.ts';
 import type { Check } from '../check.ts';
+import { ContextDriver } from './context-driver.ts';
 import { Play } from './play.ts';
 import type { PlayedStep, ScenarioPlan } from './scenario-plan.ts';
-import { TrialDriver } from './trial-driver.ts';
 
 /** The seed decides elections and random losses, so a scenario gets this many. */
 export const SCENARIO_SEEDS = 6;
@@ -44,15 +44,15 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
     settings,
     seeds: SCENARIO_SEEDS,
     scenario: plan,
-    async run(trial) {
-      const people = gather(trial);
-      const play = new Play(trial, new TrialDriver(trial, people), harm, played);
+    async run(context) {
+      const people = gather(context);
+      const play = new Play(context, new ContextDriver(context, people), harm, played);
       try {
         await play.run(lines, venue.hasElections, plan.bulk);
       } finally {
         for (const person of people.values()) person.close();
       }
-      if (play.harm) trial.broken({ expected: promise, seen: play.harm, damage: play.harm, conclusive });
+      if (play.harm) context.broken({ expected: promise, seen: play.harm, damage: play.harm, conclusive });
     },
   };
 }

@@ -1,5 +1,5 @@
 /** A number to beat: how a program that keeps its promises compares with our solution. */
-import type { Benchmark, Check, Trial } from '../check.ts';
+import type { Benchmark, Check, CheckContext } from '../check.ts';
 import type { Job, JobResult } from '../pool/jobs.ts';
 import type { Comparison, Figures } from '../result.ts';
 
@@ -15,20 +15,20 @@ const TRY_EVERY_MS = 25;
 
 /** A check that promises nothing, and hands over its figures if it gets that far. */
 export function measuring({ per, clients, ...nodes }: Benchmark, take: (figures: Figures) => void): Check {
-  const run = async (trial: Trial) => {
-    const { request, victim, pushed = () => 0 } = clients(trial);
-    const sent = async () => ((await trial.wire.messages()).at(-1)?.seq ?? 0) + pushed();
+  const run = async (context: CheckContext) => {
+    const { request, victim, pushed = () => 0 } = clients(context);
+    const sent = async () => ((await context.wire.messages()).at(-1)?.seq ?? 0) + pushed();
     let number = 0;
-    while (!(await request(number++))) await trial.elapse(PAUSE_MS);
+    while (!(await request(number++))) await context.elapse(PAUSE_MS);
     const before = await sent();
     const began = performance.now();
-    for (let n = 0; n < REQUESTS; n++) await Promise.all([request(number++), trial.elapse(PAUSE_MS)]);
+    for (let n = 0; n < REQUESTS; n++) await Promise.all([request(number++), context.elapse(PAUSE_MS)]);
     const messages = ((await sent()) - before) / (per ? REQUESTS : (performance.now() - began) / 1000);
 
     const { node, isNeeded } = await victim();
-    await trial.faults.kill(node);
+    await context.faults.kill(node);
     const killedAt = performance.now();
-    if (isNeeded) await trial.faults.restart(node);
+    if (isNeeded) await context.faults.restart(node);
     let outageMs: number | undefined;
     const note = (isServed: boolean) => {
       if (isServed) outageMs ??= performance.now() - killedAt;
@@ -36,7 +36,7 @@ export function measuring({ per, clients, ...nodes }: Benchmark, take: (figures:
     while (outageMs === undefined) {
       // Requests that are still waiting when the check ends are rejected.
       request(number++).then(note, () => {});
-      await trial.elapse(TRY_EVERY_MS);
+      await context.elapse(TRY_EVERY_MS);
     }
     take({ per: per ?? 'second', messages, outageMs });
   };

@@ -1,5 +1,6 @@
 import { UserError } from '../../machine/user-error.ts';
 import type { Check } from '../check.ts';
+import { VIRTUAL_PATIENCE } from '../context/patience.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import type { Inconclusive, NotJudged } from '../outcome.ts';
 import { causeOf, isFailure, NOT_REACHED } from '../outcome.ts';
@@ -9,7 +10,6 @@ import { prepareCode } from '../pool/prepare.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import type { RunOptions } from '../run.ts';
 import { type Judge, judgeInOrder } from '../run.ts';
-import { VIRTUAL_PATIENCE } from '../trial/patience.ts';
 import { type Batch, handOut, isReview, judgeDeepSeeds } from './hand-out.ts';
 import type { Reference } from './reference.ts';
 import { shrink } from './shrink.ts';

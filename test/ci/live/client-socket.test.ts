@@ -4,10 +4,10 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { messageEvent } from '../../../src/systems/events.ts';
 import { Protocol } from '../../../src/systems/protocol.ts';
 import type { ClientSocket } from '../../../src/verify/check.ts';
+import { CheckRecord } from '../../../src/verify/context/check-record.ts';
+import { openClientSocket } from '../../../src/verify/context/client-socket.ts';
+import { PromiseBroken } from '../../../src/verify/context/endings.ts';
 import { buildTimeline } from '../../../src/verify/report/timeline.ts';
-import { CheckRecord } from '../../../src/verify/trial/check-record.ts';
-import { openClientSocket } from '../../../src/verify/trial/client-socket.ts';
-import { PromiseBroken } from '../../../src/verify/trial/endings.ts';
 
 /** What the server received. */
 interface Seen {

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
 import type { Stack } from '../../../src/stack/stack.ts';
-import type { Check, Trial } from '../../../src/verify/check.ts';
+import type { Check, CheckContext } from '../../../src/verify/check.ts';
 import { standingOf } from '../../../src/verify/outcome.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { smallStack, verifyOne } from '../../support/verify-one.ts';
@@ -21,15 +21,15 @@ const verdictOf = (run: Check['run']) => verifyOne(stack, 'node1', run);
 const stopHere = () => promisify(execFile)('sh', ['-c', 'kill -STOP $PPID; sleep 0.7; kill -CONT $PPID']);
 
 /** Waits for something that dsc misses because it's suspended. */
-async function missIt(trial: Trial): Promise<never> {
+async function missIt(context: CheckContext): Promise<never> {
   await stopHere();
-  trial.broken({ expected: 'it is seen', seen: 'nothing' });
+  context.broken({ expected: 'it is seen', seen: 'nothing' });
 }
 
 test('a check that fails after dsc was suspended is repeated', async () => {
   let attempts = 0;
-  const result = await verdictOf(async (trial) => {
-    if (++attempts === 1) await missIt(trial);
+  const result = await verdictOf(async (context) => {
+    if (++attempts === 1) await missIt(context);
   });
   expect(result).toMatchObject({ outcome: { kind: 'kept' }, attempts: 2 });
 });
@@ -43,19 +43,19 @@ test('if dsc is suspended each time, the check is inconclusive and says why', as
 });
 
 test('a failure that no delay can explain stays a failure', async () => {
-  const result = await verdictOf(async (trial) => {
+  const result = await verdictOf(async (context) => {
     await stopHere();
-    trial.broken({ expected: 'one leader in term 3', seen: 'two', conclusive: true });
+    context.broken({ expected: 'one leader in term 3', seen: 'two', conclusive: true });
   });
   expect(result).toMatchObject({ attempts: 1, outcome: { kind: 'broken', seen: 'two' } });
 });
 
 test("a response that arrives while dsc is suspended doesn't time out", async () => {
-  const result = await verdictOf(async (trial) => {
-    const asking = trial.node('node1').try('GET', '/health', undefined, { timeoutMs: 200 });
+  const result = await verdictOf(async (context) => {
+    const asking = context.node('node1').try('GET', '/health', undefined, { timeoutMs: 200 });
     await stopHere();
     const { response } = await asking;
-    trial.fact(`${response?.status}`);
+    context.fact(`${response?.status}`);
   });
   expect(result).toMatchObject({ outcome: { kind: 'kept', facts: ['200'] } });
 });

@@ -2,9 +2,9 @@ import { loadavg } from 'node:os';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { Check } from '../../../src/verify/check.ts';
+import { patientSettings } from '../../../src/verify/context/patience.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { standingOf } from '../../../src/verify/outcome.ts';
-import { patientSettings } from '../../../src/verify/trial/patience.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { smallStack, verifyAll, verifyOne } from '../../support/verify-one.ts';
 
@@ -36,8 +36,8 @@ beforeEach(() => {
 
 const verdictOf = (run: Check['run']) => verifyOne(stack, 'node1', run);
 
-const neverComes: Check['run'] = async (trial) => {
-  await trial.eventually('it comes', () => false, { withinMs: 10 });
+const neverComes: Check['run'] = async (context) => {
+  await context.eventually('it comes', () => false, { withinMs: 10 });
 };
 
 test("on an idle machine, a late response is the code's failure", async () => {
@@ -59,33 +59,37 @@ test('but not if only the load average says so, as in a container on a large hos
 
 test('nor if a node has crashed', async () => {
   flood();
-  const crashes: Check['run'] = async (trial) => {
+  const crashes: Check['run'] = async (context) => {
     await stack.terminate('node1', 0);
-    await neverComes(trial);
+    await neverComes(context);
   };
   expect((await verdictOf(crashes)).outcome.kind).toBe('broken');
 });
 
 test('a check finds nothing in DATA_DIR that an earlier one left there', async () => {
-  const damages: Check['run'] = async (trial) => {
-    trial.expectEqual([...(await trial.readData('node1')).keys()].includes('torn'), false, 'the torn file');
-    await trial.writeData('node1', 'torn', Buffer.from('{'));
+  const damages: Check['run'] = async (context) => {
+    context.expectEqual(
+      [...(await context.readData('node1')).keys()].includes('torn'),
+      false,
+      'the torn file',
+    );
+    await context.writeData('node1', 'torn', Buffer.from('{'));
   };
   const results = await verifyAll(stack, 'node1', [damages, damages]);
   expect(results.map(({ outcome }) => standingOf(outcome))).toEqual(['pass', 'pass']);
 });
 
 test('a late response is also the fault of the machine if the overload started while the check was waiting', async () => {
-  const floods: Check['run'] = async (trial) => {
+  const floods: Check['run'] = async (context) => {
     flood();
-    await neverComes(trial);
+    await neverComes(context);
   };
   expect((await verdictOf(floods)).outcome).toMatchObject({ kind: 'inconclusive', cause: 'machine' });
 });
 
 test("a wrong response is the code's failure even on an overloaded machine", async () => {
   flood();
-  const outcome = await verdictOf(async (trial) => trial.expectEqual(1, 2, 'the sum'));
+  const outcome = await verdictOf(async (context) => context.expectEqual(1, 2, 'the sum'));
   expect(outcome).toMatchObject({ outcome: { kind: 'broken', seen: '1' } });
 });
 
@@ -96,7 +100,7 @@ test("on a busy machine, the leases of the whole queue grow with dsc's patience"
 });
 
 test("a failure because of a full disk is the machine's fault", async () => {
-  const breaks: Check['run'] = async (trial) => trial.expectEqual(1, 2, 'the sum');
+  const breaks: Check['run'] = async (context) => context.expectEqual(1, 2, 'the sum');
   const settings = { MOOD: 'ENOSPC: no space left on device, write' };
   const { outcome } = await verifyOne(stack, 'node1', breaks, settings);
   expect([standingOf(outcome), outcomeAs('inconclusive', { outcome }).why]).toEqual([
@@ -109,7 +113,7 @@ test('a wrong value is a failure on a busy machine, too, once the nodes have don
   flood();
   const waiting = { withinMs: 10, seen: () => 'abb', isSettled: async () => true };
   const { outcome } = await verdictOf(
-    async (trial) => void (await trial.eventually('ab', () => false, waiting)),
+    async (context) => void (await context.eventually('ab', () => false, waiting)),
   );
   expect(outcome).toMatchObject({ kind: 'broken', seen: 'abb' });
 });

@@ -3,7 +3,7 @@ import { patienceFactor } from '../../../src/machine/load.ts';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { NodeDidNotStart } from '../../../src/stack/startup/node-did-not-start.ts';
 import { READY_WITHIN_MS } from '../../../src/stack/startup/wait-until-ready.ts';
-import type { Trial } from '../../../src/verify/check.ts';
+import type { CheckContext } from '../../../src/verify/check.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { smallStack, verifyOne } from '../../support/verify-one.ts';
 
@@ -35,9 +35,9 @@ test('a node that responds incorrectly or listens elsewhere is reported before i
 });
 
 test("a node that doesn't come back during a check breaks the promise, and the timeline shows why", async () => {
-  const result = await verifyOne(stack, 'node1', async (trial) => {
-    await trial.node('node1').call('GET', '/health');
-    await trial.faults.restart('node1', { settings: { MOOD: 'ends at once' } });
+  const result = await verifyOne(stack, 'node1', async (context) => {
+    await context.node('node1').call('GET', '/health');
+    await context.faults.restart('node1', { settings: { MOOD: 'ends at once' } });
   });
   expect(outcomeAs('broken', result).seen).toBe(
     'node1 exited right after it started (exit code 7). the disk is on fire',
@@ -46,19 +46,19 @@ test("a node that doesn't come back during a check breaks the promise, and the t
 });
 
 test('if a node is killed from outside, the failed check says that the node ended', async () => {
-  const result = await verifyOne(stack, 'node1', async (trial) => {
-    const { pid } = (await trial.node('node1').call('GET', '/health')).body as { pid: number };
+  const result = await verifyOne(stack, 'node1', async (context) => {
+    const { pid } = (await context.node('node1').call('GET', '/health')).body as { pid: number };
     process.kill(pid, 'SIGKILL');
     await expect.poll(async () => (await stack.state('node1')).status).toBe('exited');
-    trial.broken({ expected: 'a response', seen: 'none' });
+    context.broken({ expected: 'a response', seen: 'none' });
   });
   expect(outcomeAs('broken', result).evidence.join()).toBe('node1 exited on its own (SIGKILL)');
 });
 
 test('a check that fails while a node prints endlessly says so, and ends', async () => {
-  const check = async (trial: Trial) => {
-    await trial.elapse(500);
-    trial.broken({ expected: 'silence', seen: 'none' });
+  const check = async (context: CheckContext) => {
+    await context.elapse(500);
+    context.broken({ expected: 'silence', seen: 'none' });
   };
   const result = await verifyOne(stack, 'node1', check, { MOOD: 'chatty' });
   expect(outcomeAs('broken', result).evidence.join()).toMatch(
@@ -68,8 +68,8 @@ test('a check that fails while a node prints endlessly says so, and ends', async
 });
 
 test("a check that fails while a node is stuck in a loop says that the node doesn't respond at all", async () => {
-  const result = await verifyOne(stack, 'node1', async (trial) => {
-    await trial.node('node1').call('GET', '/loop', undefined, { timeoutMs: 200 });
+  const result = await verifyOne(stack, 'node1', async (context) => {
+    await context.node('node1').call('GET', '/loop', undefined, { timeoutMs: 200 });
   });
   expect(outcomeAs('broken', result).evidence.join()).toContain(
     "node1 is running, but isn't even responding to GET /health",

@@ -134,12 +134,12 @@ test('a check that another program disturbed is repeated on another port, and th
   const { stack } = await createStack('one');
   const disturbed = (times: number): Check['run'] => {
     let left = times;
-    return async (trial) => {
-      const node = trial.node('node1');
-      await trial.faults.kill('node1');
+    return async (context) => {
+      const node = context.node('node1');
+      await context.faults.kill('node1');
       if (left-- > 0) await foreignProgram(Number(new URL(node.url).port));
       const { silence } = await node.try('GET', '/health');
-      trial.expectEqual(silence?.kind, 'refused', 'what a dead node says');
+      context.expectEqual(silence?.kind, 'refused', 'what a dead node says');
     };
   };
   const results = await verifyAll(stack, 'node1', [disturbed(1), disturbed(2)]);

@@ -6,6 +6,7 @@ import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { GUIDED, trackOf } from '../../../src/course/workspace/track.ts';
 import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
 import type { Check, Property } from '../../../src/verify/check.ts';
+import { VIRTUAL_PATIENCE } from '../../../src/verify/context/patience.ts';
 import { conclude, decideLivePhase, type Wanted } from '../../../src/verify/decide.ts';
 import type { NotJudged, Outcome, Verdict } from '../../../src/verify/outcome.ts';
 import { isFailure, standingOf } from '../../../src/verify/outcome.ts';
@@ -15,7 +16,6 @@ import type { VerifyResult } from '../../../src/verify/result.ts';
 import { notJudgedIn } from '../../../src/verify/result.ts';
 import type { Attempt } from '../../../src/verify/run.ts';
 import { judgeInOrder } from '../../../src/verify/run.ts';
-import { VIRTUAL_PATIENCE } from '../../../src/verify/trial/patience.ts';
 import { BROKEN, KEPT, TOO_BUSY } from '../../support/outcomes.ts';
 
 const lesson = await loadLesson(1);

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { expectFigure3 } from '../../../lessons/shared/figure-3.ts';
 import type { Stack } from '../../../src/stack/stack.ts';
 import { MessageRecord } from '../../../src/stack/wire/record.ts';
-import type { Trial } from '../../../src/verify/check.ts';
-import { CheckWire } from '../../../src/verify/trial/check-wire.ts';
+import type { CheckContext } from '../../../src/verify/check.ts';
+import { CheckWire } from '../../../src/verify/context/check-wire.ts';
 
 const ENTRIES = Array.from({ length: 200 }, (_, n) => ({ index: n + 1, term: 1, command: null }));
 
@@ -25,14 +25,14 @@ class Messages {
 
   judge(): Promise<void> {
     const stack = { wire: { messages: async (seq: number) => this.#record.after(seq) } };
-    const trial = {
+    const context = {
       services: ['node1', 'node2', 'node3'],
       wire: new CheckWire(stack as unknown as Stack),
       expect: (condition: boolean, how: () => { expected: string }) => {
         if (!condition) throw new Error(how().expected);
       },
     };
-    return expectFigure3(trial as unknown as Trial, '/raft');
+    return expectFigure3(context as unknown as CheckContext, '/raft');
   }
 
   #send(entries: readonly object[], leaderCommit: number) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { CheckRecord } from '../../../src/verify/context/check-record.ts';
 import { looksMissing } from '../../../src/verify/report/explain.ts';
-import { CheckRecord } from '../../../src/verify/trial/check-record.ts';
 
 test.each([
   ['a new route', '/stats', false, true],

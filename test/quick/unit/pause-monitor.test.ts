@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { explainPause, PauseMonitor } from '../../../src/verify/trial/pause-monitor.ts';
+import { explainPause, PauseMonitor } from '../../../src/verify/context/pause-monitor.ts';
 
 /** The two clocks, ms. */
 const clocks = { steady: 0, wall: 1_800_000_000_000 };

@@ -3,14 +3,14 @@ import { RaftPeer } from '../../../lessons/consensus/peer.ts';
 import type { Message } from '../../../lessons/shared/cluster.ts';
 import { BEGINNING } from '../../../lessons/shared/position.ts';
 import { createState, step } from '../../../solutions/consensus/core.ts';
-import type { NodeResponse, Trial } from '../../../src/verify/check.ts';
+import type { CheckContext, NodeResponse } from '../../../src/verify/check.ts';
 
 /**
- * A trial whose node1 is the solution's core.
+ * A check context whose node1 is the solution's core.
  *
  * @param elections how many election timeouts pass before each message arrives, from the first message on
  */
-function trialOfStandingNode(elections: readonly number[]) {
+function contextOfStandingNode(elections: readonly number[]) {
   const node = createState('node1', ['node2', 'node3'], { currentTerm: 1, votedFor: null, log: [] });
   const heard: Message[] = [];
   const response = (body: unknown): NodeResponse => ({ seq: 1, status: 200, headers: {}, body, ms: 0 });
@@ -20,7 +20,7 @@ function trialOfStandingNode(elections: readonly number[]) {
     heard.push(message);
     return step(node, { type: 'request', message }).reply;
   };
-  const trial = {
+  const context = {
     node: () => ({
       call: async (_method: string, path: string, body: unknown) =>
         response(path === '/status' ? status() : receive(body)),
@@ -28,12 +28,12 @@ function trialOfStandingNode(elections: readonly number[]) {
     expectStatus: () => {},
     expect: (holds: boolean) => expect(holds).toBe(true),
   };
-  return { trial: trial as unknown as Trial, heard, node };
+  return { context: context as unknown as CheckContext, heard, node };
 }
 
 test("a message that's refused because of its old term is sent again in a later one", async () => {
-  const { trial, heard, node } = trialOfStandingNode([20, 7, 0]);
-  const peer = await RaftPeer.meet(trial);
+  const { context, heard, node } = contextOfStandingNode([20, 7, 0]);
+  const peer = await RaftPeer.meet(context);
   const entries = peer.entries(0, [1], 'e');
   const { success, term } = await peer.inLaterTerm((later) =>
     peer.append(BEGINNING, entries, { term: later }),
@@ -44,8 +44,8 @@ test("a message that's refused because of its old term is sent again in a later 
 });
 
 test('a refusal for any other reason is final', async () => {
-  const { trial, heard } = trialOfStandingNode([]);
-  const peer = await RaftPeer.meet(trial);
+  const { context, heard } = contextOfStandingNode([]);
+  const peer = await RaftPeer.meet(context);
   const gap = { index: 3, term: 1 };
   const { success } = await peer.inLaterTerm((term) => peer.append(gap, [], { term }));
   expect(success).toBe(false);
@@ -53,8 +53,8 @@ test('a refusal for any other reason is final', async () => {
 });
 
 test("a node that always claims to be in a later term isn't asked forever", async () => {
-  const { trial } = trialOfStandingNode(Array.from({ length: 100 }, () => 20));
-  const peer = await RaftPeer.meet(trial);
+  const { context } = contextOfStandingNode(Array.from({ length: 100 }, () => 20));
+  const peer = await RaftPeer.meet(context);
   const { granted } = await peer.inLaterTerm((term) => peer.askForVote(term, BEGINNING));
   expect(granted).toBe(false);
 });

@@ -12,8 +12,8 @@ import {
 } from '../../../src/systems/events.ts';
 import { Protocol } from '../../../src/systems/protocol.ts';
 import type { Subject } from '../../../src/verify/check.ts';
+import { describeDifference } from '../../../src/verify/context/difference.ts';
 import { buildTimeline, type Timeline, type TimelineSources } from '../../../src/verify/report/timeline.ts';
-import { describeDifference } from '../../../src/verify/trial/difference.ts';
 
 const raft = new Protocol('consensus', 9);
 

@@ -3,7 +3,7 @@ import { ChatClient } from '../../../../lessons/chat/client.ts';
 import { ROOM_OF, SERVERS } from '../../../../lessons/chat/servers.ts';
 import { brisk, calm } from '../../../../lessons/chat/settings.ts';
 import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
-import type { Trial } from '../../../../src/verify/check.ts';
+import type { CheckContext } from '../../../../src/verify/check.ts';
 import type { Case, CaseGroup } from './case.ts';
 
 /** Enough virtual time for the servers to tell each other and their clients about a change, ms. */
@@ -48,8 +48,8 @@ const BAD_REQUESTS: BadRequest[] = [
   ['GET', `/rooms/${'r'.repeat(129)}/messages`, undefined, 400],
 ];
 
-async function bodyOf(trial: Trial, server: string, path: string): Promise<any> {
-  return (await trial.node(server).call('GET', path)).body;
+async function bodyOf(context: CheckContext, server: string, path: string): Promise<any> {
+  return (await context.node(server).call('GET', path)).body;
 }
 
 /** Sends a frame that must get an error with this code, and returns that error. */
@@ -64,18 +64,18 @@ function announcesOnce(server: string): Case {
   return {
     name: 'announces a user with two connections only once',
     settings: calm,
-    async run(trial) {
+    async run(context) {
       const room = ROOM_OF.chat1;
-      const watcher = await ChatClient.enter(trial, 'chat1', 'watcher', room);
-      const first = await ChatClient.connect(trial, server, 'mia');
+      const watcher = await ChatClient.enter(context, 'chat1', 'watcher', room);
+      const first = await ChatClient.connect(context, server, 'mia');
       assert.partialDeepStrictEqual((await first.join(room)).presence, [{ userId: 'mia', roomId: room }]);
       await watcher.sees('mia', room, 'online', 'she joined');
-      const second = await ChatClient.enter(trial, 'chat1', 'mia', room);
+      const second = await ChatClient.enter(context, 'chat1', 'mia', room);
       first.socket.close();
-      await trial.elapse(SETTLED_MS);
+      await context.elapse(SETTLED_MS);
       assert.deepEqual(watcher.view(room).statusesOf('mia'), ['online']);
       second.socket.close();
-      await trial.elapse(SETTLED_MS);
+      await context.elapse(SETTLED_MS);
       assert.deepEqual(watcher.view(room).statusesOf('mia'), ['online', 'offline']);
     },
   };
@@ -86,27 +86,27 @@ const oneServer: Case[] = [
   {
     name: 'lists its rooms by name, and forgets those that are empty',
     settings: calm,
-    async run(trial) {
+    async run(context) {
       const clients = [
-        await ChatClient.enter(trial, 'chat1', 'alice', 'general'),
-        await ChatClient.enter(trial, 'chat1', 'bob', 'general'),
-        await ChatClient.enter(trial, 'chat1', 'carol', 'elsewhere'),
+        await ChatClient.enter(context, 'chat1', 'alice', 'general'),
+        await ChatClient.enter(context, 'chat1', 'bob', 'general'),
+        await ChatClient.enter(context, 'chat1', 'carol', 'elsewhere'),
       ];
-      assert.deepEqual(await bodyOf(trial, 'chat1', '/rooms'), [
+      assert.deepEqual(await bodyOf(context, 'chat1', '/rooms'), [
         { roomId: 'elsewhere', users: 1 },
         { roomId: 'general', users: 2 },
       ]);
       for (const client of clients) client.socket.cut();
-      await trial.elapse(SETTLED_MS);
-      assert.deepEqual(await bodyOf(trial, 'chat1', '/rooms'), []);
+      await context.elapse(SETTLED_MS);
+      assert.deepEqual(await bodyOf(context, 'chat1', '/rooms'), []);
     },
   },
   {
     name: "closes the connection of a client that doesn't read with 4002",
     settings: calm,
-    async run(trial) {
-      const writer = await ChatClient.enter(trial, 'chat1', 'writer', 'busy');
-      const slow = await ChatClient.enter(trial, 'chat1', 'slow', 'busy');
+    async run(context) {
+      const writer = await ChatClient.enter(context, 'chat1', 'writer', 'busy');
+      const slow = await ChatClient.enter(context, 'chat1', 'slow', 'busy');
       slow.socket.pauseReading();
       for (let sent = 0; !writer.view('busy').statusesOf('slow').includes('offline'); sent++) {
         assert.ok(sent < 500, 'the server never gave up on the slow reader');
@@ -119,8 +119,8 @@ const oneServer: Case[] = [
   {
     name: "says in a sentence what's wrong with a frame",
     settings: calm,
-    async run(trial) {
-      const eve = await ChatClient.connect(trial, 'chat1', 'eve');
+    async run(context) {
+      const eve = await ChatClient.connect(context, 'chat1', 'eve');
       for (const [frame, code] of BAD_FRAMES) {
         assert.match((await errorFor(eve, frame, code)).message, /^.{8,}\.$/);
       }
@@ -132,10 +132,10 @@ const oneServer: Case[] = [
   {
     name: 'responds to plain HTTP, and serves its page with a strict policy',
     settings: calm,
-    async run(trial) {
-      await expectRefused(trial, 'chat1', ['GET', '/nothing', undefined, 404]);
-      await expectRefused(trial, 'chat1', ['GET', '/ws', undefined, 426]);
-      const { headers } = await trial.node('chat1').call('GET', '/');
+    async run(context) {
+      await expectRefused(context, 'chat1', ['GET', '/nothing', undefined, 404]);
+      await expectRefused(context, 'chat1', ['GET', '/ws', undefined, 426]);
+      const { headers } = await context.node('chat1').call('GET', '/');
       assert.equal(headers['content-type'], 'text/html; charset=utf-8');
       assert.match(headers['content-security-policy']!, /default-src 'none'/);
     },
@@ -143,9 +143,9 @@ const oneServer: Case[] = [
   {
     name: 'exits with 0 while a client is connected',
     settings: calm,
-    async run(trial) {
-      await ChatClient.enter(trial, 'chat1', 'alice', 'general');
-      assert.equal((await trial.terminate('chat1')).exitCode, 0);
+    async run(context) {
+      await ChatClient.enter(context, 'chat1', 'alice', 'general');
+      assert.equal((await context.terminate('chat1')).exitCode, 0);
     },
   },
 ];
@@ -155,18 +155,18 @@ const twoServers: Case[] = [
   {
     name: 'describes a room in the same way at both servers',
     settings: calm,
-    async run(trial) {
+    async run(context) {
       const roomId = ROOM_OF.chat2;
-      await ChatClient.enter(trial, 'chat1', 'alice', roomId);
-      const bob = await ChatClient.enter(trial, 'chat2', 'bob', roomId);
+      await ChatClient.enter(context, 'chat1', 'alice', roomId);
+      const bob = await ChatClient.enter(context, 'chat2', 'bob', roomId);
       await bob.sayMany(roomId, 51);
-      await trial.elapse(SETTLED_MS);
+      await context.elapse(SETTLED_MS);
       for (const server of SERVERS) {
         const listed = { roomId, users: 2, sequenceNumber: 51, sequencer: 'chat2' };
-        assert.deepEqual(await bodyOf(trial, server, '/rooms'), [listed]);
-        assert.equal((await bodyOf(trial, server, '/health')).rooms[roomId], 'chat2');
-        assert.equal((await bodyOf(trial, server, `/rooms/${roomId}/messages`)).length, 50);
-        const early = await ChatClient.connect(trial, server, 'bob');
+        assert.deepEqual(await bodyOf(context, server, '/rooms'), [listed]);
+        assert.equal((await bodyOf(context, server, '/health')).rooms[roomId], 'chat2');
+        assert.equal((await bodyOf(context, server, `/rooms/${roomId}/messages`)).length, 50);
+        const early = await ChatClient.connect(context, server, 'bob');
         assert.equal((await early.join(roomId, 99_999)).sequenceNumber, 51);
       }
     },
@@ -174,19 +174,19 @@ const twoServers: Case[] = [
   {
     name: 'says that a room is unavailable while its sequencer is dead',
     settings: brisk,
-    async run(trial) {
+    async run(context) {
       const roomId = ROOM_OF.chat1;
-      const far = await ChatClient.enter(trial, 'chat2', 'far', roomId);
+      const far = await ChatClient.enter(context, 'chat2', 'far', roomId);
       await far.sayMany(roomId, 5);
-      await trial.faults.kill('chat1');
+      await context.faults.kill('chat1');
       const message = { type: 'message', roomId, content: 'meanwhile', clientMessageId: 'm' };
       const error = await errorFor(far, message, 'room_unavailable');
       assert.deepEqual([error.roomId, typeof error.retryAfterMs], [roomId, 'number']);
       await errorFor(far, { type: 'join', roomId, after: 3 }, 'room_unavailable');
       const history: BadRequest = ['GET', `/rooms/${roomId}/messages`, undefined, 503, 'room_unavailable'];
-      assert.equal((await expectRefused(trial, 'chat2', history)).headers['retry-after'], '1');
+      assert.equal((await expectRefused(context, 'chat2', history)).headers['retry-after'], '1');
       // The join that failed didn't take the client out of the room.
-      await trial.faults.restart('chat1');
+      await context.faults.restart('chat1');
       assert.equal((await far.say(roomId, 'meanwhile', 'm')).sequenceNumber, 6);
       await far.upTo(roomId, 6);
     },
@@ -194,14 +194,14 @@ const twoServers: Case[] = [
   {
     name: 'shows a message once if the response to its delivery is lost',
     settings: brisk,
-    async run(trial) {
+    async run(context) {
       const room = ROOM_OF.chat1;
-      const near = await ChatClient.enter(trial, 'chat1', 'near', room);
-      const far = await ChatClient.enter(trial, 'chat2', 'far', room);
+      const near = await ChatClient.enter(context, 'chat1', 'near', room);
+      const far = await ChatClient.enter(context, 'chat2', 'far', room);
       const delivery = { from: 'chat1', to: 'chat2', path: '/_deliver' };
-      const trap = await trial.wire.trap({ ...delivery, action: 'lose-response', times: 1 });
+      const trap = await context.wire.trap({ ...delivery, action: 'lose-response', times: 1 });
       await near.sayMany(room, 3);
-      await trial.elapse(SETTLED_MS);
+      await context.elapse(SETTLED_MS);
       assert.equal((await trap.caught()).length, 1);
       assert.equal((await far.upTo(room, 3)).length, 3);
     },
@@ -209,14 +209,14 @@ const twoServers: Case[] = [
   {
     name: 'ignores a message that was cut off in the middle',
     settings: calm,
-    async run(trial) {
+    async run(context) {
       const roomId = ROOM_OF.chat1;
-      const bob = await ChatClient.enter(trial, 'chat1', 'bob', roomId);
-      const alice = await ChatClient.enter(trial, 'chat2', 'alice', roomId);
+      const bob = await ChatClient.enter(context, 'chat1', 'bob', roomId);
+      const alice = await ChatClient.enter(context, 'chat2', 'alice', roomId);
       await bob.sees('alice', roomId, 'online', 'she joined');
       alice.socket.cutInMidFrame({ type: 'message', roomId, content: 'half', clientMessageId: '1' });
       await bob.sees('alice', roomId, 'offline', 'her connection broke');
-      const back = await ChatClient.enter(trial, 'chat2', 'alice', roomId);
+      const back = await ChatClient.enter(context, 'chat2', 'alice', roomId);
       assert.equal((await back.say(roomId, 'whole')).sequenceNumber, 1);
       await bob.upTo(roomId, 1);
     },
@@ -224,8 +224,8 @@ const twoServers: Case[] = [
   {
     name: 'refuses invalid requests',
     settings: calm,
-    async run(trial) {
-      for (const request of BAD_REQUESTS) await expectRefused(trial, 'chat1', request);
+    async run(context) {
+      for (const request of BAD_REQUESTS) await expectRefused(context, 'chat1', request);
     },
   },
 ];
@@ -235,27 +235,27 @@ const JOIN = { type: 'join', roomId: 'general' };
 const firstStarter: Case = {
   name: "accepts clients, and says what's missing",
   settings: calm,
-  async run(trial) {
+  async run(context) {
     const health = { id: 'chat1', status: 'ok', connections: 0 };
-    const alice = await ChatClient.connect(trial, 'chat1', 'alice', { silent: true });
+    const alice = await ChatClient.connect(context, 'chat1', 'alice', { silent: true });
     assert.equal((await errorFor(alice, JOIN, 'internal')).message, 'not implemented: join-leave');
     assert.equal((await errorFor(alice, { type: 'ping' }, 'internal')).message, 'not implemented: heartbeat');
     await errorFor(alice, { type: 'dance' }, 'unknown_type');
     alice.socket.close();
-    await trial.elapse(SETTLED_MS);
-    assert.partialDeepStrictEqual(await bodyOf(trial, 'chat1', '/health'), health);
+    await context.elapse(SETTLED_MS);
+    assert.partialDeepStrictEqual(await bodyOf(context, 'chat1', '/health'), health);
   },
 };
 
 const secondStarter: Case = {
   name: "accepts clients, and says what's missing",
   settings: calm,
-  async run(trial) {
-    const alice = await ChatClient.connect(trial, 'chat1', 'alice', { silent: true });
+  async run(context) {
+    const alice = await ChatClient.connect(context, 'chat1', 'alice', { silent: true });
     assert.equal((await errorFor(alice, JOIN, 'internal')).message, 'not implemented: catch-up');
-    const { status, body } = await trial.node('chat1').call('POST', '/_publish', DRAFT);
+    const { status, body } = await context.node('chat1').call('POST', '/_publish', DRAFT);
     assert.deepEqual([status, body.message], [500, 'not implemented: sequence']);
-    assert.equal((await bodyOf(trial, 'chat2', '/health')).status, 'ok');
+    assert.equal((await bodyOf(context, 'chat2', '/health')).status, 'ok');
   },
 };
 

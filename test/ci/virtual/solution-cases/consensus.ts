@@ -4,7 +4,7 @@ import { NODES, without } from '../../../../lessons/consensus/nodes.ts';
 import { ELECTION_MAX_MS, electing } from '../../../../lessons/consensus/settings.ts';
 import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
 import { Cluster } from '../../../../lessons/shared/cluster.ts';
-import type { NodeResponse, Trial } from '../../../../src/verify/check.ts';
+import type { CheckContext, NodeResponse } from '../../../../src/verify/check.ts';
 import type { Case, CaseGroup } from './case.ts';
 
 const COMMAND = { key: 'k', value: 1 };
@@ -56,8 +56,8 @@ const BAD_HEADERS: Record<string, string>[] = [
   { 'X-Client-Id': 'a b', 'X-Request-Id': '1' },
 ];
 
-async function bodyOf(trial: Trial, node: string, path: string): Promise<any> {
-  return (await trial.node(node).call('GET', path)).body;
+async function bodyOf(context: CheckContext, node: string, path: string): Promise<any> {
+  return (await context.node(node).call('GET', path)).body;
 }
 
 function assertResponse({ status, body }: NodeResponse, expected: number, fields: object = {}): void {
@@ -68,9 +68,9 @@ function assertResponse({ status, body }: NodeResponse, expected: number, fields
 const encodings: Case = {
   name: 'returns the same value and version at every node, even with half a surrogate pair',
   settings: electing,
-  async run(trial) {
-    const store = new KeyValues(trial);
-    await new Cluster(trial, NODES).leader();
+  async run(context) {
+    const store = new KeyValues(context);
+    await new Cluster(context, NODES).leader();
     for (const node of NODES) {
       const key = `ü/${node}`;
       const value = { n: [1, null, '\ud800'] };
@@ -88,16 +88,16 @@ const details: Case[] = [
   {
     name: 'shows the same leader in /status and /health, and a part of its log',
     settings: electing,
-    async run(trial) {
-      const { node: leader, term } = await new Cluster(trial, NODES).leader();
-      await new KeyValues(trial).write(leader, 'k', 1);
-      await trial.elapse(ELECTION_MAX_MS);
+    async run(context) {
+      const { node: leader, term } = await new Cluster(context, NODES).leader();
+      await new KeyValues(context).write(leader, 'k', 1);
+      await context.elapse(ELECTION_MAX_MS);
       for (const node of NODES) {
         const state = node === leader ? 'leader' : 'follower';
         const status = { state, leader, currentTerm: term, lastLogTerm: term, lastApplied: 2 };
-        assert.partialDeepStrictEqual(await bodyOf(trial, node, '/status'), status);
-        assert.partialDeepStrictEqual(await bodyOf(trial, node, '/health'), { role: state, term, leader });
-        assert.deepEqual(await bodyOf(trial, node, '/log?from=1&limit=1'), [
+        assert.partialDeepStrictEqual(await bodyOf(context, node, '/status'), status);
+        assert.partialDeepStrictEqual(await bodyOf(context, node, '/health'), { role: state, term, leader });
+        assert.deepEqual(await bodyOf(context, node, '/log?from=1&limit=1'), [
           { index: 1, term, command: null },
         ]);
       }
@@ -106,9 +106,9 @@ const details: Case[] = [
   {
     name: 'says whether a key exists after a mismatch, and knows that 1.0 is 1',
     settings: electing,
-    async run(trial) {
-      const { node: leader } = await new Cluster(trial, NODES).leader();
-      const follower = trial.node(without(leader)[0]!);
+    async run(context) {
+      const { node: leader } = await new Cluster(context, NODES).leader();
+      const follower = context.node(without(leader)[0]!);
       const put = (raw: string) => follower.call('PUT', '/kv/lock', undefined, { raw });
       assertResponse(await put('{"value":1,"expected":2}'), 409, { value: null, exists: false });
       assertResponse(await put('{"value":1,"expected":null}'), 200);
@@ -120,16 +120,16 @@ const details: Case[] = [
   {
     name: 'gives a repeated request the same response, even after a change of leader',
     settings: electing,
-    async run(trial) {
-      const store = new KeyValues(trial);
-      const cluster = new Cluster(trial, NODES);
+    async run(context) {
+      const store = new KeyValues(context);
+      const cluster = new Cluster(context, NODES);
       const old = await cluster.leader();
       const follower = without(old.node)[0]!;
       const append = (node: string, request: number) =>
         store.append(node, 'once', 'a', { numbered: { client: 'c', request } });
       const first = (await append(follower, 1)).body;
       assert.deepEqual((await append(old.node, 1)).body, first);
-      await trial.faults.kill(old.node);
+      await context.faults.kill(old.node);
       const next = await cluster.successorOf(old);
       assert.deepEqual((await append(follower, 1)).body, { ...first, servedBy: next.node });
       assertResponse(await append(follower, 2), 200, { value: 'aa' });
@@ -139,18 +139,18 @@ const details: Case[] = [
   {
     name: 'sends clients to the leader, or says that no leader is known',
     settings: electing,
-    async run(trial) {
-      const cluster = new Cluster(trial, NODES);
+    async run(context) {
+      const cluster = new Cluster(context, NODES);
       const { node: leader } = await cluster.leader();
-      const follower = trial.node(without(leader)[0]!);
+      const follower = context.node(without(leader)[0]!);
       assertResponse(await follower.call('POST', '/command', COMMAND), 421, { error: 'not_leader', leader });
-      assertResponse(await trial.node(leader).call('POST', '/command', COMMAND), 200, { index: 2 });
+      assertResponse(await context.node(leader).call('POST', '/command', COMMAND), 200, { index: 2 });
       const headers = { 'X-Forwarded-By': leader };
       assert.equal(
         (await follower.call('PUT', '/kv/k', { value: 1 }, { headers })).headers['retry-after'],
         '1',
       );
-      for (const node of without(follower.name)) await trial.faults.kill(node);
+      for (const node of without(follower.name)) await context.faults.kill(node);
       await cluster.forgetsLeader(follower.name);
       assertResponse(await follower.call('POST', '/command', COMMAND), 421, { leader: null });
       assertResponse(await follower.call('GET', '/kv/k'), 503, { error: 'no_leader' });
@@ -159,14 +159,14 @@ const details: Case[] = [
   {
     name: 'refuses bad input from clients and from other nodes',
     settings: electing,
-    async run(trial) {
-      await new Cluster(trial, NODES).leader();
-      for (const request of BAD_REQUESTS) await expectRefused(trial, 'node1', request);
+    async run(context) {
+      await new Cluster(context, NODES).leader();
+      for (const request of BAD_REQUESTS) await expectRefused(context, 'node1', request);
       for (const headers of BAD_HEADERS) {
-        const response = await trial.node('node1').call('PUT', '/kv/bad', { value: 1 }, { headers });
+        const response = await context.node('node1').call('PUT', '/kv/bad', { value: 1 }, { headers });
         assertResponse(response, 400, { error: 'bad_request' });
       }
-      await expectRefused(trial, 'node1', ['GET', '/kv/bad', undefined, 404, 'no_such_key']);
+      await expectRefused(context, 'node1', ['GET', '/kv/bad', undefined, 404, 'no_such_key']);
     },
   },
 ];
@@ -174,36 +174,39 @@ const details: Case[] = [
 const withoutLog: Case = {
   name: 'has an empty log, and takes no commands yet',
   settings: electing,
-  async run(trial) {
-    const { node } = await new Cluster(trial, NODES).leader();
-    assert.deepEqual(await bodyOf(trial, node, '/log'), []);
-    assert.partialDeepStrictEqual(await bodyOf(trial, node, '/status'), { lastLogIndex: 0, commitIndex: 0 });
-    await expectRefused(trial, node, ['POST', '/command', {}, 404, 'not_found']);
+  async run(context) {
+    const { node } = await new Cluster(context, NODES).leader();
+    assert.deepEqual(await bodyOf(context, node, '/log'), []);
+    assert.partialDeepStrictEqual(await bodyOf(context, node, '/status'), {
+      lastLogIndex: 0,
+      commitIndex: 0,
+    });
+    await expectRefused(context, node, ['POST', '/command', {}, 404, 'not_found']);
   },
 };
 
 const withoutStore: Case = {
   name: 'logs a command as it was sent, and has no store yet',
   settings: electing,
-  async run(trial) {
-    const { node } = await new Cluster(trial, NODES).leader();
-    await expectRefused(trial, without(node)[0]!, ['POST', '/command', { key: 'k', value: 2 }, 421]);
-    assertResponse(await trial.node(node).call('POST', '/command', COMMAND), 200);
-    const commands = (await bodyOf(trial, node, '/log')).map((entry: any) => entry.command);
+  async run(context) {
+    const { node } = await new Cluster(context, NODES).leader();
+    await expectRefused(context, without(node)[0]!, ['POST', '/command', { key: 'k', value: 2 }, 421]);
+    assertResponse(await context.node(node).call('POST', '/command', COMMAND), 200);
+    const commands = (await bodyOf(context, node, '/log')).map((entry: any) => entry.command);
     assert.deepEqual(commands, [null, COMMAND]);
-    await expectRefused(trial, node, ['GET', '/kv/k', undefined, 404, 'not_found']);
+    await expectRefused(context, node, ['GET', '/kv/k', undefined, 404, 'not_found']);
   },
 };
 
 const untouchedStarter: Case = {
   name: "says what's missing, and keeps responding",
   settings: electing,
-  async run(trial) {
-    await trial.elapse(2 * ELECTION_MAX_MS);
-    assert.match((await trial.output('node1')).join('\n'), /not implemented: election-timeout/);
-    const response = await trial.node('node1').call('POST', '/raft', VOTE);
+  async run(context) {
+    await context.elapse(2 * ELECTION_MAX_MS);
+    assert.match((await context.output('node1')).join('\n'), /not implemented: election-timeout/);
+    const response = await context.node('node1').call('POST', '/raft', VOTE);
     assertResponse(response, 500, { message: 'not implemented: request-vote' });
-    assert.partialDeepStrictEqual(await bodyOf(trial, 'node1', '/health'), {
+    assert.partialDeepStrictEqual(await bodyOf(context, 'node1', '/health'), {
       role: 'follower',
       leader: null,
     });

@@ -4,7 +4,7 @@ import { available, refusing, ring } from '../../../../lessons/session-03/settin
 import { Store } from '../../../../lessons/session-03/store.ts';
 import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
 import { NODES } from '../../../../lessons/store/nodes.ts';
-import type { NodeResponse, Trial } from '../../../../src/verify/check.ts';
+import type { CheckContext, NodeResponse } from '../../../../src/verify/check.ts';
 import type { Case, CaseGroup } from './case.ts';
 
 const KEYS = Array.from({ length: 20 }, (_, n) => `key-${n}`);
@@ -33,8 +33,8 @@ function ownerOf(key: string, nodes: readonly string[] = NODES): string {
   return ringRule(nodes, { vnodes: 64, replicas: 1 })(key)[0]!;
 }
 
-async function bodyOf(trial: Trial, node: string, path: string): Promise<any> {
-  return (await trial.node(node).call('GET', path)).body;
+async function bodyOf(context: CheckContext, node: string, path: string): Promise<any> {
+  return (await context.node(node).call('GET', path)).body;
 }
 
 function assertNoQuorum({ status, body, headers }: NodeResponse): void {
@@ -46,8 +46,8 @@ const encodings: Case[] = [
   {
     name: 'forwards unusual keys, and values with half a surrogate pair',
     settings: ring,
-    async run(trial) {
-      const store = new Store(trial);
+    async run(context) {
+      const store = new Store(context);
       const value = { n: [1, null, 'ü', '\ud800'] };
       for (const [index, key] of ['key', 'apple', 'a/b?c#d%25 +', '語'.repeat(85)].entries()) {
         const entry = { key, value, version: 1, servedBy: ownerOf(key) };
@@ -59,8 +59,8 @@ const encodings: Case[] = [
   {
     name: "forwards values of almost 1 MiB, however they're escaped",
     settings: ring,
-    async run(trial) {
-      const store = new Store(trial);
+    async run(context) {
+      const store = new Store(context);
       const value = 'ü'.repeat(500_000);
       // node1 owns "key", and node2 owns "apple".
       for (const [node, key] of [
@@ -78,26 +78,26 @@ const details: Case[] = [
   {
     name: 'shows its mode, its ring, and the owners of a key',
     settings: ring,
-    async run(trial) {
+    async run(context) {
       const health = { id: 'node1', status: 'ok', role: 'node', mode: 'cp' };
-      assert.partialDeepStrictEqual(await bodyOf(trial, 'node1', '/health'), health);
-      const { nodes, vnodes, replicas, points } = await bodyOf(trial, 'node1', '/_ring');
+      assert.partialDeepStrictEqual(await bodyOf(context, 'node1', '/health'), health);
+      const { nodes, vnodes, replicas, points } = await bodyOf(context, 'node1', '/_ring');
       assert.deepEqual([nodes, vnodes, replicas], [NODES, 64, 1]);
       assert.deepEqual(points, ringPoints(NODES, 64));
-      assert.deepEqual(await bodyOf(trial, 'node1', '/_owner/apple'), { key: 'apple', owners: ['node2'] });
+      assert.deepEqual(await bodyOf(context, 'node1', '/_owner/apple'), { key: 'apple', owners: ['node2'] });
     },
   },
   {
     name: 'counts versions one by one, even after a deletion',
     settings: ring,
-    async run(trial) {
-      const store = new Store(trial);
+    async run(context) {
+      const store = new Store(context);
       const gone = (version: number) => ({ status: 404, body: { error: 'no_such_key', version } });
       assert.partialDeepStrictEqual(await store.get('node1', 'apple'), gone(0));
       for (const [index, node] of NODES.entries()) {
         assert.equal((await store.write(node, 'apple', index)).version, index + 1);
       }
-      const deleted = await trial.node('node1').call('DELETE', '/apple');
+      const deleted = await context.node('node1').call('DELETE', '/apple');
       assert.deepEqual(deleted.body, { key: 'apple', version: 4, servedBy: 'node2' });
       assert.partialDeepStrictEqual(await store.get('node2', 'apple'), gone(4));
       assert.equal((await store.write('node3', 'apple', 'again')).version, 5);
@@ -106,24 +106,24 @@ const details: Case[] = [
   {
     name: 'says how many keys moved, and never claims that a moving key is missing',
     settings: ring,
-    async run(trial) {
-      const store = new Store(trial);
+    async run(context) {
+      const store = new Store(context);
       const moving = KEYS.filter((key) => ownerOf(key) === 'node3');
       await store.changeRing('node1', ['node2', 'node1']);
       for (const key of KEYS) await store.write('node1', key, key);
       // The delay makes each step of the change long enough for several reads.
-      await trial.faults.delay(10, 'node2');
+      await context.faults.delay(10, 'node2');
       let isChanging = true;
       const keepReading = async (node: string) => {
         for (let turn = 0; isChanging; turn++) {
           const key = moving[turn % moving.length]!;
           const { status, body } = await store.get(node, key);
           if (status !== 503) assert.deepEqual([status, body.value], [200, key]);
-          await trial.elapse(5);
+          await context.elapse(5);
         }
       };
       const change = async () => {
-        const { body } = await trial.node('node3').call('PUT', '/_ring', { nodes: NODES });
+        const { body } = await context.node('node3').call('PUT', '/_ring', { nodes: NODES });
         isChanging = false;
         assert.deepEqual(body, { moved: moving.length, nodes: NODES });
       };
@@ -134,43 +134,43 @@ const details: Case[] = [
   {
     name: "remembers after a restart that it isn't on the ring, and forwards requests",
     settings: ring,
-    async run(trial) {
-      const store = new Store(trial);
+    async run(context) {
+      const store = new Store(context);
       const two = ['node1', 'node2'];
       const key = KEYS.find((each) => ownerOf(each) === 'node3')!;
       await store.changeRing('node1', two);
-      await trial.faults.restart('node3');
-      assert.deepEqual((await bodyOf(trial, 'node3', '/_ring')).nodes, two);
+      await context.faults.restart('node3');
+      assert.deepEqual((await bodyOf(context, 'node3', '/_ring')).nodes, two);
       assert.equal((await store.write('node3', key, 1)).servedBy, ownerOf(key, two));
     },
   },
   {
     name: "refuses requests if a key's only owner is dead, and never forwards twice",
     settings: ring,
-    async run(trial) {
-      const node = trial.node('node1');
+    async run(context) {
+      const node = context.node('node1');
       const headers = { 'X-Forwarded-By': 'node3' };
       assertNoQuorum(await node.call('PUT', '/apple', { value: 1 }, { headers }));
-      await trial.faults.kill('node2');
+      await context.faults.kill('node2');
       assertNoQuorum(await node.call('GET', '/apple'));
       assertNoQuorum(await node.call('PUT', '/apple', { value: 1 }));
       assertNoQuorum(await node.call('DELETE', '/apple'));
       assertNoQuorum(await node.call('PUT', '/_ring', { nodes: ['node1', 'node3'] }));
-      await trial.faults.restart('node2');
-      assert.equal((await new Store(trial).write('node1', 'apple', 1)).servedBy, 'node2');
+      await context.faults.restart('node2');
+      assert.equal((await new Store(context).write('node1', 'apple', 1)).servedBy, 'node2');
     },
   },
   {
     name: 'refuses bad input from clients and from other nodes',
     settings: ring,
-    async run(trial) {
+    async run(context) {
       const owner = ownerOf('bad');
       for (const node of [owner, NODES.find((each) => each !== owner)!]) {
-        for (const request of BAD_REQUESTS) await expectRefused(trial, node, request);
+        for (const request of BAD_REQUESTS) await expectRefused(context, node, request);
       }
-      const { headers } = await expectRefused(trial, 'node1', ['POST', '/bad', {}, 405]);
+      const { headers } = await expectRefused(context, 'node1', ['POST', '/bad', {}, 405]);
       assert.equal(headers.allow, 'GET, HEAD, PUT, DELETE');
-      assert.partialDeepStrictEqual(await bodyOf(trial, 'node1', '/bad'), {
+      assert.partialDeepStrictEqual(await bodyOf(context, 'node1', '/bad'), {
         error: 'no_such_key',
         version: 0,
       });
@@ -179,10 +179,10 @@ const details: Case[] = [
   {
     name: "refuses a write in the minority outright, so it doesn't use up a version",
     settings: refusing,
-    async run(trial) {
-      const store = new Store(trial);
+    async run(context) {
+      const store = new Store(context);
       await store.write('node1', 'account', 'before');
-      await trial.faults.isolate('node1');
+      await context.faults.isolate('node1');
       assertNoQuorum(await store.put('node1', 'account', 'risky'));
       assertNoQuorum(await store.get('node1', 'account'));
       assert.equal((await store.write('node3', 'account', 'after')).version, 2);
@@ -192,10 +192,10 @@ const details: Case[] = [
   {
     name: 'gives all owners a write that got a 504',
     settings: refusing,
-    async run(trial) {
-      const store = new Store(trial);
+    async run(context) {
+      const store = new Store(context);
       const lose = { from: 'node1', path: '/_replica/write', action: 'lose-request', times: 0 } as const;
-      const traps = await Promise.all(['node2', 'node3'].map((to) => trial.wire.trap({ ...lose, to })));
+      const traps = await Promise.all(['node2', 'node3'].map((to) => context.wire.trap({ ...lose, to })));
       assert.equal((await store.put('node1', 'maybe', 'unconfirmed')).status, 504);
       for (const trap of traps) await trap.remove();
       await store.expectHeld(NODES, 'maybe', 'unconfirmed');
@@ -204,25 +204,25 @@ const details: Case[] = [
   {
     name: 'lists a deletion that lost to a write, and keeps that list on disk',
     settings: available,
-    async run(trial) {
-      const store = new Store(trial);
+    async run(context) {
+      const store = new Store(context);
       // node3's clock is behind, so its deletion loses, although it comes last.
-      await trial.faults.restart('node3', { settings: { ...available, CLOCK_SKEW_MS: '-60000' } });
-      await trial.faults.isolate('node3');
+      await context.faults.restart('node3', { settings: { ...available, CLOCK_SKEW_MS: '-60000' } });
+      await context.faults.isolate('node3');
       await store.write('node1', 'price', 'earlier');
       await store.write('node3', 'price', 'later');
       await store.erase('node3', 'price');
       await store.write('node3', 'alone', 'no conflict');
       await store.expectGone('node3', 'price', 'deleted there');
-      await trial.faults.heal();
+      await context.faults.heal();
       await store.expectHeld(NODES, 'alone', 'no conflict');
       await store.expectHeld(NODES, 'price', 'earlier');
-      await trial.elapse(3 * Number(available.RECONCILE_MS));
+      await context.elapse(3 * Number(available.RECONCILE_MS));
       const [first, ...others] = await Promise.all(NODES.map((node) => store.local(node)));
       for (const other of others) assert.deepEqual(other, first);
       assert.equal(first!.get('price')!.version, 2);
 
-      const conflicts = await bodyOf(trial, 'node3', '/_conflicts');
+      const conflicts = await bodyOf(context, 'node3', '/_conflicts');
       assert.equal(conflicts.length, 1);
       assert.partialDeepStrictEqual(conflicts[0], {
         key: 'price',
@@ -232,19 +232,19 @@ const details: Case[] = [
       assert.match(conflicts[0].reason, /the larger timestamp wins/);
       // A later write isn't a conflict.
       await store.write('node1', 'price', 'after all');
-      await trial.faults.restart('node3');
-      assert.deepEqual(await bodyOf(trial, 'node3', '/_conflicts'), conflicts);
+      await context.faults.restart('node3');
+      assert.deepEqual(await bodyOf(context, 'node3', '/_conflicts'), conflicts);
     },
   },
   {
     name: "exits with 0 while it's cut off, and keeps what it acknowledged",
     settings: available,
-    async run(trial) {
-      const store = new Store(trial);
-      await trial.faults.isolate('node2');
+    async run(context) {
+      const store = new Store(context);
+      await context.faults.isolate('node2');
       await store.write('node2', 'polite', 'kept');
-      assert.equal((await trial.terminate('node2')).exitCode, 0);
-      await trial.faults.restart('node2');
+      assert.equal((await context.terminate('node2')).exitCode, 0);
+      await context.faults.restart('node2');
       await store.expectValue('node2', 'polite', 'kept', 'written before the stop');
     },
   },
@@ -253,21 +253,21 @@ const details: Case[] = [
 const untouchedStarter: Case = {
   name: "responds wherever nothing is missing, and otherwise says what's missing",
   settings: available,
-  async run(trial) {
-    await expectRefused(trial, 'node1', ['PUT', '/key', 'no JSON', 400, 'bad_json']);
-    await expectRefused(trial, 'node1', ['PUT', '/_key', { value: 1 }, 400, 'reserved_key']);
-    assert.deepEqual(await bodyOf(trial, 'node1', '/_local'), []);
-    const { status, body } = await new Store(trial).put('node1', 'key', 1);
+  async run(context) {
+    await expectRefused(context, 'node1', ['PUT', '/key', 'no JSON', 400, 'bad_json']);
+    await expectRefused(context, 'node1', ['PUT', '/_key', { value: 1 }, 400, 'reserved_key']);
+    assert.deepEqual(await bodyOf(context, 'node1', '/_local'), []);
+    const { status, body } = await new Store(context).put('node1', 'key', 1);
     assert.deepEqual([status, body], [500, { error: 'internal', message: 'not implemented: build-ring' }]);
-    assert.match((await trial.output('node1')).join('\n'), /not implemented: build-ring/);
+    assert.match((await context.output('node1')).join('\n'), /not implemented: build-ring/);
   },
 };
 
 const starterWithRing: Case = {
   name: 'stores a key, and needs the next exercise to overwrite it',
   settings: { ...available, REPLICAS: '1' },
-  async run(trial) {
-    const store = new Store(trial);
+  async run(context) {
+    const store = new Store(context);
     assert.equal((await store.write('node1', 'key', 1)).version, 1);
     await store.expectValue('node1', 'key', 1, 'written there');
     assert.equal((await store.put('node1', 'key', 2)).body.message, 'not implemented: merge');

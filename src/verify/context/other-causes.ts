@@ -5,9 +5,9 @@ import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { refusedByMachine } from '../../stack/startup/refused-by-machine.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import type { Inconclusive } from '../outcome.ts';
+import type { StackContext } from './context.ts';
 import { type PromiseBroken, TooLate } from './endings.ts';
 import type { Patience } from './patience.ts';
-import type { StackTrial } from './trial.ts';
 
 /* What looks like a broken promise can have another cause that says nothing about the learner's code. */
 
@@ -18,19 +18,19 @@ export const PORT_TAKEN = 'port-taken';
  * @throws UserError if a node was removed, if the machine is to blame, or if another program might have
  * responded in its place
  */
-export async function expectOwnNodes(trial: StackTrial): Promise<void> {
-  for (const service of trial.services) {
-    if (!trial.record.stopped.has(service) && (await trial.stack.state(service)).status === 'absent') {
+export async function expectOwnNodes(context: StackContext): Promise<void> {
+  for (const service of context.services) {
+    if (!context.record.stopped.has(service) && (await context.stack.state(service)).status === 'absent') {
       throw new UserError(`${service} was removed during a check.`, {
         code: 'node-removed',
         why: 'No check does that, so something else must have removed it.',
         fix: 'Run dsc start, and then dsc verify again.',
       });
     }
-    const refusal = refusedByMachine(service, await trial.output(service));
+    const refusal = refusedByMachine(service, await context.output(service));
     if (refusal) throw refusal;
   }
-  const lost = await trial.lostPort();
+  const lost = await context.lostPort();
   if (!lost) return;
   const program = (await listenerOn(lost.port)) ?? 'another program';
   throw new UserError(`Port ${lost.port} was taken by ${program} while ${lost.node} was down.`, {
@@ -45,13 +45,13 @@ export async function expectOwnNodes(trial: StackTrial): Promise<void> {
  * @returns undefined unless a node has tried that
  */
 export async function findReadOnlyFile(
-  trial: StackTrial,
+  context: StackContext,
 ): Promise<Pick<Inconclusive, 'why' | 'next'> | undefined> {
-  for (const node of trial.services) {
-    const output = await trial.output(node);
+  for (const node of context.services) {
+    const output = await context.output(node);
     const line = output.find((text) => READ_ONLY.says.test(text));
     if (line === undefined) continue;
-    const error = await trial.stack.codeError(node, output);
+    const error = await context.stack.codeError(node, output);
     const what = error && READ_ONLY.says.test(error.message) ? describeCodeError(error) : line.trim();
     return { why: `${node} couldn't write a file: ${what}`, next: READ_ONLY.fix };
   }
@@ -64,7 +64,7 @@ export async function findReadOnlyFile(
  */
 export async function expectTimeEnough(
   error: PromiseBroken | NodeDidNotStart,
-  trial: StackTrial,
+  context: StackContext,
   patience: Patience,
 ): Promise<void> {
   const waited = error instanceof TooLate || (error instanceof NodeDidNotStart && error.isLate);
@@ -73,8 +73,8 @@ export async function expectTimeEnough(
   patience.measure();
   if (!wasAtItsEnd && !patience.isAtItsEnd) return;
   // No amount of time would have helped a node that has crashed.
-  for (const node of trial.services)
-    if (!trial.record.stopped.has(node) && (await trial.stack.state(node)).status === 'exited') return;
+  for (const node of context.services)
+    if (!context.record.stopped.has(node) && (await context.stack.state(node)).status === 'exited') return;
   const awaited =
     error instanceof NodeDidNotStart
       ? `${error.node} responds to GET /health`

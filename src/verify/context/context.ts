@@ -7,13 +7,13 @@ import type { NoteEvent } from '../../systems/events.ts';
 import type {
   Broken,
   Check,
+  CheckContext,
   ClientSocket,
   Faults,
   NodeClient,
   NodeResponse,
   Simulation,
   Subject,
-  Trial,
   VirtualFaults,
   Waiting,
 } from '../check.ts';
@@ -35,11 +35,11 @@ const MAX_EXTENSIONS = 8;
 const TERMINATE_WITHIN_MS = 10_000;
 const MAX_EVIDENCE = 12;
 
-export interface TrialOptions {
+export interface ContextOptions {
   check: Check;
   stack: BareStack;
   patience: Patience;
-  /** The seed of the whole run. The trial's randomness depends only on this and the check's id. */
+  /** The seed of the whole run. The check context's randomness depends only on this and the check's id. */
   seed: number;
   simulation?: Simulation | undefined;
   /** Called with each fault and note as it happens. */
@@ -49,9 +49,9 @@ export interface TrialOptions {
 }
 
 /**
- * A trial on a stack, live or simulated. `end` undoes everything it did, but keeps the record, which can explain a failure.
+ * A check context on a stack, live or simulated. `end` undoes everything it did, but keeps the record, which can explain a failure.
  */
-export class StackTrial implements Trial {
+export class StackContext implements CheckContext {
   readonly check: Check;
   readonly stack: BareStack;
   readonly services: readonly string[];
@@ -74,7 +74,7 @@ export class StackTrial implements Trial {
   #movesBefore = Number.POSITIVE_INFINITY;
   #count = 0;
 
-  constructor({ check, stack, patience, seed, simulation, onEvent, signal }: TrialOptions) {
+  constructor({ check, stack, patience, seed, simulation, onEvent, signal }: ContextOptions) {
     this.check = check;
     this.stack = stack;
     this.services = check.services;

@@ -6,10 +6,10 @@ import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import { explain, findTrouble } from '../report/explain.ts';
 import type { Attempt, Run } from '../run.ts';
+import { StackContext } from './context.ts';
 import { CheckInconclusive, PromiseBroken } from './endings.ts';
 import { expectOwnNodes, expectTimeEnough, findReadOnlyFile } from './other-causes.ts';
 import { explainPause, PauseMonitor } from './pause-monitor.ts';
-import { StackTrial } from './trial.ts';
 
 /** If a check takes longer than this many ms on an idle machine, it has hung. A bad day gets three times that. */
 const DEADLINE_MS = 60_000;
@@ -22,7 +22,7 @@ export async function attemptCheck(check: Check, run: Run): Promise<Attempt> {
   const { stack, patience, seed, simulation, signal } = run;
   const deadlineMs = (check.deepSeeds ? 3 : 1) * DEADLINE_MS;
   const deadline = AbortSignal.timeout(Math.round(patience.factor * deadlineMs));
-  const trial = new StackTrial({
+  const context = new StackContext({
     check,
     stack,
     patience,
@@ -33,54 +33,57 @@ export async function attemptCheck(check: Check, run: Run): Promise<Attempt> {
   });
   const pauses = simulation ? undefined : new PauseMonitor();
   try {
-    const attempt = await play(trial, run).catch((error: unknown) => {
+    const attempt = await play(context, run).catch((error: unknown) => {
       signal.throwIfAborted();
       const pause = pauses?.longest;
       if (pause && mayComeFromPause(error)) return inconclusive(explainPause(pause), 'Run dsc verify again.');
-      return deadline.aborted ? tookTooLong(trial) : judge(error, trial, run);
+      return deadline.aborted ? tookTooLong(context) : judge(error, context, run);
     });
-    await trial.end();
+    await context.end();
     return attempt;
   } catch (error) {
     // Whatever goes wrong on the machine while judging, explaining, or undoing says nothing about the nodes.
-    await trial.end().catch(() => {});
+    await context.end().catch(() => {});
     signal.throwIfAborted();
     const refusal = asUserError(error);
     if (refusal) return environment(refusal);
     throw error;
   } finally {
     pauses?.stop();
-    run.onRequests?.(trial.record.messages);
+    run.onRequests?.(context.record.messages);
   }
 }
 
-async function play(trial: StackTrial, { signal, simulation, onEvent, keepsNodes }: Run): Promise<Attempt> {
+async function play(
+  context: StackContext,
+  { signal, simulation, onEvent, keepsNodes }: Run,
+): Promise<Attempt> {
   // What the learner broke by hand isn't the code's fault.
-  await trial.stack.faults.heal();
-  await trial.begin(!keepsNodes, signal);
-  if (!simulation) onEvent({ type: 'nodes-ready', services: trial.services });
-  await trial.check.run(trial);
-  await expectNoNodeDied(trial);
-  return { outcome: { kind: 'kept', facts: [...trial.record.facts, ...trial.describeFeatures()] } };
+  await context.stack.faults.heal();
+  await context.begin(!keepsNodes, signal);
+  if (!simulation) onEvent({ type: 'nodes-ready', services: context.services });
+  await context.check.run(context);
+  await expectNoNodeDied(context);
+  return { outcome: { kind: 'kept', facts: [...context.record.facts, ...context.describeFeatures()] } };
 }
 
 /** Decides what an error from a check means. @throws the error if it says nothing about the nodes */
-async function judge(error: unknown, trial: StackTrial, run: Run): Promise<Attempt> {
+async function judge(error: unknown, context: StackContext, run: Run): Promise<Attempt> {
   if (error instanceof CheckInconclusive) return inconclusive(error.message, error.next);
   if (!(error instanceof PromiseBroken || error instanceof NodeDidNotStart)) throw error;
-  await expectOwnNodes(trial);
+  await expectOwnNodes(context);
   // For the first stage, any response is enough.
   const listens = error instanceof NodeDidNotStart && error.failures.every((it) => it.healthCheck?.responded);
-  if (listens && trial.check.stage?.number === 1) return { outcome: { kind: 'kept', facts: [] } };
-  const problem = await findReadOnlyFile(trial);
+  if (listens && context.check.stage?.number === 1) return { outcome: { kind: 'kept', facts: [] } };
+  const problem = await findReadOnlyFile(context);
   if (problem) return inconclusive(problem.why, problem.next);
-  await expectTimeEnough(error, trial, run.patience);
-  const isWithoutFaults = !trial.record.hasFaults && !trial.wire.hasTraps;
-  return { ...(await explain(error, trial, run)), isWithoutFaults };
+  await expectTimeEnough(error, context, run.patience);
+  const isWithoutFaults = !context.record.hasFaults && !context.wire.hasTraps;
+  return { ...(await explain(error, context, run)), isWithoutFaults };
 }
 
-async function tookTooLong(trial: StackTrial): Promise<Attempt> {
-  const trouble = (await findTrouble(trial)).map((text) => `${text}.`);
+async function tookTooLong(context: StackContext): Promise<Attempt> {
+  const trouble = (await findTrouble(context)).map((text) => `${text}.`);
   const why = ['The check took longer than any check needs.', ...trouble].join(' ');
   return inconclusive(why, "Run it again. If that doesn't help, look at what the nodes print: dsc logs.");
 }
@@ -96,12 +99,12 @@ function mayComeFromPause(error: unknown): boolean {
 }
 
 /** In every check, a node that exits on its own breaks the promise. */
-async function expectNoNodeDied(trial: StackTrial): Promise<void> {
-  for (const service of trial.services) {
-    if (trial.record.stopped.has(service)) continue;
-    const state = await trial.stack.state(service);
+async function expectNoNodeDied(context: StackContext): Promise<void> {
+  for (const service of context.services) {
+    if (context.record.stopped.has(service)) continue;
+    const state = await context.stack.state(service);
     if (state.status === 'running' || state.status === 'paused') continue;
-    trial.broken({
+    context.broken({
       expected: `${service} keeps running, whatever happens around it`,
       seen: `it exited on its own during the check${describeExit(state)}`,
       about: { nodes: [service] },

@@ -1,11 +1,11 @@
-/** Lets a scenario's runner use a trial, in virtual time or on live nodes. */
+/** Lets a scenario's runner use a check context, in virtual time or on live nodes. */
 
 import type { Person } from '../../scenario/chat-person.ts';
 import type { Request } from '../../scenario/request-items.ts';
 import type { Driver } from '../../scenario/runner.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
 import type { DirectedRule, Trap } from '../../stack/wire/protocol.ts';
-import type { Trial, WireView } from '../check.ts';
+import type { CheckContext, WireView } from '../check.ts';
 
 /** How long the client waits for a response, ms. That's longer than any node waits for another. */
 const CALL_WITHIN_MS = 12_000;
@@ -19,21 +19,21 @@ export interface Health {
   leader?: string | null;
 }
 
-export class TrialDriver implements Driver {
+export class ContextDriver implements Driver {
   readonly nodes: readonly string[];
   readonly people: readonly string[];
   /** The trap that was set most recently. */
   lastTrap: Awaited<ReturnType<WireView['trap']>> | undefined;
-  readonly #trial: Trial;
+  readonly #context: CheckContext;
   readonly #people: ReadonlyMap<string, Person>;
   readonly #paused = new Set<string>();
   readonly #killed = new Set<string>();
   #cuts: DirectedRule[] = [];
 
-  constructor(trial: Trial, people: ReadonlyMap<string, Person>) {
-    this.nodes = trial.services;
+  constructor(context: CheckContext, people: ReadonlyMap<string, Person>) {
+    this.nodes = context.services;
     this.people = [...people.keys()];
-    this.#trial = trial;
+    this.#context = context;
     this.#people = people;
   }
 
@@ -58,42 +58,46 @@ export class TrialDriver implements Driver {
       this.#paused.delete(fault.node);
       this.#killed.add(fault.node);
     }
-    await this.#trial.faults.inject(fault);
+    await this.#context.faults.inject(fault);
   }
 
   async heal(): Promise<void> {
     this.#cuts = [];
     this.#paused.clear();
     for (const person of this.#people.values()) person.heal();
-    await this.#trial.faults.heal();
+    await this.#context.faults.heal();
   }
 
   async resume(name: string): Promise<void> {
     this.#people.get(name)?.heal();
-    if (this.#paused.delete(name)) await this.#trial.faults.resume(name);
+    if (this.#paused.delete(name)) await this.#context.faults.resume(name);
   }
 
   async restart(names: readonly string[], wipe: boolean): Promise<void> {
     for (const name of names) this.#people.get(name)?.restart();
     const nodes = names.filter((name) => this.nodes.includes(name));
     await Promise.all(nodes.map((node) => this.inject({ kind: 'kill', node })));
-    await Promise.all(nodes.map((node) => this.#trial.faults.restart(node, { wipe })));
+    await Promise.all(nodes.map((node) => this.#context.faults.restart(node, { wipe })));
     for (const node of nodes) this.#killed.delete(node);
   }
 
   fireElectionTimer(node: string): void {
-    this.#trial.virtual!.fireElectionTimer(node);
+    this.#context.virtual!.fireElectionTimer(node);
   }
 
   async trap(trap: Trap) {
-    this.lastTrap = await this.#trial.wire.trap(trap);
+    this.lastTrap = await this.#context.wire.trap(trap);
     return this.lastTrap;
   }
 
   async send(node: string, { method, path, headers, body }: Request) {
-    const options = { headers, timeoutMs: this.#trial.patience(CALL_WITHIN_MS), ...(body && { raw: body }) };
+    const options = {
+      headers,
+      timeoutMs: this.#context.patience(CALL_WITHIN_MS),
+      ...(body && { raw: body }),
+    };
     const escaped = path.replace(/[^!-~]+/g, encodeURIComponent);
-    return (await this.#trial.node(node).try(method, escaped, undefined, options)).response;
+    return (await this.#context.node(node).try(method, escaped, undefined, options)).response;
   }
 
   say(person: string, text: string): void {
@@ -108,7 +112,7 @@ export class TrialDriver implements Driver {
   health(): Promise<Health[]> {
     const ask = async (node: string): Promise<Health> => {
       if (this.#paused.has(node)) return { node, status: 'paused' };
-      const { response, silence } = await this.#trial.node(node).try('GET', '/health');
+      const { response, silence } = await this.#context.node(node).try('GET', '/health');
       if (response) return { ...response.body, node, status: 'running' };
       return { node, status: silence.kind === 'timeout' ? 'not responding' : 'dead' };
     };
