@@ -16,8 +16,8 @@ import { until } from '../src/machine/wait.ts';
 import { randomFaults } from '../src/session/faults/random-faults.ts';
 import { readProcessRecords } from '../src/stack/process/records.ts';
 import { ProcessRuntime } from '../src/stack/process/runtime.ts';
+import { seededRandom } from '../src/stack/proxy/random.ts';
 import { Stack } from '../src/stack/stack.ts';
-import { seededRandom } from '../src/stack/wire/random.ts';
 import { launchChromium } from '../test/support/chromium.ts';
 import { cpuMs } from './cpu.ts';
 import { median } from './median.ts';
@@ -156,11 +156,11 @@ async function compare(
   const rate = `${median(pairs.map((pair) => pair.rate)).toFixed(0)} writes a second`;
   return [
     `| five-node Raft ${how} (${rate}), watched in the panel / not: writes | ${writes} | >= 0.95 |`,
-    `| the same: CPU time of the nodes and the wire per write | ${cpu} | <= 1.05 |`,
+    `| the same: CPU time of the nodes and the proxy per write | ${cpu} | <= 1.05 |`,
   ];
 }
 
-/** The CPU time of the nodes and the wire so far, ms. */
+/** The CPU time of the nodes and the proxy so far, ms. */
 async function clusterCpuMs(workspace: string): Promise<number> {
   const times = (await readProcessRecords(stateFolder(workspace))).map(({ pid }) => cpuMs(pid));
   return (await Promise.all(times)).reduce((sum, ms) => sum + ms, 0);

@@ -1,4 +1,4 @@
-/** The three-node clusters to measure: our Raft in both languages, and etcd. They connect directly, without the wire. */
+/** The three-node clusters to measure: our Raft in both languages, and etcd. They connect directly, without the proxy. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';

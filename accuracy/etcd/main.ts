@@ -1,6 +1,6 @@
 /**
  * Runs a real etcd behind the API of session 10: `/kv`, `/health`, and `/status`. The checks can't tell the
- * difference. All messages between etcd's members go through the wire, so every fault affects them.
+ * difference. All messages between etcd's members go through the proxy, so every fault affects them.
  */
 import { milliseconds, readConfig } from '../../solutions/shared/config.ts';
 import { HttpServer } from '../../solutions/shared/http-server.ts';

@@ -13,7 +13,7 @@ const PEER_PATHS = /^\/(raft|members|version)/;
 
 /**
  * The proxy that etcd uses to reach its peers. It forwards requests to the URLs in PEERS, and so through the
- * wire. It refuses streams, so that etcd sends each Raft message as a separate request that the wire can
+ * proxy. It refuses streams, so that etcd sends each Raft message as a separate request that the proxy can
  * lose, delay, and record.
  * @param timeoutMs how long a peer may take to respond
  */

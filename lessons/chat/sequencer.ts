@@ -5,7 +5,7 @@ import type { Server } from './servers.ts';
 const MAX_ROOMS = 40;
 
 /**
- * Finds a room whose messages this server numbers. The wire shows which server that is: if it's chat2, chat1
+ * Finds a room whose messages this server numbers. The proxy shows which server that is: if it's chat2, chat1
  * forwards messages with `/_publish`.
  *
  * @returns the room's name, and the number of its last message
@@ -16,7 +16,7 @@ export async function roomOf(context: CheckContext, server: Server): Promise<{ r
     const room = context.unique('den');
     await scout.join(room);
     const { sequenceNumber: last } = await scout.say(room, 'which server numbers this?');
-    const published = await context.wire.messages({ from: 'chat1', to: 'chat2', path: '/_publish' });
+    const published = await context.proxy.messages({ from: 'chat1', to: 'chat2', path: '/_publish' });
     const sequencer = published.some(({ body }) => body.includes(`"${room}"`)) ? 'chat2' : 'chat1';
     if (sequencer !== server) continue;
     scout.socket.close();

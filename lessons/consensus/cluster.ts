@@ -55,10 +55,10 @@ export class RaftCluster extends LogCluster<LogEntry> {
 
   /**
    * Expects that only one node has sent AppendEntries in each term since the check started, as seen on the
-   * wire.
+   * proxy.
    */
   async expectOneLeaderATerm(): Promise<void> {
-    for (const { body } of await this.context.wire.messages({ path: '/raft' })) {
+    for (const { body } of await this.context.proxy.messages({ path: '/raft' })) {
       const message = parseJson(body);
       if (message?.type === 'AppendEntries') this.sawLeader(message.from, message.term);
     }

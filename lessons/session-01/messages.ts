@@ -135,21 +135,21 @@ export class Messages {
     return response.body?.reply?.counter;
   }
 
-  /** The ids of all attempts on the wire that have the mark in their data. */
-  async attemptsOnTheWire(from: string, to: string, mark: string): Promise<{ id: string; at: number }[]> {
-    const messages = await this.#context.wire.messages({ from, to, path: '/message' });
+  /** The ids of all attempts at the proxy that have the mark in their data. */
+  async attemptsAtTheProxy(from: string, to: string, mark: string): Promise<{ id: string; at: number }[]> {
+    const messages = await this.#context.proxy.messages({ from, to, path: '/message' });
     return messages
       .filter((message) => message.body.includes(mark))
       .map((message) => ({ id: String(parseJson(message.body)?.id), at: message.sentAt }));
   }
 
   /**
-   * Without a request on the wire, dsc can't judge anything. Either the node doesn't use the URLs in PEERS, or its
+   * Without a request at the proxy, dsc can't judge anything. Either the node doesn't use the URLs in PEERS, or its
    * attempts ran out of time before they left. One more message shows which.
    */
   async requireTraffic(from: string, to: string): Promise<void> {
     const context: CheckContext = this.#context;
-    const hasTraffic = async () => (await context.wire.messages({ from, to })).length > 0;
+    const hasTraffic = async () => (await context.proxy.messages({ from, to })).length > 0;
     if (await hasTraffic()) return;
     await this.send(from, to, 'echo', 1);
     if (await hasTraffic())

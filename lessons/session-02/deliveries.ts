@@ -3,7 +3,7 @@ import { parseJson } from '../shared/parse-json.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import type { Queue } from './queue.ts';
 
-/** A task that was given to a worker, as seen on the wire. Times are epoch ms on the wire's clock. */
+/** A task that was given to a worker, as seen at the proxy. Times are epoch ms at the proxy's clock. */
 export interface Delivery {
   worker: string;
   id: string;
@@ -26,7 +26,7 @@ const REPORT_PATH = /^\/task\/([^/]+)\/(complete|fail|extend)$/;
 /** What passed between the workers and the broker since the check started, grouped by lease. */
 export async function deliveries(context: CheckContext): Promise<Delivery[]> {
   const found = new Map<string, Delivery>();
-  const messages = await context.wire.messages({ to: 'broker' });
+  const messages = await context.proxy.messages({ to: 'broker' });
   for (const { from, path, status, response, respondedAt } of messages) {
     if (path !== '/lease' || status !== 200 || respondedAt === null) continue;
     const { leaseId, task } = parseJson(response) ?? {};
@@ -38,7 +38,7 @@ export async function deliveries(context: CheckContext): Promise<Delivery[]> {
     const [, id, action] = REPORT_PATH.exec(path) ?? [];
     const { leaseId } = parseJson(body) ?? {};
     if (!id || !action || typeof leaseId !== 'string') continue;
-    // If a worker asked for a task before the check started, the wire's record doesn't show its lease.
+    // If a worker asked for a task before the check started, the proxy's record doesn't show its lease.
     const number = Number(leaseId.slice(id.length + 1));
     const delivery = found.get(leaseId) ?? {
       worker: from,
@@ -57,7 +57,7 @@ export async function deliveries(context: CheckContext): Promise<Delivery[]> {
 /** Waits until a worker is working on the task. */
 function inProgress(context: CheckContext, id: string): Promise<Delivery> {
   return context.eventually(
-    `a worker takes task ${id} through the wire`,
+    `a worker takes task ${id} through the proxy`,
     async () => {
       const found = (await deliveries(context)).filter((delivery) => delivery.id === id);
       const newest = found.sort((a, b) => a.number - b.number).at(-1);
@@ -118,10 +118,10 @@ export async function seeAllWorkers(context: CheckContext, queue: Queue): Promis
   await context.eventually(
     `${workers.join(', ')} ask the broker for tasks with POST /lease`,
     async () => {
-      for (const { from } of await context.wire.messages({ to: 'broker', path: '/lease' }))
+      for (const { from } of await context.proxy.messages({ to: 'broker', path: '/lease' }))
         silent.delete(from);
       if (silent.size === 0) return true;
-      if (performance.now() > until && (await someDone(queue, given))) bypassesWire(context, [...silent]);
+      if (performance.now() > until && (await someDone(queue, given))) bypassesProxy(context, [...silent]);
       for (const _ of workers) given.push((await queue.add({ op: 'sleep', ms: 20 })).id);
       return false;
     },
@@ -134,10 +134,10 @@ async function someDone(queue: Queue, ids: string[]): Promise<boolean> {
   return tasks.some(({ status }) => status === 'completed');
 }
 
-/** Faults have no effect on a node that bypasses the wire. */
-export function bypassesWire(context: CheckContext, workers: readonly string[]): never {
+/** Faults have no effect on a node that bypasses the proxy. */
+export function bypassesProxy(context: CheckContext, workers: readonly string[]): never {
   return context.inconclusive(
-    `tasks were completed, but the wire saw no request from ${workers.join(', ')}`,
+    `tasks were completed, but the proxy saw no request from ${workers.join(', ')}`,
     'A worker must reach the broker by its URL in PEERS, and by no other. See dsc logs.',
   );
 }

@@ -27,7 +27,7 @@ export class Elections {
   readonly #ends = new Map<string, Position>();
   /** What the nodes said about themselves, and when (epoch ms). */
   readonly #said: (Health & { at: number })[] = [];
-  /** The wire may not show who led in this term, or in earlier ones. */
+  /** The proxy may not show who led in this term, or in earlier ones. */
   #unseenTerm = 0;
 
   constructor(context: CheckContext, cluster: RaftCluster) {
@@ -40,12 +40,12 @@ export class Elections {
     const context: CheckContext = this.#context;
     await this.#isolateAll();
     await context.elapse(ALONE_MS);
-    const before = (await context.wire.messages()).at(-1)?.seq ?? 0;
+    const before = (await context.proxy.messages()).at(-1)?.seq ?? 0;
     let silent: readonly string[] = [];
     await context.eventually(
       `each node asks for votes again within ${electionMaxOf(context)} ms, no matter how long it has been alone`,
       async () => {
-        const later = (await context.wire.messages()).filter(({ seq }) => seq > before);
+        const later = (await context.proxy.messages()).filter(({ seq }) => seq > before);
         silent = this.#cluster.nodes.filter((node) => !later.some(({ from }) => from === node));
         return silent.length === 0;
       },
@@ -130,12 +130,12 @@ export class Elections {
   /** Judges what was watched: the votes that were granted, and the leaders that were named. */
   async expectFair(): Promise<void> {
     const context: CheckContext = this.#context;
-    const all = (await context.wire.messages({ path: '/raft' })).map((message) => {
+    const all = (await context.proxy.messages({ path: '/raft' })).map((message) => {
       return { message, request: parseJson(message.body), response: parseJson(message.response) };
     });
-    // A message that's too long for the wire to record can only be a leader's entries.
+    // A message that's too long for the proxy to record can only be a leader's entries.
     const appends = all.filter(({ request }) => !request || request.type === 'AppendEntries');
-    const isComplete = !context.wire.isIncomplete;
+    const isComplete = !context.proxy.isIncomplete;
     const areLogsKnown = isComplete && appends.every(({ request }) => request?.data?.entries?.length === 0);
     for (const { message, request, response } of all) {
       if (request?.type !== 'RequestVote' || isPreVote(request) || !response?.data?.voteGranted) continue;

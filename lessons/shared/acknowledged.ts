@@ -74,7 +74,7 @@ export async function expectConfirmedOnDisks(
   path: string,
   logs: ReadonlyMap<string, readonly Position[]>,
 ): Promise<void> {
-  const sent = await sentEntries(context.wire, path);
+  const sent = await sentEntries(context.proxy, path);
   for (const { entry, leader, acceptedBy } of sent) {
     const { index, term } = entry;
     if (sent.some(({ entry: other }) => other.index <= index && other.term > term)) continue;

@@ -100,10 +100,10 @@ class ElectionModel {
 
   /** Takes the peers' places, and gives node1 an entry, so that other logs can be behind its own. */
   async begin(): Promise<void> {
-    const { wire } = this.#context;
+    const { proxy } = this.#context;
     for (const to of PEERS) {
-      await wire.trap({ from: SUBJECT, to, path: this.#dialect.path, action: 'puppet', times: 0 });
-      wire.respondAs(to, ({ body, sentAt }) => this.#receive(parseJson(body), sentAt));
+      await proxy.trap({ from: SUBJECT, to, path: this.#dialect.path, action: 'puppet', times: 0 });
+      proxy.respondAs(to, ({ body, sentAt }) => this.#receive(parseJson(body), sentAt));
     }
     const term = this.#peer.term + 10;
     this.#winners.set(term, 'peers');

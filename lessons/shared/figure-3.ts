@@ -55,13 +55,13 @@ export async function expectFigure3(
     if (!terms.has(number)) terms.set(number, new Term());
     return terms.get(number)!;
   };
-  for (const { body, response: returned, sentAt, respondedAt, returnedAt } of await context.wire.messages({
+  for (const { body, response: returned, sentAt, respondedAt, returnedAt } of await context.proxy.messages({
     path,
   })) {
     const message = parseJson(body);
     const response = parseJson(returned);
     if (!message) {
-      // It's too long for the wire to record, so only the response shows which entries were confirmed.
+      // It's too long for the proxy to record, so only the response shows which entries were confirmed.
       if (response?.data?.success === true)
         termOf(response.term).confirm(response.from, response.data.matchIndex);
       continue;
@@ -120,8 +120,8 @@ export async function expectFigure3(
   }
   const inOrder = [...terms].sort(([a], [b]) => a - b);
   expectLeadersComplete(context, inOrder);
-  // If the wire has dropped messages, a missing vote or confirmation may have been one of them.
-  if (!context.wire.isIncomplete) expectMajorities(context, inOrder);
+  // If the proxy has dropped messages, a missing vote or confirmation may have been one of them.
+  if (!context.proxy.isIncomplete) expectMajorities(context, inOrder);
 }
 
 /**

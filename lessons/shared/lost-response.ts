@@ -10,7 +10,7 @@ export async function expectMaybeWhenLost(
   leader: string,
   path: string,
 ): Promise<void> {
-  const trap = await context.wire.trap({
+  const trap = await context.proxy.trap({
     from: follower,
     to: leader,
     path,

@@ -112,7 +112,7 @@ export class Nemesis {
 
   #kinds(): Kind[] {
     const context = this.#context;
-    const { wire } = context;
+    const { proxy } = context;
     const { ownPath = '/' } = this.#options;
     const times = () => 1 + below(this.#dice, MAX_MISHAPS);
     const drawn = ({ draw, feature }: RandomFault): Kind => [() => this.#inject(draw), feature];
@@ -123,8 +123,14 @@ export class Nemesis {
       ...randomFaultsOn('links').map(drawn),
       [() => this.#heal()],
       [() => this.#heal()],
-      [() => wire.trap({ ...this.#ends(), action: oneOf(this.#dice, MISHAPS), times: times() }), 'bad links'],
-      [() => wire.trap({ ...this.#ends(), path: ownPath, action: 'duplicate', times: times() }), 'bad links'],
+      [
+        () => proxy.trap({ ...this.#ends(), action: oneOf(this.#dice, MISHAPS), times: times() }),
+        'bad links',
+      ],
+      [
+        () => proxy.trap({ ...this.#ends(), path: ownPath, action: 'duplicate', times: times() }),
+        'bad links',
+      ],
     ];
     const kinds = [...ofNodes, ...(this.#nodes.length > 1 ? ofLinks : [[() => this.#heal()] satisfies Kind])];
     if (!context.isDeep || !context.virtual) return kinds;
@@ -213,7 +219,7 @@ export class Nemesis {
     await this.end();
     await this.#context.elapse(pauseMs / 4);
     for (const to of this.#nodes.filter((node) => node !== from))
-      await this.#context.wire.trap({ from, to, action: 'lose-response', times: 0 });
+      await this.#context.proxy.trap({ from, to, action: 'lose-response', times: 0 });
     await this.#context.elapse(pauseMs / 4);
     await this.#kill(from);
     await this.#context.elapse(pauseMs);

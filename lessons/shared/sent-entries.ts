@@ -10,10 +10,10 @@ interface SentEntry {
   acceptedBy: string[];
 }
 
-/** The entries that leaders sent, oldest first. Entries that are too long for the wire to record are left out. */
-export async function sentEntries(wire: CheckContext['wire'], path: string): Promise<SentEntry[]> {
+/** The entries that leaders sent, oldest first. Entries that are too long for the proxy to record are left out. */
+export async function sentEntries(proxy: CheckContext['proxy'], path: string): Promise<SentEntry[]> {
   const sent = new Map<string, SentEntry>();
-  for (const { from, to, body, response } of await wire.messages({ path })) {
+  for (const { from, to, body, response } of await proxy.messages({ path })) {
     const entries = parseJson(body)?.data?.entries;
     const { ok, success } = parseJson(response)?.data ?? {};
     for (const entry of Array.isArray(entries) ? (entries as Position[]) : []) {

@@ -37,8 +37,8 @@ export class Followers {
   static async play(context: CheckContext, names: readonly string[]): Promise<Followers> {
     const followers = new Followers(context, names);
     for (const to of names) {
-      await context.wire.trap({ from: SUBJECT, to, path: '/_rpc', action: 'puppet', times: 0 });
-      context.wire.respondAs(to, ({ body }) => followers.#respond(parseJson(body)));
+      await context.proxy.trap({ from: SUBJECT, to, path: '/_rpc', action: 'puppet', times: 0 });
+      context.proxy.respondAs(to, ({ body }) => followers.#respond(parseJson(body)));
     }
     return followers;
   }
@@ -65,7 +65,7 @@ export class Followers {
     );
   }
 
-  /** @param message undefined if it was too long for the wire to record in full */
+  /** @param message undefined if it was too long for the proxy to record in full */
   async #respond(message: Message | undefined): Promise<PuppetResponse | undefined> {
     if (!message) return undefined;
     const { type, term, from, to } = message;

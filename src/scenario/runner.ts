@@ -1,7 +1,7 @@
 /** Carries out a scenario's steps, and remembers what clients have seen. Pages, virtual time, and live nodes all use it. */
 import type { ChatUser, ClientCall, Seen } from '../course/incidents/incident.ts';
 import type { Fault } from '../stack/faults/fault.ts';
-import type { Trap } from '../stack/wire/protocol.ts';
+import type { Trap } from '../stack/proxy/protocol.ts';
 import type { Screen } from './chat-screen.ts';
 import type { Request } from './request-items.ts';
 import { type Cast, CLIENT, type Deed } from './step.ts';

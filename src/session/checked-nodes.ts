@@ -84,7 +84,7 @@ async function findNodes(
   let running: Stack | undefined;
   try {
     running = await findStack(target);
-    if (running && !running.isByHand && !(await running.wireResponds())) running = undefined;
+    if (running && !running.isByHand && !(await running.proxyResponds())) running = undefined;
     if (running && (running.isByHand || !fits(running, target, runtime))) return startAside();
     if (running && (await isCurrent(running.model))) {
       progress.step('preparing your code');

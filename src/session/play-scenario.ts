@@ -4,7 +4,7 @@ import { loadIncident } from '../course/incidents/incidents.ts';
 import { courseLanguages } from '../course/lessons/languages.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
 import { parseScenario } from '../scenario/scenario.ts';
-import { noWire } from '../stack/faults/faults.ts';
+import { proxyMissing } from '../stack/faults/faults.ts';
 import { attemptCheck } from '../verify/context/attempt.ts';
 import { MeasuredPatience } from '../verify/context/patience.ts';
 import { LOCAL } from '../verify/local/platform.ts';
@@ -63,7 +63,7 @@ export async function playSimulated({
 /** Uses the running nodes, with their data. @throws UserError if a line makes no sense there, or no nodes are running */
 export async function playLive({ target, file, source, seed, signal }: ScenarioOptions): Promise<Played> {
   const { stack } = await requireStack(target.workspace);
-  if (stack.isByHand) noWire();
+  if (stack.isByHand) proxyMissing();
   const usual = await planIn(target, source);
   const plan = usual.incident ? usual : { ...usual, nodes: stack.services };
   parseScenario(source, venueOf(target.lesson, plan.nodes, true), file);

@@ -2,13 +2,13 @@ import { BareStack } from '../stack/bare-stack.ts';
 import type { ComposeModel } from '../stack/compose/model.ts';
 import { useTransport } from '../stack/http.ts';
 import { findLinks } from '../stack/links.ts';
-import { createControl } from '../stack/wire/control.ts';
+import { createControl } from '../stack/proxy/control.ts';
 import { drive, enter } from './node/host.ts';
 import { transportOf } from './node/transport.ts';
 import { type MakeNode, type Recording, SimulatedRuntime } from './runtime.ts';
 import type { World } from './world/world.ts';
 
-/** The services of a Compose file in a simulated world, with the wire between them. It's for one run. */
+/** The services of a Compose file in a simulated world, with the proxy between them. It's for one run. */
 export class SimulatedCluster {
   readonly #world: World;
   readonly #model: ComposeModel;
@@ -47,7 +47,7 @@ export class SimulatedCluster {
 
   async #createStack(): Promise<BareStack> {
     const placement = await this.#runtime.place(this.#model, findLinks(this.#model));
-    await this.#runtime.startWire(this.#model, placement);
+    await this.#runtime.startProxy(this.#model, placement);
     return new BareStack(this.#model, placement, this.#runtime);
   }
 }

@@ -40,7 +40,7 @@
  * Where things are:
  *
  * - `cluster.ts` is what the example uses. `runtime.ts` starts, kills, and pauses its nodes, behind the same `Runtime`
- *   as Docker and local processes. The wire and the faults are the real ones, from `stack/`.
+ *   as Docker and local processes. The proxy and the faults are the real ones, from `stack/`.
  * - `world/` is the model: the scheduler (read it first), the network, the disks, and what a process sees of them. It
  *   needs neither Node nor a browser.
  * - `node/` runs a world in Node. It bundles a TypeScript program, gives it simulated built-ins, and notices when it

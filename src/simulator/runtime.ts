@@ -1,10 +1,10 @@
 import type { Server } from 'node:http';
 import type { Service } from '../stack/compose/model.ts';
 import type { NamedLink } from '../stack/links.ts';
+import { Network } from '../stack/proxy/network.ts';
+import type { ProxyMessage } from '../stack/proxy/protocol.ts';
+import { createProxy } from '../stack/proxy/proxy.ts';
 import type { ListenAddress, LogLine, LogOptions, NodeState, Placement, Runtime } from '../stack/runtime.ts';
-import { Network } from '../stack/wire/network.ts';
-import type { WireMessage } from '../stack/wire/protocol.ts';
-import { createProxy } from '../stack/wire/proxy.ts';
 import { EPOCH } from './world/clock.ts';
 import type { SimulatedProcess } from './world/process.ts';
 import type { World } from './world/world.ts';
@@ -41,8 +41,8 @@ export interface StateChange {
 
 /** The messages, output, and states of all nodes in one run. */
 export interface Recording {
-  /** The messages between nodes, oldest first; see `WireClient.messages`. */
-  messages: WireMessage[];
+  /** The messages between nodes, oldest first; see `ProxyClient.messages`. */
+  messages: ProxyMessage[];
   /** The lines that each node printed. */
   output: Record<string, string[]>;
   states: StateChange[];
@@ -52,7 +52,7 @@ export interface Recording {
 export type MakeNode = (world: World, service: SimulatedService, output: string[]) => SimulatedNode;
 
 interface Options {
-  /** Serves the wire's control API. Without it, faults have to use `network`. */
+  /** Serves the proxy's control API. Without it, faults have to use `network`. */
   createControl?: (network: Network, token: string) => Server;
   /** See `Network`. */
   travelMs?: readonly [number, number];
@@ -80,7 +80,7 @@ export class SimulatedRuntime implements Runtime {
     this.#options = options;
   }
 
-  /** The wire's state. Undefined until it has started. */
+  /** The proxy's state. Undefined until it has started. */
   get network(): Network | undefined {
     return this.#network;
   }
@@ -90,13 +90,13 @@ export class SimulatedRuntime implements Runtime {
   async place(model: { services: readonly SimulatedService[] }, named: NamedLink[]): Promise<Placement> {
     let port = FIRST_PORT;
     const nodes = Object.fromEntries(model.services.map(({ name }) => [name, `http://${name}:${++port}`]));
-    const listener = () => ({ url: `http://wire:${++port}`, listenHost: 'wire', listenPort: port });
+    const listener = () => ({ url: `http://proxy:${++port}`, listenHost: 'proxy', listenPort: port });
     const links = named.map(({ from, to }) => ({ from, to, target: nodes[to]!, ...listener() }));
     return { nodes, links, moved: [], control: { ...listener(), token: 'simulated' } };
   }
 
-  /** Here, the wire runs inside dsc, and its servers listen in the simulated world. */
-  async startWire(_model: unknown, { links, control }: Placement): Promise<void> {
+  /** Here, the proxy runs inside dsc, and its servers listen in the simulated world. */
+  async startProxy(_model: unknown, { links, control }: Placement): Promise<void> {
     const { createControl, travelMs } = this.#options;
     const network = new Network(links, this.#world.seed, travelMs);
     this.#network = network;

@@ -1,9 +1,10 @@
 import type { ComposeModel, Service } from './compose/model.ts';
 import { unknownNode } from './faults/fault-arguments.ts';
-import { Faults, noWire } from './faults/faults.ts';
+import { Faults, proxyMissing } from './faults/faults.ts';
 import { type Ledger, PassingLedger } from './faults/ledger.ts';
 import { askHealth } from './health.ts';
-import { throughTheWire } from './links.ts';
+import { throughTheProxy } from './links.ts';
+import { ProxyClient } from './proxy/client.ts';
 import type { LogLine, LogOptions, NodeState, Placement, Runtime, RuntimeName } from './runtime.ts';
 import { type Output, outputFromNow } from './runtime.ts';
 import { type CodeError, findCodeError } from './startup/code-error.ts';
@@ -13,7 +14,6 @@ import { PORT_IN_USE } from './startup/known-causes.ts';
 import { NodeDidNotStart } from './startup/node-did-not-start.ts';
 import { OwnCode } from './startup/own-code.ts';
 import { waitForNodes } from './startup/wait-for-nodes.ts';
-import { WireClient } from './wire/client.ts';
 
 export interface NodeStatus {
   name: string;
@@ -23,7 +23,7 @@ export interface NodeStatus {
   health?: Record<string, unknown>;
 }
 
-/** Nodes on any runtime, with the wire between them. That's all a check needs, and it leaves no records on the machine. */
+/** Nodes on any runtime, with the proxy between them. That's all a check needs, and it leaves no records on the machine. */
 export class BareStack {
   readonly model: ComposeModel;
   readonly placement: Placement;
@@ -31,12 +31,12 @@ export class BareStack {
   protected readonly runtime: Runtime;
   /** The settings that each node was started with. */
   protected readonly started: Record<string, Record<string, string>> = {};
-  readonly #wire: WireClient | undefined;
+  readonly #proxy: ProxyClient | undefined;
   /** What each node has printed since it started. */
   readonly #outputs = new Map<string, Output>();
   #overrides: Readonly<Record<string, Readonly<Record<string, string>>>> = {};
 
-  /** Doesn't start anything, not even the wire. */
+  /** Doesn't start anything, not even the proxy. */
   constructor(
     model: ComposeModel,
     placement: Placement,
@@ -47,26 +47,26 @@ export class BareStack {
     this.placement = placement;
     this.runtime = runtime;
     const { control } = placement;
-    this.#wire = control && new WireClient(control.url, control.token);
-    this.faults = new Faults(runtime, this.#wire, this.services, ledger, (node) => this.start(node));
+    this.#proxy = control && new ProxyClient(control.url, control.token);
+    this.faults = new Faults(runtime, this.#proxy, this.services, ledger, (node) => this.start(node));
   }
 
-  /** The wire between the nodes. @throws UserError if the stack was started by hand and has none */
-  get wire(): WireClient {
-    return this.#wire ?? noWire();
+  /** The proxy between the nodes. @throws UserError if the stack was started by hand and has none */
+  get proxy(): ProxyClient {
+    return this.#proxy ?? proxyMissing();
   }
 
-  /** Whether it was started with `docker compose`, so that there's no wire that could break its links. */
+  /** Whether it was started with `docker compose`, so that there's no proxy that could break its links. */
   get isByHand(): boolean {
-    return this.#wire === undefined;
+    return this.#proxy === undefined;
   }
 
   /**
-   * Whether the wire responds: false after the machine has restarted, or if the stack has no wire.
-   * @throws UserError `wire-silent` if it takes so long that dsc can't tell
+   * Whether the proxy responds: false after the machine has restarted, or if the stack has no proxy.
+   * @throws UserError `proxy-silent` if it takes so long that dsc can't tell
    */
-  async wireResponds(): Promise<boolean> {
-    return this.#wire !== undefined && (await this.#wire.isThere());
+  async proxyResponds(): Promise<boolean> {
+    return this.#proxy !== undefined && (await this.#proxy.isThere());
   }
 
   get services(): string[] {
@@ -233,8 +233,8 @@ export class BareStack {
   }
 
   #definition(service: Service, settings: Readonly<Record<string, string>>): Service {
-    const wired = throughTheWire(service, this.placement.links);
-    return { ...wired, environment: { ...wired.environment, ...settings } };
+    const proxied = throughTheProxy(service, this.placement.links);
+    return { ...proxied, environment: { ...proxied.environment, ...settings } };
   }
 
   /**

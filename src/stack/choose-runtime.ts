@@ -125,7 +125,7 @@ async function processes({ home, guest }: RuntimeOptions, because: string): Prom
   };
 }
 
-/** The languages whose base images these stages start from. The wire always runs on Node. */
+/** The languages whose base images these stages start from. The proxy always runs on Node. */
 function languagesOf(stages: readonly Stage[]): BaseLanguage[] {
   const isUsed = (language: string) =>
     stages.some(({ image }) => image.includes(`${language.toUpperCase()}_IMAGE`));

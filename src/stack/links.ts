@@ -29,8 +29,8 @@ export function findLinks(model: { services: readonly Linked[] }): NamedLink[] {
   return [...links.values()];
 }
 
-/** The service with every URL of another service replaced by the wire's listener for that link. */
-export function throughTheWire<S extends Linked>(service: S, links: Link[]): S {
+/** The service with every URL of another service replaced by the proxy's listener for that link. */
+export function throughTheProxy<S extends Linked>(service: S, links: Link[]): S {
   const urls = new Map(links.filter((link) => link.from === service.name).map((link) => [link.to, link.url]));
   const environment: Record<string, string> = {};
   for (const [name, value] of Object.entries(service.environment)) {

@@ -8,17 +8,17 @@ export type Report = (step: string) => void;
 
 /**
  * A directed link between two services: `from` has a URL of `to` in its environment. In a running stack, that URL
- * points at a listener of the wire.
+ * points at a listener of the proxy.
  */
 export interface Link {
   from: string;
   to: string;
-  /** Where the wire forwards to, as the wire sees it, e.g. `http://node2:8080`. */
+  /** Where the proxy forwards to, as the proxy sees it, e.g. `http://node2:8080`. */
   target: string;
-  /** Where the wire listens, as the wire sees it. */
+  /** Where the proxy listens, as the proxy sees it. */
   listenHost: string;
   listenPort: number;
-  /** The URL that `from` gets instead of the direct one, e.g. `http://wire:7001`. */
+  /** The URL that `from` gets instead of the direct one, e.g. `http://proxy:7001`. */
   url: string;
 }
 
@@ -32,7 +32,7 @@ export interface Placement {
   links: Link[];
   /** Absent for a stack that was started by hand: its links are direct. */
   control?: {
-    /** The wire's control API as dsc sees it. */
+    /** The proxy's control API as dsc sees it. */
     url: string;
     listenHost: string;
     listenPort: number;
@@ -63,7 +63,7 @@ export interface ListenAddress {
   port: number;
 }
 
-/** A node's container that `docker compose` created. Its links don't go through the wire. */
+/** A node's container that `docker compose` created. Its links don't go through the proxy. */
 export interface ByHand {
   /** When it was created, epoch ms. */
   since: number;
@@ -99,11 +99,11 @@ export interface Runtime {
    */
   prepare(model: ComposeModel, report: Report, signal?: AbortSignal): Promise<void>;
 
-  /** Chooses hosts and ports for all services, all links, and the wire. */
+  /** Chooses hosts and ports for all services, all links, and the proxy. */
   place(model: ComposeModel, links: { from: string; to: string; port: number }[]): Promise<Placement>;
 
-  /** Starts the wire (idempotent) and returns when its control API responds. */
-  startWire(model: ComposeModel, placement: Placement): Promise<void>;
+  /** Starts the proxy (idempotent) and returns when its control API responds. */
+  startProxy(model: ComposeModel, placement: Placement): Promise<void>;
 
   /**
    * Starts one service with exactly this definition (its environment is final), replacing any container or
@@ -159,7 +159,7 @@ export interface Runtime {
   /** Empties DATA_DIR. The node must not be running. */
   wipeData(service: string): Promise<void>;
 
-  /** Removes this stack's nodes, wire, networks, and volumes. */
+  /** Removes this stack's nodes, proxy, networks, and volumes. */
   remove(): Promise<void>;
 }
 

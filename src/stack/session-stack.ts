@@ -30,7 +30,7 @@ export interface SessionStackOptions extends NodeCode {
 }
 
 /**
- * Prepares a lesson's stack for the provided code: chooses the runtime, builds images, and starts the wire, but no
+ * Prepares a lesson's stack for the provided code: chooses the runtime, builds images, and starts the proxy, but no
  * nodes. It replaces any earlier stack in that home folder; see `Stack.create`.
  */
 export async function createSessionStack(options: SessionStackOptions): Promise<Stack> {

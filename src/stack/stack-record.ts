@@ -20,7 +20,7 @@ export interface StackRecord {
 
 /**
  * The record as plain JSON, in `<home>/stack.json`. Paths are relative to the home folder, so they still work
- * after it's moved. The file is private, because it has the wire's token.
+ * after it's moved. The file is private, because it has the proxy's token.
  */
 interface RecordFile extends StackRecord {
   format: 2;

@@ -55,7 +55,7 @@ export class Stack extends BareStack {
   }
 
   /**
-   * Prepares a stack and starts its wire, but no nodes. An earlier stack in the same home folder is removed, but only
+   * Prepares a stack and starts its proxy, but no nodes. An earlier stack in the same home folder is removed, but only
    * after the new code has been built.
    * @throws UserError if the Compose file, the code, or the machine doesn't allow it
    */
@@ -90,7 +90,7 @@ export class Stack extends BareStack {
       // Each dsc command records its choice before the next one looks for free ports.
       const placement = await withLock(cacheFolder(), 'start', place, PLACING);
       report('starting the proxy between the nodes');
-      await runtime.startWire(model, placement);
+      await runtime.startProxy(model, placement);
       const stack = new Stack(home, model, { placement, started: {}, settings, code }, runtime);
       await stack.save();
       return stack;
@@ -125,13 +125,13 @@ export class Stack extends BareStack {
     return new Stack(
       home,
       model,
-      { ...record, placement: withoutWire(record.placement.nodes, byHand) },
+      { ...record, placement: withoutProxy(record.placement.nodes, byHand) },
       runtime,
     );
   }
 
   /**
-   * A stack that was started by hand with `docker compose`, as the Compose file describes it. It has no wire, so its
+   * A stack that was started by hand with `docker compose`, as the Compose file describes it. It has no proxy, so its
    * links can't be broken, but everything else works.
    */
   static async adopt(
@@ -143,7 +143,7 @@ export class Stack extends BareStack {
     const { readCompose } = await import('./compose/read-compose.ts');
     const model = await readCompose(composeFile, { environment: { ...process.env, ...variables } });
     const nodes = model.services.map(({ name, ports }) => [name, `http://127.0.0.1:${ports[0]?.host}`]);
-    const placement = withoutWire(Object.fromEntries(nodes), (await runtime.startedByHand?.()) ?? {});
+    const placement = withoutProxy(Object.fromEntries(nodes), (await runtime.startedByHand?.()) ?? {});
     return new Stack(home, model, { placement, started: {} }, runtime);
   }
 
@@ -243,7 +243,7 @@ async function versionsOf(services: readonly Service[]): Promise<Record<string, 
 }
 
 /** @param urls where the nodes are expected; a container that was started by hand knows better */
-function withoutWire(urls: Placement['nodes'], byHand: Readonly<Record<string, ByHand>>): Placement {
+function withoutProxy(urls: Placement['nodes'], byHand: Readonly<Record<string, ByHand>>): Placement {
   const nodes = Object.entries(urls).map(([name, url]) => [name, byHand[name]?.url ?? url]);
   return { nodes: Object.fromEntries(nodes), links: [], moved: [] };
 }

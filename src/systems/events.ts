@@ -3,7 +3,7 @@
  * show these events, in the words that they get here.
  */
 import type { FaultReference } from '../stack/faults/faults.ts';
-import type { WireMessage } from '../stack/wire/protocol.ts';
+import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import { briefFields, readBody } from './bodies.ts';
 import type { Summary } from './message.ts';
 import type { Protocol } from './protocol.ts';
@@ -17,14 +17,14 @@ export const CLIENT = 'client';
 /** The method of a frame on a WebSocket. */
 export const FRAME = 'frame';
 
-/** An event keeps at most this many characters of a body. The wire doesn't record more, either. */
+/** An event keeps at most this many characters of a body. The proxy doesn't record more, either. */
 const MAX_BODY = 4_096;
 
 /**
  * A request with its response, or a frame. While it's on its way, it can be reported again with the same `seq`.
  * If the sender knows that no response will come, `returnedAt` says since when, and `status` stays null.
  */
-export interface MessageEvent extends WireMessage {
+export interface MessageEvent extends ProxyMessage {
   type: 'message';
   /** When it was sent, epoch ms. */
   at: number;
@@ -66,7 +66,7 @@ export interface NoteEvent {
 }
 
 /** A message in words. A client's own requests are never routine, even if it sends what a node often would. */
-export function messageEvent(message: WireMessage, protocol: Protocol): MessageEvent {
+export function messageEvent(message: ProxyMessage, protocol: Protocol): MessageEvent {
   const { method, path, from } = message;
   const body = readBody(message.body);
   const what = `${method} ${path}`;
@@ -86,12 +86,12 @@ export function messageEvent(message: WireMessage, protocol: Protocol): MessageE
 }
 
 /** The label that a request would have if a node had sent it. */
-export function peerLabel({ method, path, body }: WireMessage): string {
+export function peerLabel({ method, path, body }: ProxyMessage): string {
   return labelOf(`${method} ${path}`, readBody(body), true);
 }
 
 /** The response on one line, or what happened to it: `409 error=lease_lost`, `response 200 lost`. */
-export function responseWords(message: WireMessage): string {
+export function responseWords(message: ProxyMessage): string {
   const { outcome, status, sentAt, returnedAt, response } = message;
   if (outcome === 'response-lost') return `response ${status ?? ''} lost`;
   if (returnedAt === null) return `${status} too late: no one is waiting for it anymore`;

@@ -1,7 +1,7 @@
-import type { WireMessage } from '../stack/wire/protocol.ts';
+import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 
 /** What a request and its response say, without when they were sent, and between whom. */
-export type Message = Pick<WireMessage, 'method' | 'path' | 'body' | 'status' | 'response'>;
+export type Message = Pick<ProxyMessage, 'method' | 'path' | 'body' | 'status' | 'response'>;
 
 export type Fields = Record<string, any>;
 

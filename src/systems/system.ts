@@ -1,6 +1,6 @@
 import type { Wait } from '../simulator/browser/page-process.ts';
 import type { SimulatedService } from '../simulator/runtime.ts';
-import type { WireMessage } from '../stack/wire/protocol.ts';
+import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { KeyRing, Logs, Note, Person, SystemTable, TimerView } from './display.ts';
 import type { Fields, ParsedMessage, Summary } from './message.ts';
 import type { NodeState, PolledCluster, Probe } from './probe.ts';
@@ -58,7 +58,7 @@ export interface Situation {
   /** When it last exited, epoch ms; 0 if it never did. */
   exitedAt: number;
   /** The messages between all nodes, oldest first. */
-  messages: readonly (Pick<WireMessage, 'from' | 'path' | 'sentAt' | 'returnedAt'> & { summary: Summary })[];
+  messages: readonly (Pick<ProxyMessage, 'from' | 'path' | 'sentAt' | 'returnedAt'> & { summary: Summary })[];
 }
 
 /** What a page can see of its cluster, without any effect on the run. That's more than live nodes tell anyone. */
@@ -69,7 +69,7 @@ export interface Inside {
   /** Epoch ms. */
   now(): number;
   /** What the nodes and the people have sent, oldest first. */
-  messages(): readonly WireMessage[];
+  messages(): readonly ProxyMessage[];
   /** When a node last exited, epoch ms; 0 if it never did. */
   exitedAt(node: string): number;
   /** The lines of a node's journal, which is the only file on its disk. */
@@ -85,13 +85,13 @@ export interface Inspector<View> {
   /** The timers that a figure draws around its nodes. */
   timers?(nodes: readonly NodeState[]): TimerView[];
   /** Called with each message, and again once it has a response. */
-  take?(message: WireMessage): void;
+  take?(message: ProxyMessage): void;
   /** Whether a routine message belongs to the story after all. */
-  isNews?(message: WireMessage): boolean;
+  isNews?(message: ProxyMessage): boolean;
   /** What a message means for the story, once its fate is known. */
-  messageNotes?(message: WireMessage): Note[];
+  messageNotes?(message: ProxyMessage): Note[];
   /** What a node's response means for the story, in a sentence, as soon as it's on its way. */
-  responseNote?(message: WireMessage): string | undefined;
+  responseNote?(message: ProxyMessage): string | undefined;
   /** What a node's change means for the story, in a sentence. */
   changeNote?(before: NodeState, now: Partial<NodeState>): string | undefined;
 }

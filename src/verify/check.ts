@@ -1,5 +1,5 @@
 import type { Fault, FaultFunctions } from '../stack/faults/fault.ts';
-import type { Trap, WireMessage } from '../stack/wire/protocol.ts';
+import type { ProxyMessage, Trap } from '../stack/proxy/protocol.ts';
 import type { Bar } from './linearizability/explain.ts';
 import type { ScenarioPlan } from './scenario/scenario-plan.ts';
 
@@ -36,7 +36,7 @@ export interface CallOptions {
   hangUp?: AbortSignal;
 }
 
-/** A node, as a client sees it. Requests to it never go through the wire. */
+/** A node, as a client sees it. Requests to it never go through the proxy. */
 export interface NodeClient {
   readonly name: string;
   readonly url: string;
@@ -69,7 +69,7 @@ export interface Ending {
 }
 
 /**
- * A client's WebSocket to a node. It never goes through the wire. All its frames are kept for the
+ * A client's WebSocket to a node. It never goes through the proxy. All its frames are kept for the
  * timeline.
  */
 export interface ClientSocket {
@@ -121,23 +121,23 @@ export interface PuppetResponse {
 }
 
 export type PuppetHandler = (
-  message: WireMessage,
+  message: ProxyMessage,
 ) => PuppetResponse | undefined | Promise<PuppetResponse | undefined>;
 
 /** Individual messages between nodes. */
-export interface WireView {
+export interface ProxyView {
   /** Catches messages. Everything it holds is released after the check. */
   trap(trap: Trap): Promise<{
     /** The messages caught so far. */
-    caught(): Promise<WireMessage[]>;
+    caught(): Promise<ProxyMessage[]>;
     /** Releases what it holds. */
     release(): Promise<void>;
     remove(): Promise<void>;
   }>;
   /** Messages since the check started, oldest first. */
-  messages(filter?: { from?: string; to?: string; path?: string }): Promise<WireMessage[]>;
+  messages(filter?: { from?: string; to?: string; path?: string }): Promise<ProxyMessage[]>;
   /**
-   * Whether a call of `messages` found that the wire had already dropped the oldest ones. If so, a missing
+   * Whether a call of `messages` found that the proxy had already dropped the oldest ones. If so, a missing
    * message proves nothing.
    */
   readonly isIncomplete: boolean;
@@ -160,7 +160,7 @@ export interface Subject {
   values?: readonly unknown[];
   /** A message or a trace matches if it has all of these fields, at any depth: `{ type: 'RequestVote', term: 3 }`. */
   fields?: Readonly<Record<string, unknown>>;
-  /** The response or the wire's message that's wrong. */
+  /** The response or the proxy's message that's wrong. */
   message?: { seq: number; from?: string } | undefined;
 }
 
@@ -229,7 +229,7 @@ export interface CheckContext {
   /** The check's settings, as the nodes got them: on a busy machine, its `timeLimits` are longer. */
   readonly settings: Readonly<Record<string, string>>;
   readonly faults: Faults;
-  readonly wire: WireView;
+  readonly proxy: ProxyView;
 
   /** Ends the check because the promise is broken. */
   broken(how: Broken): never;

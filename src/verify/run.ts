@@ -3,7 +3,7 @@ import { courseLanguages } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import type { Track } from '../course/workspace/track.ts';
 import type { BareStack } from '../stack/bare-stack.ts';
-import type { WireMessage } from '../stack/wire/protocol.ts';
+import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { NoteEvent } from '../systems/events.ts';
 import type { Check, Property, Simulation } from './check.ts';
 import type { Patience } from './context/patience.ts';
@@ -56,7 +56,7 @@ export interface Run extends Pick<RunOptions, 'lesson' | 'seed' | 'onEvent' | 's
   /** What only virtual time can do. */
   simulation?: Simulation;
   /** Called after each attempt, with what the check's own clients sent and got. */
-  onRequests?: (requests: WireMessage[]) => void;
+  onRequests?: (requests: ProxyMessage[]) => void;
 }
 
 /** One run of a check or a function. `judgeInOrder` decides whether its failure only means that code is missing. */

@@ -1,7 +1,7 @@
 import { createState, type Input, step } from '../../solutions/consensus/core.ts';
 import type { LogEntry } from '../../solutions/consensus/messages.ts';
 import type { RaftNode } from '../../solutions/consensus/state.ts';
-import { seededRandom } from '../../src/stack/wire/random.ts';
+import { seededRandom } from '../../src/stack/proxy/random.ts';
 import { type Start, visible } from './dialogue.ts';
 
 /** An input for a core, and what the core did in response. */

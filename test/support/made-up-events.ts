@@ -143,7 +143,7 @@ export function madeUpEvents(kind: SystemKind, now: number): ClusterEvent[] {
     }));
   return [
     event('cluster', now - 9_000, {
-      cluster: { session, title, system, runtime: 'process', services: names, wired: true },
+      cluster: { session, title, system, runtime: 'process', services: names, proxied: true },
     }),
     event('nodes', now - 9_000, { nodes: nodes('running') }),
     event('nodes', now - 3_000, { nodes: nodes('exited') }),

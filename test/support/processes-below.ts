@@ -1,6 +1,6 @@
 import { readdirSync, readlinkSync } from 'node:fs';
 
-/** The pids of all processes whose working directory is in a folder, such as a workspace's nodes and wire. */
+/** The pids of all processes whose working directory is in a folder, such as a workspace's nodes and proxy. */
 export function processesBelow(folder: string): string[] {
   const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
   return pids.filter((pid) => {

@@ -15,13 +15,13 @@ export const check = step({
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const statuses = [500, 503];
-    context.wire.respondAs('node2', () => ({
+    context.proxy.respondAs('node2', () => ({
       status: statuses.shift() ?? 500,
       body: { error: 'internal', message: 'Not now.' },
     }));
     for (const action of ['puppet', 'stall-response'] as const) {
       const mark = context.unique('failing');
-      await context.wire.trap({ from: 'node1', to: 'node2', contains: mark, action, times: 2 });
+      await context.proxy.trap({ from: 'node1', to: 'node2', contains: mark, action, times: 2 });
       const { reply } = await messages.deliver('node1', 'node2', 'echo', mark);
       context.expectEqual(reply, mark, 'the reply after two failed attempts');
     }

@@ -29,7 +29,7 @@ export const check: Check = {
     await context.faults.resume('node2');
     for (const { to, mark } of [paused, dead]) {
       await messages.requireTraffic('node1', to);
-      const attempts = await messages.attemptsOnTheWire('node1', to, mark);
+      const attempts = await messages.attemptsAtTheProxy('node1', to, mark);
       const last = (attempts.at(-1)?.at ?? 0) - (attempts[0]?.at ?? 0);
       context.expect(last <= DEADLINE_MS + context.slackMs, {
         expected: `no attempt starts after the deadline of ${DEADLINE_MS} ms`,

@@ -58,7 +58,7 @@ export const check: Check = {
 };
 
 async function expectEnvelope(context: CheckContext): Promise<void> {
-  const [first] = await context.wire.messages({ from: 'node1', to: 'node2', path: '/message' });
+  const [first] = await context.proxy.messages({ from: 'node1', to: 'node2', path: '/message' });
   const { id, type, from, to, data } = parseJson(first?.body) ?? {};
   context.expect(
     typeof id === 'string' && type === 'echo' && from === 'node1' && to === 'node2' && data !== undefined,

@@ -30,8 +30,8 @@ export const check: Check = {
     const messages = new Messages(context);
     const deadlineMs = Math.min(context.patience(DEADLINE_MS), MAX_DEADLINE_MS);
     // A connection that's reset fails the attempt at once, so the time between two attempts is the pause alone.
-    await context.wire.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });
-    await context.wire.trap({ from: 'node3', to: 'node2', path: '/message', action: 'reset', times: 0 });
+    await context.proxy.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });
+    await context.proxy.trap({ from: 'node3', to: 'node2', path: '/message', action: 'reset', times: 0 });
     await expectOutOfStep(context, messages, deadlineMs);
     const marks = Array.from({ length: SENDS }, () => context.unique('pause'));
     await Promise.all(marks.map((mark) => messages.send('node1', 'node2', 'echo', { mark }, deadlineMs)));
@@ -82,7 +82,7 @@ async function expectOutOfStep(context: CheckContext, messages: Messages, deadli
 }
 
 async function pausesOf(messages: Messages, from: string, mark: string): Promise<number[]> {
-  const attempts = await messages.attemptsOnTheWire(from, 'node2', mark);
+  const attempts = await messages.attemptsAtTheProxy(from, 'node2', mark);
   return attempts.slice(1).map(({ at }, index) => at - attempts[index]!.at);
 }
 
@@ -115,7 +115,7 @@ function judgeMaximum(context: CheckContext, pauses: number[][]): void {
 }
 
 /**
- * The wire takes an attempt's timestamp before it resets the connection, and the pause starts after that. So no gap is
+ * The proxy takes an attempt's timestamp before it resets the connection, and the pause starts after that. So no gap is
  * shorter than its pause, however busy the machine is. Only a clock that's set back can make one look shorter.
  */
 function judgeShortest(context: CheckContext, pauses: number[][]): void {

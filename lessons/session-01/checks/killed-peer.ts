@@ -18,7 +18,7 @@ export const check: Check = {
     const mark = context.unique('killed');
     await context.faults.kill('node3');
     const sending = messages.deliver('node1', 'node3', 'echo', { mark });
-    const hasRetried = async () => (await messages.attemptsOnTheWire('node1', 'node3', mark)).length >= 2;
+    const hasRetried = async () => (await messages.attemptsAtTheProxy('node1', 'node3', mark)).length >= 2;
     const again = context.eventually('node1 sends to the dead node3 a second time', hasRetried, {
       withinMs: 3_000,
       about: { nodes: ['node1', 'node3'] },

@@ -16,7 +16,7 @@ export const check: Check = {
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const mark = context.unique('lost-response');
-    const trap = await context.wire.trap({
+    const trap = await context.proxy.trap({
       from: 'node1',
       to: 'node2',
       contains: mark,

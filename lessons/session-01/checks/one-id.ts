@@ -19,7 +19,7 @@ export const check: Check = {
     const sends = await Promise.all(
       ['node2', 'node3'].map(async (to) => {
         const mark = context.unique('one-id');
-        const trap = await context.wire.trap({
+        const trap = await context.proxy.trap({
           from: 'node1',
           to,
           contains: mark,
@@ -27,13 +27,15 @@ export const check: Check = {
           times: LOST,
         });
         const { id, attempts } = await messages.deliver('node1', to, 'add', { n: 1, mark });
-        const onTheWire = (await messages.attemptsOnTheWire('node1', to, mark)).map((attempt) => attempt.id);
+        const atTheProxy = (await messages.attemptsAtTheProxy('node1', to, mark)).map(
+          (attempt) => attempt.id,
+        );
         if ((await trap.caught()).length < LOST) await messages.requireTraffic('node1', to);
-        context.expect(new Set(onTheWire).size === 1 && onTheWire[0] === id, {
+        context.expect(new Set(atTheProxy).size === 1 && atTheProxy[0] === id, {
           expected: `all attempts of one send have the id that the client gets (${id})`,
-          seen: `${onTheWire.length} attempts had ${new Set(onTheWire).size} different ids`,
-          about: { values: onTheWire },
-          evidence: onTheWire.map((each, index) => `attempt ${index + 1}: id ${each}`),
+          seen: `${atTheProxy.length} attempts had ${new Set(atTheProxy).size} different ids`,
+          about: { values: atTheProxy },
+          evidence: atTheProxy.map((each, index) => `attempt ${index + 1}: id ${each}`),
         });
         context.expect(attempts > LOST, {
           expected: `with ${LOST} requests lost, "attempts" is at least ${LOST + 1}`,

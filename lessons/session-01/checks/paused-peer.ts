@@ -17,7 +17,7 @@ export const check: Check = {
     const mark = context.unique('paused');
     await context.faults.pause('node2');
     const sending = messages.deliver('node1', 'node2', 'add', { n: 1, mark });
-    const hasRetried = async () => (await messages.attemptsOnTheWire('node1', 'node2', mark)).length >= 2;
+    const hasRetried = async () => (await messages.attemptsAtTheProxy('node1', 'node2', mark)).length >= 2;
     const again = context.eventually('node1 sends to the paused node2 a second time', hasRetried, {
       withinMs: 3_000,
       about: { nodes: ['node1', 'node2'] },
@@ -29,7 +29,7 @@ export const check: Check = {
     const { attempts } = await sending;
     context.expect(attempts >= 2, {
       expected: '"attempts" counts every attempt',
-      seen: `it says ${attempts}, but the wire saw at least 2`,
+      seen: `it says ${attempts}, but the proxy saw at least 2`,
     });
     await messages.expectHandled(
       'node2',

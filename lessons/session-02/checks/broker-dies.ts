@@ -23,7 +23,7 @@ export const check: Check = {
     await seeAllWorkers(context, queue);
     const load = startLoad(context, queue.broker, 3, (id) => ({ id }));
     await load.more(20);
-    const before = await completedOnTheWire(context);
+    const before = await completedAtTheProxy(context);
     await context.faults.kill('broker');
     await load.stop();
     context.note(
@@ -47,7 +47,7 @@ export const check: Check = {
   },
 };
 
-async function completedOnTheWire(context: CheckContext): Promise<string[]> {
+async function completedAtTheProxy(context: CheckContext): Promise<string[]> {
   let done = new Set<string>();
   await context.eventually(
     `the workers complete ${DONE_BEFORE} tasks`,

@@ -16,18 +16,18 @@ export const check = step({
   async run(context: CheckContext) {
     const id = context.unique('long');
     const extensions = { from: 'worker1', to: 'broker', path: `/task/${id}/extend` };
-    context.wire.respondAs('broker', () => ({
+    context.proxy.respondAs('broker', () => ({
       status: 500,
       body: { error: 'internal', message: 'Not now.' },
     }));
-    await context.wire.trap({ ...extensions, action: 'puppet', times: 1 });
+    await context.proxy.trap({ ...extensions, action: 'puppet', times: 1 });
     await new Queue(context, settings).add({ op: 'sleep', ms: WORK_MS }, id);
 
     let count = 0;
     await context.eventually(
       `worker1 extends its lease of ${id}, and does so again after a 500`,
       async () => {
-        count = (await context.wire.messages(extensions)).length;
+        count = (await context.proxy.messages(extensions)).length;
         return count >= 2;
       },
       { seen: () => (count === 0 ? 'it sent no extension' : 'it sent only one'), about: { values: [id] } },

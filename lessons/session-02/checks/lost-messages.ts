@@ -4,7 +4,7 @@ import { deliveries } from '../deliveries.ts';
 import { inParallel, Queue } from '../queue.ts';
 import { everyone, WORKERS, working } from '../settings.ts';
 
-type Trap = Parameters<CheckContext['wire']['trap']>[0];
+type Trap = Parameters<CheckContext['proxy']['trap']>[0];
 
 const TASKS = 12;
 const ARRIVES_WITHIN_MS = 100;
@@ -27,13 +27,13 @@ export const check: Check = {
     // The producer that started with the others may still be sending its tasks, and the last one may be on its way.
     await context.faults.kill('producer');
     await context.elapse(ARRIVES_WITHIN_MS);
-    const earlier = (await context.wire.messages({ from: 'producer' })).at(-1)?.seq ?? 0;
+    const earlier = (await context.proxy.messages({ from: 'producer' })).at(-1)?.seq ?? 0;
     const traps = await Promise.all(
       [
         ...WORKERS.flatMap(trapsFor),
         trap('producer', '/task', 'duplicate'),
         trap('producer', '/task', 'lose-response'),
-      ].map((one) => context.wire.trap(one)),
+      ].map((one) => context.proxy.trap(one)),
     );
     await context.faults.restart('producer');
     const ids = Array.from({ length: TASKS }, () => context.unique('task'));
@@ -93,7 +93,7 @@ async function producerTasks(context: CheckContext, earlier: number): Promise<st
   await context.eventually(
     `all ${FROM_PRODUCER} tasks of the producer are accepted (PRODUCER_TASKS is ${FROM_PRODUCER})`,
     async () => {
-      const sent = await context.wire.messages({ from: 'producer', to: 'broker', path: '/task' });
+      const sent = await context.proxy.messages({ from: 'producer', to: 'broker', path: '/task' });
       made = new Set(
         sent.flatMap(({ seq, status, response }) =>
           seq > earlier && (status === 200 || status === 201) ? (parseJson(response)?.id ?? []) : [],

@@ -17,12 +17,12 @@ export const check = step({
     await context.faults.kill('producer');
     await context.faults.kill('worker1');
     await context.faults.restart('broker', { wipe: true });
-    context.wire.respondAs('broker', () => ({
+    context.proxy.respondAs('broker', () => ({
       status: 500,
       body: { error: 'internal', message: 'Not now.' },
     }));
     for (const from of ['producer', 'worker1'])
-      await context.wire.trap({ from, to: 'broker', path: '/task', action: 'puppet', times: 1 });
+      await context.proxy.trap({ from, to: 'broker', path: '/task', action: 'puppet', times: 1 });
 
     const { id } = await queue.add('soup');
     await context.faults.restart('worker1');

@@ -1,5 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { bypassesWire, completion, type Delivery, deliveries } from '../deliveries.ts';
+import { bypassesProxy, completion, type Delivery, deliveries } from '../deliveries.ts';
 import { inParallel, Queue } from '../queue.ts';
 import { everyone, working } from '../settings.ts';
 
@@ -45,7 +45,7 @@ export const check: Check = {
       about: { values: [failing] },
     });
     const all = await deliveries(context);
-    if (all.length === 0) bypassesWire(context, context.services.slice(1, -1));
+    if (all.length === 0) bypassesProxy(context, context.services.slice(1, -1));
     await overlap(context, queue);
     await runsEmpty(context, queue);
     const workers = new Set(all.map(({ worker }) => worker));

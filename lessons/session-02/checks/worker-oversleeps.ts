@@ -68,6 +68,6 @@ export const check: Check = {
 
 /** Whether the worker has asked for another task, perhaps because it noticed that its lease ran out. */
 async function asksAgain(context: CheckContext, { worker, givenAt }: Delivery): Promise<boolean> {
-  const requests = await context.wire.messages({ from: worker, to: 'broker', path: '/lease' });
+  const requests = await context.proxy.messages({ from: worker, to: 'broker', path: '/lease' });
   return requests.some(({ sentAt }) => sentAt > givenAt);
 }

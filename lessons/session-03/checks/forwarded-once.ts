@@ -19,7 +19,7 @@ export const check: Check = {
     const owner = (await store.owners('node1', key))[0]!;
     const other = NODES.find((node) => node !== owner)!;
     const value = context.unique('sent');
-    const trap = await context.wire.trap({
+    const trap = await context.proxy.trap({
       from: other,
       to: owner,
       contains: value,

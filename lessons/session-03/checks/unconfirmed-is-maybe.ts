@@ -25,7 +25,7 @@ export const check: Check = {
     const value = context.unique('told-to-nobody');
     const traps = await Promise.all(
       OTHERS.map((to) =>
-        context.wire.trap({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 }),
+        context.proxy.trap({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 }),
       ),
     );
     const response = await store.put('node1', key, value, { timeoutMs: context.patience(10_000) });

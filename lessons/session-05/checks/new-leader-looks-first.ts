@@ -48,5 +48,5 @@ export const check: Check = {
 
 /** Loses all messages of this type from now on. */
 function lose(context: CheckContext, type: string, from: string, to: string) {
-  return context.wire.trap({ from, to, contains: `"${type}"`, action: 'lose-request', times: 0 });
+  return context.proxy.trap({ from, to, contains: `"${type}"`, action: 'lose-request', times: 0 });
 }

@@ -53,7 +53,7 @@ async function expectOwnRound(context: CheckContext, client: SessionClient, from
   const key = context.unique('late');
   await client.write(from, key, 'old');
   const traps = await Promise.all(
-    without(from).map((to) => context.wire.trap({ from, to, action: 'hold-response', times: 0 })),
+    without(from).map((to) => context.proxy.trap({ from, to, action: 'hold-response', times: 0 })),
   );
   const read = () => context.node(from).try('GET', `/${key}?consistency=strong`);
   const first = read();

@@ -28,7 +28,7 @@ export const check: Check = {
     // The entry reaches the followers, but no later heartbeat does, so they don't learn that it's committed.
     const traps = await Promise.all(
       followers.map((to) =>
-        context.wire.trap({ from: leader, to, contains: '"Heartbeat"', action: 'hold-request', times: 0 }),
+        context.proxy.trap({ from: leader, to, contains: '"Heartbeat"', action: 'hold-request', times: 0 }),
       ),
     );
     await client.write(leader, key, 'new');

@@ -41,7 +41,7 @@ async function whileItIsRead(context: CheckContext): Promise<void> {
   const { room, last } = await roomOf(context, 'chat2');
   const bob = await ChatClient.enter(context, 'chat2', 'bob', room);
   const subscribed = { from: 'chat1', to: 'chat2', path: '/_subscribe', contains: room } as const;
-  const trap = await context.wire.trap({ ...subscribed, action: 'hold-response', times: 1 });
+  const trap = await context.proxy.trap({ ...subscribed, action: 'hold-response', times: 1 });
   const alice = await ChatClient.connect(context, 'chat1', 'alice');
   const hall = context.unique('hall');
   for (const client of [alice, bob]) await client.join(hall);
@@ -51,7 +51,7 @@ async function whileItIsRead(context: CheckContext): Promise<void> {
   for (let n = 1; n <= LIVE; n++) await bob.say(room, `while the history is being read, ${n}`);
   await bob.say(hall, 'next door, meanwhile');
   await context.eventually('chat2 delivers the new messages to chat1', async () => {
-    const delivered = await context.wire.messages({ from: 'chat2', to: 'chat1', path: '/_deliver' });
+    const delivered = await context.proxy.messages({ from: 'chat2', to: 'chat1', path: '/_deliver' });
     // chat1 may refuse them, because alice isn't in the room yet.
     return delivered.some(({ body, status }) => Boolean(status) && body.includes(`"${room}"`));
   });

@@ -103,7 +103,7 @@ async function carolComesBack(context: CheckContext, room: string, alice: ChatCl
 
 /** How many times chat2 has told chat1 about a user and gotten a response. */
 async function updatesAbout(context: CheckContext, user: string): Promise<number> {
-  const words = await context.wire.messages({ from: 'chat2', to: 'chat1', path: '/_presence' });
+  const words = await context.proxy.messages({ from: 'chat2', to: 'chat1', path: '/_presence' });
   return words.filter(({ body, status }) => status === 200 && body.includes(`"${user}"`)).length;
 }
 

@@ -9,7 +9,7 @@ import { createCodeFolder } from '../../machine/files/cache-folder.ts';
 import { removeFolder, writeTree } from '../../machine/files/files.ts';
 import { isBundled, packagePath } from '../../machine/package-root.ts';
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
-import { buildPageProgram, FOR_PAGES, WIRE_FOR_PAGES } from '../../simulator/browser/bundle.ts';
+import { buildPageProgram, FOR_PAGES, PROXY_FOR_PAGES } from '../../simulator/browser/bundle.ts';
 import type { Story } from '../../web/player/story.ts';
 
 /** The build saves `engineForPages` here. The package doesn't have its sources, but the terminal's pictures need it. */
@@ -80,7 +80,7 @@ async function workerForOwnCode(): Promise<[file: string, text: string][]> {
   const { outputFiles, metafile } = await build({
     ...options,
     entryPoints,
-    plugins: [WIRE_FOR_PAGES, ...options.plugins],
+    plugins: [PROXY_FOR_PAGES, ...options.plugins],
   });
   return [
     ['worker.js', outputFiles[0]!.text],

@@ -5,7 +5,7 @@ import { injectFault } from '../../session/faults/inject-fault.ts';
 import { randomFaults } from '../../session/faults/random-faults.ts';
 import { requireStack } from '../../session/session-target.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
-import { seededRandom } from '../../stack/wire/random.ts';
+import { seededRandom } from '../../stack/proxy/random.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
 

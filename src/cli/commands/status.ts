@@ -12,10 +12,10 @@ import { oldCodeNote } from '../session/old-code.ts';
 /** `dsc status`: shows the state of each node, and the faults in force. */
 export async function run(options: OptionsOf<'status'>, context: Context): Promise<ExitCode> {
   const { target, stack } = await requireStack(context.cwd);
-  const [nodes, faults, wired, changed] = await Promise.all([
+  const [nodes, faults, proxied, changed] = await Promise.all([
     stack.status(),
     stack.faults.ledger(),
-    stack.wireResponds().catch(() => false),
+    stack.proxyResponds().catch(() => false),
     stack.withOldCode(),
   ]);
   const oldCode = nodes
@@ -28,7 +28,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
         session: number,
         runtime: stack.runtimeName,
         project: stack.project,
-        wired,
+        proxied,
         nodes,
         faults,
         oldCode,
@@ -37,8 +37,8 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
     return ExitCode.ok;
   }
   const { paint } = context;
-  const unwired = stack.isByHand ? 'started by hand' : "but the wire isn't responding";
-  const by = wired ? '' : `, ${unwired}, so dsc can't break links`;
+  const unproxied = stack.isByHand ? 'started by hand' : "but the proxy isn't responding";
+  const by = proxied ? '' : `, ${unproxied}, so dsc can't break links`;
   context.print(
     paint.bold(`Session ${target.lesson.number}: ${titleOf(target)}`),
     paint.dim(`runtime ${stack.runtimeName}${by}`),

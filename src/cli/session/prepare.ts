@@ -17,7 +17,7 @@ import type { Report } from '../../stack/runtime.ts';
 import type { Finding } from '../output/finding.ts';
 import { commandLine, commandWords, type OptionsOf } from '../program/program.ts';
 
-/** This check needs the wire, a disk, and every package that nodes import. */
+/** This check needs the proxy, a disk, and every package that nodes import. */
 const PROOF = { session: '7', check: ['two-servers-one-room'], solution: true as const };
 
 /** With `DSC_OFFLINE`, dsc pulls no images, and its Docker builds have no network. */

@@ -16,7 +16,7 @@ import type { Finding } from '../output/finding.ts';
 
 /**
  * Finds the problems that `dsc start` would have with this engine, by taking the same steps: it pulls, builds, and starts
- * the wire. The learner's nodes aren't touched.
+ * the proxy. The learner's nodes aren't touched.
  * @returns at least one finding. None is `bad`, because the course works without Docker.
  */
 export async function tryDocker(

@@ -40,7 +40,7 @@ export const LARGE_PROGRAMS = {
 
 /** Their files are self-contained, so that they can run in a container, a debugger, or a learner's node. */
 export const SMALL_PROGRAMS = {
-  wire: 'src/stack/wire/main.ts',
+  proxy: 'src/stack/proxy/main.ts',
   background: 'src/stack/process/background.ts',
   'build-submission': 'src/grade/boxes/build.ts',
   'debugged-call': 'src/verify/functions/debugged-call.ts',

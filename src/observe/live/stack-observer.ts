@@ -72,12 +72,12 @@ export function clusterOf({ stack, lesson, languages, track }: Observed): Cluste
     project: stack.project,
     services: stack.services,
     languages: stack.services.map((_, index) => languageOf(languages, index)),
-    wired: stack.placement.control !== undefined,
+    proxied: stack.placement.control !== undefined,
   };
 }
 
 /**
- * Observes a stack without disturbing it, and reports events. If a node, the wire, or the engine doesn't
+ * Observes a stack without disturbing it, and reports events. If a node, the proxy, or the engine doesn't
  * respond, it tries again later.
  */
 export class StackObserver {
@@ -183,7 +183,7 @@ export class StackObserver {
     const first = this.#lastSeq < 0;
     const most = first ? 50 : (this.#options.maxMessages ?? MAX_MESSAGES);
     const glance = { most, text: MAX_TEXT, also: this.#waiting };
-    const messages = await stack.wire.glance(Math.max(0, this.#lastSeq), glance);
+    const messages = await stack.proxy.glance(Math.max(0, this.#lastSeq), glance);
     const newest = messages.at(-1)?.seq ?? 0;
     const oldestNew = messages.find(({ seq }) => seq > this.#lastSeq)?.seq;
     if (!first && oldestNew !== undefined && oldestNew > this.#lastSeq + 1) {
@@ -251,11 +251,11 @@ function nodeView({ name, url, state, health }: NodeStatus, language: string): N
   };
 }
 
-/** @returns undefined for the trace of a message that the wire reports, too */
-function logEvent({ node, at, text }: LogLine, wired: boolean): LogEvent | undefined {
+/** @returns undefined for the trace of a message that the proxy reports, too */
+function logEvent({ node, at, text }: LogLine, proxied: boolean): LogEvent | undefined {
   const trace = parseTrace(text);
   if (!trace) return { type: 'log', at: at ?? Date.now(), node, text: text.slice(0, LONGEST_LINE) };
-  if (wired && (trace.event === 'send' || trace.event === 'recv')) return undefined;
+  if (proxied && (trace.event === 'send' || trace.event === 'recv')) return undefined;
   const event = traceEvent(node, trace);
   return { ...event, text: event.text.slice(0, LONGEST_LINE) };
 }

@@ -239,7 +239,7 @@ export function possibleFaults(
   if (status === 'paused') return ['resume', 'kill'];
   if (status !== 'running') return ['restart'];
   const connected = nodes.length > 1 && !isIsolated(name, faults);
-  return cluster?.wired && connected ? ['kill', 'pause', 'isolate'] : ['kill', 'pause'];
+  return cluster?.proxied && connected ? ['kill', 'pause', 'isolate'] : ['kill', 'pause'];
 }
 
 /** Adds an item to a list. If the list is full, drops its oldest items first. */

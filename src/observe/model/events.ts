@@ -46,7 +46,7 @@ export interface Cluster {
   /** Which nodes send each other requests: sender and receiver. Absent if that's not known. */
   links?: (readonly [from: string, to: string])[];
   /** Whether messages can be observed and links broken: false for nodes that were started by hand. */
-  wired: boolean;
+  proxied: boolean;
 }
 
 /** State: all nodes, in the order of the Compose file. */

@@ -67,7 +67,7 @@ export function roleIn({ role, term, leader }: Record<string, unknown>): Partial
 }
 
 /**
- * What a node printed, except for messages, which the wire has recorded. Only traces have a time. Whatever
+ * What a node printed, except for messages, which the proxy has recorded. Only traces have a time. Whatever
  * else a node prints gets the time of the trace before it.
  * @param at the time of the lines before the first trace, epoch ms
  */

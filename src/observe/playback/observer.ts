@@ -1,6 +1,6 @@
 import type { ClusterPlan, PageCluster } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
-import type { WireMessage } from '../../stack/wire/protocol.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Note } from '../../systems/display.ts';
 import { type LogEvent, type MessageEvent, messageEvent, type NoteEvent } from '../../systems/events.ts';
 import { Protocol } from '../../systems/protocol.ts';
@@ -10,7 +10,7 @@ import type { Cluster, ClusterEvent, TimersEvent } from '../model/events.ts';
 import { KnownNodes, logEvents, type NodeChange, roleChanges, statusChange } from '../model/known-nodes.ts';
 import type { NodeView } from '../model/node-view.ts';
 
-/** What a node prints that no reader needs: the trace of a message, which the wire reports, too, and places in bundled code. */
+/** What a node prints that no reader needs: the trace of a message, which the proxy reports, too, and places in bundled code. */
 const NOISE = /"event":"(send|recv)"|^\s+at\b/;
 
 /** A cluster and everything that's worth knowing about it. Plain JSON. */
@@ -27,7 +27,7 @@ export class PageObserver {
   readonly #protocol: Protocol;
   #lastSeq = 0;
   /** Messages that are on their way, each with what was last reported about it. */
-  #open: { message: WireMessage; state: string; event: MessageEvent | undefined }[] = [];
+  #open: { message: ProxyMessage; state: string; event: MessageEvent | undefined }[] = [];
   #changesSeen = 0;
 
   constructor(plan: RunPlan, cluster: PageCluster) {
@@ -132,7 +132,7 @@ export class PageObserver {
     return this.#cluster.changes.findLast(({ node }) => node === name)?.status === 'paused';
   }
 
-  #read(message: WireMessage): MessageEvent {
+  #read(message: ProxyMessage): MessageEvent {
     this.#inspector.take?.(message);
     const event = messageEvent(message, this.#protocol);
     const routine = event.routine && !this.#inspector.isNews?.(message);

@@ -35,7 +35,7 @@ export function eventsOf({ lesson, languages, services, events, recording }: Sim
     project: 'simulated',
     services: services.filter((name) => involved.has(name)),
     languages: services.flatMap((name, index) => (involved.has(name) ? [languageOf(languages, index)] : [])),
-    wired: true,
+    proxied: true,
   };
   const protocol = new Protocol(lesson.system, lesson.number);
   const happened: ClusterEvent[] = [

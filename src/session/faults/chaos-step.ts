@@ -35,7 +35,7 @@ export async function readChaosStep(
   const words = lesson.withoutLeader ? args : await withNodesForRoles(args, stack, lesson);
   const step = parseWords([name, ...words], { nodes: stack.services, people: [] }) as ChaosStep['step'];
   if (step.kind === 'lose-reply' && step.to === CLIENT)
-    throw needsScenario("Your own requests don't go through the wire, so it can't lose their replies.");
+    throw needsScenario("Your own requests don't go through the proxy, so it can't lose their replies.");
   return { step };
 }
 

@@ -61,10 +61,10 @@ async function perform(stack: Stack, step: ChaosStep['step'], options: RestartOp
       return { did: did(fault), undo: undone(fault), revert: () => stack.faults.undo(injected) };
     }
     case 'lose-reply': {
-      const { id } = await stack.wire.addTrap(trapFor(step));
+      const { id } = await stack.proxy.addTrap(trapFor(step));
       const request = step.path === '/' ? '' : ` for ${step.path}`;
       const did = `The next reply from ${step.from} to ${step.to}${request} will get lost.`;
-      return { did, revert: () => stack.wire.removeTrap(id) };
+      return { did, revert: () => stack.proxy.removeTrap(id) };
     }
     case 'restart':
       return { did: await restart(stack, step.names, { ...options, wipe: step.wipe || options.wipe }) };

@@ -20,7 +20,7 @@ export async function randomFaults(
   signal: AbortSignal,
 ): Promise<void> {
   const deadline = performance.now() + forMs;
-  const hasLinks = stack.services.length > 1 && (await stack.wireResponds());
+  const hasLinks = stack.services.length > 1 && (await stack.proxyResponds());
   const kinds = [...randomFaultsOn('nodes'), ...(hasLinks ? randomFaultsOn('links') : [])];
   const choices = choicesAmong(stack.services, random);
   while (performance.now() < deadline && !signal.aborted) {

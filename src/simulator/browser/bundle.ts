@@ -8,18 +8,18 @@ import { PARAMETERS } from '../world/program-process.ts';
 
 /** Which file in `modules/` replaces each of Node's modules. */
 const MODULES: Readonly<Record<string, string>> = {
-  crypto: 'for-wire',
+  crypto: 'for-proxy',
   events: 'events',
-  http: 'for-wire',
+  http: 'for-proxy',
   stream: 'stream',
   util: 'util',
 };
 
-/** Parts of the wire that do nothing in a page. */
+/** Parts of the proxy that do nothing in a page. */
 const UNUSED = /^\.\/(puppet-calls|resolve)\.ts$/;
 
-/** The code that expects to be in the simulated world: the runtime, the wire, and the faults. */
-const IN_WORLD = /[\\/](simulator[\\/]runtime|stack[\\/]((wire|faults)[\\/])?[\w-]+)\.ts$/;
+/** The code that expects to be in the simulated world: the runtime, the proxy, and the faults. */
+const IN_WORLD = /[\\/](simulator[\\/]runtime|stack[\\/]((proxy|faults)[\\/])?[\w-]+)\.ts$/;
 
 /** @param importers the files that get these modules */
 const nodeFor = (importers: RegExp): Plugin => ({
@@ -29,7 +29,7 @@ const nodeFor = (importers: RegExp): Plugin => ({
       const name = importers.test(importer) && MODULES[path.replace('node:', '')];
       return name ? { path: pageModule(`modules/${name}`) } : undefined;
     });
-    onResolve({ filter: UNUSED }, () => ({ path: pageModule('modules/for-wire') }));
+    onResolve({ filter: UNUSED }, () => ({ path: pageModule('modules/for-proxy') }));
     onLoad({ filter: IN_WORLD }, async ({ path }) => {
       const host = JSON.stringify(pageModule('host'));
       const globals = `import { clearTimeout, Date, performance, setTimeout } from ${host};`;
@@ -38,8 +38,8 @@ const nodeFor = (importers: RegExp): Plugin => ({
   },
 });
 
-/** For a bundle that has other stand-ins for Node: puts only the wire and the faults into the figure's world. */
-export const WIRE_FOR_PAGES = nodeFor(IN_WORLD);
+/** For a bundle that has other stand-ins for Node: puts only the proxy and the faults into the figure's world. */
+export const PROXY_FOR_PAGES = nodeFor(IN_WORLD);
 
 /** esbuild's options for code that simulates clusters in a page. It also runs in Node, with the same results. */
 export const FOR_PAGES = {

@@ -1,5 +1,5 @@
-import { now } from '../../stack/wire/clock.ts';
-import type { Network as Wire } from '../../stack/wire/network.ts';
+import { now } from '../../stack/proxy/clock.ts';
+import type { Network as LinkProxy } from '../../stack/proxy/network.ts';
 import type { Network } from '../world/network.ts';
 import type { SimulatedProcess } from '../world/process.ts';
 import { Buffer } from './modules/buffer.ts';
@@ -9,18 +9,18 @@ import { WebSocketEnd } from './web-socket.ts';
 /**
  * The `WebSocket` of browsers, for a process in a page's world.
  * @param network where the servers listen
- * @param wire knows which server an address belongs to, and carries the frames
+ * @param proxy knows which server an address belongs to, and carries the frames
  */
-export function webSocketOf(process: SimulatedProcess, network: Network, wire: Wire) {
+export function webSocketOf(process: SimulatedProcess, network: Network, proxy: LinkProxy) {
   return class WebSocket extends WebSocketEnd {
     static readonly OPEN = 1;
 
     constructor(address: string) {
       const { port, pathname, search } = new URL(address);
-      const { from, to, target } = wire.links.find(({ listenPort }) => listenPort === Number(port))!;
-      super({ process, from, to }, wire);
+      const { from, to, target } = proxy.links.find(({ listenPort }) => listenPort === Number(port))!;
+      super({ process, from, to }, proxy);
       const opening = { from, to, method: 'GET', path: pathname + search };
-      const request = wire.record.enter(opening, Buffer.alloc(0) as never);
+      const request = proxy.record.enter(opening, Buffer.alloc(0) as never);
       this.travel(request, () => {
         const server = network.listenerOn(Number(new URL(target).port));
         if (!server || this.destroyed) {
@@ -29,7 +29,7 @@ export function webSocketOf(process: SimulatedProcess, network: Network, wire: W
           return;
         }
         request.deliveredAt = now();
-        const socket = new ServerWebSocket({ process: server.process, from: to, to: from }, wire, request);
+        const socket = new ServerWebSocket({ process: server.process, from: to, to: from }, proxy, request);
         socket.peer = this;
         this.peer = socket;
         server.process.after(0, () => server.accept(socket as never));

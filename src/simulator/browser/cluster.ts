@@ -7,9 +7,9 @@ import { badStep, CLIENT, type Deed, parseStep } from '../../scenario/step.ts';
 import { definitionOf } from '../../stack/faults/fault.ts';
 import { Faults, type LinkFaults } from '../../stack/faults/faults.ts';
 import { type InjectedFault, PassingLedger } from '../../stack/faults/ledger.ts';
-import { findLinks, throughTheWire } from '../../stack/links.ts';
+import { findLinks, throughTheProxy } from '../../stack/links.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Placement } from '../../stack/runtime.ts';
-import type { WireMessage } from '../../stack/wire/protocol.ts';
 import { type SimulatedNode, SimulatedRuntime, type SimulatedService, type StateChange } from '../runtime.ts';
 import { ClientRequest } from '../world/http-client.ts';
 import type { WholeResponse } from '../world/network.ts';
@@ -98,7 +98,7 @@ export class PageCluster {
     const ofClient = this.#services.map(({ name }) => ({ from: CLIENT, to: name, port: 0 }));
     await this.#host.run(async () => {
       this.#placement = await this.#runtime.place({ services }, [...findLinks({ services }), ...ofClient]);
-      await this.#runtime.startWire(undefined, this.#placement);
+      await this.#runtime.startProxy(undefined, this.#placement);
       for (const { name } of services) await this.#start(name);
     });
   }
@@ -108,8 +108,8 @@ export class PageCluster {
     return this.#world.scheduler.now;
   }
 
-  /** The messages with a greater `seq`, oldest first. The wire keeps them up to date while they travel. */
-  messages(after: number): WireMessage[] {
+  /** The messages with a greater `seq`, oldest first. The proxy keeps them up to date while they travel. */
+  messages(after: number): ProxyMessage[] {
     return this.#runtime.network!.record.after(after);
   }
 
@@ -243,8 +243,8 @@ export class PageCluster {
 
   async #start(name: string): Promise<void> {
     const service = [...this.#services, ...this.#people].find((candidate) => candidate.name === name)!;
-    const wired = throughTheWire(service, this.#placement.links);
-    await this.#runtime.start(undefined, wired, this.#placement);
+    const proxied = throughTheProxy(service, this.#placement.links);
+    await this.#runtime.start(undefined, proxied, this.#placement);
     await this.#faults.forget(name);
   }
 
@@ -264,7 +264,7 @@ export class PageCluster {
     });
   }
 
-  /** The wire's faults, without its control API. */
+  /** The proxy's faults, without its control API. */
   #links(): LinkFaults {
     const network = () => this.#runtime.network!;
     return {

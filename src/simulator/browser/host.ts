@@ -12,7 +12,7 @@ const turns = new Queue();
 type Globals = typeof globalThis;
 
 /*
- * In a page, the wire and the faults see these in place of the page's own timers and clocks (`bundle.ts` makes sure of
+ * In a page, the proxy and the faults see these in place of the page's own timers and clocks (`bundle.ts` makes sure of
  * that). They belong to the world that's running.
  */
 const setTimeout = (...args: unknown[]) => call(running.globals.setTimeout, args);

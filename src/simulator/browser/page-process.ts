@@ -1,4 +1,4 @@
-import type { Network as Wire } from '../../stack/wire/network.ts';
+import type { Network as LinkProxy } from '../../stack/proxy/network.ts';
 import type { SimulatedNode } from '../runtime.ts';
 import { builtInsOf } from '../world/built-ins.ts';
 import { EPOCH } from '../world/clock.ts';
@@ -37,24 +37,24 @@ export interface Wait {
 /** A node of our solution, in a world that runs in a page. It has only what that code needs of Node. */
 export class PageProcess extends ProgramProcess implements SimulatedNode {
   readonly waits = new Set<Wait>();
-  readonly wire: Wire;
+  readonly proxy: LinkProxy;
 
   /**
    * @param output where to add the lines it prints
-   * @param wire carries its WebSockets
+   * @param proxy carries its WebSockets
    */
-  constructor(world: World, name: string, program: CompiledProgram, output: string[], wire: Wire) {
+  constructor(world: World, name: string, program: CompiledProgram, output: string[], proxy: LinkProxy) {
     super(world, name, program, output);
-    this.wire = wire;
+    this.proxy = proxy;
   }
 
   protected surroundings(process: Record<string, unknown>): Surroundings {
-    const { world, wire } = this;
+    const { world, proxy } = this;
     const { globals, modules } = builtInsOf(world, this, { outside: PROGRAM, bytes: WEB_SOCKETS });
     const print = (...values: unknown[]) => this.print(util.format(...values));
     Object.assign(globals, notingTimers(this, globals as never), {
       crypto: Object.assign(modules.crypto!, { createHash }),
-      WebSocket: webSocketOf(this, world.network, wire),
+      WebSocket: webSocketOf(this, world.network, proxy),
       process: { ...process, stdout: { write: print } },
       console: { log: print, error: print },
     });

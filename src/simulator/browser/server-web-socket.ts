@@ -1,6 +1,6 @@
-import { now } from '../../stack/wire/clock.ts';
-import type { Network as Wire } from '../../stack/wire/network.ts';
-import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { now } from '../../stack/proxy/clock.ts';
+import type { Network as LinkProxy } from '../../stack/proxy/network.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { BytesHttp } from '../world/http.ts';
 import { Buffer } from './modules/buffer.ts';
 import { type Place, WebSocketEnd } from './web-socket.ts';
@@ -9,11 +9,11 @@ const SWITCHING_PROTOCOLS = 101;
 
 /** The server's end of a WebSocket, which begins as an HTTP request. */
 export class ServerWebSocket extends WebSocketEnd {
-  readonly #request: WireMessage;
+  readonly #request: ProxyMessage;
 
-  /** @param request the client's, in the wire's record */
-  constructor(place: Place, wire: Wire, request: WireMessage) {
-    super(place, wire);
+  /** @param request the client's, in the proxy's record */
+  constructor(place: Place, proxy: LinkProxy, request: ProxyMessage) {
+    super(place, proxy);
     this.#request = request;
   }
 

@@ -1,6 +1,6 @@
-import { now } from '../../stack/wire/clock.ts';
-import type { Network as Wire } from '../../stack/wire/network.ts';
-import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { now } from '../../stack/proxy/clock.ts';
+import type { Network as LinkProxy } from '../../stack/proxy/network.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { SimulatedProcess } from '../world/process.ts';
 import { Buffer } from './modules/buffer.ts';
 import { EventEmitter } from './modules/events.ts';
@@ -19,7 +19,7 @@ export interface Place {
 }
 
 /**
- * One end of a WebSocket, like a `WebSocket` of the `ws` package. In a page, frames travel whole, and the wire records
+ * One end of a WebSocket, like a `WebSocket` of the `ws` package. In a page, frames travel whole, and the proxy records
  * each of them. The reader can't send enough to make an end wait, so nothing piles up.
  */
 export class WebSocketEnd extends EventEmitter {
@@ -30,16 +30,16 @@ export class WebSocketEnd extends EventEmitter {
   /** Absent until the client's request has reached the server. */
   peer: WebSocketEnd | undefined;
   readonly #place: Place;
-  readonly #wire: Wire;
+  readonly #proxy: LinkProxy;
   readonly #forget: () => void;
   /** When the last frame was sent, and when it arrives, virtual ms. Later ones can't overtake it. */
   #last = { sent: Number.NEGATIVE_INFINITY, arrival: 0 };
   #saidGoodbye = false;
 
-  constructor(place: Place, wire: Wire) {
+  constructor(place: Place, proxy: LinkProxy) {
     super();
     this.#place = place;
-    this.#wire = wire;
+    this.#proxy = proxy;
     this.#forget = place.process.onEnd(() => this.#hangUp());
   }
 
@@ -67,19 +67,19 @@ export class WebSocketEnd extends EventEmitter {
     this.#end(NO_GOODBYE, '');
   }
 
-  /** What the wire and the HTTP server call to end a connection. */
+  /** What the proxy and the HTTP server call to end a connection. */
   destroy(): void {
     this.terminate();
   }
 
   /**
    * Sends a message to the other end.
-   * @param message its entry in the wire's record
+   * @param message its entry in the proxy's record
    * @param arrive called when the message has arrived, even if no program is there to read it
    */
-  protected travel(message: WireMessage, arrive: () => void): void {
+  protected travel(message: ProxyMessage, arrive: () => void): void {
     const { process, from, to } = this.#place;
-    const { faults } = this.#wire;
+    const { faults } = this.#proxy;
     if (faults.isCut(from, to)) {
       this.#lose(message);
       return;
@@ -88,7 +88,7 @@ export class WebSocketEnd extends EventEmitter {
     const { delayMs } = faults.effect(from, to, draws);
     const sent = process.scheduler.now;
     const isTogether = sent - this.#last.sent < TOGETHER_MS;
-    const arrival = isTogether ? 0 : sent + this.#wire.travelMs(draws.travel) + delayMs;
+    const arrival = isTogether ? 0 : sent + this.#proxy.travelMs(draws.travel) + delayMs;
     this.#last = { sent, arrival: Math.max(this.#last.arrival, arrival) };
     const ms = this.#last.arrival - sent;
     message.dueAt = now() + ms;
@@ -97,7 +97,7 @@ export class WebSocketEnd extends EventEmitter {
 
   #sendFrame(text: string, read: (peer: WebSocketEnd) => void): void {
     const { from, to } = this.#place;
-    const message = this.#wire.record.enter(
+    const message = this.#proxy.record.enter(
       { from, to, method: 'frame', path: '/ws' },
       Buffer.from(text) as never,
     );
@@ -115,17 +115,17 @@ export class WebSocketEnd extends EventEmitter {
   }
 
   /** Without what's missing, the connection can't continue. But until the fault is healed, neither side knows. */
-  #lose(message: WireMessage): void {
+  #lose(message: ProxyMessage): void {
     const { from, to } = this.#place;
     message.faults.push('cut');
     message.outcome = message.respondedAt === null ? 'request-lost' : 'response-lost';
-    for (const end of [this, this.peer]) if (end) this.#wire.fallSilent(end as never, from, to);
+    for (const end of [this, this.peer]) if (end) this.#proxy.fallSilent(end as never, from, to);
   }
 
   /** What the operating system does when the program closes the connection or dies. */
   #hangUp(): void {
     const { from, to } = this.#place;
-    if (!this.#wire.faults.isCut(from, to)) this.tellPeer((peer) => peer.#end(NO_GOODBYE, ''));
+    if (!this.#proxy.faults.isCut(from, to)) this.tellPeer((peer) => peer.#end(NO_GOODBYE, ''));
   }
 
   #end(code: number, reason: string): void {

@@ -1,5 +1,5 @@
 import type { Transport } from '../../stack/http.ts';
-import { hasHeader } from '../../stack/wire/headers.ts';
+import { hasHeader } from '../../stack/proxy/headers.ts';
 import { DirectRequest } from '../world/exchange.ts';
 import type { SimulatedProcess } from '../world/process.ts';
 import type { World } from '../world/world.ts';

@@ -1,4 +1,4 @@
-import { seededRandom } from '../../stack/wire/random.ts';
+import { seededRandom } from '../../stack/proxy/random.ts';
 import { Disk } from './disk.ts';
 import { Network } from './network.ts';
 import { Scheduler } from './scheduler.ts';

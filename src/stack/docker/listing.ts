@@ -39,7 +39,7 @@ export interface ListedImage {
   id: string;
   /** Epoch seconds. */
   created: number;
-  /** `dsc-wire:3f2a`, without what Podman puts in front. Empty if a newer image has taken them all. */
+  /** `dsc-proxy:3f2a`, without what Podman puts in front. Empty if a newer image has taken them all. */
   tags: string[];
 }
 

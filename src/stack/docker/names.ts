@@ -24,11 +24,11 @@ export const names = {
   image: (project: string, service: string) => `${project}-${service}`,
   volume: (project: string, volume: string) => `${project}_${volume}`,
   /**
-   * The network that the nodes and the wire share. If they used Compose's own network, the wire would keep
+   * The network that the nodes and the proxy share. If they used Compose's own network, the proxy would keep
    * `docker compose down` from removing it.
    */
-  network: (project: string) => `${project}-wire`,
-  wire: (project: string) => `${project}-wire`,
+  network: (project: string) => `${project}-proxy`,
+  proxy: (project: string) => `${project}-proxy`,
   /** The volume for Node's compile cache. */
   compiled: (project: string) => `${project}-compiled`,
 };
@@ -63,7 +63,7 @@ export function volumeLabels(project: string, volume: string): Record<string, st
 export const PROJECT_LABEL = 'com.docker.compose.project';
 export const SERVICE_LABEL = 'com.docker.compose.service';
 
-/** `node` or `wire`, on the containers that dsc creates. Images don't have it, so no other container inherits it. */
+/** `node` or `proxy`, on the containers that dsc creates. Images don't have it, so no other container inherits it. */
 export const ROLE_LABEL = 'dsc.role';
 
 function prefixed(labels: Record<string, string>): Record<string, string> {

@@ -5,12 +5,12 @@ import { choosePorts, freePorts, portIsAvailable } from '../ports.ts';
 import type { Placement } from '../runtime.ts';
 import type { Engine } from './engine.ts';
 
-/** Ports in the wire's container: the control API, and the first link. */
+/** Ports in the proxy's container: the control API, and the first link. */
 const CONTROL_PORT = 7000;
 const FIRST_LINK_PORT = 7001;
 
 /**
- * Chooses addresses for the nodes and the wire. Uses the host ports from the Compose file if they're free.
+ * Chooses addresses for the nodes and the proxy. Uses the host ports from the Compose file if they're free.
  * @param own host ports of this project's containers, which the new containers can take over
  */
 export async function placeInDocker(
@@ -26,7 +26,7 @@ export async function placeInDocker(
   const [controlPort = 0] = await freePorts(1);
   const links = named.map(({ from, to, port }, index) => {
     const listenPort = FIRST_LINK_PORT + index;
-    const url = `http://wire:${listenPort}`;
+    const url = `http://dsc-proxy:${listenPort}`;
     return { from, to, target: `http://${to}:${port}`, listenHost: '0.0.0.0', listenPort, url };
   });
   const control = {

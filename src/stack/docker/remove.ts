@@ -53,7 +53,7 @@ export async function removeProjectImages(engine: Engine, project: string): Prom
 
 /** Images that outlive a stack, and their labels. There's a new one for each version of dsc or a language, or each project. */
 const SHARED_IMAGES = {
-  'dsc-wire': 'dsc.wire',
+  'dsc-proxy': 'dsc.proxy',
   'dsc-base-node': 'dsc.base',
   'dsc-base-python': 'dsc.base',
   'dsc-base-go': 'dsc.base',

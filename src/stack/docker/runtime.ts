@@ -5,6 +5,7 @@ import { UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
+import { ProxyClient } from '../proxy/client.ts';
 import type {
   ByHand,
   ListenAddress,
@@ -16,7 +17,6 @@ import type {
   Report,
   Runtime,
 } from '../runtime.ts';
-import { WireClient } from '../wire/client.ts';
 import { DockerContainers, isAlive } from './containers.ts';
 import { dataDirectory, readFolder, writeIntoFolder } from './data.ts';
 import { containerDefinition, containerPort } from './definition.ts';
@@ -28,8 +28,8 @@ import { DockerLogArchive } from './log-archive.ts';
 import { followLog, readLog, readNewest, type StampedLine } from './logs.ts';
 import { dscLabels, names, PROJECT_LABEL, ROLE_LABEL, SERVICE_LABEL, volumeLabels } from './names.ts';
 import { hostUrl, placeInDocker, publishAddress } from './place.ts';
+import { proxyDefinition, proxyImage, waitForProxy } from './proxy.ts';
 import { removeContainer, removeProject, removeProjectImages } from './remove.ts';
-import { waitForWire, wireDefinition, wireImage } from './wire.ts';
 
 /** How often `logs` checks whether a node has been started again, ms. */
 const FOLLOW_EVERY_MS = 150;
@@ -39,7 +39,7 @@ const LAST_LINE_BYTES = 128 * 1024;
 
 /**
  * Runs each service as a container, like `docker compose up`. It uses Compose's names and labels, so
- * Compose's `ps`, `logs`, and `down` see the nodes, too. The wire is another container on the same network,
+ * Compose's `ps`, `logs`, and `down` see the nodes, too. The proxy is another container on the same network,
  * and has only dsc's labels.
  */
 export class DockerRuntime implements Runtime {
@@ -69,7 +69,7 @@ export class DockerRuntime implements Runtime {
   prepare(model: ComposeModel, report: Report, signal?: AbortSignal): Promise<void> {
     return onEngine('building the images', async () => {
       await prepareImages(this.#engine, model, this.#labels, report, signal);
-      await wireImage(this.#engine, model, signal);
+      await proxyImage(this.#engine, model, signal);
     });
   }
 
@@ -82,15 +82,15 @@ export class DockerRuntime implements Runtime {
     });
   }
 
-  startWire(model: ComposeModel, placement: Placement): Promise<void> {
+  startProxy(model: ComposeModel, placement: Placement): Promise<void> {
     return onEngine('starting the proxy between the nodes', async () => {
       const { control } = placement;
       if (!control) return;
       await this.#makeNetwork();
-      const image = await wireImage(this.#engine, model);
+      const image = await proxyImage(this.#engine, model);
       const options = { hostIp: publishAddress(this.#engine), labels: this.#labels };
-      const define = () => wireDefinition(this.#project, image, { ...placement, control }, options);
-      const find = () => this.#containers.withLabels([`dsc.project=${this.#project}`, `${ROLE_LABEL}=wire`]);
+      const define = () => proxyDefinition(this.#project, image, { ...placement, control }, options);
+      const find = () => this.#containers.withLabels([`dsc.project=${this.#project}`, `${ROLE_LABEL}=proxy`]);
       const [present] = await find();
       const same = present?.State === 'running' && present.Labels['dsc.hash'] === define().Labels['dsc.hash'];
       if (present && !same) await removeContainer(this.#engine, present.Id);
@@ -99,8 +99,8 @@ export class DockerRuntime implements Runtime {
           control.url = hostUrl(this.#engine, port);
         });
       }
-      const [wire] = await find();
-      await waitForWire(this.#containers.get(wire!.Id), new WireClient(control.url, control.token));
+      const [proxy] = await find();
+      await waitForProxy(this.#containers.get(proxy!.Id), new ProxyClient(control.url, control.token));
     });
   }
 

@@ -1,5 +1,5 @@
+import type { DirectedRule } from '../proxy/protocol.ts';
 import type { Runtime } from '../runtime.ts';
-import type { DirectedRule } from '../wire/protocol.ts';
 import { parseDuration, parseShare } from './duration.ts';
 import { FaultArguments } from './fault-arguments.ts';
 
@@ -17,7 +17,7 @@ export type Fault =
 export type FaultKind = Fault['kind'];
 
 /**
- * A fault on a node changes its process. A fault on links is a set of rules, which the wire stores under the
+ * A fault on a node changes its process. A fault on links is a set of rules, which the proxy stores under the
  * fault's id.
  */
 type Effect<F> =

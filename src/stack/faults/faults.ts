@@ -2,39 +2,39 @@ import { randomUUID } from 'node:crypto';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { Queue } from '../../machine/queue.ts';
 import { UserError } from '../../machine/user-error.ts';
+import type { ProxyClient } from '../proxy/client.ts';
 import type { ByHand, Runtime } from '../runtime.ts';
-import type { WireClient } from '../wire/client.ts';
 import { definitionOf, type Fault } from './fault.ts';
 import type { InjectedFault, Ledger } from './ledger.ts';
 
 /** Identifies a fault in the ledger. */
 export type FaultReference = Pick<InjectedFault, 'id' | 'kind'>;
 
-/** The part of the wire that breaks links. */
-export type LinkFaults = Pick<WireClient, 'setRule' | 'undo' | 'heal'>;
+/** The part of the proxy that breaks links. */
+export type LinkFaults = Pick<ProxyClient, 'setRule' | 'undo' | 'heal'>;
 
 /** Injects faults and keeps a ledger of them, so that no node stays paused or cut off unnoticed. */
 export class Faults {
   readonly #runtime: Runtime;
-  readonly #wire: LinkFaults | undefined;
+  readonly #proxy: LinkFaults | undefined;
   readonly #services: readonly string[];
   readonly #ledger: Ledger;
   readonly #start: (node: string) => Promise<void>;
   readonly #changes = new Queue();
 
   /**
-   * @param wire undefined for a stack started by hand, whose links can't be broken
+   * @param proxy undefined for a stack started by hand, whose links can't be broken
    * @param start starts a node that was killed, and calls `forget`
    */
   constructor(
     runtime: Runtime,
-    wire: LinkFaults | undefined,
+    proxy: LinkFaults | undefined,
     services: readonly string[],
     ledger: Ledger,
     start: (node: string) => Promise<void>,
   ) {
     this.#runtime = runtime;
-    this.#wire = wire;
+    this.#proxy = proxy;
     this.#services = services;
     this.#ledger = ledger;
     this.#start = start;
@@ -52,13 +52,13 @@ export class Faults {
   async inject(fault: Fault, id: string = randomUUID()): Promise<InjectedFault> {
     const injected = entry(fault, id, Date.now());
     const definition = definitionOf(fault);
-    const wire = 'rules' in definition ? (this.#wire ?? noWire()) : undefined;
+    const proxy = 'rules' in definition ? (this.#proxy ?? proxyMissing()) : undefined;
     await this.#change((ledger) => [...ledger, injected]);
     try {
       if ('inject' in definition) await definition.inject(fault, this.#runtime);
       else
         for (const rule of definition.rules(fault, this.#services))
-          await wire?.setRule({ ...rule, fault: id });
+          await proxy?.setRule({ ...rule, fault: id });
       return injected;
     } catch (error) {
       await this.undo(injected).catch(rethrowIfBug);
@@ -82,7 +82,7 @@ export class Faults {
     if (!fault) return;
     const definition = definitionOf(fault);
     if ('rules' in definition) {
-      await this.#wire?.undo(id);
+      await this.#proxy?.undo(id);
     } else {
       const isSame = ({ kind }: Fault) => kind === fault.kind;
       const others = ledger.filter(
@@ -102,7 +102,7 @@ export class Faults {
       const definition = definitionOf(fault);
       if ('undo' in definition) await definition.undo(fault, this.#runtime, this.#start);
     }
-    await this.#wire?.heal();
+    await this.#proxy?.heal();
     // A fault that was injected in the meantime stays in the ledger.
     await this.#strike(({ id }) => undone.some((fault) => fault.id === id));
     return undone;
@@ -116,8 +116,8 @@ export class Faults {
   /** Call this when `docker compose` has replaced nodes. That ended their earlier faults, and all faults on links. */
   async forgetReplaced(nodes: Readonly<Record<string, ByHand>>): Promise<void> {
     const isOnLinks = (fault: Fault) => nodeOf(fault) === undefined;
-    // The wire is still running, and would apply its rules to nodes that dsc starts later.
-    if ((await this.ledger()).some(isOnLinks)) await this.#wire?.heal().catch(rethrowIfBug);
+    // The proxy is still running, and would apply its rules to nodes that dsc starts later.
+    if ((await this.ledger()).some(isOnLinks)) await this.#proxy?.heal().catch(rethrowIfBug);
     await this.#strike((fault) => isOnLinks(fault) || fault.at < (nodes[nodeOf(fault)!]?.since ?? 0));
   }
 
@@ -147,12 +147,12 @@ function nodeOf(fault: Fault): string | undefined {
   return 'rules' in definition ? undefined : definition.nodes(fault)[0];
 }
 
-/** @throws UserError always: link faults need the wire */
-export function noWire(): never {
+/** @throws UserError always: link faults need the proxy */
+export function proxyMissing(): never {
   throw new UserError(
     "These nodes were started by hand, so their links are direct, and dsc can't break them.",
     {
-      code: 'no-wire',
+      code: 'proxy-missing',
       why: 'dsc breaks links with a proxy between the nodes, which only `dsc start` sets up.',
       fix: 'docker compose down, then dsc start. (kill, pause, and restart work without that.)',
     },

@@ -40,7 +40,7 @@ export async function keep(project: string): Promise<never> {
     isRecorded = own;
     for (const { service, pid, startedAt } of records) {
       const key = `${pid} ${startedAt}`;
-      if (service !== 'wire' && !ended.has(key)) running.set(key, { pid, startedAt });
+      if (service !== 'dsc-proxy' && !ended.has(key)) running.set(key, { pid, startedAt });
     }
     for (const [key, node] of running) {
       if (stillRuns(node)) continue;

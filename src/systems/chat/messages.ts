@@ -1,4 +1,4 @@
-import type { WireMessage } from '../../stack/wire/protocol.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Note } from '../display.ts';
 import {
   type Fields,
@@ -41,7 +41,7 @@ export function isCatchUp({ path, status, response }: Message): boolean {
  * What a message means for the story, in a sentence.
  * @param sent its fate has to be known
  */
-export function messageNotes(sent: WireMessage): Note[] {
+export function messageNotes(sent: ProxyMessage): Note[] {
   const { from, to, path, sentAt, deliveredAt, returnedAt } = sent;
   if (isCatchUp(sent) && returnedAt !== null)
     return [{ at: returnedAt, node: from, text: `${from} gets what it has missed` }];

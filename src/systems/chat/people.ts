@@ -2,7 +2,7 @@
 import type { ChatMessage, Screen } from '../../scenario/chat-screen.ts';
 import { ROOM } from '../../scenario/chat-screen.ts';
 import type { SimulatedService } from '../../simulator/runtime.ts';
-import type { WireMessage } from '../../stack/wire/protocol.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Log, LogEntry, Logs, Person } from '../display.ts';
 import { parseMessage } from '../message.ts';
 import type { Asker } from '../probe.ts';
@@ -47,8 +47,8 @@ export async function findDetails(
 }
 
 /** The messages that have reached a server too early. It holds them without telling anyone. */
-function earlyAt(server: string, last: number, sent: readonly WireMessage[]): number[] {
-  const isDelivery = ({ path, to, deliveredAt }: WireMessage) =>
+function earlyAt(server: string, last: number, sent: readonly ProxyMessage[]): number[] {
+  const isDelivery = ({ path, to, deliveredAt }: ProxyMessage) =>
     path === '/_deliver' && to === server && deliveredAt !== null;
   const numbers = sent
     .filter(isDelivery)

@@ -1,4 +1,4 @@
-import type { WireMessage } from '../../stack/wire/protocol.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { TimerView } from '../display.ts';
 import { parseMessage } from '../message.ts';
 import type { PolledCluster } from '../probe.ts';
@@ -28,7 +28,7 @@ export class BrokerInspector implements Inspector<QueueView> {
     this.#leaseMs = Number(inside.services[0]!.environment.LEASE_MS);
   }
 
-  take(message: WireMessage): void {
+  take(message: ProxyMessage): void {
     const { path, respondedAt: since } = message;
     if (!/^\/(lease|task)/.test(path) || since === null) return;
     const { response } = parseMessage(message);

@@ -1,10 +1,10 @@
 import type { FaultReference } from '../../stack/faults/faults.ts';
-import { now } from '../../stack/wire/clock.ts';
-import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { now } from '../../stack/proxy/clock.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { NoteEvent } from '../../systems/events.ts';
 
 /** A message to or from one of the check's own clients. `label` names what isn't a whole frame. */
-export type ClientMessage = WireMessage & { label?: string };
+export type ClientMessage = ProxyMessage & { label?: string };
 
 /** What happened during one run of a check: the material for its evidence and its timeline. */
 export class CheckRecord {
@@ -13,7 +13,7 @@ export class CheckRecord {
   readonly facts: string[] = [];
   /** Lines of evidence, with their times. */
   readonly notes: string[] = [];
-  /** The check's requests, and the frames on its WebSockets, as the wire would have recorded them. */
+  /** The check's requests, and the frames on its WebSockets, as the proxy would have recorded them. */
   readonly messages: ClientMessage[] = [];
   /** Faults and notes. */
   readonly events: NoteEvent[] = [];
@@ -34,7 +34,7 @@ export class CheckRecord {
 
   /** Records a message that's being sent now. @returns its record, so that the response can be added */
   send(
-    message: Pick<WireMessage, 'from' | 'to' | 'method' | 'path' | 'body'> & Partial<ClientMessage>,
+    message: Pick<ProxyMessage, 'from' | 'to' | 'method' | 'path' | 'body'> & Partial<ClientMessage>,
   ): ClientMessage {
     const sentAt = now();
     const sent: ClientMessage = {

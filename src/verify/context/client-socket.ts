@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import WebSocket from 'ws';
-import { now } from '../../stack/wire/clock.ts';
+import { now } from '../../stack/proxy/clock.ts';
 import { FRAME } from '../../systems/events.ts';
 import { parseBody } from '../../systems/message.ts';
 import type { ClientSocket, Ending, Frame } from '../check.ts';

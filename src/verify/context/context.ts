@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { BareStack } from '../../stack/bare-stack.ts';
+import { seededRandom } from '../../stack/proxy/random.ts';
 import type { Output } from '../../stack/runtime.ts';
-import { seededRandom } from '../../stack/wire/random.ts';
 import type { NoteEvent } from '../../systems/events.ts';
 import type {
   Broken,
@@ -19,8 +19,8 @@ import type {
 } from '../check.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
 import { DEEP } from '../seeds.ts';
+import { CheckProxy } from './check-proxy.ts';
 import { CheckRecord } from './check-record.ts';
-import { CheckWire } from './check-wire.ts';
 import { openClientSocket } from './client-socket.ts';
 import { describeDifference } from './difference.ts';
 import { CheckEnded, CheckInconclusive, PromiseBroken, TooLate } from './endings.ts';
@@ -59,7 +59,7 @@ export class StackContext implements CheckContext {
   readonly faults: Faults;
   readonly virtual: VirtualFaults | undefined;
   readonly isDeep: boolean;
-  readonly wire: CheckWire;
+  readonly proxy: CheckProxy;
   readonly record: CheckRecord;
   /** When the nodes had started and the check itself began, in epoch ms; undefined before that. */
   begunAt: number | undefined;
@@ -83,7 +83,7 @@ export class StackContext implements CheckContext {
     this.faults = recordedFaults(stack, this.record);
     this.virtual = simulation && recordedVirtualFaults(simulation, this.record);
     this.isDeep = seed >= DEEP && check.deepSeeds !== undefined;
-    this.wire = new CheckWire(stack);
+    this.proxy = new CheckProxy(stack);
     this.#patience = patience;
     this.#seed = seed;
     this.#simulation = simulation;
@@ -91,7 +91,7 @@ export class StackContext implements CheckContext {
   }
 
   /**
-   * Starts the nodes with empty data. Their output is kept from the start, but the wire's messages only once they're running.
+   * Starts the nodes with empty data. Their output is kept from the start, but the proxy's messages only once they're running.
    */
   async begin(fresh: boolean, signal: AbortSignal): Promise<void> {
     const marks = this.services.map(async (service) => {
@@ -101,8 +101,8 @@ export class StackContext implements CheckContext {
     await this.stack.run(this.services, this.settings, { fresh, signal });
     this.begunAt = Date.now();
     this.#movesBefore = this.stack.placement.moved.length;
-    await this.wire.begin();
-    await this.stack.wire.seed(Math.floor(this.random() * 2 ** 31));
+    await this.proxy.begin();
+    await this.stack.proxy.seed(Math.floor(this.random() * 2 ** 31));
   }
 
   /**
@@ -122,7 +122,7 @@ export class StackContext implements CheckContext {
   /** Stops the puppets and undoes the faults. The next run of the stack starts killed nodes again. */
   async end(): Promise<void> {
     this.#ended.abort(new CheckEnded());
-    await this.wire.end();
+    await this.proxy.end();
     await this.stack.faults.heal();
   }
 

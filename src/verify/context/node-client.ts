@@ -1,13 +1,13 @@
 import { httpRequest, NoResponse } from '../../stack/http.ts';
-import { now } from '../../stack/wire/clock.ts';
-import type { WireMessage } from '../../stack/wire/protocol.ts';
+import { now } from '../../stack/proxy/clock.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import { CLIENT, responseWords } from '../../systems/events.ts';
 import { parseBody } from '../../systems/message.ts';
 import type { CallOptions, NodeClient, NodeResponse } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 import { PromiseBroken, TooLate } from './endings.ts';
 
-/** What the wire calls each kind of silence. */
+/** What the proxy calls each kind of silence. */
 const OUTCOMES = { refused: 'unreachable', timeout: 'abandoned', broken: 'reset' } as const;
 
 /**
@@ -66,14 +66,14 @@ export class RecordingClient implements NodeClient {
     return this.#request(this.#send(method, path, body, options), body, options);
   }
 
-  #send(method: string, path: string, body: unknown, { raw }: CallOptions = {}): WireMessage {
+  #send(method: string, path: string, body: unknown, { raw }: CallOptions = {}): ProxyMessage {
     const text = raw?.toString() ?? JSON.stringify(body) ?? '';
     return this.#record.send({ from: CLIENT, to: this.name, method, path, body: text });
   }
 
   /** Sends a recorded request, and adds to its record how it ended. */
   async #request(
-    message: WireMessage,
+    message: ProxyMessage,
     body: unknown,
     options: CallOptions = {},
   ): ReturnType<NodeClient['try']> {

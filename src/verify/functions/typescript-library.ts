@@ -8,7 +8,7 @@ import {
   placesOfError,
   World,
 } from '../../simulator/index.ts';
-import { seededRandom } from '../../stack/wire/random.ts';
+import { seededRandom } from '../../stack/proxy/random.ts';
 import {
   type Answer,
   type Call,

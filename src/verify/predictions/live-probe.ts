@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Stack } from '../../stack/stack.ts';
-import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { NodeClient } from '../check.ts';
 import { CheckRecord } from '../context/check-record.ts';
 import { RecordingClient } from '../context/node-client.ts';
@@ -42,8 +42,8 @@ export class LiveProbe implements ProbedCluster {
     this.#cleanUps.push(cleanUp);
   }
 
-  async messages(): Promise<WireMessage[]> {
-    return (await this.stack.wire.messages(0)).filter(({ sentAt }) => sentAt > this.#since);
+  async messages(): Promise<ProxyMessage[]> {
+    return (await this.stack.proxy.messages(0)).filter(({ sentAt }) => sentAt > this.#since);
   }
 
   elapse(ms: number): Promise<void> {

@@ -1,5 +1,5 @@
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Stack } from '../../stack/stack.ts';
-import type { WireMessage } from '../../stack/wire/protocol.ts';
 import type { NodeClient } from '../check.ts';
 
 /**
@@ -59,7 +59,7 @@ export interface ProbedCluster {
   /** Calls this when the prediction is over, for example to disconnect such a client. */
   atEnd(cleanUp: () => void): void;
   /** The requests between nodes since the questions were asked. */
-  messages(): Promise<WireMessage[]>;
+  messages(): Promise<ProxyMessage[]>;
   /** Waits. Rejects if the learner presses Ctrl-C. */
   elapse(ms: number): Promise<void>;
 }

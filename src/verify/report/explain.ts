@@ -174,7 +174,7 @@ async function outputsOf(context: StackContext): Promise<Outputs> {
 
 /** What happened during a check, except for the topics that timelines leave out. */
 async function eventsOf(
-  { record, wire, begunAt = 0 }: StackContext,
+  { record, proxy, begunAt = 0 }: StackContext,
   lines: readonly { node: string; text: string }[],
   protocol: Protocol,
 ): Promise<NodeEvent[]> {
@@ -190,7 +190,7 @@ async function eventsOf(
       ...messageEvent(message, protocol),
       ...(label && { label }),
     })),
-    ...(await wire.messages()).map((message) => messageEvent(message, protocol)),
+    ...(await proxy.messages()).map((message) => messageEvent(message, protocol)),
   ].filter(({ topic }) => !protocol.routineTopics.includes(topic));
   const frames = messages.filter(({ method }) => method === FRAME);
   const requests = messages.filter(({ method }) => method !== FRAME);

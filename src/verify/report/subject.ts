@@ -29,7 +29,7 @@ export function completeSubject(
   return { nodes: accused, values: ids.filter((id) => !nodes.includes(id)), message, ...about };
 }
 
-/** The check and the wire each count their own messages. */
+/** The check and the proxy each count their own messages. */
 export function isSameMessage(event: NodeEvent, message: Subject['message']): boolean {
   return event.type === 'message' && event.seq === message?.seq && event.from === (message.from ?? CLIENT);
 }

@@ -4,8 +4,8 @@ import type { Person } from '../../scenario/chat-person.ts';
 import type { Request } from '../../scenario/request-items.ts';
 import type { Driver } from '../../scenario/runner.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
-import type { DirectedRule, Trap } from '../../stack/wire/protocol.ts';
-import type { CheckContext, WireView } from '../check.ts';
+import type { DirectedRule, Trap } from '../../stack/proxy/protocol.ts';
+import type { CheckContext, ProxyView } from '../check.ts';
 
 /** How long the client waits for a response, ms. That's longer than any node waits for another. */
 const CALL_WITHIN_MS = 12_000;
@@ -23,7 +23,7 @@ export class ContextDriver implements Driver {
   readonly nodes: readonly string[];
   readonly people: readonly string[];
   /** The trap that was set most recently. */
-  lastTrap: Awaited<ReturnType<WireView['trap']>> | undefined;
+  lastTrap: Awaited<ReturnType<ProxyView['trap']>> | undefined;
   readonly #context: CheckContext;
   readonly #people: ReadonlyMap<string, Person>;
   readonly #paused = new Set<string>();
@@ -86,7 +86,7 @@ export class ContextDriver implements Driver {
   }
 
   async trap(trap: Trap) {
-    this.lastTrap = await this.#context.wire.trap(trap);
+    this.lastTrap = await this.#context.proxy.trap(trap);
     return this.lastTrap;
   }
 

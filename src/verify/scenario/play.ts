@@ -186,7 +186,7 @@ export class Play {
   /** The step before a wait might have caused the message already, so that counts, too. */
   async #findMessage({ from, to, text }: Wait & { until: 'message' }): Promise<string | undefined> {
     const since = this.#played.at(-2)!.at;
-    const messages = await this.#context.wire.messages({ from, to });
+    const messages = await this.#context.proxy.messages({ from, to });
     const found = messages.find(
       ({ deliveredAt, path, body }) => (deliveredAt ?? 0) >= since && `${path} ${body}`.includes(text),
     );

@@ -17,7 +17,7 @@ const TRY_EVERY_MS = 25;
 export function measuring({ per, clients, ...nodes }: Benchmark, take: (figures: Figures) => void): Check {
   const run = async (context: CheckContext) => {
     const { request, victim, pushed = () => 0 } = clients(context);
-    const sent = async () => ((await context.wire.messages()).at(-1)?.seq ?? 0) + pushed();
+    const sent = async () => ((await context.proxy.messages()).at(-1)?.seq ?? 0) + pushed();
     let number = 0;
     while (!(await request(number++))) await context.elapse(PAUSE_MS);
     const before = await sent();

@@ -56,7 +56,7 @@ async function planOf({ session, nodes, people, seed, settings }: Plot): Promise
     services: services.map(({ name }) => name),
     languages: services.map(() => 'typescript'),
     links: findLinks(model).map(({ from, to }) => [from, to] as const),
-    wired: true,
+    proxied: true,
   };
   const system = systemNamed(lesson.system);
   const programs = Object.entries(people).map(([person, node]) => {

@@ -71,7 +71,7 @@ describe('a base image', () => {
 });
 
 test('shared images are removed after a week, except the newest version of each and those in use', async () => {
-  const [unused, inUse, newest] = ['unused', 'in-use', 'newest'].map((tag) => `dsc-wire:test-${tag}`);
+  const [unused, inUse, newest] = ['unused', 'in-use', 'newest'].map((tag) => `dsc-proxy:test-${tag}`);
   for (const image of [unused!, inUse!]) await importImage(image);
   const user = await engine.docker.createContainer({ Image: inUse!, Cmd: ['true'] });
   // The engine's timestamps are in seconds.
@@ -100,7 +100,7 @@ async function importImage(image: string): Promise<void> {
   const progress = (await engine.docker.importImage(stream, {
     repo,
     tag,
-    changes: ['LABEL dsc.wire=1'],
+    changes: ['LABEL dsc.proxy=1'],
   })) as NodeJS.ReadableStream;
   await new Promise((resolve, reject) => {
     engine.docker.modem.followProgress(progress, (error) => (error ? reject(error) : resolve(undefined)));

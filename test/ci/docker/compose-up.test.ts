@@ -42,8 +42,10 @@ test('after docker compose up has replaced a container, dsc tells the truth abou
   await compose('up --detach --timeout 0 node1');
   const url = `http://${(await compose('port node1 8080')).stdout.trim()}`;
   const status = json(await run('status'));
-  expect.soft(status).toMatchObject({ wired: false, faults: [{ node: 'node2' }], nodes: [{ url }, {}, {}] });
-  expect.soft((await run('chaos partition node1|node2,node3')).stderr).toContain('no-wire');
+  expect
+    .soft(status)
+    .toMatchObject({ proxied: false, faults: [{ node: 'node2' }], nodes: [{ url }, {}, {}] });
+  expect.soft((await run('chaos partition node1|node2,node3')).stderr).toContain('proxy-missing');
   await foreignProgram(Number(new URL(before.nodes[0].url).port));
   const responds = async () => (await run('call node1 GET /health')).stdout.includes('"id":"node1"');
   await until(responds, { withinMs: 20_000, what: 'node1 on its new port' });
@@ -65,7 +67,7 @@ test('after docker compose up has replaced a container, dsc tells the truth abou
   watching.abort();
 
   expect(await dsc(start, folder)).toMatchObject({ exitCode: 0 });
-  expect(json(await run('status'))).toMatchObject({ wired: true, faults: [] });
+  expect(json(await run('status'))).toMatchObject({ proxied: true, faults: [] });
   await run('stop');
   const filters = { label: [`com.docker.compose.project=${before.project}`] };
   expect(await (await requireEngine()).docker.listContainers({ all: true, filters })).toEqual([]);

@@ -42,7 +42,7 @@ describe('a project', () => {
     expect(await project.runtime.states()).toEqual({});
     const left = (await project.leftovers()).filter((name) => !/-node\d/.test(name));
     const { project: name } = project;
-    expect(left).toEqual([`/${name}-wire`, `${name}-compiled`, `${name}-wire`]);
+    expect(left).toEqual([`/${name}-proxy`, `${name}-compiled`, `${name}-proxy`]);
     await project.runtime.remove();
     expect(await project.leftovers()).toEqual([]);
   });
@@ -99,14 +99,14 @@ describe('a project', () => {
     expect(await stack.health('node2')).toMatchObject({ id: 'node2' });
   });
 
-  test('gets a new wire if the old one died', async () => {
+  test('gets a new proxy if the old one died', async () => {
     const stack = await project.stack();
-    const label = [`dsc.project=${project.project}`, 'dsc.role=wire'];
-    const [wire] = await project.engine.docker.listContainers({ filters: { label } });
-    await project.engine.docker.getContainer(wire!.Id).kill();
-    expect(await stack.wireResponds()).toBe(false);
-    await project.runtime.startWire(stack.model, stack.placement);
-    expect(await stack.wireResponds()).toBe(true);
+    const label = [`dsc.project=${project.project}`, 'dsc.role=proxy'];
+    const [proxy] = await project.engine.docker.listContainers({ filters: { label } });
+    await project.engine.docker.getContainer(proxy!.Id).kill();
+    expect(await stack.proxyResponds()).toBe(false);
+    await project.runtime.startProxy(stack.model, stack.placement);
+    expect(await stack.proxyResponds()).toBe(true);
   });
 
   test('shares one image between services with the same code, and rebuilds it when the code changes', async () => {

@@ -52,10 +52,10 @@ describe('a stack in containers', () => {
     expect(await stack.health('node2')).toMatchObject({ id: 'node2', status: 'ok' });
   });
 
-  test('sends messages between nodes through the wire', async () => {
-    expect(await send(stack, 'node1', 'node2', 'through the wire')).toBe(200);
-    const messages = await stack.wire.messages(0);
-    expect(messages.filter(({ body }) => body.includes('through the wire'))).toEqual([
+  test('sends messages between nodes through the proxy', async () => {
+    expect(await send(stack, 'node1', 'node2', 'through the proxy')).toBe(200);
+    const messages = await stack.proxy.messages(0);
+    expect(messages.filter(({ body }) => body.includes('through the proxy'))).toEqual([
       expect.objectContaining({ from: 'node1', to: 'node2', path: '/message', status: 200 }),
     ]);
   });
@@ -81,10 +81,10 @@ describe('a stack in containers', () => {
     }
   });
 
-  test('is visible to docker compose, except for the wire', async () => {
+  test('is visible to docker compose, except for the proxy', async () => {
     const { stdout: listed } = await compose(project, 'ps');
     for (const node of NODES) expect(listed).toMatch(new RegExp(`${project.project}-${node}-1 .* Up`));
-    expect(listed).not.toContain('wire');
+    expect(listed).not.toContain('proxy');
     await send(stack, 'node3', 'node1', 'logged');
     const { stdout: logged } = await compose(project, 'logs', '--no-color', 'node3');
     expect(logged).toContain('"node":"node3"');
@@ -239,7 +239,7 @@ describe('a stack in containers', () => {
   test('is found again by another dsc', async () => {
     const later = new DockerRuntime(project.engine, project.project, project.home);
     expect(Object.keys(await later.states()).sort()).toEqual(NODES);
-    await later.startWire(stack.model, stack.placement);
+    await later.startProxy(stack.model, stack.placement);
     await later.kill('node3');
     expect((await runtime.state('node3')).status).toBe('exited');
   });

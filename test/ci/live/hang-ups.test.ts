@@ -52,7 +52,7 @@ function shell(command: string) {
   return { child, printed };
 }
 
-/** All processes in the course folder: nodes, the wire, and dsc itself. */
+/** All processes in the course folder: nodes, the proxy, and dsc itself. */
 function processes(): string[] {
   const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
   return pids.filter((pid) => {

@@ -104,7 +104,7 @@ test('a node is ready even if its child process does the listening', async () =>
   expect(await stack.health('node1')).toMatchObject({ id: 'node1' });
 });
 
-test('the wire gets other ports if one of its own is taken', async () => {
+test('the proxy gets other ports if one of its own is taken', async () => {
   const taken: number[] = [];
   class Unlucky extends ProcessRuntime {
     override async place(...args: Parameters<ProcessRuntime['place']>) {

@@ -259,7 +259,7 @@ describe('output', () => {
 
   test("can't fill the disk, and the node keeps running", async () => {
     const { home, runtime, model, placement, startAndWait, responds } = await cluster();
-    await runtime.startWire(model, placement);
+    await runtime.startProxy(model, placement);
     const { pid } = await startAndWait('node1', 'prints without end');
     const size = async () => (await stat(join(home, 'logs', 'node1.log'))).size;
     let largest = 0;
@@ -375,13 +375,13 @@ describe('ports', () => {
 describe('removing', () => {
   test('leaves no files and no processes, including paused nodes and their children', async () => {
     const { home, runtime, model, placement, startAndWait } = await cluster();
-    await runtime.startWire(model, placement);
+    await runtime.startProxy(model, placement);
     const one = await startAndWait('node1', 'parent');
     const two = await startAndWait('node2');
     await runtime.pause('node1');
-    const wire = (await readProcessRecords(home)).find(({ service }) => service === 'wire')!;
+    const proxy = (await readProcessRecords(home)).find(({ service }) => service === 'dsc-proxy')!;
     await runtime.remove();
-    await Promise.all([one.pid, one.child!, two.pid, wire.pid].map(gone));
+    await Promise.all([one.pid, one.child!, two.pid, proxy.pid].map(gone));
     expect(await readdir(home)).toEqual([]);
     expect(await runtime.states()).toEqual({});
     await runtime.remove();
@@ -389,7 +389,7 @@ describe('removing', () => {
 
   test("kills a node's children with it, because they could hold its port", async () => {
     const { runtime, model, startAndWait, start, placement } = await cluster();
-    await runtime.startWire(model, placement);
+    await runtime.startProxy(model, placement);
     const asked = await startAndWait('node1', 'parent');
     await runtime.terminate('node1', WITHIN_MS);
     await gone(asked.child!);
@@ -436,11 +436,11 @@ describe('a stack', () => {
     return (await response.text()).includes('"id":"node2"');
   }
 
-  test('connects its nodes through the wire', async () => {
+  test('connects its nodes through the proxy', async () => {
     const { stack } = await create();
     await stack.run(stack.services);
     expect(await reaches(stack)).toBe(true);
-    const messages = await stack.wire.messages(0);
+    const messages = await stack.proxy.messages(0);
     expect(messages).toMatchObject([{ from: 'node1', to: 'node2', path: '/health', outcome: 'responded' }]);
     expect(await stack.status()).toMatchObject([
       { name: 'node1', state: { status: 'running' }, health: { id: 'node1' } },
@@ -503,7 +503,7 @@ describe('a stack', () => {
     expect(await reopen(home)).toBeUndefined();
     expect(await readdir(home)).toEqual([]);
     expect(await registeredStacks()).toEqual([]);
-    expect(await stack.wireResponds()).toBe(false);
+    expect(await stack.proxyResponds()).toBe(false);
   });
 
   test("leaves nothing behind if it can't be created", async () => {
@@ -516,7 +516,7 @@ describe('a stack', () => {
     expect(await registeredStacks()).toEqual([]);
   });
 
-  test("reports immediately if its wire can't start, with the wire's output", async () => {
+  test("reports immediately if its proxy can't start, with the proxy's output", async () => {
     const { home, composeFile, variables } = await prepare();
     class Unlucky extends ProcessRuntime {
       override async place(...args: Parameters<ProcessRuntime['place']>) {
@@ -529,7 +529,7 @@ describe('a stack', () => {
     const failed = await Stack.create({ home, composeFile, variables, runtime, report: () => {} }).catch(
       (error: unknown) => error,
     );
-    expect(failed).toMatchObject({ code: 'wire-failed', why: expect.stringContaining('nowhere.invalid') });
+    expect(failed).toMatchObject({ code: 'proxy-failed', why: expect.stringContaining('nowhere.invalid') });
     expect(await registeredStacks()).toEqual([]);
   });
 
@@ -590,9 +590,9 @@ describe('a stack', () => {
       { name: 'node1', health: { id: 'node1' } },
       { name: 'node2', state: { status: 'absent' } },
     ]);
-    expect(await adopted.wireResponds()).toBe(false);
+    expect(await adopted.proxyResponds()).toBe(false);
     await expect(adopted.faults.inject({ kind: 'isolate', node: 'node1' })).rejects.toMatchObject({
-      code: 'no-wire',
+      code: 'proxy-missing',
     });
     expect(await adopted.faults.ledger()).toEqual([]);
     await adopted.faults.inject({ kind: 'kill', node: 'node1' });
@@ -682,7 +682,7 @@ describe('a stack', () => {
         expect(await stack.state('node1')).toEqual({ status: 'running' });
         expect(await stack.state('node2')).toEqual({ status: 'running' });
       }
-      expect(await stack.wire.rules()).toEqual([]);
+      expect(await stack.proxy.rules()).toEqual([]);
     });
 
     test("keeps a fault that's injected while others are healed", async () => {
@@ -725,14 +725,14 @@ describe('a stack', () => {
       await stack.faults.inject({ kind: 'delay', ms: 1, node: 'node1' });
       await stack.faults.inject({ kind: 'loss', share: 0.25, node: 'node1', other: 'node2' });
       await stack.faults.inject({ kind: 'cut', from: 'node1', to: 'node2' });
-      const rules = await stack.wire.rules();
+      const rules = await stack.proxy.rules();
       expect(rules.find(({ from }) => from === 'node1')).toMatchObject({ cut: true, loss: 0.25, delayMs: 1 });
       expect(rules.find(({ from }) => from === 'node2')?.cut ?? false).toBe(false);
       expect(await kinds(stack)).toHaveLength(3);
       await stack.faults.heal();
       expect(await reaches(stack)).toBe(true);
       await stack.faults.inject({ kind: 'partition', groups: [['node1'], ['node2']] });
-      expect((await stack.wire.rules()).filter(({ cut }) => cut)).toHaveLength(2);
+      expect((await stack.proxy.rules()).filter(({ cut }) => cut)).toHaveLength(2);
       await stack.faults.heal();
       expect(await reaches(stack)).toBe(true);
     });
@@ -753,13 +753,13 @@ describe('a stack', () => {
 
       const slow = await faults.inject({ kind: 'delay', ms: 1, node: 'node1' });
       const cut = await faults.inject({ kind: 'isolate', node: 'node1' });
-      expect(await stack.wire.rules()).toContainEqual({ from: 'node1', to: 'node2', delayMs: 1, cut: true });
+      expect(await stack.proxy.rules()).toContainEqual({ from: 'node1', to: 'node2', delayMs: 1, cut: true });
       await faults.undo(cut);
       expect(await reaches(stack)).toBe(true);
-      expect(await stack.wire.rules()).toContainEqual({ from: 'node1', to: 'node2', delayMs: 1 });
+      expect(await stack.proxy.rules()).toContainEqual({ from: 'node1', to: 'node2', delayMs: 1 });
       expect(await faults.ledger()).toEqual([slow]);
       await faults.undo(slow);
-      expect(await stack.wire.rules()).toEqual([]);
+      expect(await stack.proxy.rules()).toEqual([]);
 
       const late = await faults.inject({ kind: 'pause', node: 'node1' });
       await faults.heal();
@@ -774,7 +774,7 @@ describe('a stack', () => {
       const [, signal] = await once(dying, 'exit');
       expect(signal).toBe('SIGKILL');
       const stack = (await reopen(home))!;
-      expect(await stack.wireResponds()).toBe(true);
+      expect(await stack.proxyResponds()).toBe(true);
       expect(await kinds(stack)).toEqual(['node1 isolated', 'node2 paused']);
       expect(await stack.state('node2')).toEqual({ status: 'paused' });
       expect(await stack.faults.heal()).toHaveLength(2);

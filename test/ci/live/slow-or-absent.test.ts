@@ -26,7 +26,7 @@ async function startSession1() {
   return { run, workspace };
 }
 
-test("a slow wire is still there, and a silent one doesn't cost the learner their nodes", async () => {
+test("a slow proxy is still there, and a silent one doesn't cost the learner their nodes", async () => {
   const { run, workspace } = await startSession1();
   const file = join(workspace, '.dsc', 'stack.json');
   const record = JSON.parse(await readFile(file, 'utf8'));
@@ -37,12 +37,12 @@ test("a slow wire is still there, and a silent one doesn't cost the learner thei
     if (!isSilent) setTimeout(forward, 1_500);
   });
   await writeFile(file, JSON.stringify(record));
-  expect.soft(json(await run('status --json')).wired).toBe(true);
+  expect.soft(json(await run('status --json')).proxied).toBe(true);
 
   isSilent = true;
   const [status, verify] = await Promise.all([run('status'), run('verify --live --json')]);
-  expect.soft(status.stdout).toContain("the wire isn't responding");
-  expect.soft(verify.stderr).toContain('wire-silent');
+  expect.soft(status.stdout).toContain("the proxy isn't responding");
+  expect.soft(verify.stderr).toContain('proxy-silent');
   expect((await run('call node1 GET /health')).exitCode).toBe(0);
 });
 

@@ -133,7 +133,7 @@ describe('a running course, in a folder that everyone can read', () => {
       workspace,
     );
     expect(readable).toContain('--until-stop');
-    expect(readable.includes(placement.control.token), "the wire's token").toBe(false);
+    expect(readable.includes(placement.control.token), "the proxy's token").toBe(false);
     expect(readable.includes(secretOf(book)), "the book's secret").toBe(false);
   });
 

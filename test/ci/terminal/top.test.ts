@@ -62,7 +62,7 @@ test('dsc top --json reports killed and restarted nodes, and their messages', as
   await status('running');
   expect(events()[0]).toMatchObject({
     type: 'cluster',
-    cluster: { session: 1, system: 'messaging', wired: true },
+    cluster: { session: 1, system: 'messaging', proxied: true },
   });
   await dsc(['chaos', 'kill', 'node2'], workspace);
   await status('exited');

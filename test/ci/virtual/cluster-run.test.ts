@@ -8,7 +8,7 @@ import { FOR_PAGES } from '../../../src/simulator/browser/bundle.ts';
 import type { Command } from '../../../src/simulator/browser/cluster.ts';
 import { EPOCH } from '../../../src/simulator/world/clock.ts';
 import type { CompiledProgram } from '../../../src/simulator/world/program-process.ts';
-import { seededRandom } from '../../../src/stack/wire/random.ts';
+import { seededRandom } from '../../../src/stack/proxy/random.ts';
 import type { Story } from '../../../src/web/player/story.ts';
 import { everythingIn, readStory, runTo } from '../../support/page-cluster.ts';
 

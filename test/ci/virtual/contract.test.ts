@@ -5,7 +5,7 @@ import { withCode } from '../../../accuracy/solution.ts';
 import { parseJson } from '../../../lessons/shared/parse-json.ts';
 import { availableSessions, loadLesson, sessionFolder } from '../../../src/course/lessons/sessions.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
-import type { WireMessage } from '../../../src/stack/wire/protocol.ts';
+import type { ProxyMessage } from '../../../src/stack/proxy/protocol.ts';
 import type { Check } from '../../../src/verify/check.ts';
 import { loadStages } from '../../../src/verify/load-checks.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
@@ -48,7 +48,7 @@ function isLike(example: any, real: any, field = ''): boolean {
 /** Whether a line of an exchange, without its speaker, describes this request, its response, or this frame. */
 function describes(
   line: string,
-  { method, path, body, status, response }: WireMessage,
+  { method, path, body, status, response }: ProxyMessage,
   isStore: boolean,
 ): boolean {
   // In the store, a path is a key, unless it begins with an underscore.

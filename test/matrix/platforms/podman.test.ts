@@ -92,9 +92,9 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
   // These two inherit the labels of dsc's image.
   await podman(`create --name=other-container --volume=other-volume:/other ${project}-broker`);
   await podman(`tag ${project}-broker other-image`);
-  const wire = (await podman('images --format={{.ID}} dsc-wire')).trim();
-  await podman(`tag ${wire} other-wire`);
-  await podman('commit --change=LABEL=dsc.wire=1 other-container dsc-wire:newer');
+  const proxy = (await podman('images --format={{.ID}} dsc-proxy')).trim();
+  await podman(`tag ${proxy} other-proxy`);
+  await podman('commit --change=LABEL=dsc.proxy=1 other-container dsc-proxy:newer');
 
   await run('call broker POST /task id=kept data=1');
   await run('chaos restart broker');
@@ -107,7 +107,7 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
   expect(await quota()).toMatch(/^\d+\b/);
   await run('chaos heal');
   expect(await quota()).toMatch(/^(-1|max)/);
-  expect(await run('status')).toMatchObject({ wired: true, faults: [] });
+  expect(await run('status')).toMatchObject({ proxied: true, faults: [] });
 
   // A failed build is explained, and leaves no layers behind.
   const dockerfile = join(workspace, 'typescript/Dockerfile');
@@ -122,12 +122,12 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
   const isBase = (name: string) => name === 'node' || name === 'dsc-base-node';
   expect((await names()).filter((name) => !isBase(name))).toEqual([
     'dsc-packages-node',
-    'dsc-wire',
+    'dsc-proxy',
     'other-container',
     'other-image',
     'other-network',
     'other-volume',
-    'other-wire',
+    'other-proxy',
     'podman',
   ]);
 });

@@ -17,7 +17,7 @@ test.each([
   ['src/verify/a.ts', 'src/simulator/index.ts'],
   ['src/verify/a.ts', 'src/simulator/node/program.ts'],
   ['src/simulator/world/a.ts', 'src/simulator/world/b.ts'],
-  ['src/simulator/world/a.ts', 'src/stack/wire/random.ts'],
+  ['src/simulator/world/a.ts', 'src/stack/proxy/random.ts'],
   ['src/simulator/world/a.ts', 'events'],
   ['lessons/session-01/a.ts', 'src/verify/authoring.ts'],
   ['solutions/chat/a.ts', 'solutions/shared/b.ts'],

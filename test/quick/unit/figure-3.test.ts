@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { expectFigure3 } from '../../../lessons/shared/figure-3.ts';
+import { MessageRecord } from '../../../src/stack/proxy/record.ts';
 import type { Stack } from '../../../src/stack/stack.ts';
-import { MessageRecord } from '../../../src/stack/wire/record.ts';
 import type { CheckContext } from '../../../src/verify/check.ts';
-import { CheckWire } from '../../../src/verify/context/check-wire.ts';
+import { CheckProxy } from '../../../src/verify/context/check-proxy.ts';
 
 const ENTRIES = Array.from({ length: 200 }, (_, n) => ({ index: n + 1, term: 1, command: null }));
 
@@ -24,10 +24,10 @@ class Messages {
   }
 
   judge(): Promise<void> {
-    const stack = { wire: { messages: async (seq: number) => this.#record.after(seq) } };
+    const stack = { proxy: { messages: async (seq: number) => this.#record.after(seq) } };
     const context = {
       services: ['node1', 'node2', 'node3'],
-      wire: new CheckWire(stack as unknown as Stack),
+      proxy: new CheckProxy(stack as unknown as Stack),
       expect: (condition: boolean, how: () => { expected: string }) => {
         if (!condition) throw new Error(how().expected);
       },
@@ -53,7 +53,7 @@ test.each([10, 200])('a leader can commit the %d entries that a majority has, bu
   await expect(messages.judge()).rejects.toThrow(`up to entry ${count}`);
 });
 
-test("a leader isn't blamed for confirmations that the wire has forgotten", async () => {
+test("a leader isn't blamed for confirmations that the proxy has forgotten", async () => {
   const messages = new Messages();
   messages.replicate(ENTRIES.slice(0, 10));
   for (let n = 0; n < 10_000; n++) messages.announce(10);

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { seededRandom } from '../../../src/stack/wire/random.ts';
+import { seededRandom } from '../../../src/stack/proxy/random.ts';
 import { checkHistory } from '../../../src/verify/linearizability/check.ts';
 import { drawExplanation } from '../../../src/verify/linearizability/draw.ts';
 import { explain } from '../../../src/verify/linearizability/explain.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '../../../src/stack/wire/random.ts';
+import { seededRandom } from '../../../src/stack/proxy/random.ts';
 import { checkHistory } from '../../../src/verify/linearizability/check.ts';
 import type { KeyValueInput } from '../../../src/verify/linearizability/key-value.ts';
 import { keyValueModel as model } from '../../../src/verify/linearizability/key-value-model.ts';

@@ -9,7 +9,7 @@ import { WEB_SOCKETS } from '../../../src/simulator/browser/server-web-socket.ts
 import { builtInsOf } from '../../../src/simulator/world/built-ins.ts';
 import { SimulatedProcess } from '../../../src/simulator/world/process.ts';
 import { World } from '../../../src/simulator/world/world.ts';
-import { Network } from '../../../src/stack/wire/network.ts';
+import { Network } from '../../../src/stack/proxy/network.ts';
 
 /** What one of the two ends does when it hears `end`. */
 type Ending = (socket: Pick<WebSocket, 'close' | 'terminate'>) => void;
@@ -80,7 +80,7 @@ async function inPage(ending: Parameters<typeof converse>[3]): Promise<Heard> {
   const { modules } = builtInsOf(world, serving, { outside, bytes: WEB_SOCKETS });
   const server = (modules.http as unknown as typeof http).createServer().listen(1);
   const Small = webSocketOf(asking, world.network, new Network([link], 1));
-  const connect = () => new Small('ws://wire:2/ws') as unknown as WebSocket;
+  const connect = () => new Small('ws://proxy:2/ws') as unknown as WebSocket;
   let heard: Heard | undefined;
   void converse(server, new small.WebSocketServer() as unknown as WebSocketServer, connect, ending).then(
     (result) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { NodeView } from '../../../src/observe/model/node-view.ts';
-import type { WireMessage } from '../../../src/stack/wire/protocol.ts';
-import { MessageRecord } from '../../../src/stack/wire/record.ts';
+import type { ProxyMessage } from '../../../src/stack/proxy/protocol.ts';
+import { MessageRecord } from '../../../src/stack/proxy/record.ts';
 import { ChatProbe } from '../../../src/systems/chat/rooms.ts';
 import { RaftProbe } from '../../../src/systems/consensus/status.ts';
 import { messageEvent } from '../../../src/systems/events.ts';
@@ -15,7 +15,7 @@ import { QueueProbe } from '../../../src/systems/workqueue/tasks.ts';
 
 const raft = new Protocol('consensus', 8);
 
-const wireMessage: WireMessage = {
+const proxyMessage: ProxyMessage = {
   seq: 1,
   from: 'node1',
   to: 'node2',
@@ -34,26 +34,28 @@ const wireMessage: WireMessage = {
 };
 
 test('a message is described like in a timeline, even if its body is truncated', () => {
-  expect(messageEvent(wireMessage, raft)).toMatchObject({
+  expect(messageEvent(proxyMessage, raft)).toMatchObject({
     label: 'RequestVote term=2',
     routine: false,
     at: 5,
   });
-  const cut = { ...wireMessage, body: '{"type":"AppendEntries","term":3,"data":{"entries":[{"ind' };
+  const cut = { ...proxyMessage, body: '{"type":"AppendEntries","term":3,"data":{"entries":[{"ind' };
   expect(messageEvent(cut, raft).label).toBe('AppendEntries term=3');
-  expect(messageEvent({ ...wireMessage, body: 'no JSON' }, raft).label).toBe('POST /raft no JSON');
+  expect(messageEvent({ ...proxyMessage, body: 'no JSON' }, raft).label).toBe('POST /raft no JSON');
 });
 
 test("a message is routine if timelines leave it out, or if it's a heartbeat, in either language", () => {
-  expect(messageEvent({ ...wireMessage, method: 'GET', path: '/status', body: '' }, raft).routine).toBe(true);
+  expect(messageEvent({ ...proxyMessage, method: 'GET', path: '/status', body: '' }, raft).routine).toBe(
+    true,
+  );
   for (const body of ['{"type":"AppendEntries","data":{"entries":[]}}', '{"type": "Heartbeat", "term": 1}']) {
-    expect(messageEvent({ ...wireMessage, body }, raft).routine).toBe(true);
+    expect(messageEvent({ ...proxyMessage, body }, raft).routine).toBe(true);
   }
 });
 
 test('an observer gets the newest messages, truncated, and the earlier ones that it asks for', () => {
   const record = new MessageRecord();
-  for (let at = 0; at < 10; at++) record.enter(wireMessage, Buffer.from('x'.repeat(100)), at);
+  for (let at = 0; at < 10; at++) record.enter(proxyMessage, Buffer.from('x'.repeat(100)), at);
   const seen = record.glance(1, { most: 3, text: 5, also: [2, 9, 99] });
   expect(seen.map(({ seq }) => seq)).toEqual([2, 8, 9, 10]);
   expect(seen[0]).toMatchObject({ body: 'xxxxx', response: null });

@@ -1,7 +1,7 @@
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
 import { renderTimeline } from '../../../src/cli/output/timeline.ts';
-import type { WireMessage } from '../../../src/stack/wire/protocol.ts';
+import type { ProxyMessage } from '../../../src/stack/proxy/protocol.ts';
 import { briefFields } from '../../../src/systems/bodies.ts';
 import {
   type MessageEvent,
@@ -22,7 +22,7 @@ function timelineOf(events: NodeEvent[], about?: Subject, more: Partial<Timeline
 }
 
 /** A request of the check, which gets its response 1 ms later. */
-function call(at: number, method: string, path: string, more: Partial<WireMessage> = {}): MessageEvent {
+function call(at: number, method: string, path: string, more: Partial<ProxyMessage> = {}): MessageEvent {
   const times = { sentAt: at, deliveredAt: at, respondedAt: at + 1, returnedAt: at + 1, delayMs: 0 };
   const request = { seq: at, from: 'client', to: 'node1', method, path, body: '' };
   return messageEvent(

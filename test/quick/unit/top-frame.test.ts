@@ -180,7 +180,7 @@ function busyModel(): ClusterModel {
         project: 'p',
         services: NAMES,
         languages: ['typescript'],
-        wired: true,
+        proxied: true,
       },
     },
     {

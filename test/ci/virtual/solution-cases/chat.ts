@@ -199,7 +199,7 @@ const twoServers: Case[] = [
       const near = await ChatClient.enter(context, 'chat1', 'near', room);
       const far = await ChatClient.enter(context, 'chat2', 'far', room);
       const delivery = { from: 'chat1', to: 'chat2', path: '/_deliver' };
-      const trap = await context.wire.trap({ ...delivery, action: 'lose-response', times: 1 });
+      const trap = await context.proxy.trap({ ...delivery, action: 'lose-response', times: 1 });
       await near.sayMany(room, 3);
       await context.elapse(SETTLED_MS);
       assert.equal((await trap.caught()).length, 1);

@@ -195,7 +195,7 @@ const details: Case[] = [
     async run(context) {
       const store = new Store(context);
       const lose = { from: 'node1', path: '/_replica/write', action: 'lose-request', times: 0 } as const;
-      const traps = await Promise.all(['node2', 'node3'].map((to) => context.wire.trap({ ...lose, to })));
+      const traps = await Promise.all(['node2', 'node3'].map((to) => context.proxy.trap({ ...lose, to })));
       assert.equal((await store.put('node1', 'maybe', 'unconfirmed')).status, 504);
       for (const trap of traps) await trap.remove();
       await store.expectHeld(NODES, 'maybe', 'unconfirmed');

@@ -1,4 +1,4 @@
-/* What the wire and the faults import in a page, in place of what they import in Node. */
+/* What the proxy and the faults import in a page, in place of what they import in Node. */
 import { fromModule } from '../host.ts';
 
 // node:crypto. Ids depend on the world's seed.

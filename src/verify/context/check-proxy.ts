@@ -1,14 +1,14 @@
 import type { BareStack } from '../../stack/bare-stack.ts';
-import type { Trap, WireMessage } from '../../stack/wire/protocol.ts';
-import type { PuppetHandler, PuppetResponse, WireView } from '../check.ts';
+import type { ProxyMessage, Trap } from '../../stack/proxy/protocol.ts';
+import type { ProxyView, PuppetHandler, PuppetResponse } from '../check.ts';
 
 /** How long to wait for a puppet's next call before asking again, in ms. */
 const POLL_MS = 200;
 
 /**
- * The wire for one run of a check: without earlier messages, and with puppets that stop when the check does.
+ * The proxy for one run of a check: without earlier messages, and with puppets that stop when the check does.
  */
-export class CheckWire implements WireView {
+export class CheckProxy implements ProxyView {
   isIncomplete = false;
   hasTraps = false;
   readonly #stack: BareStack;
@@ -22,7 +22,7 @@ export class CheckWire implements WireView {
 
   /** Leaves out all messages sent before now. */
   async begin(): Promise<void> {
-    const record = await this.#stack.wire.messages(0);
+    const record = await this.#stack.proxy.messages(0);
     this.#firstMessage = record.at(-1)?.seq ?? 0;
   }
 
@@ -32,22 +32,22 @@ export class CheckWire implements WireView {
     await Promise.allSettled(this.#puppets);
   }
 
-  async trap(trap: Trap): ReturnType<WireView['trap']> {
-    const { wire } = this.#stack;
+  async trap(trap: Trap): ReturnType<ProxyView['trap']> {
+    const { proxy } = this.#stack;
     this.hasTraps = true;
-    const { id } = await wire.addTrap(trap);
+    const { id } = await proxy.addTrap(trap);
     return {
       caught: async () => {
-        const { caught } = await wire.trap(id);
+        const { caught } = await proxy.trap(id);
         return (await this.messages()).filter((message) => caught.includes(message.seq));
       },
-      release: () => wire.releaseTrap(id),
-      remove: () => wire.removeTrap(id),
+      release: () => proxy.releaseTrap(id),
+      remove: () => proxy.removeTrap(id),
     };
   }
 
-  async messages(filter: { from?: string; to?: string; path?: string } = {}): Promise<WireMessage[]> {
-    const messages = await this.#stack.wire.messages(this.#firstMessage);
+  async messages(filter: { from?: string; to?: string; path?: string } = {}): Promise<ProxyMessage[]> {
+    const messages = await this.#stack.proxy.messages(this.#firstMessage);
     this.isIncomplete ||= (messages[0]?.seq ?? 0) > this.#firstMessage + 1;
     return messages.filter(
       (message) =>
@@ -66,7 +66,7 @@ export class CheckWire implements WireView {
 
   async #playPuppet(to: string, handler: PuppetHandler): Promise<void> {
     while (!this.#isOver) {
-      const message = await this.#stack.wire.nextPuppetCall(to, POLL_MS);
+      const message = await this.#stack.proxy.nextPuppetCall(to, POLL_MS);
       if (!message) continue;
       const response = handler(message);
       // The caller might be gone by the time a late response is ready.
@@ -75,7 +75,7 @@ export class CheckWire implements WireView {
     }
   }
 
-  async #respond({ seq }: WireMessage, response: PuppetResponse | undefined): Promise<void> {
-    if (response && !this.#isOver) await this.#stack.wire.respondAsPuppet(seq, response);
+  async #respond({ seq }: ProxyMessage, response: PuppetResponse | undefined): Promise<void> {
+    if (response && !this.#isOver) await this.#stack.proxy.respondAsPuppet(seq, response);
   }
 }

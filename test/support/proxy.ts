@@ -5,10 +5,10 @@ import { type AddressInfo, createServer as createTcpServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 import { until } from '../../src/machine/wait.ts';
-import { WireClient } from '../../src/stack/wire/client.ts';
-import type { WireConfig, WireMessage } from '../../src/stack/wire/protocol.ts';
+import { ProxyClient } from '../../src/stack/proxy/client.ts';
+import type { ProxyConfig, ProxyMessage } from '../../src/stack/proxy/protocol.ts';
 
-const PROGRAM = fileURLToPath(new URL('../../src/stack/wire/main.ts', import.meta.url));
+const PROGRAM = fileURLToPath(new URL('../../src/stack/proxy/main.ts', import.meta.url));
 const TOKEN = 'the right token';
 
 /** A request as the node received it. */
@@ -65,9 +65,9 @@ export async function freePorts(count: number): Promise<number[]> {
   return ports;
 }
 
-/** Starts the wire's program with these settings. */
-export function spawnWire(config: WireConfig) {
-  const env = { ...process.env, WIRE_CONFIG: JSON.stringify(config) };
+/** Starts the proxy's program with these settings. */
+export function spawnProxy(config: ProxyConfig) {
+  const env = { ...process.env, PROXY_CONFIG: JSON.stringify(config) };
   const child = spawn(process.execPath, [PROGRAM], { env, stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk));
@@ -79,8 +79,8 @@ export function spawnWire(config: WireConfig) {
   return { child, exit, output: () => output };
 }
 
-export interface RunningWire {
-  client: WireClient;
+export interface RunningProxy {
+  client: ProxyClient;
   controlUrl: string;
   token: string;
   process: ChildProcess;
@@ -89,21 +89,21 @@ export interface RunningWire {
   url(from: string, to: string): string;
   port(from: string, to: string): number;
   /** The record's only message. Throws if there are more, or none. */
-  onlyMessage(): Promise<WireMessage>;
+  onlyMessage(): Promise<ProxyMessage>;
 }
 
-/** Starts the real wire as a process with these links: `{ 'node1>node2': url of node2 }`. */
-export async function startWire(links: Record<string, string>): Promise<RunningWire> {
+/** Starts the real proxy as a process with these links: `{ 'node1>node2': url of node2 }`. */
+export async function startProxy(links: Record<string, string>): Promise<RunningProxy> {
   const [controlPort = 0, ...ports] = await freePorts(Object.keys(links).length + 1);
   const configured = Object.entries(links).map(([name, target], index) => {
     const [from = '', to = ''] = name.split('>');
     return { from, to, target, listenHost: '127.0.0.1', listenPort: ports[index]! };
   });
   const control = { listenHost: '127.0.0.1', listenPort: controlPort, token: TOKEN };
-  const { child, exit, output } = spawnWire({ control, links: configured });
+  const { child, exit, output } = spawnProxy({ control, links: configured });
   const controlUrl = `http://127.0.0.1:${controlPort}`;
-  const client = new WireClient(controlUrl, TOKEN);
-  await until(() => client.alive(), { withinMs: 20_000, what: `the wire to respond: ${output()}` });
+  const client = new ProxyClient(controlUrl, TOKEN);
+  await until(() => client.alive(), { withinMs: 20_000, what: `the proxy to respond: ${output()}` });
   const port = (from: string, to: string) =>
     configured.find((link) => link.from === from && link.to === to)!.listenPort;
   return {

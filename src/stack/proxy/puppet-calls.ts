@@ -1,4 +1,4 @@
-import type { WireMessage } from './protocol.ts';
+import type { ProxyMessage } from './protocol.ts';
 
 /** How long dsc has to respond in a node's place, ms. */
 const RESPONSE_WITHIN_MS = 30_000;
@@ -10,23 +10,23 @@ export interface PuppetResponse {
 }
 
 interface Call {
-  message: WireMessage;
+  message: ProxyMessage;
   settle: (response: PuppetResponse | undefined) => void;
 }
 
 interface Waiter {
   to: string;
-  take: (message: WireMessage | undefined) => void;
+  take: (message: ProxyMessage | undefined) => void;
 }
 
 /** Requests that dsc responds to in a node's place. */
 export class PuppetCalls {
   readonly #calls = new Map<number, Call>();
-  #untaken: WireMessage[] = [];
+  #untaken: ProxyMessage[] = [];
   #waiters: Waiter[] = [];
 
   /** The response to a request, or undefined if none arrived within 30 s or the call was dropped. */
-  ask(message: WireMessage): Promise<PuppetResponse | undefined> {
+  ask(message: ProxyMessage): Promise<PuppetResponse | undefined> {
     return new Promise((resolve) => {
       const settle = (response: PuppetResponse | undefined) => {
         clearTimeout(timer);
@@ -47,14 +47,14 @@ export class PuppetCalls {
    * @param waitMs how long to wait for one
    * @returns undefined if no request arrived in time, or the signal aborted
    */
-  next(to: string, waitMs: number, signal: AbortSignal): Promise<WireMessage | undefined> {
+  next(to: string, waitMs: number, signal: AbortSignal): Promise<ProxyMessage | undefined> {
     const ready = this.#untaken.find((message) => message.to === to);
     if (ready) {
       this.#untaken = this.#untaken.filter((message) => message !== ready);
       return Promise.resolve(ready);
     }
     return new Promise((resolve) => {
-      const take = (message: WireMessage | undefined) => {
+      const take = (message: ProxyMessage | undefined) => {
         clearTimeout(timer);
         this.#waiters = this.#waiters.filter((other) => other !== waiter);
         resolve(message);

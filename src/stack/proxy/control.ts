@@ -20,7 +20,7 @@ interface Call {
   /** The number in the path, if there's one. */
   number: number;
   query: URLSearchParams;
-  /** As `WireClient` sends it. Nobody else has the token, so it isn't checked. */
+  /** As `ProxyClient` sends it. Nobody else has the token, so it isn't checked. */
   body: unknown;
   /** Aborts when the caller disconnects. */
   signal: AbortSignal;
@@ -126,7 +126,7 @@ async function respond(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<Reply> {
-  const url = new URL(request.url ?? '/', 'http://wire');
+  const url = new URL(request.url ?? '/', 'http://proxy');
   if (!isAuthorized(request, token)) {
     return { status: 401, body: { error: 'unauthorized', message: 'The token is missing or wrong.' } };
   }

@@ -1,10 +1,10 @@
 import { now } from './clock.ts';
-import type { WireMessage } from './protocol.ts';
+import type { ProxyMessage } from './protocol.ts';
 
 const MAX_MESSAGES = 5_000;
 const MAX_TEXT_BYTES = 4_096;
 
-/** The total limit for all recorded bodies, in characters. The wire's container has little memory. */
+/** The total limit for all recorded bodies, in characters. The proxy's container has little memory. */
 const MAX_TEXT_IN_ALL = 8 * 1024 * 1024;
 
 /** Limits how much a request for messages returns, to make polling cheap. */
@@ -19,18 +19,18 @@ export interface Glance {
 
 /** The most recent messages between the nodes, in a ring buffer that limits memory use. */
 export class MessageRecord {
-  readonly #ring: WireMessage[] = [];
+  readonly #ring: ProxyMessage[] = [];
   #last = 0;
   #oldest = 1;
   #text = 0;
 
   /** Adds a message that has just been sent. The exchange fills in the rest as it happens. */
   enter(
-    sent: Pick<WireMessage, 'from' | 'to' | 'method' | 'path'>,
+    sent: Pick<ProxyMessage, 'from' | 'to' | 'method' | 'path'>,
     body: Buffer,
     sentAt = now(),
-  ): WireMessage {
-    const message: WireMessage = {
+  ): ProxyMessage {
+    const message: ProxyMessage = {
       seq: ++this.#last,
       from: sent.from,
       to: sent.to,
@@ -54,7 +54,7 @@ export class MessageRecord {
   }
 
   /** Records the callee's response. */
-  recordResponse(message: WireMessage, status: number, body: Buffer): void {
+  recordResponse(message: ProxyMessage, status: number, body: Buffer): void {
     message.respondedAt = now();
     message.status = status;
     message.response = excerpt(body);
@@ -62,8 +62,8 @@ export class MessageRecord {
   }
 
   /** The recorded messages with a greater `seq`, oldest first. */
-  after(seq: number): WireMessage[] {
-    const messages: WireMessage[] = [];
+  after(seq: number): ProxyMessage[] {
+    const messages: ProxyMessage[] = [];
     for (let next = Math.max(seq + 1, this.#oldest); next <= this.#last; next++) {
       messages.push(this.#ring[next % MAX_MESSAGES]!);
     }
@@ -71,7 +71,7 @@ export class MessageRecord {
   }
 
   /** The newest messages, and the requested earlier ones, with truncated bodies. */
-  glance(seq: number, { most, text, also }: Glance): WireMessage[] {
+  glance(seq: number, { most, text, also }: Glance): ProxyMessage[] {
     const from = Math.max(seq, this.#last - most);
     const earlier = also.filter((wanted) => wanted >= this.#oldest && wanted <= from);
     return [...earlier.map((wanted) => this.#ring[wanted % MAX_MESSAGES]!), ...this.after(from)].map(

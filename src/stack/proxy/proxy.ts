@@ -46,7 +46,7 @@ async function pass(
     sentAt,
   );
   if (body instanceof Error) {
-    message.faults.push('refused by the wire: a body over 8 MiB');
+    message.faults.push('refused by the proxy: a body over 8 MiB');
     message.outcome = 'responded';
     message.status = 413;
     message.returnedAt = now();

@@ -3,7 +3,7 @@ import { now } from './clock.ts';
 import { deliver, type WholeRequest, type WholeResponse } from './deliver.ts';
 import type { Draws, Effect, SetTrap } from './faults.ts';
 import type { Network } from './network.ts';
-import type { LinkConfig, Outcome, WireMessage } from './protocol.ts';
+import type { LinkConfig, Outcome, ProxyMessage } from './protocol.ts';
 import type { PuppetResponse } from './puppet-calls.ts';
 
 /** How long to let a callee work on a request after its caller gave up, ms. */
@@ -15,7 +15,7 @@ export class Exchange {
   readonly #link: LinkConfig;
   readonly #request: WholeRequest;
   readonly #response: ServerResponse;
-  readonly #message: WireMessage;
+  readonly #message: ProxyMessage;
   readonly #draws: { request: Draws; response: Draws };
   readonly #giveUp = new AbortController();
   #trap: SetTrap | undefined;
@@ -29,7 +29,7 @@ export class Exchange {
     link: LinkConfig,
     request: WholeRequest,
     response: ServerResponse,
-    message: WireMessage,
+    message: ProxyMessage,
   ) {
     this.#network = network;
     this.#link = link;

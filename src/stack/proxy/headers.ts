@@ -1,4 +1,4 @@
-/** Headers that apply to only one connection (RFC 9110, 7.6.1), and `expect`, which the wire has already handled. */
+/** Headers that apply to only one connection (RFC 9110, 7.6.1), and `expect`, which the proxy has already handled. */
 const HOP_BY_HOP = new Set([
   'connection',
   'keep-alive',

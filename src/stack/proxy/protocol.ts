@@ -1,5 +1,5 @@
 /**
- * The wire's control API, which dsc uses. JSON over HTTP, with `Authorization: Bearer <token>`.
+ * The proxy's control API, which dsc uses. JSON over HTTP, with `Authorization: Bearer <token>`.
  *
  *   GET  /rules                      { rules: DirectedRule[] }
  *   PUT  /rules                      sets a DirectedRule; replaces the same fault's rule for that direction
@@ -13,11 +13,11 @@
  *   POST /traps/:id/release          releases its messages
  *   GET  /puppet?to=node2&waitMs=    long poll: the next message that dsc should respond to, or 204
  *   POST /puppet/:seq                { status, body? }: responds as if `to` had; 404 if the call is over
- *   GET  /messages?after=<seq>       { messages: WireMessage[] }, oldest first, up to 5,000 (fewer if their bodies exceed
+ *   GET  /messages?after=<seq>       { messages: ProxyMessage[] }, oldest first, up to 5,000 (fewer if their bodies exceed
  *                                    8 MiB in total). To poll cheaply: &most=<n> returns only the newest n, &text=<n>
  *                                    truncates bodies to n characters, &also=<seq,seq> adds earlier messages
  *   PUT  /targets                    { to, target }: changes a node's address, such as http://127.0.0.1:8082
- *   PUT  /seed                       { seed: number }: resets the wire's random numbers
+ *   PUT  /seed                       { seed: number }: resets the proxy's random numbers
  *
  * Calls without a result return 204. Errors: 401, 404, 405, 500 `{ error, message }`.
  */
@@ -72,19 +72,19 @@ export interface Trap {
 export type Outcome =
   | 'waiting'
   | 'responded'
-  /** It has arrived, and doesn't get a response: a frame on a WebSocket, which only a page's wire records. */
+  /** It has arrived, and doesn't get a response: a frame on a WebSocket, which only a page's proxy records. */
   | 'delivered'
   | 'request-lost'
   | 'response-lost'
-  /** The wire reset the caller's connection, because of a trap or a puppet call without a response. */
+  /** The proxy reset the caller's connection, because of a trap or a puppet call without a response. */
   | 'reset'
-  /** The callee refused or broke the connection, so the wire reset the caller's. */
+  /** The callee refused or broke the connection, so the proxy reset the caller's. */
   | 'unreachable'
   /** The caller gave up before it got a response. The callee might still get the request, and respond to it. */
   | 'abandoned';
 
-/** A request between two nodes, as the wire recorded it. Times are epoch ms on the wire's clock, with decimals. */
-export interface WireMessage {
+/** A request between two nodes, as the proxy recorded it. Times are epoch ms at the proxy's clock, with decimals. */
+export interface ProxyMessage {
   seq: number;
   from: string;
   to: string;
@@ -105,9 +105,9 @@ export interface WireMessage {
   outcome: Outcome;
   /** When the request, or its response, arrives at the latest. Absent if it arrives at once. */
   dueAt?: number;
-  /** The longest delay that the wire added in one direction, ms. */
+  /** The longest delay that the proxy added in one direction, ms. */
   delayMs: number;
-  /** What the wire did to it, in words: "cut", "delayed 120 ms", "delivered twice". */
+  /** What the proxy did to it, in words: "cut", "delayed 120 ms", "delivered twice". */
   faults: string[];
 }
 
@@ -115,17 +115,17 @@ export interface WireMessage {
 export interface LinkConfig {
   from: string;
   to: string;
-  /** The callee's URL as seen by the wire, such as `http://node2:8080`. */
+  /** The callee's URL as seen by the proxy, such as `http://node2:8080`. */
   target: string;
   listenHost: string;
   listenPort: number;
 }
 
-/** The wire's settings, as JSON in the environment variable WIRE_CONFIG. */
-export interface WireConfig {
+/** The proxy's settings, as JSON in the environment variable PROXY_CONFIG. */
+export interface ProxyConfig {
   control: { listenHost: string; listenPort: number; token: string };
   links: readonly LinkConfig[];
 }
 
-/** The wire's exit code if another program has one of its ports. */
+/** The proxy's exit code if another program has one of its ports. */
 export const PORT_TAKEN = 3;

@@ -1,22 +1,22 @@
 import { UserError } from '../../machine/user-error.ts';
 import { httpRequest, NoResponse } from '../http.ts';
-import type { DirectedRule, Trap, WireMessage } from './protocol.ts';
+import type { DirectedRule, ProxyMessage, Trap } from './protocol.ts';
 import type { Glance } from './record.ts';
 
 /** How long to wait for a response, in addition to `waitMs`, ms. */
 const RESPONSE_WITHIN_MS = 10_000;
 
 /**
- * A typed client for the wire's control API. Every method throws UserError `wire-silent` if the wire doesn't
+ * A typed client for the proxy's control API. Every method throws UserError `proxy-silent` if the proxy doesn't
  * respond.
  */
-export class WireClient {
+export class ProxyClient {
   readonly #url: string;
   readonly #token: string;
 
   /**
    * @param url the control API's URL
-   * @param token the token that the wire was started with
+   * @param token the token that the proxy was started with
    */
   constructor(url: string, token: string) {
     this.#url = url;
@@ -24,8 +24,8 @@ export class WireClient {
   }
 
   /**
-   * Whether this wire is listening, rather than nothing or another program. A slow wire counts.
-   * @throws UserError `wire-silent` if something accepts the request, but doesn't respond
+   * Whether this proxy is listening, rather than nothing or another program. A slow proxy counts.
+   * @throws UserError `proxy-silent` if something accepts the request, but doesn't respond
    */
   async isThere(): Promise<boolean> {
     try {
@@ -87,7 +87,7 @@ export class WireClient {
    * @param waitMs how long to wait for one, up to 30 s
    * @returns undefined if no message was caught in time
    */
-  nextPuppetCall(to: string, waitMs: number): Promise<WireMessage | undefined> {
+  nextPuppetCall(to: string, waitMs: number): Promise<ProxyMessage | undefined> {
     const query = new URLSearchParams({ to, waitMs: String(waitMs) });
     return this.#call('GET', `/puppet?${query}`, undefined, waitMs);
   }
@@ -105,8 +105,8 @@ export class WireClient {
   }
 
   /** The recorded messages (up to 5,000) whose `seq` is greater than `after`, oldest first. */
-  async messages(after: number): Promise<WireMessage[]> {
-    const { messages } = await this.#call<{ messages: WireMessage[] }>('GET', `/messages?after=${after}`);
+  async messages(after: number): Promise<ProxyMessage[]> {
+    const { messages } = await this.#call<{ messages: ProxyMessage[] }>('GET', `/messages?after=${after}`);
     return messages;
   }
 
@@ -114,14 +114,14 @@ export class WireClient {
    * The newest messages after this `seq`, with truncated bodies. Cheap enough to poll.
    * @param glance how much to return; `also` has the `seq` of earlier messages to return again
    */
-  async glance(after: number, { most, text, also }: Glance): Promise<WireMessage[]> {
+  async glance(after: number, { most, text, also }: Glance): Promise<ProxyMessage[]> {
     const query = new URLSearchParams({
       after: String(after),
       most: String(most),
       text: String(text),
       also: also.join(','),
     });
-    const { messages } = await this.#call<{ messages: WireMessage[] }>('GET', `/messages?${query}`);
+    const { messages } = await this.#call<{ messages: ProxyMessage[] }>('GET', `/messages?${query}`);
     return messages;
   }
 
@@ -130,7 +130,7 @@ export class WireClient {
     await this.#call('PUT', '/targets', { to, target });
   }
 
-  /** Resets the wire's random numbers. @param seed a whole number */
+  /** Resets the proxy's random numbers. @param seed a whole number */
   async seed(seed: number): Promise<void> {
     await this.#call('PUT', '/seed', { seed });
   }
@@ -142,9 +142,9 @@ export class WireClient {
 
   #read(method: string, path: string, { status, text }: { status: number; text: string }): unknown {
     if (status >= 200 && status < 300) return text === '' ? undefined : JSON.parse(text);
-    throw new UserError(`The wire refused ${method} ${path}.`, {
-      code: status === 401 ? 'wire-foreign' : 'wire-refused',
-      why: status === 401 ? `Another wire is listening on ${this.#url}.` : `It returned ${status}: ${text}`,
+    throw new UserError(`The proxy refused ${method} ${path}.`, {
+      code: status === 401 ? 'proxy-foreign' : 'proxy-refused',
+      why: status === 401 ? `Another proxy is listening on ${this.#url}.` : `It returned ${status}: ${text}`,
       fix: 'dsc stop, then dsc start.',
     });
   }
@@ -163,16 +163,16 @@ export class WireClient {
       });
       return { status: response.status, text: response.body.toString('utf8') };
     } catch (error) {
-      if (error instanceof NoResponse) throw wireSilent(this.#url, error);
+      if (error instanceof NoResponse) throw proxySilent(this.#url, error);
       throw error;
     }
   }
 }
 
-function wireSilent(url: string, cause: NoResponse): UserError {
-  return new UserError("The wire isn't responding.", {
-    code: 'wire-silent',
-    why: `To break links, dsc uses the wire, a proxy between the nodes. Its control address is ${url}. ${cause.message}.`,
+function proxySilent(url: string, cause: NoResponse): UserError {
+  return new UserError("The proxy isn't responding.", {
+    code: 'proxy-silent',
+    why: `To break links, dsc uses a proxy between the nodes. Its control address is ${url}. ${cause.message}.`,
     fix: 'dsc stop, then dsc start.',
     cause,
   });
