@@ -275,14 +275,14 @@ export class Day {
     const behind = far.socket.node;
     const say = (window: Window) => this.#chat.say(window, room, `message ${room.drafts.length + 1}`);
     const inRoom = { contains: `"${room.id}"`, times: 0 };
-    const fetches = await context.proxy.trap({
+    const fetches = await context.proxy.intercept({
       ...inRoom,
       from: behind,
       to: sequencer,
       path: '/_subscribe',
       action: 'hold-response',
     });
-    const deliveries = await context.proxy.trap({
+    const deliveries = await context.proxy.intercept({
       ...inRoom,
       from: sequencer,
       to: behind,

@@ -47,7 +47,7 @@ export async function expectMaybeWhenReplaced(
   );
   if (written === 'no')
     tooBusy(context, `${SUBJECT} stepped down before it could write the command to its log.`);
-  const forwarded = await context.proxy.trap({
+  const forwarded = await context.proxy.intercept({
     from: SUBJECT,
     to: 'node3',
     path: '/kv/',

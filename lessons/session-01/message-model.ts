@@ -94,7 +94,7 @@ export class MessageModel {
     ] as const);
     const status = oneOf(this.#dice, [500, 502, 503, 504]);
     this.#puppets.set(data.mark, () => ({ status, body: { error: 'internal', message: 'Not now.' } }));
-    await context.proxy.trap({ from, to, contains: `"${data.mark}"`, action, times });
+    await context.proxy.intercept({ from, to, contains: `"${data.mark}"`, action, times });
     const deadlineMs = times * FAILURE_MS + context.patience(5_000);
     // There's no telling which of two additions comes first.
     const clients = type === 'add' ? [1] : oneOf(this.#dice, [[1], [1, 2]]);
@@ -111,7 +111,7 @@ export class MessageModel {
     const status = oneOf(this.#dice, [400, 404, 408, 429]);
     const body = oneOf(this.#dice, [{ error: 'unknown_type', message: 'Not this one.' }, undefined]);
     this.#puppets.set(data.mark, () => ({ status, body: body ?? {} }));
-    await this.#context.proxy.trap({ from, to, contains: `"${data.mark}"`, action: 'puppet', times: 0 });
+    await this.#context.proxy.intercept({ from, to, contains: `"${data.mark}"`, action: 'puppet', times: 0 });
     const response = await this.#messages.send(from, to, type, data);
     const what = `a message that ${to} refuses with a ${status}`;
     this.#context.expectStatus(response, status, `POST /send of ${what}`);
@@ -122,7 +122,7 @@ export class MessageModel {
   async #giveUp(from: string, to: string): Promise<void> {
     const context: CheckContext = this.#context;
     const data = { mark: context.unique('mark') };
-    await context.proxy.trap({ from, to, contains: `"${data.mark}"`, action: 'lose-request', times: 0 });
+    await context.proxy.intercept({ from, to, contains: `"${data.mark}"`, action: 'lose-request', times: 0 });
     const isCrowd = context.virtual && below(this.#dice, 4) === 0;
     const deadlineMs = isCrowd ? Number(brisk.ATTEMPT_TIMEOUT_MS) : oneOf(this.#dice, [1, 30, 500]);
     let attempts = 0;

@@ -102,7 +102,7 @@ class ElectionModel {
   async begin(): Promise<void> {
     const { proxy } = this.#context;
     for (const to of PEERS) {
-      await proxy.trap({ from: SUBJECT, to, path: this.#dialect.path, action: 'puppet', times: 0 });
+      await proxy.intercept({ from: SUBJECT, to, path: this.#dialect.path, action: 'puppet', times: 0 });
       proxy.respondAs(to, ({ body, sentAt }) => this.#receive(parseJson(body), sentAt));
     }
     const term = this.#peer.term + 10;

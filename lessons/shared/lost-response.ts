@@ -10,7 +10,7 @@ export async function expectMaybeWhenLost(
   leader: string,
   path: string,
 ): Promise<void> {
-  const trap = await context.proxy.trap({
+  const interceptor = await context.proxy.intercept({
     from: follower,
     to: leader,
     path,
@@ -18,8 +18,8 @@ export async function expectMaybeWhenLost(
     times: 1,
   });
   const response = await context.node(follower).call('PUT', path, { value: 1 });
-  const caught = await trap.caught();
-  await trap.remove();
+  const caught = await interceptor.caught();
+  await interceptor.remove();
   // If the follower didn't forward it, another node might be the leader by now.
   if (caught.length === 0) return;
   context.expectStatus(

@@ -124,11 +124,11 @@ export class Nemesis {
       [() => this.#heal()],
       [() => this.#heal()],
       [
-        () => proxy.trap({ ...this.#ends(), action: oneOf(this.#dice, MISHAPS), times: times() }),
+        () => proxy.intercept({ ...this.#ends(), action: oneOf(this.#dice, MISHAPS), times: times() }),
         'bad links',
       ],
       [
-        () => proxy.trap({ ...this.#ends(), path: ownPath, action: 'duplicate', times: times() }),
+        () => proxy.intercept({ ...this.#ends(), path: ownPath, action: 'duplicate', times: times() }),
         'bad links',
       ],
     ];
@@ -219,7 +219,7 @@ export class Nemesis {
     await this.end();
     await this.#context.elapse(pauseMs / 4);
     for (const to of this.#nodes.filter((node) => node !== from))
-      await this.#context.proxy.trap({ from, to, action: 'lose-response', times: 0 });
+      await this.#context.proxy.intercept({ from, to, action: 'lose-response', times: 0 });
     await this.#context.elapse(pauseMs / 4);
     await this.#kill(from);
     await this.#context.elapse(pauseMs);

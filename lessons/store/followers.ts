@@ -37,7 +37,7 @@ export class Followers {
   static async play(context: CheckContext, names: readonly string[]): Promise<Followers> {
     const followers = new Followers(context, names);
     for (const to of names) {
-      await context.proxy.trap({ from: SUBJECT, to, path: '/_rpc', action: 'puppet', times: 0 });
+      await context.proxy.intercept({ from: SUBJECT, to, path: '/_rpc', action: 'puppet', times: 0 });
       context.proxy.respondAs(to, ({ body }) => followers.#respond(parseJson(body)));
     }
     return followers;

@@ -1,7 +1,7 @@
 /** Carries out a scenario's steps, and remembers what clients have seen. Pages, virtual time, and live nodes all use it. */
 import type { ChatUser, ClientCall, Seen } from '../course/incidents/incident.ts';
 import type { Fault } from '../stack/faults/fault.ts';
-import type { Trap } from '../stack/proxy/protocol.ts';
+import type { Interceptor } from '../stack/proxy/protocol.ts';
 import type { Screen } from './chat-screen.ts';
 import type { Request } from './request-items.ts';
 import { type Cast, CLIENT, type Deed } from './step.ts';
@@ -19,7 +19,7 @@ export interface Driver extends Cast {
   /** Kills all of them before it starts any. */
   restart(names: readonly string[], wipe: boolean): Promise<unknown>;
   fireElectionTimer(node: string): void;
-  trap(trap: Trap): unknown;
+  intercept(interceptor: Interceptor): unknown;
   /** @returns undefined if no response arrives */
   send(
     node: string,
@@ -75,7 +75,7 @@ export class Runner {
         break;
       case 'lose-reply':
         if (deed.to === CLIENT) this.#unheard.set(deed.from, deed.path);
-        else await driver.trap(trapFor(deed));
+        else await driver.intercept(interceptorFor(deed));
         break;
       case 'say':
         this.#said.push(deed);
@@ -142,7 +142,7 @@ export class Runner {
 }
 
 /** What loses the next reply from one node to another. */
-export function trapFor({ from, to, path }: Deed & { kind: 'lose-reply' }): Trap {
+export function interceptorFor({ from, to, path }: Deed & { kind: 'lose-reply' }): Interceptor {
   return { from: to, to: from, path, action: 'lose-response', times: 1 };
 }
 

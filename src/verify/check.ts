@@ -1,5 +1,5 @@
 import type { Fault, FaultFunctions } from '../stack/faults/fault.ts';
-import type { ProxyMessage, Trap } from '../stack/proxy/protocol.ts';
+import type { Interceptor, ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { Bar } from './linearizability/explain.ts';
 import type { ScenarioPlan } from './scenario/scenario-plan.ts';
 
@@ -127,7 +127,7 @@ export type PuppetHandler = (
 /** Individual messages between nodes. */
 export interface ProxyView {
   /** Catches messages. Everything it holds is released after the check. */
-  trap(trap: Trap): Promise<{
+  intercept(interceptor: Interceptor): Promise<{
     /** The messages caught so far. */
     caught(): Promise<ProxyMessage[]>;
     /** Releases what it holds. */
@@ -142,7 +142,7 @@ export interface ProxyView {
    */
   readonly isIncomplete: boolean;
   /**
-   * Responds in place of `to` when a `puppet` trap has caught a message, until the check ends. The handler
+   * Responds in place of `to` when a `puppet` interceptor has caught a message, until the check ends. The handler
    * can return a promise and take its time without delaying other responses. If it returns undefined, the
    * caller gets no response.
    */

@@ -21,7 +21,7 @@ export const check = step({
     }));
     for (const action of ['puppet', 'stall-response'] as const) {
       const mark = context.unique('failing');
-      await context.proxy.trap({ from: 'node1', to: 'node2', contains: mark, action, times: 2 });
+      await context.proxy.intercept({ from: 'node1', to: 'node2', contains: mark, action, times: 2 });
       const { reply } = await messages.deliver('node1', 'node2', 'echo', mark);
       context.expectEqual(reply, mark, 'the reply after two failed attempts');
     }

@@ -34,7 +34,13 @@ export const check: Check = {
     // Many HTTP libraries treat this status as a reason to try again.
     const limited = context.unique('limited');
     context.proxy.respondAs('node2', () => ({ status: 429, body: {} }));
-    await context.proxy.trap({ from: 'node1', to: 'node2', contains: limited, action: 'puppet', times: 0 });
+    await context.proxy.intercept({
+      from: 'node1',
+      to: 'node2',
+      contains: limited,
+      action: 'puppet',
+      times: 0,
+    });
     await expectPassedOn(context, 'echo', limited, 429, 'refused');
     context.fact(
       'an id that had failed was handled the second time, and the sender was told about a refusal',

@@ -30,8 +30,20 @@ export const check: Check = {
     const messages = new Messages(context);
     const deadlineMs = Math.min(context.patience(DEADLINE_MS), MAX_DEADLINE_MS);
     // A connection that's reset fails the attempt at once, so the time between two attempts is the pause alone.
-    await context.proxy.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });
-    await context.proxy.trap({ from: 'node3', to: 'node2', path: '/message', action: 'reset', times: 0 });
+    await context.proxy.intercept({
+      from: 'node1',
+      to: 'node2',
+      path: '/message',
+      action: 'reset',
+      times: 0,
+    });
+    await context.proxy.intercept({
+      from: 'node3',
+      to: 'node2',
+      path: '/message',
+      action: 'reset',
+      times: 0,
+    });
     await expectOutOfStep(context, messages, deadlineMs);
     const marks = Array.from({ length: SENDS }, () => context.unique('pause'));
     await Promise.all(marks.map((mark) => messages.send('node1', 'node2', 'echo', { mark }, deadlineMs)));

@@ -44,7 +44,13 @@ export const check: Check = {
       );
       await messages.expectHandled('node2', id, 1, 'another copy arrived later');
     }
-    await context.proxy.trap({ from: 'node1', to: 'node3', path: '/message', action: 'duplicate', times: 0 });
+    await context.proxy.intercept({
+      from: 'node1',
+      to: 'node3',
+      path: '/message',
+      action: 'duplicate',
+      times: 0,
+    });
     const mark = context.unique('doubled');
     for (let n = 0; n < ADDS; n++) await messages.deliver('node1', 'node3', 'add', { n: 1, mark });
     await messages.requireTraffic('node1', 'node3');

@@ -24,7 +24,13 @@ export const check: Check = {
   async run(context: CheckContext) {
     const messages = new Messages(context);
     // These attempts fail at once, so node2 spends the time in its pauses.
-    await context.proxy.trap({ from: 'node2', to: 'node3', path: '/message', action: 'reset', times: 0 });
+    await context.proxy.intercept({
+      from: 'node2',
+      to: 'node3',
+      path: '/message',
+      action: 'reset',
+      times: 0,
+    });
     const busyMs = context.patience(BUSY_MS);
     const slow = messages.message('node2', {
       id: context.unique('slow'),

@@ -16,7 +16,7 @@ export const check: Check = {
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const mark = context.unique('lost-response');
-    const trap = await context.proxy.trap({
+    const interceptor = await context.proxy.intercept({
       from: 'node1',
       to: 'node2',
       contains: mark,
@@ -24,7 +24,7 @@ export const check: Check = {
       times: 2,
     });
     const { reply, attempts } = await messages.deliver('node1', 'node2', 'add', { n: 1, mark });
-    const lost = await trap.caught();
+    const lost = await interceptor.caught();
     if (lost.length === 0) await messages.requireTraffic('node1', 'node2');
     await messages.expectHandled(
       'node2',

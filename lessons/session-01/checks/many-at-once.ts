@@ -21,7 +21,7 @@ export const check = step({
   settings: { ...brisk, ATTEMPT_TIMEOUT_MS: String(NEVER_MS) },
   async run(context: CheckContext) {
     const messages = new Messages(context);
-    const held = await context.proxy.trap({
+    const held = await context.proxy.intercept({
       from: 'node1',
       to: 'node2',
       path: '/message',

@@ -27,7 +27,13 @@ export const check: Check = {
     // Some HTTP clients are slow to send their first request.
     await messages.deliver('node1', 'node2', 'echo', 0);
     // A connection that's reset fails the attempt at once, so only a pause can take time.
-    await context.proxy.trap({ from: 'node1', to: 'node2', path: '/message', action: 'reset', times: 0 });
+    await context.proxy.intercept({
+      from: 'node1',
+      to: 'node2',
+      path: '/message',
+      action: 'reset',
+      times: 0,
+    });
     const deadlineMs = context.patience(DEADLINE_MS);
     const times: number[] = [];
     do {

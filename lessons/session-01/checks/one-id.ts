@@ -19,7 +19,7 @@ export const check: Check = {
     const sends = await Promise.all(
       ['node2', 'node3'].map(async (to) => {
         const mark = context.unique('one-id');
-        const trap = await context.proxy.trap({
+        const interceptor = await context.proxy.intercept({
           from: 'node1',
           to,
           contains: mark,
@@ -30,7 +30,7 @@ export const check: Check = {
         const atTheProxy = (await messages.attemptsAtTheProxy('node1', to, mark)).map(
           (attempt) => attempt.id,
         );
-        if ((await trap.caught()).length < LOST) await messages.requireTraffic('node1', to);
+        if ((await interceptor.caught()).length < LOST) await messages.requireTraffic('node1', to);
         context.expect(new Set(atTheProxy).size === 1 && atTheProxy[0] === id, {
           expected: `all attempts of one send have the id that the client gets (${id})`,
           seen: `${atTheProxy.length} attempts had ${new Set(atTheProxy).size} different ids`,

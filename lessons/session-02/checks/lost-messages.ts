@@ -4,7 +4,7 @@ import { deliveries } from '../deliveries.ts';
 import { inParallel, Queue } from '../queue.ts';
 import { everyone, WORKERS, working } from '../settings.ts';
 
-type Trap = Parameters<CheckContext['proxy']['trap']>[0];
+type Interceptor = Parameters<CheckContext['proxy']['intercept']>[0];
 
 const TASKS = 12;
 const ARRIVES_WITHIN_MS = 100;
@@ -28,18 +28,18 @@ export const check: Check = {
     await context.faults.kill('producer');
     await context.elapse(ARRIVES_WITHIN_MS);
     const earlier = (await context.proxy.messages({ from: 'producer' })).at(-1)?.seq ?? 0;
-    const traps = await Promise.all(
+    const interceptors = await Promise.all(
       [
-        ...WORKERS.flatMap(trapsFor),
-        trap('producer', '/task', 'duplicate'),
-        trap('producer', '/task', 'lose-response'),
-      ].map((one) => context.proxy.trap(one)),
+        ...WORKERS.flatMap(interceptorsFor),
+        intercept('producer', '/task', 'duplicate'),
+        intercept('producer', '/task', 'lose-response'),
+      ].map((one) => context.proxy.intercept(one)),
     );
     await context.faults.restart('producer');
     const ids = Array.from({ length: TASKS }, () => context.unique('task'));
     await inParallel(ids, 4, async (id) => void (await queue.add({ op: 'sleep', ms: 20 }, id)));
     const goOn = async () => {
-      const caught = await Promise.all(traps.map((one) => one.caught()));
+      const caught = await Promise.all(interceptors.map((one) => one.caught()));
       return caught.flat().length >= 4 && caught.slice(-2).flat().length === 2;
     };
     await context.eventually(
@@ -75,15 +75,15 @@ export const check: Check = {
   },
 };
 
-function trapsFor(worker: string): Trap[] {
+function interceptorsFor(worker: string): Interceptor[] {
   return [
-    trap(worker, '/task/', 'duplicate'),
-    trap(worker, '/task/', 'lose-response'),
-    trap(worker, '/lease', 'duplicate'),
+    intercept(worker, '/task/', 'duplicate'),
+    intercept(worker, '/task/', 'lose-response'),
+    intercept(worker, '/lease', 'duplicate'),
   ];
 }
 
-function trap(from: string, path: string, action: Trap['action']): Trap {
+function intercept(from: string, path: string, action: Interceptor['action']): Interceptor {
   return { from, to: 'broker', path, action, times: 1 };
 }
 

@@ -26,7 +26,13 @@ export const check = step({
     // A worker may wait half a minute for the response to /lease, so only its reports stall.
     if (context.turnsOn('responses that stall'))
       for (const from of WORKERS)
-        await context.proxy.trap({ from, to: 'broker', path: '/task', action: 'stall-response', times: 2 });
+        await context.proxy.intercept({
+          from,
+          to: 'broker',
+          path: '/task',
+          action: 'stall-response',
+          times: 2,
+        });
     const load = startLoad(context, queue.broker, 1, makeData, 150);
     const nemesis = new Nemesis(context, context.services, { hub: 'broker' });
     await nemesis.rage(12, 500);

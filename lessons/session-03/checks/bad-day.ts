@@ -93,7 +93,7 @@ async function loseCopies(context: CheckContext): Promise<void> {
   const nodes = context.services;
   for (const to of shuffled(context, nodes).slice(0, Math.floor(nodes.length / 2) + 1)) {
     for (const from of nodes.filter((node) => node !== to))
-      await context.proxy.trap({ from, to, contains: '"v1.', action: 'lose-request', times: 0 });
+      await context.proxy.intercept({ from, to, contains: '"v1.', action: 'lose-request', times: 0 });
   }
   await context.elapse(FAULTS * FAULT_MS);
 }

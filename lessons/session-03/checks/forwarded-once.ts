@@ -19,7 +19,7 @@ export const check: Check = {
     const owner = (await store.owners('node1', key))[0]!;
     const other = NODES.find((node) => node !== owner)!;
     const value = context.unique('sent');
-    const trap = await context.proxy.trap({
+    const interceptor = await context.proxy.intercept({
       from: other,
       to: owner,
       contains: value,
@@ -27,7 +27,7 @@ export const check: Check = {
       times: 1,
     });
     const response = await context.node(other).call('PUT', `/${key}`, { value });
-    const caught = await trap.caught();
+    const caught = await interceptor.caught();
     const { version } = await store.expectValue(owner, key, value, `written through ${other}`);
     context.expect(version === 1, {
       expected: `${owner} gets the write of ${key} from ${other} once, although its response was lost`,

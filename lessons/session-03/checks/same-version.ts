@@ -16,7 +16,7 @@ export const check = step({
     const key = context.unique('tie');
     const value = context.unique('only-at-node1');
     for (const to of ['node2', 'node3'])
-      await context.proxy.trap({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 });
+      await context.proxy.intercept({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 });
     const { status } = await store.put('node1', key, value);
     if (status !== 504) tooBusy(context, `The first write got a ${status} rather than a 504.`);
     await context.faults.isolate('node1');

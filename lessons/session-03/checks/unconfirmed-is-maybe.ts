@@ -23,13 +23,14 @@ export const check: Check = {
     await store.write('node2', key, 'before');
     // No matter how a solution's nodes communicate, the message that replicates a write contains its value.
     const value = context.unique('told-to-nobody');
-    const traps = await Promise.all(
+    const interceptors = await Promise.all(
       OTHERS.map((to) =>
-        context.proxy.trap({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 }),
+        context.proxy.intercept({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 }),
       ),
     );
     const response = await store.put('node1', key, value, { timeoutMs: context.patience(10_000) });
-    const caught = async () => (await Promise.all(traps.map((trap) => trap.caught()))).flat().length;
+    const caught = async () =>
+      (await Promise.all(interceptors.map((interceptor) => interceptor.caught()))).flat().length;
     // If node1 doesn't wait for the other nodes, its response may arrive before its messages leave.
     const until = performance.now() + context.patience(NOTICED_WITHIN_MS);
     while ((await caught()) === 0 && performance.now() < until) await context.elapse(20);
@@ -49,7 +50,7 @@ export const check: Check = {
       response.status === 200 ? `a write of ${key} is acknowledged, though only node1 has it` : undefined,
     );
     context.expectEqual(response.body?.error, 'timeout', 'the error of that PUT');
-    await Promise.all(traps.map((trap) => trap.remove()));
+    await Promise.all(interceptors.map((interceptor) => interceptor.remove()));
     // The write may or may not have happened. But no other value may appear.
     await repeatUntil(
       context,

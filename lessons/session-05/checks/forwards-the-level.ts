@@ -19,7 +19,7 @@ export const check = step({
     const value = context.unique('value');
     // One follower hears the heartbeats, but never gets this entry, not even by asking for it.
     for (const from of without(behind))
-      await context.proxy.trap({
+      await context.proxy.intercept({
         from,
         to: behind,
         path: '/_rpc',
@@ -28,7 +28,13 @@ export const check = step({
         times: 0,
       });
     for (const to of without(behind))
-      await context.proxy.trap({ from: behind, to, contains: '"Sync"', action: 'lose-request', times: 0 });
+      await context.proxy.intercept({
+        from: behind,
+        to,
+        contains: '"Sync"',
+        action: 'lose-request',
+        times: 0,
+      });
     const response = await client.put(other, key, value, { ack: 'all' });
     context.expectStatus(
       response,

@@ -26,7 +26,7 @@ export const check: Check = {
     for (const to of [one, other]) await lose(context, 'Heartbeat', old.node, to);
     await client.write(old.node, key, 'acknowledged', { ack: 'all' });
     // The new leader's first entry doesn't arrive anywhere, so it can't be committed.
-    const traps = [
+    const interceptors = [
       await lose(context, 'Replicate', one, other),
       await lose(context, 'Replicate', other, one),
     ];
@@ -35,7 +35,7 @@ export const check: Check = {
     const read = (why: string) =>
       client.expectValueOrNothing(next.node, key, 'acknowledged', why, { level: 'strong' });
     const blind = await read(`it was just elected, and ${old.node} had acknowledged this before it died`);
-    await Promise.all(traps.map((trap) => trap.remove()));
+    await Promise.all(interceptors.map((interceptor) => interceptor.remove()));
     await context.eventually(
       'the new leader responds',
       async () => (await read('a little later')).status === 200,
@@ -48,5 +48,5 @@ export const check: Check = {
 
 /** Loses all messages of this type from now on. */
 function lose(context: CheckContext, type: string, from: string, to: string) {
-  return context.proxy.trap({ from, to, contains: `"${type}"`, action: 'lose-request', times: 0 });
+  return context.proxy.intercept({ from, to, contains: `"${type}"`, action: 'lose-request', times: 0 });
 }

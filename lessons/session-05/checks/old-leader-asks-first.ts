@@ -52,8 +52,8 @@ export const check: Check = {
 async function expectOwnRound(context: CheckContext, client: SessionClient, from: string): Promise<void> {
   const key = context.unique('late');
   await client.write(from, key, 'old');
-  const traps = await Promise.all(
-    without(from).map((to) => context.proxy.trap({ from, to, action: 'hold-response', times: 0 })),
+  const interceptors = await Promise.all(
+    without(from).map((to) => context.proxy.intercept({ from, to, action: 'hold-response', times: 0 })),
   );
   const read = () => context.node(from).try('GET', `/${key}?consistency=strong`);
   const first = read();
@@ -61,7 +61,7 @@ async function expectOwnRound(context: CheckContext, client: SessionClient, from
   for (const to of without(from)) await context.faults.cut(from, to);
   const second = read();
   await context.elapse(MOMENT_MS);
-  await Promise.all(traps.map((trap) => trap.release()));
+  await Promise.all(interceptors.map((interceptor) => interceptor.release()));
   const [, { response }] = await Promise.all([first, second]);
   const what = `a strong read at ${from}, whose heartbeats have reached nobody since the read arrived,`;
   if (response) context.expectStatus(response, [503, 504], what);

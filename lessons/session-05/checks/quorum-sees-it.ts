@@ -26,9 +26,15 @@ export const check: Check = {
     for (const node of followers)
       await client.expectValue(node, key, 'old', 'nothing has failed yet', quorum);
     // The entry reaches the followers, but no later heartbeat does, so they don't learn that it's committed.
-    const traps = await Promise.all(
+    const interceptors = await Promise.all(
       followers.map((to) =>
-        context.proxy.trap({ from: leader, to, contains: '"Heartbeat"', action: 'hold-request', times: 0 }),
+        context.proxy.intercept({
+          from: leader,
+          to,
+          contains: '"Heartbeat"',
+          action: 'hold-request',
+          times: 0,
+        }),
       ),
     );
     await client.write(leader, key, 'new');
@@ -36,7 +42,7 @@ export const check: Check = {
     const responses = await Promise.all(
       followers.map((node) => client.expectValueOrNothing(node, key, 'new', why, quorum)),
     );
-    await Promise.all(traps.map((trap) => trap.remove()));
+    await Promise.all(interceptors.map((interceptor) => interceptor.remove()));
     await cluster.leader();
     for (const node of NODES) await client.expectValue(node, key, 'new', 'heartbeats arrive again', quorum);
     // Now only one follower gets the entry, and it can ask only the other one.

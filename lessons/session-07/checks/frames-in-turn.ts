@@ -23,12 +23,15 @@ export const check: Check = {
     const alice = await ChatClient.connect(context, 'chat1', 'alice');
     for (const room of [far, near]) await alice.join(room);
     const published = { from: 'chat1', to: 'chat2', path: '/_publish', contains: far } as const;
-    const trap = await context.proxy.trap({ ...published, action: 'hold-request', times: 1 });
+    const interceptor = await context.proxy.intercept({ ...published, action: 'hold-request', times: 1 });
     const sent = [alice.post(far, 'this takes a while'), alice.post(near, 'this would be quick')];
-    await context.eventually('chat1 asks chat2 for a number', async () => (await trap.caught()).length > 0);
+    await context.eventually(
+      'chat1 asks chat2 for a number',
+      async () => (await interceptor.caught()).length > 0,
+    );
     await alice.ping();
     await context.elapse(WRITTEN_MS);
-    await trap.release();
+    await interceptor.release();
     const acknowledged = () =>
       alice.socket.frames.flatMap(({ body }) => (body?.type === 'ack' ? [body.clientMessageId] : []));
     await context.eventually('both messages are acknowledged', () => acknowledged().length === sent.length);
@@ -37,7 +40,7 @@ export const check: Check = {
       sent,
       'the order in which two messages of one client are acknowledged',
     );
-    const asked = await context.proxy.trap({
+    const asked = await context.proxy.intercept({
       ...published,
       path: '/_subscribe',
       action: 'hold-response',

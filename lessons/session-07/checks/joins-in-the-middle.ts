@@ -41,13 +41,16 @@ async function whileItIsRead(context: CheckContext): Promise<void> {
   const { room, last } = await roomOf(context, 'chat2');
   const bob = await ChatClient.enter(context, 'chat2', 'bob', room);
   const subscribed = { from: 'chat1', to: 'chat2', path: '/_subscribe', contains: room } as const;
-  const trap = await context.proxy.trap({ ...subscribed, action: 'hold-response', times: 1 });
+  const interceptor = await context.proxy.intercept({ ...subscribed, action: 'hold-response', times: 1 });
   const alice = await ChatClient.connect(context, 'chat1', 'alice');
   const hall = context.unique('hall');
   for (const client of [alice, bob]) await client.join(hall);
   const joining = alice.join(room, 0);
   joining.catch(() => {});
-  await context.eventually('chat1 asks chat2 for the history', async () => (await trap.caught()).length > 0);
+  await context.eventually(
+    'chat1 asks chat2 for the history',
+    async () => (await interceptor.caught()).length > 0,
+  );
   for (let n = 1; n <= LIVE; n++) await bob.say(room, `while the history is being read, ${n}`);
   await bob.say(hall, 'next door, meanwhile');
   await context.eventually('chat2 delivers the new messages to chat1', async () => {
@@ -55,7 +58,7 @@ async function whileItIsRead(context: CheckContext): Promise<void> {
     // chat1 may refuse them, because alice isn't in the room yet.
     return delivered.some(({ body, status }) => Boolean(status) && body.includes(`"${room}"`));
   });
-  await trap.release();
+  await interceptor.release();
   await joining;
   const { sequenceNumber } = await bob.say(room, 'after the history');
   context.expectEqual(sequenceNumber, last + LIVE + 1, `the number of the last message in ${room}`);

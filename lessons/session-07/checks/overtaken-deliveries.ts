@@ -29,7 +29,7 @@ export const check: Check = {
     };
     const delivered = { from: 'chat2', to: 'chat1', path: '/_deliver', contains: room } as const;
 
-    const twice = await context.proxy.trap({ ...delivered, action: 'duplicate', times: 2 });
+    const twice = await context.proxy.intercept({ ...delivered, action: 'duplicate', times: 2 });
     await say('delivered twice');
     await alice.upTo(room, number);
     await say('delivered twice, too');
@@ -40,8 +40,8 @@ export const check: Check = {
     // Requests for missing messages are lost. Otherwise, the server would get the missing messages at once,
     // and nothing would arrive too early.
     const asking = { from: 'chat1', to: 'chat2', path: '/_subscribe', action: 'lose-request' } as const;
-    const askedInVain = await context.proxy.trap({ ...asking, times: 0 });
-    const late = await context.proxy.trap({ ...delivered, action: 'hold-request', times: 1 });
+    const askedInVain = await context.proxy.intercept({ ...asking, times: 0 });
+    const late = await context.proxy.intercept({ ...delivered, action: 'hold-request', times: 1 });
     await say('held on the way');
     await say('overtakes it');
     await say('and this, too');
@@ -51,7 +51,7 @@ export const check: Check = {
     await say('after the late one');
     await alice.upTo(room, number, HEALED_WITHIN_MS);
 
-    const lost = await context.proxy.trap({ ...delivered, action: 'lose-request', times: 1 });
+    const lost = await context.proxy.intercept({ ...delivered, action: 'lose-request', times: 1 });
     await say('lost on the way');
     await say('after the lost one');
     await alice.upTo(room, number, HEALED_WITHIN_MS);

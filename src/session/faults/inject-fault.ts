@@ -1,6 +1,6 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { trapFor } from '../../scenario/runner.ts';
+import { interceptorFor } from '../../scenario/runner.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
 import type { Stack } from '../../stack/stack.ts';
@@ -61,10 +61,10 @@ async function perform(stack: Stack, step: ChaosStep['step'], options: RestartOp
       return { did: did(fault), undo: undone(fault), revert: () => stack.faults.undo(injected) };
     }
     case 'lose-reply': {
-      const { id } = await stack.proxy.addTrap(trapFor(step));
+      const { id } = await stack.proxy.addInterceptor(interceptorFor(step));
       const request = step.path === '/' ? '' : ` for ${step.path}`;
       const did = `The next reply from ${step.from} to ${step.to}${request} will get lost.`;
-      return { did, revert: () => stack.proxy.removeTrap(id) };
+      return { did, revert: () => stack.proxy.removeInterceptor(id) };
     }
     case 'restart':
       return { did: await restart(stack, step.names, { ...options, wipe: step.wipe || options.wipe }) };

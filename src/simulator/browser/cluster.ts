@@ -191,7 +191,7 @@ export class PageCluster {
         }
       },
       fireElectionTimer: (node) => this.#runtime.fireElectionTimer(node),
-      trap: (trap) => this.#runtime.network!.faults.setTrap(trap),
+      intercept: (interceptor) => this.#runtime.network!.faults.setInterceptor(interceptor),
       send: (node, request) => this.#call(node, request),
       say: (person, text) => this.#nodes.get(person)?.tell?.(text),
       screenOf: async (person) => {

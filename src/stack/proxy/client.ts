@@ -1,6 +1,6 @@
 import { UserError } from '../../machine/user-error.ts';
 import { httpRequest, NoResponse } from '../http.ts';
-import type { DirectedRule, ProxyMessage, Trap } from './protocol.ts';
+import type { DirectedRule, Interceptor, ProxyMessage } from './protocol.ts';
 import type { Glance } from './record.ts';
 
 /** How long to wait for a response, in addition to `waitMs`, ms. */
@@ -53,7 +53,7 @@ export class ProxyClient {
     await this.#call('PUT', '/rules', rule);
   }
 
-  /** Removes all rules and traps, and releases held messages. Connections whose messages were lost are closed. */
+  /** Removes all rules and interceptors, and releases held messages. Connections whose messages were lost are closed. */
   async heal(): Promise<void> {
     await this.#call('DELETE', '/rules');
   }
@@ -63,27 +63,27 @@ export class ProxyClient {
     await this.#call('DELETE', `/rules?${new URLSearchParams({ fault })}`);
   }
 
-  addTrap(trap: Trap): Promise<{ id: number }> {
-    return this.#call('POST', '/traps', trap);
+  addInterceptor(interceptor: Interceptor): Promise<{ id: number }> {
+    return this.#call('POST', '/interceptors', interceptor);
   }
 
-  /** A trap, and the `seq` of each message it has caught. @throws UserError if it was removed */
-  trap(id: number): Promise<{ trap: Trap; caught: number[] }> {
-    return this.#call('GET', `/traps/${id}`);
+  /** An interceptor, and the `seq` of each message it has caught. @throws UserError if it was removed */
+  interceptor(id: number): Promise<{ interceptor: Interceptor; caught: number[] }> {
+    return this.#call('GET', `/interceptors/${id}`);
   }
 
-  /** Releases the messages that a trap holds. The trap stays active. */
-  async releaseTrap(id: number): Promise<void> {
-    await this.#call('POST', `/traps/${id}/release`);
+  /** Releases the messages that an interceptor holds. The interceptor stays active. */
+  async releaseInterceptor(id: number): Promise<void> {
+    await this.#call('POST', `/interceptors/${id}/release`);
   }
 
-  /** Removes a trap and releases its messages. */
-  async removeTrap(id: number): Promise<void> {
-    await this.#call('DELETE', `/traps/${id}`);
+  /** Removes an interceptor and releases its messages. */
+  async removeInterceptor(id: number): Promise<void> {
+    await this.#call('DELETE', `/interceptors/${id}`);
   }
 
   /**
-   * The next message to this node that a `puppet` trap caught.
+   * The next message to this node that a `puppet` interceptor caught.
    * @param waitMs how long to wait for one, up to 30 s
    * @returns undefined if no message was caught in time
    */

@@ -2,7 +2,7 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { readBody } from './deliver.ts';
 import type { Network } from './network.ts';
-import type { DirectedRule, Trap } from './protocol.ts';
+import type { DirectedRule, Interceptor } from './protocol.ts';
 import type { PuppetResponse } from './puppet-calls.ts';
 import type { Glance } from './record.ts';
 
@@ -47,26 +47,26 @@ const ROUTES: Record<string, Record<string, Handler>> = {
       return {};
     },
   },
-  '/traps': {
+  '/interceptors': {
     POST: ({ network, body }) => ({
       status: 201,
-      body: { id: network.faults.setTrap(body as Trap).id },
+      body: { id: network.faults.setInterceptor(body as Interceptor).id },
     }),
   },
-  '/traps/:number': {
+  '/interceptors/:number': {
     GET: ({ network, number }) => {
-      const set = network.faults.trap(number);
-      return set ? { body: { trap: set.trap, caught: set.caught } } : NOT_FOUND;
+      const set = network.faults.interceptor(number);
+      return set ? { body: { interceptor: set.interceptor, caught: set.caught } } : NOT_FOUND;
     },
     DELETE: ({ network, number }) => {
-      network.faults.removeTrap(number);
+      network.faults.removeInterceptor(number);
       network.pauses.release(number);
       return {};
     },
   },
-  '/traps/:number/release': {
+  '/interceptors/:number/release': {
     POST: ({ network, number }) => {
-      if (!network.faults.trap(number)) return NOT_FOUND;
+      if (!network.faults.interceptor(number)) return NOT_FOUND;
       network.pauses.release(number);
       return {};
     },

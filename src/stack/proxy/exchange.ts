@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import { now } from './clock.ts';
 import { deliver, type WholeRequest, type WholeResponse } from './deliver.ts';
-import type { Draws, Effect, SetTrap } from './faults.ts';
+import type { Draws, Effect, SetInterceptor } from './faults.ts';
 import type { Network } from './network.ts';
 import type { LinkConfig, Outcome, ProxyMessage } from './protocol.ts';
 import type { PuppetResponse } from './puppet-calls.ts';
@@ -18,7 +18,7 @@ export class Exchange {
   readonly #message: ProxyMessage;
   readonly #draws: { request: Draws; response: Draws };
   readonly #giveUp = new AbortController();
-  #trap: SetTrap | undefined;
+  #interceptor: SetInterceptor | undefined;
 
   /**
    * @param response the response to the caller
@@ -46,8 +46,8 @@ export class Exchange {
     const { from, to } = this.#message;
     const effect = faults.effect(from, to, this.#draws.request);
     if (effect.lost) return this.#lose('request', effect.lost);
-    this.#trap = faults.findTrap(from, to, this.#request.path, this.#request.body);
-    const action = this.#trap?.trap.action;
+    this.#interceptor = faults.findInterceptor(from, to, this.#request.path, this.#request.body);
+    const action = this.#interceptor?.interceptor.action;
     if (action === 'lose-request') {
       this.#caught();
       return this.#lose('request', 'lost');
@@ -119,7 +119,7 @@ export class Exchange {
     const { from, to } = this.#message;
     this.#network.record.recordResponse(this.#message, response.status, response.body);
     const effect = faults.effect(to, from, this.#draws.response);
-    const action = this.#trap?.trap.action;
+    const action = this.#interceptor?.interceptor.action;
     if (action === 'lose-response') {
       this.#caught();
       return this.#lose('response', 'lost');
@@ -152,7 +152,7 @@ export class Exchange {
   async #hold(what: string): Promise<void> {
     const began = now();
     const index = this.#message.faults.push(what) - 1;
-    const released = this.#network.pauses.hold(this.#trap!.id);
+    const released = this.#network.pauses.hold(this.#interceptor!.id);
     this.#caught();
     await released;
     this.#message.faults[index] = `${what} for ${Math.round(now() - began)} ms`;
@@ -186,13 +186,13 @@ export class Exchange {
   }
 
   #caught(): void {
-    this.#trap!.caught.push(this.#message.seq);
+    this.#interceptor!.caught.push(this.#message.seq);
   }
 
-  /** The message was lost before the trap could act, so the trap can catch another one. */
+  /** The message was lost before the interceptor could act, so the interceptor can catch another one. */
   #notCaught(): void {
-    if (this.#trap && !this.#trap.caught.includes(this.#message.seq)) this.#trap.taken--;
-    this.#trap = undefined;
+    if (this.#interceptor && !this.#interceptor.caught.includes(this.#message.seq)) this.#interceptor.taken--;
+    this.#interceptor = undefined;
   }
 
   #callerClosed(): void {

@@ -1,4 +1,4 @@
-import type { DirectedRule, Trap } from './protocol.ts';
+import type { DirectedRule, Interceptor } from './protocol.ts';
 import { seededRandom } from './random.ts';
 
 /** Random numbers, 0 <= x < 1, that decide whether a message is lost, and how long it travels. */
@@ -14,10 +14,10 @@ export interface Effect {
   delayMs: number;
 }
 
-/** A trap and what it has caught, which stays available after the trap has been disarmed. */
-export interface SetTrap {
+/** An interceptor and what it has caught, which stays available after the interceptor has been disarmed. */
+export interface SetInterceptor {
   readonly id: number;
-  readonly trap: Trap;
+  readonly interceptor: Interceptor;
   /** The `seq` of each message it has acted on. */
   readonly caught: number[];
   /** The number of messages it has acted on or will act on. */
@@ -25,18 +25,18 @@ export interface SetTrap {
   armed: boolean;
 }
 
-const MAX_TRAPS = 500;
+const MAX_INTERCEPTORS = 500;
 
-/** The active rules and traps. Decides what happens to messages, but doesn't carry it out. */
+/** The active rules and interceptors. Decides what happens to messages, but doesn't carry it out. */
 export class FaultTable {
   /** In the order they were set. */
   #rules: DirectedRule[] = [];
   /** For each direction, all its rules combined. */
   #inForce = new Map<string, DirectedRule>();
-  readonly #traps = new Map<number, SetTrap>();
+  readonly #interceptors = new Map<number, SetInterceptor>();
   readonly #generators = new Map<string, () => number>();
   #seed: number;
-  #lastTrap = 0;
+  #lastInterceptor = 0;
 
   constructor(seed: number) {
     this.#seed = seed;
@@ -61,10 +61,10 @@ export class FaultTable {
     return removed;
   }
 
-  /** Removes all rules and disarms every trap. */
+  /** Removes all rules and disarms every interceptor. */
   clear(): void {
     this.#enforce([]);
-    for (const set of this.#traps.values()) set.armed = false;
+    for (const set of this.#interceptors.values()) set.armed = false;
   }
 
   #enforce(rules: DirectedRule[]): void {
@@ -113,29 +113,29 @@ export class FaultTable {
     return { request: draw(), response: draw() };
   }
 
-  setTrap(trap: Trap): SetTrap {
-    const set = { id: ++this.#lastTrap, trap, caught: [], taken: 0, armed: true };
-    this.#traps.set(set.id, set);
-    this.#traps.delete(this.#lastTrap - MAX_TRAPS);
+  setInterceptor(interceptor: Interceptor): SetInterceptor {
+    const set = { id: ++this.#lastInterceptor, interceptor, caught: [], taken: 0, armed: true };
+    this.#interceptors.set(set.id, set);
+    this.#interceptors.delete(this.#lastInterceptor - MAX_INTERCEPTORS);
     return set;
   }
 
-  trap(id: number): SetTrap | undefined {
-    return this.#traps.get(id);
+  interceptor(id: number): SetInterceptor | undefined {
+    return this.#interceptors.get(id);
   }
 
-  removeTrap(id: number): void {
-    this.#traps.delete(id);
+  removeInterceptor(id: number): void {
+    this.#interceptors.delete(id);
   }
 
-  /** Finds the oldest armed trap for this request, and counts the request as taken. */
-  findTrap(from: string, to: string, path: string, body: Buffer): SetTrap | undefined {
-    for (const set of this.#traps.values()) {
-      const { trap } = set;
-      const spent = trap.times !== 0 && set.taken >= trap.times;
-      if (!set.armed || spent || trap.from !== from || trap.to !== to) continue;
-      if (trap.path !== undefined && !path.startsWith(trap.path)) continue;
-      if (trap.contains !== undefined && !body.includes(trap.contains)) continue;
+  /** Finds the oldest armed interceptor for this request, and counts the request as taken. */
+  findInterceptor(from: string, to: string, path: string, body: Buffer): SetInterceptor | undefined {
+    for (const set of this.#interceptors.values()) {
+      const { interceptor } = set;
+      const spent = interceptor.times !== 0 && set.taken >= interceptor.times;
+      if (!set.armed || spent || interceptor.from !== from || interceptor.to !== to) continue;
+      if (interceptor.path !== undefined && !path.startsWith(interceptor.path)) continue;
+      if (interceptor.contains !== undefined && !body.includes(interceptor.contains)) continue;
       set.taken++;
       return set;
     }

@@ -1,15 +1,15 @@
 import { direction } from './faults.ts';
 
-/** Messages on hold, either held by a trap or delayed by a rule. */
+/** Messages on hold, either held by an interceptor or delayed by a rule. */
 export class Pauses {
   readonly #held = new Map<number, Set<() => void>>();
   /** For each delayed message, a function that ends the delay, and the message's direction. */
   readonly #delayed = new Map<() => void, string>();
 
-  /** Resolves when this trap is released. */
-  hold(trap: number): Promise<void> {
-    const held = this.#held.get(trap) ?? new Set();
-    this.#held.set(trap, held);
+  /** Resolves when this interceptor is released. */
+  hold(interceptor: number): Promise<void> {
+    const held = this.#held.get(interceptor) ?? new Set();
+    this.#held.set(interceptor, held);
     return new Promise((resolve) => held.add(resolve));
   }
 
@@ -32,13 +32,13 @@ export class Pauses {
     for (const [go, where] of [...this.#delayed]) if (where === direction(from, to)) go();
   }
 
-  release(trap: number): void {
-    for (const go of this.#held.get(trap) ?? []) go();
-    this.#held.delete(trap);
+  release(interceptor: number): void {
+    for (const go of this.#held.get(interceptor) ?? []) go();
+    this.#held.delete(interceptor);
   }
 
   releaseAll(): void {
-    for (const trap of [...this.#held.keys()]) this.release(trap);
+    for (const interceptor of [...this.#held.keys()]) this.release(interceptor);
     for (const go of [...this.#delayed.keys()]) go();
   }
 }

@@ -3,14 +3,14 @@
  *
  *   GET  /rules                      { rules: DirectedRule[] }
  *   PUT  /rules                      sets a DirectedRule; replaces the same fault's rule for that direction
- *   DELETE /rules                    removes all rules and traps; sends held and delayed messages; closes connections whose
+ *   DELETE /rules                    removes all rules and interceptors; sends held and delayed messages; closes connections whose
  *                                    messages were lost, and those of pending puppet calls
  *   DELETE /rules?fault=<id>         removes only that fault's rules; unless another fault still delays or cuts the link,
  *                                    sends delayed messages and closes connections whose messages were lost
- *   POST /traps                      sets a Trap; returns { id }
- *   GET  /traps/:id                  { trap, caught: number[] } (seq of each caught message), even after DELETE /rules
- *   DELETE /traps/:id                removes the trap and releases its messages
- *   POST /traps/:id/release          releases its messages
+ *   POST /interceptors                      sets an Interceptor; returns { id }
+ *   GET  /interceptors/:id                  { interceptor, caught: number[] } (seq of each caught message), even after DELETE /rules
+ *   DELETE /interceptors/:id                removes the interceptor and releases its messages
+ *   POST /interceptors/:id/release          releases its messages
  *   GET  /puppet?to=node2&waitMs=    long poll: the next message that dsc should respond to, or 204
  *   POST /puppet/:seq                { status, body? }: responds as if `to` had; 404 if the call is over
  *   GET  /messages?after=<seq>       { messages: ProxyMessage[] }, oldest first, up to 5,000 (fewer if their bodies exceed
@@ -41,10 +41,10 @@ export interface DirectedRule {
 
 /**
  * Catches individual requests from one caller to one callee, or their responses. A message counts as caught
- * once the trap has acted on it, so messages that a rule drops first don't count.
+ * once the interceptor has acted on it, so messages that a rule drops first don't count.
  */
-export interface Trap {
-  /** Caller and callee of the request, even if the trap is for the response. */
+export interface Interceptor {
+  /** Caller and callee of the request, even if the interceptor is for the response. */
   from: string;
   to: string;
   /** Only requests whose path starts with this text. */
@@ -76,7 +76,7 @@ export type Outcome =
   | 'delivered'
   | 'request-lost'
   | 'response-lost'
-  /** The proxy reset the caller's connection, because of a trap or a puppet call without a response. */
+  /** The proxy reset the caller's connection, because of an interceptor or a puppet call without a response. */
   | 'reset'
   /** The callee refused or broke the connection, so the proxy reset the caller's. */
   | 'unreachable'

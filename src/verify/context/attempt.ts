@@ -78,7 +78,7 @@ async function judge(error: unknown, context: StackContext, run: Run): Promise<A
   const problem = await findReadOnlyFile(context);
   if (problem) return inconclusive(problem.why, problem.next);
   await expectTimeEnough(error, context, run.patience);
-  const isWithoutFaults = !context.record.hasFaults && !context.proxy.hasTraps;
+  const isWithoutFaults = !context.record.hasFaults && !context.proxy.hasInterceptors;
   return { ...(await explain(error, context, run)), isWithoutFaults };
 }
 

@@ -1,5 +1,5 @@
 import type { BareStack } from '../../stack/bare-stack.ts';
-import type { ProxyMessage, Trap } from '../../stack/proxy/protocol.ts';
+import type { Interceptor, ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { ProxyView, PuppetHandler, PuppetResponse } from '../check.ts';
 
 /** How long to wait for a puppet's next call before asking again, in ms. */
@@ -10,7 +10,7 @@ const POLL_MS = 200;
  */
 export class CheckProxy implements ProxyView {
   isIncomplete = false;
-  hasTraps = false;
+  hasInterceptors = false;
   readonly #stack: BareStack;
   readonly #puppets: Promise<void>[] = [];
   #firstMessage = 0;
@@ -32,17 +32,17 @@ export class CheckProxy implements ProxyView {
     await Promise.allSettled(this.#puppets);
   }
 
-  async trap(trap: Trap): ReturnType<ProxyView['trap']> {
+  async intercept(interceptor: Interceptor): ReturnType<ProxyView['intercept']> {
     const { proxy } = this.#stack;
-    this.hasTraps = true;
-    const { id } = await proxy.addTrap(trap);
+    this.hasInterceptors = true;
+    const { id } = await proxy.addInterceptor(interceptor);
     return {
       caught: async () => {
-        const { caught } = await proxy.trap(id);
+        const { caught } = await proxy.interceptor(id);
         return (await this.messages()).filter((message) => caught.includes(message.seq));
       },
-      release: () => proxy.releaseTrap(id),
-      remove: () => proxy.removeTrap(id),
+      release: () => proxy.releaseInterceptor(id),
+      remove: () => proxy.removeInterceptor(id),
     };
   }
 

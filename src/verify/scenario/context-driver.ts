@@ -4,7 +4,7 @@ import type { Person } from '../../scenario/chat-person.ts';
 import type { Request } from '../../scenario/request-items.ts';
 import type { Driver } from '../../scenario/runner.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
-import type { DirectedRule, Trap } from '../../stack/proxy/protocol.ts';
+import type { DirectedRule, Interceptor } from '../../stack/proxy/protocol.ts';
 import type { CheckContext, ProxyView } from '../check.ts';
 
 /** How long the client waits for a response, ms. That's longer than any node waits for another. */
@@ -22,8 +22,8 @@ export interface Health {
 export class ContextDriver implements Driver {
   readonly nodes: readonly string[];
   readonly people: readonly string[];
-  /** The trap that was set most recently. */
-  lastTrap: Awaited<ReturnType<ProxyView['trap']>> | undefined;
+  /** The interceptor that was set most recently. */
+  lastInterceptor: Awaited<ReturnType<ProxyView['intercept']>> | undefined;
   readonly #context: CheckContext;
   readonly #people: ReadonlyMap<string, Person>;
   readonly #paused = new Set<string>();
@@ -85,9 +85,9 @@ export class ContextDriver implements Driver {
     this.#context.virtual!.fireElectionTimer(node);
   }
 
-  async trap(trap: Trap) {
-    this.lastTrap = await this.#context.proxy.trap(trap);
-    return this.lastTrap;
+  async intercept(interceptor: Interceptor) {
+    this.lastInterceptor = await this.#context.proxy.intercept(interceptor);
+    return this.lastInterceptor;
   }
 
   async send(node: string, { method, path, headers, body }: Request) {

@@ -96,9 +96,9 @@ export class Play {
   }
 
   #expectLoss({ from, to }: Step & { kind: 'lose-reply' }, played: PlayedStep): void {
-    const trap = this.#driver.lastTrap;
+    const interceptor = this.#driver.lastInterceptor;
     const isLost = async () =>
-      to === CLIENT ? !this.#runner.willLoseReplyOf(from) : (await trap!.caught()).length > 0;
+      to === CLIENT ? !this.#runner.willLoseReplyOf(from) : (await interceptor!.caught()).length > 0;
     this.#losses.push({ played, isLost });
   }
 
@@ -115,9 +115,14 @@ export class Play {
         this.#context.broken({ expected: 'one of the nodes should become the leader', seen });
       }
       await this.#context.elapse(SETTLE_MS);
-      const trap = await this.#driver.trap({ from: other, to: first, action: 'lose-request', times: 0 });
+      const interceptor = await this.#driver.intercept({
+        from: other,
+        to: first,
+        action: 'lose-request',
+        times: 0,
+      });
       await this.#until(async () => (await leader()) !== other);
-      await trap.remove();
+      await interceptor.remove();
     }
   }
 

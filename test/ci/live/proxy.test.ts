@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
 import { ProxyClient } from '../../../src/stack/proxy/client.ts';
-import type { ProxyMessage, Trap } from '../../../src/stack/proxy/protocol.ts';
+import type { Interceptor, ProxyMessage } from '../../../src/stack/proxy/protocol.ts';
 import {
   call,
   freePorts,
@@ -35,7 +35,7 @@ function outcome(proxy: RunningProxy, wanted: ProxyMessage['outcome']): Promise<
   });
 }
 
-function trap(action: Trap['action'], more: Partial<Trap> = {}): Trap {
+function intercept(action: Interceptor['action'], more: Partial<Interceptor> = {}): Interceptor {
   return { from: 'node1', to: 'node2', times: 1, action, ...more };
 }
 
@@ -235,7 +235,7 @@ test("a response that's on its way during a cut is lost", async () => {
 
 test('a cut stops requests to a puppet, and to a callee that would refuse them', async () => {
   const { node2, proxy, send } = await pair();
-  const { id } = await proxy.client.addTrap(trap('puppet'));
+  const { id } = await proxy.client.addInterceptor(intercept('puppet'));
   await proxy.client.setRule({ from: 'node1', to: 'node2', delayMs: ON_ITS_WAY_MS });
   const toPuppet = send('1');
   await until(async () => (await proxy.client.messages(0)).length === 1, { ...WITHIN, what: 'the first' });
@@ -246,7 +246,7 @@ test('a cut stops requests to a puppet, and to a callee that would refuse them',
   const bothLost = async () => (await proxy.client.messages(0)).every((m) => m.outcome === 'request-lost');
   await until(bothLost, { ...WITHIN, what: 'both requests to be lost' });
   expect([toPuppet.settled(), refused.settled()]).toEqual([false, false]);
-  expect((await proxy.client.trap(id)).caught).toEqual([]);
+  expect((await proxy.client.interceptor(id)).caught).toEqual([]);
 });
 
 test('loss 1 loses every request, and in the other direction every response', async () => {
@@ -320,7 +320,7 @@ test('a delayed request arrives even if its caller has given up', async () => {
   expect(message.faults).toContain('delivered after the caller gave up');
 });
 
-test('a trap delivers a request twice at the same time, and the caller gets one response', async () => {
+test('an interceptor delivers a request twice at the same time, and the caller gets one response', async () => {
   const { open, opened } = gate();
   const { node2, proxy, send } = await pair(async () => {
     // Responds only after both copies have arrived, so delivering them one by one would never end.
@@ -328,7 +328,7 @@ test('a trap delivers a request twice at the same time, and the caller gets one 
     await opened;
     return { body: 'same' };
   });
-  await proxy.client.addTrap(trap('duplicate'));
+  await proxy.client.addInterceptor(intercept('duplicate'));
   expect((await send('{"n":2}').response).body.toString()).toBe('same');
   expect(node2.received.map(({ body }) => String(body))).toEqual(['{"n":2}', '{"n":2}']);
   expect((await outcome(proxy, 'responded')).faults[0]).toBe('delivered twice');
@@ -340,7 +340,7 @@ test('healing sends delayed and held messages immediately', async () => {
   const delayed = send();
   await until(async () => (await proxy.client.messages(0)).length === 1, { ...WITHIN, what: 'the request' });
   await proxy.client.setRule({ from: 'node1', to: 'node2' });
-  const { id } = await proxy.client.addTrap(trap('hold-response'));
+  const { id } = await proxy.client.addInterceptor(intercept('hold-response'));
   const held = send();
   await caughtBy(proxy, id, 1);
   await proxy.client.heal();
@@ -351,16 +351,16 @@ test('healing sends delayed and held messages immediately', async () => {
 async function caughtBy(proxy: RunningProxy, id: number, count: number): Promise<number[]> {
   return until(
     async () => {
-      const { caught } = await proxy.client.trap(id);
+      const { caught } = await proxy.client.interceptor(id);
       return caught.length === count && caught;
     },
-    { ...WITHIN, what: `${count} messages in the trap` },
+    { ...WITHIN, what: `${count} messages in the interceptor` },
   );
 }
 
 test('lose-request loses exactly as many requests as it says', async () => {
   const { node2, proxy, send } = await pair();
-  const { id } = await proxy.client.addTrap(trap('lose-request', { times: 2 }));
+  const { id } = await proxy.client.addInterceptor(intercept('lose-request', { times: 2 }));
   send('1');
   await caughtBy(proxy, id, 1);
   send('2');
@@ -373,7 +373,7 @@ test('lose-request loses exactly as many requests as it says', async () => {
 
 test('lose-response loses only the response, after the callee has handled the request', async () => {
   const { node2, proxy, send } = await pair();
-  const { id } = await proxy.client.addTrap(trap('lose-response'));
+  const { id } = await proxy.client.addInterceptor(intercept('lose-response'));
   const lost = send();
   await caughtBy(proxy, id, 1);
   expect(node2.received).toHaveLength(1);
@@ -386,11 +386,11 @@ test('lose-response loses only the response, after the callee has handled the re
   expect((await send().response).status).toBe(200);
 });
 
-test('a trap whose response never comes catches the next one', async () => {
+test('an interceptor whose response never comes catches the next one', async () => {
   const { proxy, send, node2 } = await pair();
   const { port } = node2;
   node2.close();
-  const { id } = await proxy.client.addTrap(trap('lose-response'));
+  const { id } = await proxy.client.addInterceptor(intercept('lose-response'));
   await expect(send().response).rejects.toMatchObject({ code: 'ECONNRESET' });
   const again = createServer((_, response) => response.end()).listen(port, '127.0.0.1');
   onTestFinished(() => void again.close());
@@ -401,66 +401,68 @@ test('a trap whose response never comes catches the next one', async () => {
 
 test("hold-request holds the request until it's released, and hold-response holds the response", async () => {
   const { node2, proxy, send } = await pair();
-  const request = await proxy.client.addTrap(trap('hold-request'));
+  const request = await proxy.client.addInterceptor(intercept('hold-request'));
   const first = send('1');
   await caughtBy(proxy, request.id, 1);
   await send('2').response;
   expect(node2.received.map(({ body }) => String(body))).toEqual(['2']);
-  await proxy.client.releaseTrap(request.id);
+  await proxy.client.releaseInterceptor(request.id);
   await first.response;
   expect(node2.received.map(({ body }) => String(body))).toEqual(['2', '1']);
 
-  const response = await proxy.client.addTrap(trap('hold-response'));
+  const response = await proxy.client.addInterceptor(intercept('hold-response'));
   const third = send('3');
   await caughtBy(proxy, response.id, 1);
   expect([node2.received.length, third.settled()]).toEqual([3, false]);
-  await proxy.client.removeTrap(response.id);
+  await proxy.client.removeInterceptor(response.id);
   expect((await third.response).status).toBe(200);
-  await expect(proxy.client.trap(response.id)).rejects.toMatchObject({ code: 'proxy-refused' });
+  await expect(proxy.client.interceptor(response.id)).rejects.toMatchObject({ code: 'proxy-refused' });
 });
 
 test("a held request is lost if the link is cut when it's released", async () => {
   const { node2, proxy, send } = await pair();
-  const { id } = await proxy.client.addTrap(trap('hold-request'));
+  const { id } = await proxy.client.addInterceptor(intercept('hold-request'));
   send();
   await caughtBy(proxy, id, 1);
   await proxy.client.setRule({ from: 'node1', to: 'node2', cut: true });
-  await proxy.client.releaseTrap(id);
+  await proxy.client.releaseInterceptor(id);
   await outcome(proxy, 'request-lost');
   expect(node2.received).toEqual([]);
 });
 
 test('reset breaks the connection before the callee gets the request', async () => {
   const { node2, proxy, send } = await pair();
-  await proxy.client.addTrap(trap('reset'));
+  await proxy.client.addInterceptor(intercept('reset'));
   await expect(send().response).rejects.toMatchObject({ code: 'ECONNRESET' });
   expect(await outcome(proxy, 'reset')).toMatchObject({ deliveredAt: null, faults: ['connection reset'] });
   expect(node2.received).toEqual([]);
 });
 
-test('a trap can match path and body, and never ends without a limit', async () => {
+test('an interceptor can match path and body, and never ends without a limit', async () => {
   const { node2, proxy, send } = await pair();
-  const { id } = await proxy.client.addTrap(trap('reset', { path: '/vote', contains: '"term":7', times: 0 }));
+  const { id } = await proxy.client.addInterceptor(
+    intercept('reset', { path: '/vote', contains: '"term":7', times: 0 }),
+  );
   await send('{"term":7}', '/append').response;
   await send('{"term":6}', '/vote').response;
   for (let index = 0; index < 3; index++)
     await expect(send('{"term":7}', '/vote').response).rejects.toThrow();
   expect(node2.received).toHaveLength(2);
-  expect((await proxy.client.trap(id)).caught).toEqual([3, 4, 5]);
+  expect((await proxy.client.interceptor(id)).caught).toEqual([3, 4, 5]);
 });
 
-test('after healing, a trap still knows what it caught, but catches nothing more', async () => {
+test('after healing, an interceptor still knows what it caught, but catches nothing more', async () => {
   const { proxy, send } = await pair();
-  const { id } = await proxy.client.addTrap(trap('reset', { times: 0 }));
+  const { id } = await proxy.client.addInterceptor(intercept('reset', { times: 0 }));
   await expect(send().response).rejects.toThrow();
   await proxy.client.heal();
   expect((await send().response).status).toBe(200);
-  expect((await proxy.client.trap(id)).caught).toEqual([1]);
+  expect((await proxy.client.interceptor(id)).caught).toEqual([1]);
 });
 
 test("dsc responds in a node's place, and the node gets nothing", async () => {
   const { node2, proxy, send } = await pair();
-  await proxy.client.addTrap(trap('puppet', { times: 0 }));
+  await proxy.client.addInterceptor(intercept('puppet', { times: 0 }));
   expect(await proxy.client.nextPuppetCall('node2', 0)).toBeUndefined();
   const waiting = proxy.client.nextPuppetCall('node2', 5_000);
   const first = send('{"term":3}');
@@ -478,7 +480,7 @@ test("dsc responds in a node's place, and the node gets nothing", async () => {
 
 test("a puppet's response is subject to the faults of the other direction", async () => {
   const { proxy, send } = await pair();
-  await proxy.client.addTrap(trap('puppet'));
+  await proxy.client.addInterceptor(intercept('puppet'));
   await proxy.client.setRule({ from: 'node2', to: 'node1', cut: true });
   send();
   const message = await proxy.client.nextPuppetCall('node2', 5_000);
@@ -488,7 +490,7 @@ test("a puppet's response is subject to the faults of the other direction", asyn
 
 test("healing drops puppet calls and breaks their callers' connections", async () => {
   const { proxy, send } = await pair();
-  await proxy.client.addTrap(trap('puppet'));
+  await proxy.client.addInterceptor(intercept('puppet'));
   const dropped = send();
   const message = await proxy.client.nextPuppetCall('node2', 5_000);
   await proxy.client.heal();
@@ -602,11 +604,14 @@ test('without the right token, the control API does nothing', async () => {
 test('a node that has moved gets all messages at its new address, even those already on their way', async () => {
   const { node2, proxy, send } = await pair();
   const moved = await startNode(() => ({ body: 'moved' }));
-  const { id } = await proxy.client.addTrap(trap('hold-request'));
+  const { id } = await proxy.client.addInterceptor(intercept('hold-request'));
   const held = send('{"n":1}');
-  await until(async () => (await proxy.client.trap(id)).caught.length === 1, { ...WITHIN, what: 'the trap' });
+  await until(async () => (await proxy.client.interceptor(id)).caught.length === 1, {
+    ...WITHIN,
+    what: 'the interceptor',
+  });
   await proxy.client.retarget('node2', moved.url);
-  await proxy.client.releaseTrap(id);
+  await proxy.client.releaseInterceptor(id);
   expect(String((await held.response).body)).toBe('moved');
   expect(String((await send('{"n":2}').response).body)).toBe('moved');
   expect(node2.received).toEqual([]);
@@ -620,7 +625,7 @@ test("calls that the control API doesn't know are refused", async () => {
       .status;
   };
   expect(await ask('POST', '/puppet/1', '{"status":200}')).toBe(404);
-  expect(await ask('GET', '/traps/9')).toBe(404);
+  expect(await ask('GET', '/interceptors/9')).toBe(404);
   expect(await ask('GET', '/nothing')).toBe(404);
   expect(await ask('PATCH', '/rules')).toBe(405);
 });

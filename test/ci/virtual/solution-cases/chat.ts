@@ -199,10 +199,10 @@ const twoServers: Case[] = [
       const near = await ChatClient.enter(context, 'chat1', 'near', room);
       const far = await ChatClient.enter(context, 'chat2', 'far', room);
       const delivery = { from: 'chat1', to: 'chat2', path: '/_deliver' };
-      const trap = await context.proxy.trap({ ...delivery, action: 'lose-response', times: 1 });
+      const interceptor = await context.proxy.intercept({ ...delivery, action: 'lose-response', times: 1 });
       await near.sayMany(room, 3);
       await context.elapse(SETTLED_MS);
-      assert.equal((await trap.caught()).length, 1);
+      assert.equal((await interceptor.caught()).length, 1);
       assert.equal((await far.upTo(room, 3)).length, 3);
     },
   },

@@ -195,9 +195,11 @@ const details: Case[] = [
     async run(context) {
       const store = new Store(context);
       const lose = { from: 'node1', path: '/_replica/write', action: 'lose-request', times: 0 } as const;
-      const traps = await Promise.all(['node2', 'node3'].map((to) => context.proxy.trap({ ...lose, to })));
+      const interceptors = await Promise.all(
+        ['node2', 'node3'].map((to) => context.proxy.intercept({ ...lose, to })),
+      );
       assert.equal((await store.put('node1', 'maybe', 'unconfirmed')).status, 504);
-      for (const trap of traps) await trap.remove();
+      for (const interceptor of interceptors) await interceptor.remove();
       await store.expectHeld(NODES, 'maybe', 'unconfirmed');
     },
   },
