@@ -58,7 +58,7 @@ export class Voters {
     for (const follower of voters.logs.values()) follower.entries.push(...log);
     await Promise.all(
       names.map(async (to) => {
-        await context.proxy.intercept({ from: SUBJECT, to, path: '/raft', action: 'puppet', times: 0 });
+        await context.proxy.intercept({ from: SUBJECT, to, path: '/raft', action: 'fake-peer', times: 0 });
         context.proxy.respondAs(to, ({ body, sentAt }) => {
           // Undefined if the message was too long for the proxy to record in full.
           const message: Message | undefined = parseJson(body);

@@ -1,4 +1,4 @@
-import type { CheckContext, PuppetResponse } from '../../src/verify/authoring.ts';
+import type { CheckContext, FakePeerResponse } from '../../src/verify/authoring.ts';
 import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
 import { type Envelope, Messages } from './messages.ts';
@@ -22,7 +22,7 @@ export class MessageModel {
   /** What the nodes have handled since they were last started. */
   #handled: { to: string; envelope: Envelope; reply: unknown }[] = [];
   /** How dsc responds in a peer's place, by the message's mark. */
-  readonly #puppets = new Map<string, () => PuppetResponse>();
+  readonly #fakePeers = new Map<string, () => FakePeerResponse>();
   readonly #ids = new Set<string>();
 
   constructor(context: CheckContext) {
@@ -30,7 +30,7 @@ export class MessageModel {
     this.#dice = context;
     this.#messages = new Messages(context);
     for (const node of NODES)
-      context.proxy.respondAs(node, ({ body }) => this.#puppets.get(/mark-\w+/.exec(body)?.[0] ?? '')?.());
+      context.proxy.respondAs(node, ({ body }) => this.#fakePeers.get(/mark-\w+/.exec(body)?.[0] ?? '')?.());
   }
 
   /** @param name names the step in the timeline: `step 7` */
@@ -89,11 +89,11 @@ export class MessageModel {
       'lose-response',
       'stall-response',
       'reset',
-      'puppet',
+      'fake-peer',
       'duplicate',
     ] as const);
     const status = oneOf(this.#dice, [500, 502, 503, 504]);
-    this.#puppets.set(data.mark, () => ({ status, body: { error: 'internal', message: 'Not now.' } }));
+    this.#fakePeers.set(data.mark, () => ({ status, body: { error: 'internal', message: 'Not now.' } }));
     await context.proxy.intercept({ from, to, contains: `"${data.mark}"`, action, times });
     const deadlineMs = times * FAILURE_MS + context.patience(5_000);
     // There's no telling which of two additions comes first.
@@ -110,8 +110,14 @@ export class MessageModel {
     const { type, data } = this.#content();
     const status = oneOf(this.#dice, [400, 404, 408, 429]);
     const body = oneOf(this.#dice, [{ error: 'unknown_type', message: 'Not this one.' }, undefined]);
-    this.#puppets.set(data.mark, () => ({ status, body: body ?? {} }));
-    await this.#context.proxy.intercept({ from, to, contains: `"${data.mark}"`, action: 'puppet', times: 0 });
+    this.#fakePeers.set(data.mark, () => ({ status, body: body ?? {} }));
+    await this.#context.proxy.intercept({
+      from,
+      to,
+      contains: `"${data.mark}"`,
+      action: 'fake-peer',
+      times: 0,
+    });
     const response = await this.#messages.send(from, to, type, data);
     const what = `a message that ${to} refuses with a ${status}`;
     this.#context.expectStatus(response, status, `POST /send of ${what}`);

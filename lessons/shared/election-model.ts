@@ -1,5 +1,5 @@
 /** A model of one node's term, vote, and election timer (Raft paper, figure 2), with random peers to try it against. */
-import { type CheckContext, isPreVote, type PuppetResponse } from '../../src/verify/authoring.ts';
+import { type CheckContext, type FakePeerResponse, isPreVote } from '../../src/verify/authoring.ts';
 import { Cluster, type Message } from './cluster.ts';
 import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
 import { parseJson } from './parse-json.ts';
@@ -62,7 +62,7 @@ export function anyPeers(dialect: Dialect) {
 /** One of node1's requests that's waiting for its response. */
 interface Held {
   message: Message;
-  respond(response: PuppetResponse): void;
+  respond(response: FakePeerResponse): void;
 }
 
 /** What a message has done to the election timer. The contract leaves some cases open. */
@@ -102,7 +102,7 @@ class ElectionModel {
   async begin(): Promise<void> {
     const { proxy } = this.#context;
     for (const to of PEERS) {
-      await proxy.intercept({ from: SUBJECT, to, path: this.#dialect.path, action: 'puppet', times: 0 });
+      await proxy.intercept({ from: SUBJECT, to, path: this.#dialect.path, action: 'fake-peer', times: 0 });
       proxy.respondAs(to, ({ body, sentAt }) => this.#receive(parseJson(body), sentAt));
     }
     const term = this.#peer.term + 10;
@@ -264,7 +264,7 @@ class ElectionModel {
     this.#votes.set(term, candidate);
   }
 
-  async #receive(message: Message | undefined, sentAt: number): Promise<PuppetResponse> {
+  async #receive(message: Message | undefined, sentAt: number): Promise<FakePeerResponse> {
     if (!message || message.type === 'Sync') return UNAVAILABLE;
     const { type, term, to } = message;
     if (isPreVote(message)) {
@@ -282,7 +282,7 @@ class ElectionModel {
   }
 
   /** What a peer in this term could say. @param isWilling whether it grants its vote if it can */
-  #responseTo(message: Message, term: number, isWilling: boolean): PuppetResponse {
+  #responseTo(message: Message, term: number, isWilling: boolean): FakePeerResponse {
     const isLater = term > message.term;
     if (message.type !== 'RequestVote')
       return isLater ? reply(message, term, this.#dialect.refusal) : UNAVAILABLE;
@@ -292,12 +292,12 @@ class ElectionModel {
   }
 }
 
-const UNAVAILABLE: PuppetResponse = {
+const UNAVAILABLE: FakePeerResponse = {
   status: 503,
   body: { error: 'no_leader', message: 'Try again later.' },
 };
 
-function reply(message: Message, term: number, data: object): PuppetResponse {
+function reply(message: Message, term: number, data: object): FakePeerResponse {
   const { type, from, to } = message;
   return { status: 200, body: { ...message, type: `${type}Response`, term, from: to, to: from, data } };
 }

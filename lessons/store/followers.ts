@@ -1,4 +1,4 @@
-import { type CheckContext, isPreVote, type PuppetResponse } from '../../src/verify/authoring.ts';
+import { type CheckContext, type FakePeerResponse, isPreVote } from '../../src/verify/authoring.ts';
 import type { Health, Message } from '../shared/cluster.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { SUBJECT } from '../shared/peer.ts';
@@ -37,7 +37,7 @@ export class Followers {
   static async play(context: CheckContext, names: readonly string[]): Promise<Followers> {
     const followers = new Followers(context, names);
     for (const to of names) {
-      await context.proxy.intercept({ from: SUBJECT, to, path: '/_rpc', action: 'puppet', times: 0 });
+      await context.proxy.intercept({ from: SUBJECT, to, path: '/_rpc', action: 'fake-peer', times: 0 });
       context.proxy.respondAs(to, ({ body }) => followers.#respond(parseJson(body)));
     }
     return followers;
@@ -66,7 +66,7 @@ export class Followers {
   }
 
   /** @param message undefined if it was too long for the proxy to record in full */
-  async #respond(message: Message | undefined): Promise<PuppetResponse | undefined> {
+  async #respond(message: Message | undefined): Promise<FakePeerResponse | undefined> {
     if (!message) return undefined;
     const { type, term, from, to } = message;
     const reply = (data: object | undefined, inTerm = term) =>

@@ -13,10 +13,10 @@ export type {
   Check,
   CheckContext,
   ClientSocket,
+  FakePeerResponse,
   Frame,
   NodeClient,
   NodeResponse,
-  PuppetResponse,
   Subject,
   Waiting,
 } from './check.ts';

@@ -115,14 +115,14 @@ export interface Faults extends FaultFunctions<void> {
   heal(): Promise<void>;
 }
 
-export interface PuppetResponse {
+export interface FakePeerResponse {
   status: number;
   body: unknown;
 }
 
-export type PuppetHandler = (
+export type FakePeerHandler = (
   message: ProxyMessage,
-) => PuppetResponse | undefined | Promise<PuppetResponse | undefined>;
+) => FakePeerResponse | undefined | Promise<FakePeerResponse | undefined>;
 
 /** Individual messages between nodes. */
 export interface ProxyView {
@@ -142,11 +142,11 @@ export interface ProxyView {
    */
   readonly isIncomplete: boolean;
   /**
-   * Responds in place of `to` when a `puppet` interceptor has caught a message, until the check ends. The handler
+   * Responds in place of `to` when a `fakePeer` interceptor has caught a message, until the check ends. The handler
    * can return a promise and take its time without delaying other responses. If it returns undefined, the
    * caller gets no response.
    */
-  respondAs(to: string, handler: PuppetHandler): void;
+  respondAs(to: string, handler: FakePeerHandler): void;
 }
 
 /**

@@ -19,7 +19,7 @@ export const check = step({
       status: statuses.shift() ?? 500,
       body: { error: 'internal', message: 'Not now.' },
     }));
-    for (const action of ['puppet', 'stall-response'] as const) {
+    for (const action of ['fake-peer', 'stall-response'] as const) {
       const mark = context.unique('failing');
       await context.proxy.intercept({ from: 'node1', to: 'node2', contains: mark, action, times: 2 });
       const { reply } = await messages.deliver('node1', 'node2', 'echo', mark);

@@ -38,7 +38,7 @@ export const check: Check = {
       from: 'node1',
       to: 'node2',
       contains: limited,
-      action: 'puppet',
+      action: 'fake-peer',
       times: 0,
     });
     await expectPassedOn(context, 'echo', limited, 429, 'refused');

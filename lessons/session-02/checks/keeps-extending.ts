@@ -20,7 +20,7 @@ export const check = step({
       status: 500,
       body: { error: 'internal', message: 'Not now.' },
     }));
-    await context.proxy.intercept({ ...extensions, action: 'puppet', times: 1 });
+    await context.proxy.intercept({ ...extensions, action: 'fake-peer', times: 1 });
     await new Queue(context, settings).add({ op: 'sleep', ms: WORK_MS }, id);
 
     let count = 0;

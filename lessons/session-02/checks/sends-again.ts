@@ -22,7 +22,7 @@ export const check = step({
       body: { error: 'internal', message: 'Not now.' },
     }));
     for (const from of ['producer', 'worker1'])
-      await context.proxy.intercept({ from, to: 'broker', path: '/task', action: 'puppet', times: 1 });
+      await context.proxy.intercept({ from, to: 'broker', path: '/task', action: 'fake-peer', times: 1 });
 
     const { id } = await queue.add('soup');
     await context.faults.restart('worker1');

@@ -16,7 +16,7 @@ const MODULES: Readonly<Record<string, string>> = {
 };
 
 /** Parts of the proxy that do nothing in a page. */
-const UNUSED = /^\.\/(puppet-calls|resolve)\.ts$/;
+const UNUSED = /^\.\/(fake-peer-calls|resolve)\.ts$/;
 
 /** The code that expects to be in the simulated world: the runtime, the proxy, and the faults. */
 const IN_WORLD = /[\\/](simulator[\\/]runtime|stack[\\/]((proxy|faults)[\\/])?[\w-]+)\.ts$/;

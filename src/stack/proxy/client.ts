@@ -83,22 +83,22 @@ export class ProxyClient {
   }
 
   /**
-   * The next message to this node that a `puppet` interceptor caught.
+   * The next message to this node that a `fakePeer` interceptor caught.
    * @param waitMs how long to wait for one, up to 30 s
    * @returns undefined if no message was caught in time
    */
-  nextPuppetCall(to: string, waitMs: number): Promise<ProxyMessage | undefined> {
+  nextFakePeerCall(to: string, waitMs: number): Promise<ProxyMessage | undefined> {
     const query = new URLSearchParams({ to, waitMs: String(waitMs) });
-    return this.#call('GET', `/puppet?${query}`, undefined, waitMs);
+    return this.#call('GET', `/fake-peer?${query}`, undefined, waitMs);
   }
 
   /**
-   * Responds to a puppet call in the node's place.
+   * Responds to a fake peer call in the node's place.
    * @param response the status, and optionally a body, which can be any JSON value
    * @returns false if the call is over: it already got a response, was healed, or is older than 30 s
    */
-  async respondAsPuppet(seq: number, response: { status: number; body?: unknown }): Promise<boolean> {
-    const path = `/puppet/${seq}`;
+  async respondAsFakePeer(seq: number, response: { status: number; body?: unknown }): Promise<boolean> {
+    const path = `/fake-peer/${seq}`;
     const reply = await this.#send('POST', path, response, RESPONSE_WITHIN_MS);
     if (reply.status !== 404) this.#read('POST', path, reply);
     return reply.status !== 404;

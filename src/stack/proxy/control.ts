@@ -1,9 +1,9 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { readBody } from './deliver.ts';
+import type { FakePeerResponse } from './fake-peer-calls.ts';
 import type { Network } from './network.ts';
 import type { DirectedRule, Interceptor } from './protocol.ts';
-import type { PuppetResponse } from './puppet-calls.ts';
 import type { Glance } from './record.ts';
 
 const LONGEST_WAIT_MS = 30_000;
@@ -71,16 +71,16 @@ const ROUTES: Record<string, Record<string, Handler>> = {
       return {};
     },
   },
-  '/puppet': {
+  '/fake-peer': {
     GET: async ({ network, query, signal }) => {
       const waitMs = Math.min(Number(query.get('waitMs')) || 0, LONGEST_WAIT_MS);
-      const message = await network.puppets.next(query.get('to') ?? '', waitMs, signal);
+      const message = await network.fakePeers.next(query.get('to') ?? '', waitMs, signal);
       return message ? { body: message } : {};
     },
   },
-  '/puppet/:number': {
+  '/fake-peer/:number': {
     POST: ({ network, number, body }) =>
-      network.puppets.respond(number, body as PuppetResponse) ? {} : NOT_FOUND,
+      network.fakePeers.respond(number, body as FakePeerResponse) ? {} : NOT_FOUND,
   },
   '/messages': {
     GET: ({ network, query }) => {

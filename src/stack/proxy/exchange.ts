@@ -1,10 +1,10 @@
 import type { ServerResponse } from 'node:http';
 import { now } from './clock.ts';
 import { deliver, type WholeRequest, type WholeResponse } from './deliver.ts';
+import type { FakePeerResponse } from './fake-peer-calls.ts';
 import type { Draws, Effect, SetInterceptor } from './faults.ts';
 import type { Network } from './network.ts';
 import type { LinkConfig, Outcome, ProxyMessage } from './protocol.ts';
-import type { PuppetResponse } from './puppet-calls.ts';
 
 /** How long to let a callee work on a request after its caller gave up, ms. */
 const ORPHAN_LIVES_MS = 60_000;
@@ -60,7 +60,7 @@ export class Exchange {
     if (action === 'hold-request') await this.#hold('held');
     await this.#travel(effect, this.#draws.request, 'delayed', from, to);
     if (faults.isCut(from, to)) return this.#lose('request', 'cut');
-    if (action === 'puppet') return this.#askPuppet();
+    if (action === 'fake-peer') return this.#askFakePeer();
     await this.#askCallee(action === 'duplicate');
   }
 
@@ -105,13 +105,13 @@ export class Exchange {
     );
   }
 
-  async #askPuppet(): Promise<void> {
+  async #askFakePeer(): Promise<void> {
     this.#caught();
     this.#noteDelivery();
     this.#message.faults.push('response from dsc');
-    const response = await this.#network.puppets.ask(this.#message);
+    const response = await this.#network.fakePeers.ask(this.#message);
     if (!response) return this.#breakCaller('reset');
-    await this.#returnResponse(puppetResponse(response));
+    await this.#returnResponse(fakePeerResponse(response));
   }
 
   async #returnResponse(response: WholeResponse): Promise<void> {
@@ -211,7 +211,7 @@ export class Exchange {
   }
 }
 
-function puppetResponse({ status, body }: PuppetResponse): WholeResponse {
+function fakePeerResponse({ status, body }: FakePeerResponse): WholeResponse {
   const bytes = Buffer.from(body === undefined ? '' : JSON.stringify(body));
   const headers = ['Content-Type', 'application/json', 'Content-Length', String(bytes.length)];
   return { status, statusText: '', headers, body: bytes };

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
+import { FakePeerCalls } from './fake-peer-calls.ts';
 import { direction, FaultTable } from './faults.ts';
 import { Pauses } from './pauses.ts';
 import type { LinkConfig } from './protocol.ts';
-import { PuppetCalls } from './puppet-calls.ts';
 import { MessageRecord } from './record.ts';
 
 /** The state that all links share. */
@@ -10,7 +10,7 @@ export class Network {
   readonly faults: FaultTable;
   readonly record = new MessageRecord();
   readonly pauses = new Pauses();
-  readonly puppets = new PuppetCalls();
+  readonly fakePeers = new FakePeerCalls();
   readonly links: readonly LinkConfig[];
   /** Connections with lost messages, and the direction in which they were lost. */
   readonly #silent = new Map<Socket, string>();
@@ -51,6 +51,6 @@ export class Network {
     this.faults.clear();
     for (const socket of this.#silent.keys()) socket.destroy();
     this.pauses.releaseAll();
-    this.puppets.dropAll();
+    this.fakePeers.dropAll();
   }
 }

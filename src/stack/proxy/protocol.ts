@@ -4,15 +4,15 @@
  *   GET  /rules                      { rules: DirectedRule[] }
  *   PUT  /rules                      sets a DirectedRule; replaces the same fault's rule for that direction
  *   DELETE /rules                    removes all rules and interceptors; sends held and delayed messages; closes connections whose
- *                                    messages were lost, and those of pending puppet calls
+ *                                    messages were lost, and those of pending fake peer calls
  *   DELETE /rules?fault=<id>         removes only that fault's rules; unless another fault still delays or cuts the link,
  *                                    sends delayed messages and closes connections whose messages were lost
  *   POST /interceptors                      sets an Interceptor; returns { id }
  *   GET  /interceptors/:id                  { interceptor, caught: number[] } (seq of each caught message), even after DELETE /rules
  *   DELETE /interceptors/:id                removes the interceptor and releases its messages
  *   POST /interceptors/:id/release          releases its messages
- *   GET  /puppet?to=node2&waitMs=    long poll: the next message that dsc should respond to, or 204
- *   POST /puppet/:seq                { status, body? }: responds as if `to` had; 404 if the call is over
+ *   GET  /fake-peer?to=node2&waitMs=    long poll: the next message that dsc should respond to, or 204
+ *   POST /fake-peer/:seq                { status, body? }: responds as if `to` had; 404 if the call is over
  *   GET  /messages?after=<seq>       { messages: ProxyMessage[] }, oldest first, up to 5,000 (fewer if their bodies exceed
  *                                    8 MiB in total). To poll cheaply: &most=<n> returns only the newest n, &text=<n>
  *                                    truncates bodies to n characters, &also=<seq,seq> adds earlier messages
@@ -63,8 +63,8 @@ export interface Interceptor {
     | 'hold-response'
     /** Resets the connection before the request reaches the callee. */
     | 'reset'
-    /** Doesn't forward the request. Instead, dsc responds in the callee's place, through /puppet. */
-    | 'puppet';
+    /** Doesn't forward the request. Instead, dsc responds in the callee's place, through /fake-peer. */
+    | 'fake-peer';
   /** How many messages to catch; 0 for no limit. */
   times: number;
 }
@@ -76,7 +76,7 @@ export type Outcome =
   | 'delivered'
   | 'request-lost'
   | 'response-lost'
-  /** The proxy reset the caller's connection, because of an interceptor or a puppet call without a response. */
+  /** The proxy reset the caller's connection, because of an interceptor or a fake peer call without a response. */
   | 'reset'
   /** The callee refused or broke the connection, so the proxy reset the caller's. */
   | 'unreachable'

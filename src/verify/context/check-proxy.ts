@@ -1,18 +1,18 @@
 import type { BareStack } from '../../stack/bare-stack.ts';
 import type { Interceptor, ProxyMessage } from '../../stack/proxy/protocol.ts';
-import type { ProxyView, PuppetHandler, PuppetResponse } from '../check.ts';
+import type { FakePeerHandler, FakePeerResponse, ProxyView } from '../check.ts';
 
-/** How long to wait for a puppet's next call before asking again, in ms. */
+/** How long to wait for a fake peer's next call before asking again, in ms. */
 const POLL_MS = 200;
 
 /**
- * The proxy for one run of a check: without earlier messages, and with puppets that stop when the check does.
+ * The proxy for one run of a check: without earlier messages, and with fake peers that stop when the check does.
  */
 export class CheckProxy implements ProxyView {
   isIncomplete = false;
   hasInterceptors = false;
   readonly #stack: BareStack;
-  readonly #puppets: Promise<void>[] = [];
+  readonly #fakePeers: Promise<void>[] = [];
   #firstMessage = 0;
   #isOver = false;
 
@@ -26,10 +26,10 @@ export class CheckProxy implements ProxyView {
     this.#firstMessage = record.at(-1)?.seq ?? 0;
   }
 
-  /** Stops the puppets. */
+  /** Stops the fake peers. */
   async end(): Promise<void> {
     this.#isOver = true;
-    await Promise.allSettled(this.#puppets);
+    await Promise.allSettled(this.#fakePeers);
   }
 
   async intercept(interceptor: Interceptor): ReturnType<ProxyView['intercept']> {
@@ -57,16 +57,16 @@ export class CheckProxy implements ProxyView {
     );
   }
 
-  respondAs(to: string, handler: PuppetHandler): void {
-    const playing = this.#playPuppet(to, handler);
+  respondAs(to: string, handler: FakePeerHandler): void {
+    const playing = this.#playFakePeer(to, handler);
     // The check sees this failure, too. This just prevents an unhandled rejection.
     playing.catch(() => {});
-    this.#puppets.push(playing);
+    this.#fakePeers.push(playing);
   }
 
-  async #playPuppet(to: string, handler: PuppetHandler): Promise<void> {
+  async #playFakePeer(to: string, handler: FakePeerHandler): Promise<void> {
     while (!this.#isOver) {
-      const message = await this.#stack.proxy.nextPuppetCall(to, POLL_MS);
+      const message = await this.#stack.proxy.nextFakePeerCall(to, POLL_MS);
       if (!message) continue;
       const response = handler(message);
       // The caller might be gone by the time a late response is ready.
@@ -75,7 +75,7 @@ export class CheckProxy implements ProxyView {
     }
   }
 
-  async #respond({ seq }: ProxyMessage, response: PuppetResponse | undefined): Promise<void> {
-    if (response && !this.#isOver) await this.#stack.proxy.respondAsPuppet(seq, response);
+  async #respond({ seq }: ProxyMessage, response: FakePeerResponse | undefined): Promise<void> {
+    if (response && !this.#isOver) await this.#stack.proxy.respondAsFakePeer(seq, response);
   }
 }

@@ -119,7 +119,7 @@ export class StackContext implements CheckContext {
     return undefined;
   }
 
-  /** Stops the puppets and undoes the faults. The next run of the stack starts killed nodes again. */
+  /** Stops the fake peers and undoes the faults. The next run of the stack starts killed nodes again. */
   async end(): Promise<void> {
     this.#ended.abort(new CheckEnded());
     await this.proxy.end();

@@ -233,11 +233,11 @@ test("a response that's on its way during a cut is lost", async () => {
   expect(sent.settled()).toBe(false);
 });
 
-test('a cut stops requests to a puppet, and to a callee that would refuse them', async () => {
+test('a cut stops requests to a fake peer, and to a callee that would refuse them', async () => {
   const { node2, proxy, send } = await pair();
-  const { id } = await proxy.client.addInterceptor(intercept('puppet'));
+  const { id } = await proxy.client.addInterceptor(intercept('fake-peer'));
   await proxy.client.setRule({ from: 'node1', to: 'node2', delayMs: ON_ITS_WAY_MS });
-  const toPuppet = send('1');
+  const toFakePeer = send('1');
   await until(async () => (await proxy.client.messages(0)).length === 1, { ...WITHIN, what: 'the first' });
   node2.close();
   const refused = send('2');
@@ -245,7 +245,7 @@ test('a cut stops requests to a puppet, and to a callee that would refuse them',
   await proxy.client.setRule({ from: 'node1', to: 'node2', cut: true });
   const bothLost = async () => (await proxy.client.messages(0)).every((m) => m.outcome === 'request-lost');
   await until(bothLost, { ...WITHIN, what: 'both requests to be lost' });
-  expect([toPuppet.settled(), refused.settled()]).toEqual([false, false]);
+  expect([toFakePeer.settled(), refused.settled()]).toEqual([false, false]);
   expect((await proxy.client.interceptor(id)).caught).toEqual([]);
 });
 
@@ -462,40 +462,40 @@ test('after healing, an interceptor still knows what it caught, but catches noth
 
 test("dsc responds in a node's place, and the node gets nothing", async () => {
   const { node2, proxy, send } = await pair();
-  await proxy.client.addInterceptor(intercept('puppet', { times: 0 }));
-  expect(await proxy.client.nextPuppetCall('node2', 0)).toBeUndefined();
-  const waiting = proxy.client.nextPuppetCall('node2', 5_000);
+  await proxy.client.addInterceptor(intercept('fake-peer', { times: 0 }));
+  expect(await proxy.client.nextFakePeerCall('node2', 0)).toBeUndefined();
+  const waiting = proxy.client.nextFakePeerCall('node2', 5_000);
   const first = send('{"term":3}');
   const message = await waiting;
   expect(message).toMatchObject({ from: 'node1', to: 'node2', body: '{"term":3}' });
   const second = send('{"term":4}');
-  const next = await proxy.client.nextPuppetCall('node2', 5_000);
-  expect(await proxy.client.respondAsPuppet(next!.seq, { status: 409, body: { no: 1 } })).toBe(true);
-  expect(await proxy.client.respondAsPuppet(message!.seq, { status: 200, body: { yes: 1 } })).toBe(true);
+  const next = await proxy.client.nextFakePeerCall('node2', 5_000);
+  expect(await proxy.client.respondAsFakePeer(next!.seq, { status: 409, body: { no: 1 } })).toBe(true);
+  expect(await proxy.client.respondAsFakePeer(message!.seq, { status: 200, body: { yes: 1 } })).toBe(true);
   expect((await first.response).body.toString()).toBe('{"yes":1}');
   expect(await second.response).toMatchObject({ status: 409, body: Buffer.from('{"no":1}') });
-  expect(await proxy.client.respondAsPuppet(message!.seq, { status: 200 })).toBe(false);
+  expect(await proxy.client.respondAsFakePeer(message!.seq, { status: 200 })).toBe(false);
   expect(node2.received).toEqual([]);
 });
 
-test("a puppet's response is subject to the faults of the other direction", async () => {
+test("a fake peer's response is subject to the faults of the other direction", async () => {
   const { proxy, send } = await pair();
-  await proxy.client.addInterceptor(intercept('puppet'));
+  await proxy.client.addInterceptor(intercept('fake-peer'));
   await proxy.client.setRule({ from: 'node2', to: 'node1', cut: true });
   send();
-  const message = await proxy.client.nextPuppetCall('node2', 5_000);
-  await proxy.client.respondAsPuppet(message!.seq, { status: 200, body: {} });
+  const message = await proxy.client.nextFakePeerCall('node2', 5_000);
+  await proxy.client.respondAsFakePeer(message!.seq, { status: 200, body: {} });
   expect(await outcome(proxy, 'response-lost')).toMatchObject({ status: 200, returnedAt: null });
 });
 
-test("healing drops puppet calls and breaks their callers' connections", async () => {
+test("healing drops fake peer calls and breaks their callers' connections", async () => {
   const { proxy, send } = await pair();
-  await proxy.client.addInterceptor(intercept('puppet'));
+  await proxy.client.addInterceptor(intercept('fake-peer'));
   const dropped = send();
-  const message = await proxy.client.nextPuppetCall('node2', 5_000);
+  const message = await proxy.client.nextFakePeerCall('node2', 5_000);
   await proxy.client.heal();
   await expect(dropped.response).rejects.toMatchObject({ code: 'ECONNRESET' });
-  expect(await proxy.client.respondAsPuppet(message!.seq, { status: 200 })).toBe(false);
+  expect(await proxy.client.respondAsFakePeer(message!.seq, { status: 200 })).toBe(false);
   expect((await proxy.onlyMessage()).outcome).toBe('reset');
 });
 
@@ -624,7 +624,7 @@ test("calls that the control API doesn't know are refused", async () => {
     return (await fetch(proxy.controlUrl + path, { method, headers, ...(body !== undefined && { body }) }))
       .status;
   };
-  expect(await ask('POST', '/puppet/1', '{"status":200}')).toBe(404);
+  expect(await ask('POST', '/fake-peer/1', '{"status":200}')).toBe(404);
   expect(await ask('GET', '/interceptors/9')).toBe(404);
   expect(await ask('GET', '/nothing')).toBe(404);
   expect(await ask('PATCH', '/rules')).toBe(405);

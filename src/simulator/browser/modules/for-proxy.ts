@@ -12,6 +12,6 @@ export class Agent {}
 
 // Never used in a page: names are ports there, and no check plays a node.
 export const lookup = undefined;
-export class PuppetCalls {
+export class FakePeerCalls {
   dropAll(): void {}
 }

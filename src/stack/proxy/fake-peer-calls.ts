@@ -3,7 +3,7 @@ import type { ProxyMessage } from './protocol.ts';
 /** How long dsc has to respond in a node's place, ms. */
 const RESPONSE_WITHIN_MS = 30_000;
 
-export interface PuppetResponse {
+export interface FakePeerResponse {
   status: number;
   /** Any JSON value. If it's missing, the body is empty. */
   body?: unknown;
@@ -11,7 +11,7 @@ export interface PuppetResponse {
 
 interface Call {
   message: ProxyMessage;
-  settle: (response: PuppetResponse | undefined) => void;
+  settle: (response: FakePeerResponse | undefined) => void;
 }
 
 interface Waiter {
@@ -20,15 +20,15 @@ interface Waiter {
 }
 
 /** Requests that dsc responds to in a node's place. */
-export class PuppetCalls {
+export class FakePeerCalls {
   readonly #calls = new Map<number, Call>();
   #untaken: ProxyMessage[] = [];
   #waiters: Waiter[] = [];
 
   /** The response to a request, or undefined if none arrived within 30 s or the call was dropped. */
-  ask(message: ProxyMessage): Promise<PuppetResponse | undefined> {
+  ask(message: ProxyMessage): Promise<FakePeerResponse | undefined> {
     return new Promise((resolve) => {
-      const settle = (response: PuppetResponse | undefined) => {
+      const settle = (response: FakePeerResponse | undefined) => {
         clearTimeout(timer);
         this.#calls.delete(message.seq);
         this.#untaken = this.#untaken.filter((other) => other !== message);
@@ -67,7 +67,7 @@ export class PuppetCalls {
   }
 
   /** @returns false if the request isn't waiting anymore */
-  respond(seq: number, response: PuppetResponse): boolean {
+  respond(seq: number, response: FakePeerResponse): boolean {
     const call = this.#calls.get(seq);
     call?.settle(response);
     return call !== undefined;
