@@ -10,8 +10,6 @@ import { COMPILERS } from '../stack/docker/grading-image.ts';
 import type { Report } from '../stack/runtime.ts';
 import { loadChecks } from '../verify/load-checks.ts';
 import type { Assignment } from './assignment.ts';
-import { type Boxes, containers, processes, runPhase } from './boxes/boxes.ts';
-import { BUSY_SLOWNESS } from './boxes/protocol.ts';
 import { type Grades, isFinal, openGrades, type Row } from './grades.ts';
 import { gradeSubmission } from './judging/grade-submission.ts';
 import { keepsAll, type RunPhase, SEEDS } from './judging/judge.ts';
@@ -19,6 +17,8 @@ import { withoutPoints } from './points.ts';
 import { writeReports } from './reports.ts';
 import { type Course, type Enrolled, enroll, type RosterLine, requireOnePersonEach } from './roster.ts';
 import type { Rubric } from './rubric.ts';
+import { BUSY_SLOWNESS } from './sandboxes/protocol.ts';
+import { containers, processes, runPhase, type Sandboxes } from './sandboxes/sandboxes.ts';
 import { toProgram } from './uploads/copy.ts';
 import type { Submission } from './uploads/submission.ts';
 import { labelOf, type Upload } from './uploads/uploads.ts';
@@ -35,7 +35,7 @@ export interface Grading extends Course {
   uploads: readonly Upload[];
   /** The names or ids of uploads that are one learner's, however they look. */
   onePerson: readonly string[];
-  /** The absolute path of the module that runs in each box. */
+  /** The absolute path of the module that runs in each sandbox. */
   program: string;
   usesContainers: boolean;
   /** The limit for one submission, in s. */
@@ -100,24 +100,29 @@ export async function gradeClass(
   await writeReports(output, grades);
 
   if (jobs.length > 0) {
-    const boxes = await openBoxes(jobs, grading);
-    grades.isolation = boxes.isolation;
-    await gradeAll(jobs, boxes, grades, grading).finally(() => boxes.close());
+    const sandboxes = await openSandboxes(jobs, grading);
+    grades.isolation = sandboxes.isolation;
+    await gradeAll(jobs, sandboxes, grades, grading).finally(() => sandboxes.close());
   }
   return { grades, unchanged: grades.submissions.filter((row) => earlier.includes(row)).length, roster };
 }
 
-async function gradeAll(jobs: readonly Job[], boxes: Boxes, grades: Grades, grading: Grading): Promise<void> {
+async function gradeAll(
+  jobs: readonly Job[],
+  sandboxes: Sandboxes,
+  grades: Grades,
+  grading: Grading,
+): Promise<void> {
   const { assignment, rubric, output, report, signal } = grading;
   /** All phases of the returned function share one limit, which begins now. */
   const within = (seconds: number): RunPhase => {
     const limit = new AbortController();
     setTimeout(() => limit.abort(`It was stopped after ${seconds} s.`), seconds * 1000).unref();
     return (request) =>
-      runPhase(boxes, { ...request, session: assignment.lesson.number }, limit.signal, signal);
+      runPhase(sandboxes, { ...request, session: assignment.lesson.number }, limit.signal, signal);
   };
   report('trying our own solution');
-  await requireWorkingBoxes(jobs, assignment, within(TIMEOUT.selfTest));
+  await requireWorkingSandboxes(jobs, assignment, within(TIMEOUT.selfTest));
 
   const seconds = Math.min(grading.timeout ?? TIMEOUT.usual, TIMEOUT.most);
   const isBusy = () => measureSlowness(BUSY_SLOWNESS) > BUSY_SLOWNESS;
@@ -134,8 +139,8 @@ async function gradeAll(jobs: readonly Job[], boxes: Boxes, grades: Grades, grad
       await writes.run(() => writeReports(output, grades, [row]));
     }
   };
-  const workers = Array.from({ length: Math.min(grading.jobs ?? boxes.atOnce, jobs.length) }, work);
-  // After an error or Ctrl-C, every box has to be gone before the command ends.
+  const workers = Array.from({ length: Math.min(grading.jobs ?? sandboxes.atOnce, jobs.length) }, work);
+  // After an error or Ctrl-C, every sandbox has to be gone before the command ends.
   await Promise.allSettled(workers);
   await Promise.all(workers);
 }
@@ -145,7 +150,7 @@ function hasFile(jobs: readonly Job[], ending: string): boolean {
   return copies.some(({ program }) => program.files.some(([path]) => path.endsWith(ending)));
 }
 
-function openBoxes(jobs: readonly Job[], grading: Grading): Promise<Boxes> {
+function openSandboxes(jobs: readonly Job[], grading: Grading): Promise<Sandboxes> {
   const { assignment, program, usesContainers, additions, report, warn, signal } = grading;
   if (!usesContainers) return processes(program, hasFile(jobs, '.py'), report);
   const needed = COMPILERS.filter((language) => hasFile(jobs, MANIFESTS[language]));
@@ -153,8 +158,8 @@ function openBoxes(jobs: readonly Job[], grading: Grading): Promise<Boxes> {
   return containers(program, { compilers, additions, report, warn, signal });
 }
 
-/** A box that can't run our solution would make every learner's code look wrong. @throws UserError `grader-broken` */
-async function requireWorkingBoxes(
+/** A sandbox that can't run our solution would make every learner's code look wrong. @throws UserError `grader-broken` */
+async function requireWorkingSandboxes(
   jobs: readonly Job[],
   { lesson }: Assignment,
   run: RunPhase,

@@ -7,10 +7,10 @@ import { readJson } from '../machine/files/files.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Assignment } from './assignment.ts';
-import type { Boxes } from './boxes/boxes.ts';
 import { SEEDS } from './judging/judge.ts';
 import type { Grade } from './points.ts';
 import type { Rubric } from './rubric.ts';
+import type { Sandboxes } from './sandboxes/sandboxes.ts';
 import type { Learner } from './uploads/uploads.ts';
 
 export const GRADES_FILE = 'grades.json';
@@ -31,7 +31,7 @@ export interface Grades {
   incident: string | undefined;
   seeds: readonly number[];
   /** In the last run that judged any code. */
-  isolation?: Boxes['isolation'] | undefined;
+  isolation?: Sandboxes['isolation'] | undefined;
   rubric: Rubric;
   submissions: Row[];
 }

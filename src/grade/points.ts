@@ -1,6 +1,7 @@
 /** A submission's grade, and the points that follow from it. */
-import type { Credit } from './boxes/protocol.ts';
+
 import { type Item, type Rubric, total } from './rubric.ts';
+import type { Credit } from './sandboxes/protocol.ts';
 
 export interface Grade {
   /**

@@ -47,7 +47,7 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
     uploads: await findUploads(places, options.onePerson),
     onePerson: options.onePerson ?? [],
     output,
-    program: programFile('box'),
+    program: programFile('sandbox'),
     usesContainers: options.container === true,
     additions: options.extend ? await readFile(resolve(cwd, options.extend), 'utf8') : '',
     timeout: options.timeout,

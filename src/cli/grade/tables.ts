@@ -1,9 +1,9 @@
-import type { Credit } from '../../grade/boxes/protocol.ts';
 import type { Grades } from '../../grade/grades.ts';
 import type { Grade } from '../../grade/points.ts';
 import { itemsWith, outOf, pointsOf } from '../../grade/points.ts';
 import { notesOf } from '../../grade/reports.ts';
 import type { RosterLine } from '../../grade/roster.ts';
+import type { Credit } from '../../grade/sandboxes/protocol.ts';
 import { aFew } from '../../grade/uploads/copy.ts';
 import { printable } from '../../machine/printable.ts';
 import { cut } from '../output/cut.ts';

@@ -1,8 +1,8 @@
 /** Grades a whole program. Live nodes repeat every stage that they can show, unless it has failed in virtual time. */
 import type { Check } from '../../verify/check.ts';
 import { canBeLive } from '../../verify/decide.ts';
-import type { PhaseReport, Program } from '../boxes/protocol.ts';
 import type { Grade } from '../points.ts';
+import type { PhaseReport, Program } from '../sandboxes/protocol.ts';
 import { aFew } from '../uploads/copy.ts';
 import { GradeInconclusive, hasBroken, idsWith, incomplete, type Judge, requireVerdicts } from './judge.ts';
 
@@ -42,7 +42,7 @@ export async function gradeFromScratch(
 
   const claimed = forLive.filter((id) => outcomes[id] === 'kept');
   const contradicted = claimed.filter((id) => live.outcomes[id] === 'broken');
-  // That's what a forgery looks like, but so does a program that can't start in the grader's box.
+  // That's what a forgery looks like, but so does a program that can't start in the grader's sandbox.
   if (contradicted.length > claimed.length / 2) {
     throw new GradeInconclusive(
       `Live nodes break ${contradicted.length} of the ${claimed.length} stages that pass in virtual time. Read the code.`,

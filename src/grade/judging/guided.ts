@@ -1,9 +1,9 @@
 /** Grades a guided session. Virtual time says which points a submission claims, and live nodes have to confirm them. */
 import { canBeLive } from '../../verify/decide.ts';
 import type { Assignment } from '../assignment.ts';
-import type { PhaseReport, Program } from '../boxes/protocol.ts';
 import { type Grade, withoutPoints } from '../points.ts';
 import { WHOLE_SYSTEM } from '../rubric.ts';
+import type { PhaseReport, Program } from '../sandboxes/protocol.ts';
 import { aFew, type Copy } from '../uploads/copy.ts';
 import {
   GradeInconclusive,

@@ -1,13 +1,14 @@
 /** Runs phases for one submission, and repeats those that leave something open. */
-import type { Credit, PhaseReport, PhaseRequest, Program } from '../boxes/protocol.ts';
+
 import type { Grade } from '../points.ts';
 import { withoutPoints } from '../points.ts';
+import type { Credit, PhaseReport, PhaseRequest, Program } from '../sandboxes/protocol.ts';
 import { aFew } from '../uploads/copy.ts';
 
 /** The second seed is for checks whose situation never arose with the first. */
 export const SEEDS = [1, 1001] as const;
 
-/** Runs a phase in a new box. @returns its report, or a sentence that says why there's none */
+/** Runs a phase in a new sandbox. @returns its report, or a sentence that says why there's none */
 export type RunPhase = (request: Omit<PhaseRequest, 'session'>) => Promise<PhaseReport | string>;
 
 /** The phases didn't decide, which a busy machine could explain. The message is a note for the instructor. */
@@ -29,7 +30,7 @@ export class Judge {
     };
   }
 
-  /** Runs a phase, and repeats it only if its box crashes. @throws GradeInconclusive after the second crash, or if a function can't be replaced */
+  /** Runs a phase, and repeats it only if its sandbox crashes. @throws GradeInconclusive after the second crash, or if a function can't be replaced */
   async once(
     phase: PhaseRequest['phase'],
     program: Program,

@@ -2,7 +2,7 @@
 import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import type { Assignment } from '../assignment.ts';
-import type { Program } from '../boxes/protocol.ts';
+import type { Program } from '../sandboxes/protocol.ts';
 
 /** A statement that keeps a module from loading. The semicolon ends whatever comes before it. */
 const FAIL_TO_LOAD = {

@@ -2,9 +2,9 @@ import { loadIncident } from '../../course/incidents/incidents.ts';
 import { SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
 import { canBeLive } from '../../verify/decide.ts';
 import { checksOfFix, OUR_SCENARIO, planFor, REPRODUCED } from '../../verify/on-call/incident-checks.ts';
-import type { Program } from '../boxes/protocol.ts';
 import type { Grade } from '../points.ts';
 import { FIXED } from '../rubric.ts';
+import type { Program } from '../sandboxes/protocol.ts';
 import { GradeInconclusive, hasBroken, incomplete, type Judge, keepsAll, requireVerdicts } from './judge.ts';
 
 /** @throws GradeInconclusive */
@@ -14,7 +14,7 @@ export async function gradeOnCall(program: Program, judge: Judge): Promise<Grade
     ...program,
     files: program.files.filter(([path]) => keeps(path)),
   });
-  // This box gets none of the learner's code, so its report needs no confirmation.
+  // This sandbox gets none of the learner's code, so its report needs no confirmation.
   const scenario = await judge.inVirtualTime(
     withFiles((path) => path === SCENARIO_FILE),
     [REPRODUCED.id],

@@ -1,5 +1,5 @@
 import type { Language } from '../../course/lessons/languages.ts';
-import type { Program } from '../boxes/protocol.ts';
+import type { Program } from '../sandboxes/protocol.ts';
 import type { Files, Unpacked } from './unpack.ts';
 
 /** One copy of a session's code. An upload can have several: a draft and a final version, or one for each language. */

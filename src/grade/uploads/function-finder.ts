@@ -3,7 +3,7 @@ import { readOutline, scopesOf } from '../../course/source/outline.ts';
 
 /**
  * In bytes: how much of one file is parsed, and of all files together. Hostile code can make a parser slow, and this
- * runs outside the box. The course's largest file has a third of the first limit.
+ * runs outside the sandbox. The course's largest file has a third of the first limit.
  */
 const LIMITS = { file: 40_000, upload: 400_000 };
 

@@ -35,14 +35,14 @@ export const UNBUNDLED_PACKAGES = ['esbuild', 'ws', '@types/node', '@types/ws'];
 export const LARGE_PROGRAMS = {
   cli: 'src/cli/main.ts',
   worker: 'src/verify/local/worker-entry.ts',
-  box: 'src/cli/grade/box.ts',
+  sandbox: 'src/cli/grade/sandbox.ts',
 };
 
 /** Their files are self-contained, so that they can run in a container, a debugger, or a learner's node. */
 export const SMALL_PROGRAMS = {
   proxy: 'src/stack/proxy/main.ts',
   background: 'src/stack/process/background.ts',
-  'build-submission': 'src/grade/boxes/build.ts',
+  'build-submission': 'src/grade/sandboxes/build.ts',
   'debugged-call': 'src/verify/functions/debugged-call.ts',
   'sigterm-preload': 'src/machine/processes/sigterm-preload.ts',
 };

@@ -10,9 +10,9 @@ import { loadLesson, loadLessons } from '../../../src/course/lessons/sessions.ts
 import { readStatements } from '../../../src/course/source/statements.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../src/grade/assignment.ts';
-import { judgePhase } from '../../../src/grade/boxes/phase.ts';
 import { findClaims } from '../../../src/grade/judging/guided.ts';
 import { GradeInconclusive, idsWith, Judge } from '../../../src/grade/judging/judge.ts';
+import { judgePhase } from '../../../src/grade/sandboxes/phase.ts';
 import { toProgram } from '../../../src/grade/uploads/copy.ts';
 import { TwoVersions } from '../../../src/verify/functions/two-versions.ts';
 import { functionRange } from '../../../src/web/editor/function-range.ts';

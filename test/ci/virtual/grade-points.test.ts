@@ -8,9 +8,9 @@ import { exerciseFile } from '../../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../src/grade/assignment.ts';
-import { judgePhase } from '../../../src/grade/boxes/phase.ts';
 import { findClaims } from '../../../src/grade/judging/guided.ts';
 import { idsWith, Judge } from '../../../src/grade/judging/judge.ts';
+import { judgePhase } from '../../../src/grade/sandboxes/phase.ts';
 import { toProgram } from '../../../src/grade/uploads/copy.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

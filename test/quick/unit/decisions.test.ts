@@ -28,7 +28,7 @@ const READS: Readonly<Record<string, string>> = {
   'src/course/lessons/located-yaml.ts': 'errors of the YAML parser',
   'src/course/lessons/read-chapters.ts': 'answers of a quiz that depend on their order',
   'src/course/workspace/formatting.ts': 'source code',
-  'src/grade/boxes/phase.ts': 'errors of Node, Python, and Go',
+  'src/grade/sandboxes/phase.ts': 'errors of Node, Python, and Go',
   'src/observe/playback/observer.ts': 'traces and stack traces',
   'src/stack/compose/env-file.ts': 'the syntax of .env',
   'src/stack/dockerfile/': "a Dockerfile's commands",

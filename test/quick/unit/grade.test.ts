@@ -6,9 +6,6 @@ import { expect, test } from 'vitest';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { FROM_SCRATCH, GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../src/grade/assignment.ts';
-import { installationOf } from '../../../src/grade/boxes/packages.ts';
-import type { Credit, PhaseReport, Program } from '../../../src/grade/boxes/protocol.ts';
-import { parseReport } from '../../../src/grade/boxes/protocol.ts';
 import { openGrades } from '../../../src/grade/grades.ts';
 import type { Grader } from '../../../src/grade/judging/grade-submission.ts';
 import { gradeSubmission } from '../../../src/grade/judging/grade-submission.ts';
@@ -17,6 +14,9 @@ import { idsWith } from '../../../src/grade/judging/judge.ts';
 import { outOf, pointsOf, withoutPoints } from '../../../src/grade/points.ts';
 import { writeReports } from '../../../src/grade/reports.ts';
 import { rubricOf, weigh } from '../../../src/grade/rubric.ts';
+import { installationOf } from '../../../src/grade/sandboxes/packages.ts';
+import type { Credit, PhaseReport, Program } from '../../../src/grade/sandboxes/protocol.ts';
+import { parseReport } from '../../../src/grade/sandboxes/protocol.ts';
 import { toProgram } from '../../../src/grade/uploads/copy.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { canBeLive } from '../../../src/verify/decide.ts';
@@ -31,7 +31,7 @@ const NAMES = GUIDED_1.tasks.map(({ name }) => name);
 const STATES = ['right', 'wrong', 'syntax', 'wrong-in-cluster', 'wrong-live', 'hidden-lie'] as const;
 type State = (typeof STATES)[number] | 'lie';
 
-/** A program for `modelBox`: its files only say what their functions are like. */
+/** A program for `modelSandbox`: its files only say what their functions are like. */
 function programWith(states: readonly State[]): Program {
   const files = new Map<string, string>();
   for (const [index, { name, file }] of GUIDED_1.tasks.entries()) {
@@ -40,7 +40,7 @@ function programWith(states: readonly State[]): Program {
   return toProgram('typescript', files);
 }
 
-const modelBox: RunPhase = async ({ phase, files, ours = [], ids }) => {
+const modelSandbox: RunPhase = async ({ phase, files, ours = [], ids }) => {
   const text = files.map(([, content]) => atob(content)).join();
   const is = (name: string, ...states: State[]) =>
     !ours.includes(name) && states.some((state) => text.includes(`<${name} ${state}>`));
@@ -71,7 +71,7 @@ async function grade(programs: Program[], grader: Partial<Grader> = {}, doubts: 
   }));
   const found = await gradeSubmission(
     { copies, notes: [] },
-    { assignment, rubric, run: modelBox, isBusy: () => false, ...grader },
+    { assignment, rubric, run: modelSandbox, isBusy: () => false, ...grader },
   );
   return { ...found, points: pointsOf(found, rubric), outOf: outOf(found, rubric) };
 }
@@ -103,8 +103,8 @@ test('fixing a function never lowers a score, and every lost point has a reason'
 const CORRECT = programWith(['right', 'right', 'right']);
 const PARTIAL = programWith(['right', 'right', 'wrong']);
 
-/** A box whose credits depend only on the phase, the promise, and how often that phase has run before. */
-function boxWith(
+/** A sandbox whose credits depend only on the phase, the promise, and how often that phase has run before. */
+function sandboxWith(
   credit: (phase: string, id: string, runs: number) => Credit,
   more: Partial<PhaseReport> = {},
 ): RunPhase {
@@ -121,13 +121,13 @@ function boxWith(
 
 test.for<[string, () => RunPhase]>([
   ['crash', () => async () => 'It crashed.'],
-  ["can't decide", () => boxWith(() => 'inconclusive')],
-  ['fail only once', () => boxWith((_phase, _id, runs) => (runs === 0 ? 'broken' : 'kept'))],
-  ['fail with our functions, too', () => boxWith(() => 'broken')],
+  ["can't decide", () => sandboxWith(() => 'inconclusive')],
+  ['fail only once', () => sandboxWith((_phase, _id, runs) => (runs === 0 ? 'broken' : 'kept'))],
+  ['fail with our functions, too', () => sandboxWith(() => 'broken')],
 ])('if live nodes %s, the points are empty, and a busy machine is named', async ([, create]) => {
   for (const status of ['inconclusive', 'busy']) {
     const live = create();
-    const run: RunPhase = (request) => (request.phase === 'live' ? live : modelBox)(request);
+    const run: RunPhase = (request) => (request.phase === 'live' ? live : modelSandbox)(request);
     expect(await grade([CORRECT], { run, isBusy: () => status === 'busy' })).toMatchObject({
       status,
       points: null,
@@ -138,7 +138,10 @@ test.for<[string, () => RunPhase]>([
 test('the better copy counts, and files that were skipped matter only if points are lost', async () => {
   expect(await grade([PARTIAL, CORRECT], {}, ['a doubt'])).toMatchObject({ points: 12 });
   expect(await grade([PARTIAL], {}, ['a doubt'])).toMatchObject({ points: null });
-  for (const run of [boxWith(() => 'broken', { missingImport: 'helper' }), boxWith(() => 'not-judged')]) {
+  for (const run of [
+    sandboxWith(() => 'broken', { missingImport: 'helper' }),
+    sandboxWith(() => 'not-judged'),
+  ]) {
     expect(await grade([PARTIAL], { run })).toMatchObject({ status: 'inconclusive' });
   }
 });
@@ -151,15 +154,15 @@ test('from scratch, live nodes have the last word', async () => {
   const breaksIn = (where: string) => (phase: string, id: string) =>
     phase === where && id === 'extend' ? 'broken' : 'kept';
 
-  const compiled = boxWith((phase) => (phase === 'live' ? 'kept' : 'not-judged'));
+  const compiled = sandboxWith((phase) => (phase === 'live' ? 'kept' : 'not-judged'));
   expect(live).toBeLessThan(all);
   expect(await gradeWith(compiled)).toMatchObject({ points: live, outOf: live });
-  expect(await gradeWith(boxWith(breaksIn('live')))).toMatchObject({ points: all - 1 });
-  expect(await gradeWith(boxWith(breaksIn('virtual')))).toMatchObject({ points: all - 1 });
-  expect(await gradeWith(boxWith(breaksIn('virtual'), { unconfirmed: 'extend' }))).toMatchObject({
+  expect(await gradeWith(sandboxWith(breaksIn('live')))).toMatchObject({ points: all - 1 });
+  expect(await gradeWith(sandboxWith(breaksIn('virtual')))).toMatchObject({ points: all - 1 });
+  expect(await gradeWith(sandboxWith(breaksIn('virtual'), { unconfirmed: 'extend' }))).toMatchObject({
     points: all,
   });
-  expect(await gradeWith(boxWith((phase) => (phase === 'live' ? 'broken' : 'kept')))).toMatchObject({
+  expect(await gradeWith(sandboxWith((phase) => (phase === 'live' ? 'broken' : 'kept')))).toMatchObject({
     points: null,
   });
 });
@@ -168,7 +171,7 @@ test('a half-built program gets points for the stages that it passes', async () 
   const ids = SCRATCH_1.checks.map(({ id }) => id);
   const built = ids.slice(0, 5);
   const gradeWith = (odd: (phase: string, id: string) => Credit | false, more: Partial<PhaseReport> = {}) => {
-    const run = boxWith((phase, id) => odd(phase, id) || (built.includes(id) ? 'kept' : 'broken'), more);
+    const run = sandboxWith((phase, id) => odd(phase, id) || (built.includes(id) ? 'kept' : 'broken'), more);
     return grade([{ language: undefined, files: [] }], { assignment: SCRATCH_1, run });
   };
   const neverUnderway = (_: string, id: string) => id === ids[5] && 'inconclusive';
@@ -196,7 +199,7 @@ test('a half-built program gets points for the stages that it passes', async () 
   });
 });
 
-test("a box's report isn't trusted", () => {
+test("a sandbox's report isn't trusted", () => {
   const report = JSON.stringify({ outcomes: { a: 'kept', b: 9 }, feedback: '\x1b[2J', points: 9 });
   expect(parseReport(report, ['a'])).toEqual({ outcomes: { a: 'kept' }, feedback: '\\u001b[2J' });
   for (const output of [report, 'null', '']) expect(parseReport(output, ['b'])).toBeUndefined();

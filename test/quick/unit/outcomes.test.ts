@@ -8,8 +8,8 @@ import { plainPage, verifySummary } from '../../../src/cli/verify/verdict-text.t
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { trackOf } from '../../../src/course/workspace/track.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import type { Credit } from '../../../src/grade/boxes/protocol.ts';
-import { creditFor } from '../../../src/grade/boxes/protocol.ts';
+import type { Credit } from '../../../src/grade/sandboxes/protocol.ts';
+import { creditFor } from '../../../src/grade/sandboxes/protocol.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
 import { keepResults } from '../../../src/session/saved-results.ts';

@@ -1,5 +1,5 @@
 /**
- * The program that runs in a grader's box. It reads a `PhaseRequest`, and prints a `PhaseReport`. Its arguments are an
+ * The program that runs in a grader's sandbox. It reads a `PhaseRequest`, and prints a `PhaseReport`. Its arguments are an
  * empty folder and, if it's root, the id of the user that live nodes run as.
  */
 
@@ -9,16 +9,19 @@ import { createInterface } from 'node:readline';
 import { Chalk } from 'chalk';
 import { formatLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { Box } from '../../grade/boxes/phase.ts';
-import { judgePhase } from '../../grade/boxes/phase.ts';
-import type { PhaseReport, PhaseRequest } from '../../grade/boxes/protocol.ts';
+import type { Sandbox } from '../../grade/sandboxes/phase.ts';
+import { judgePhase } from '../../grade/sandboxes/phase.ts';
+import type { PhaseReport, PhaseRequest } from '../../grade/sandboxes/protocol.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import { commandLine } from '../program/program.ts';
 import { explainResult, plainPage } from '../verify/verdict-text.ts';
 
-const box: Box = { workspace: join(process.argv[2]!, 'course'), user: Number(process.argv[3]) || undefined };
+const sandbox: Sandbox = {
+  workspace: join(process.argv[2]!, 'course'),
+  user: Number(process.argv[3]) || undefined,
+};
 
 process.umask(0o022);
 // The input ends only if `dsc grade` is gone.
@@ -34,7 +37,7 @@ async function judge(): Promise<PhaseReport> {
   await lines.next();
   const [line] = (await lines.next()).value!;
   const request: PhaseRequest = JSON.parse(line);
-  return judgePhase(request, box, (result, lesson) => feedbackFor(result, lesson, request));
+  return judgePhase(request, sandbox, (result, lesson) => feedbackFor(result, lesson, request));
 }
 
 /** What `dsc verify` would tell the learner. */
@@ -46,7 +49,7 @@ function feedbackFor(
   const lang = language && formatLanguages([language]);
   const typed = { session: String(lesson.number), lang };
   const lines = explainResult(result, lesson, {
-    ...plainPage({ paint: new Chalk({ level: 0 }), width: 80, cwd: box.workspace }),
+    ...plainPage({ paint: new Chalk({ level: 0 }), width: 80, cwd: sandbox.workspace }),
     command: commandLine('verify', typed),
     again: commandLine('verify', phase === 'live' ? { ...typed, live: true } : typed),
     flags: { lang },

@@ -1,4 +1,4 @@
-/** Runs one phase for one submission, inside its box. */
+/** Runs one phase for one submission, inside its sandbox. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, chown, mkdir, writeFile } from 'node:fs/promises';
@@ -37,7 +37,7 @@ import { copyWithOurVersions } from '../../verify/virtual/patched-copy.ts';
 import type { Credit, PhaseReport, PhaseRequest } from './protocol.ts';
 import { BUSY_SLOWNESS, creditFor, trackOfProgram } from './protocol.ts';
 
-export interface Box {
+export interface Sandbox {
   /** Where to put the submission. This folder doesn't exist yet. */
   workspace: string;
   /** The id of the user that builds and runs live nodes, if that isn't this process's. */
@@ -60,16 +60,20 @@ type Explain = (result: VerifyResult, lesson: Lesson) => string;
  * In a live phase, this process never loads the submission's code. It only talks to the nodes.
  * @throws Error if the machine keeps the phase from running
  */
-export async function judgePhase(request: PhaseRequest, box: Box, explain: Explain): Promise<PhaseReport> {
+export async function judgePhase(
+  request: PhaseRequest,
+  sandbox: Sandbox,
+  explain: Explain,
+): Promise<PhaseReport> {
   const { session, language, ids } = request;
-  const target = await unpack(request, box);
-  if (target.track.isEmpty(box.workspace, target.lesson)) {
+  const target = await unpack(request, sandbox);
+  if (target.track.isEmpty(sandbox.workspace, target.lesson)) {
     return allAre('broken', ids, 'Your program is still empty.');
   }
   const refusal = await readLaunch(target).catch((error: unknown) => error);
-  if (refusal instanceof DockerfileRefused) return allAre('broken', ids, describeRefusal(refusal, box));
+  if (refusal instanceof DockerfileRefused) return allAre('broken', ids, describeRefusal(refusal, sandbox));
   if (!request.incident)
-    return judgeSuite(await loadSuite(target.track, session, language), request, target, box, explain);
+    return judgeSuite(await loadSuite(target.track, session, language), request, target, sandbox, explain);
 
   const incident = await loadIncident(request.incident);
   const theirs = await readScenario(folderOfNode(target, 0), incident).catch((error: unknown) => {
@@ -82,7 +86,7 @@ export async function judgePhase(request: PhaseRequest, box: Box, explain: Expla
       { functions: [], checks: await checksOfFix(incident, theirs) },
       request,
       target,
-      box,
+      sandbox,
       explain,
     );
   }
@@ -100,7 +104,7 @@ export async function judgePhase(request: PhaseRequest, box: Box, explain: Expla
   return allAre(credits[found.kind], ids, describeReproduction(found, incident));
 }
 
-function describeRefusal({ message, why, fix }: DockerfileRefused, { workspace }: Box): string {
+function describeRefusal({ message, why, fix }: DockerfileRefused, { workspace }: Sandbox): string {
   return [message.replace(workspace + sep, ''), why, fix].join(' ');
 }
 
@@ -112,7 +116,7 @@ async function judgeSuite(
   suite: Suite,
   request: PhaseRequest,
   target: SessionTarget,
-  box: Box,
+  sandbox: Sandbox,
   explain: Explain,
 ): Promise<PhaseReport> {
   const { phase, language, ids, seed } = request;
@@ -130,7 +134,7 @@ async function judgeSuite(
   const verified = await engine
     .verify(
       { target, functions, checks, seed, phases: phase, whole: false, all: true },
-      { signal: new AbortController().signal, withNodes: (judge) => onLiveNodes(target, box, judge) },
+      { signal: new AbortController().signal, withNodes: (judge) => onLiveNodes(target, sandbox, judge) },
     )
     .finally(() => engine.close());
   const result = patched?.ok ? patched.copy.asLearners(verified.result) : verified.result;
@@ -160,7 +164,7 @@ async function judgeSuite(
   };
 }
 
-/** Changes the files in the box, unless one of the functions isn't in its file. */
+/** Changes the files in the sandbox, unless one of the functions isn't in its file. */
 async function putInOurVersions(functions: readonly Named[], target: SessionTarget, language: Language) {
   const theirs = { ...target, languages: [language] };
   const { texts } = await prepareCode(theirs, LOCAL);
@@ -201,7 +205,7 @@ function errorsOf(outcome: Outcome): string[] {
   }
 }
 
-async function unpack(request: PhaseRequest, { workspace }: Box): Promise<SessionTarget> {
+async function unpack(request: PhaseRequest, { workspace }: Sandbox): Promise<SessionTarget> {
   const { session, language, files } = request;
   const lesson = await loadLesson(session);
   const track = trackOfProgram(request);
@@ -224,7 +228,7 @@ async function unpack(request: PhaseRequest, { workspace }: Box): Promise<Sessio
 
 async function onLiveNodes(
   target: SessionTarget,
-  { user }: Box,
+  { user }: Sandbox,
   judge: (stack: Stack) => Promise<VerifyResult>,
 ): Promise<VerifyResult> {
   const { createSessionStack } = await import('../../stack/session-stack.ts');

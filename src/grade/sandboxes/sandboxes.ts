@@ -1,4 +1,4 @@
-/** Where phases run. Each gets a new box, so nothing that one leaves behind can reach the next. */
+/** Where phases run. Each gets a new sandbox, so nothing that one leaves behind can reach the next. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, chown } from 'node:fs/promises';
@@ -31,7 +31,7 @@ const JUDGES_CAPABILITIES = ['SETUID', 'SETGID', 'KILL', 'CHOWN', 'DAC_OVERRIDE'
 /** Without these, compilers would look for newer packages than those that are installed. */
 const OFFLINE = ['GOPROXY=off', 'CARGO_NET_OFFLINE=true'];
 
-export interface Boxes {
+export interface Sandboxes {
   /** What separates a submission from the grader. */
   isolation: 'container' | 'user' | 'none';
   /** How many can run side by side. */
@@ -49,7 +49,7 @@ export interface Boxes {
  * @throws the signal's reason
  */
 export async function runPhase(
-  boxes: Boxes,
+  sandboxes: Sandboxes,
   request: PhaseRequest,
   timeIsUp: AbortSignal,
   signal: AbortSignal,
@@ -69,7 +69,7 @@ export async function runPhase(
         done();
       },
     });
-  await boxes
+  await sandboxes
     .run(request, into(printed), into(errors), AbortSignal.any([signal, timeIsUp, limit.signal]))
     .catch((error: Error) =>
       limit.abort(error instanceof UserError ? `${error.message} ${error.why ?? ''}` : error.message),
@@ -81,10 +81,10 @@ export async function runPhase(
 }
 
 /**
- * @param program the absolute path of the module that runs in each box
+ * @param program the absolute path of the module that runs in each sandbox
  * @throws UserError if no engine responds, or the image can't be built
  */
-export async function containers(program: string, options: ImageOptions): Promise<Boxes> {
+export async function containers(program: string, options: ImageOptions): Promise<Sandboxes> {
   const engine = await findEngine(process.env);
   if (!engine.found) {
     throw new UserError("dsc won't run other people's code without a container.", {
@@ -109,15 +109,15 @@ export async function containers(program: string, options: ImageOptions): Promis
   };
 }
 
-function inContainer(engine: Engine, images: PackageImages, onHost: string): Boxes['run'] {
+function inContainer(engine: Engine, images: PackageImages, onHost: string): Sandboxes['run'] {
   const program = `/${DSC_IN_IMAGE}/${withSlashes(relative(packagePath(), onHost))}`;
   return async (request, stdout, stderr, signal) => {
     const isLive = request.phase === 'live';
     const container = await engine.docker.createContainer({
       Image: await images.imageFor(request, signal),
-      Entrypoint: ['node', program, '/box', String(NODES_USER)],
+      Entrypoint: ['node', program, '/sandbox', String(NODES_USER)],
       User: isLive ? '0:0' : `${NODES_USER}:0`,
-      Env: ['HOME=/box', 'NODE_COMPILE_CACHE=/box/.cache/dsc/compiled', ...OFFLINE],
+      Env: ['HOME=/sandbox', 'NODE_COMPILE_CACHE=/sandbox/.cache/dsc/compiled', ...OFFLINE],
       Labels: { 'dsc.grader': String(process.pid) },
       OpenStdin: true,
       StdinOnce: true,
@@ -129,7 +129,7 @@ function inContainer(engine: Engine, images: PackageImages, onHost: string): Box
         CapDrop: ['ALL'],
         CapAdd: isLive ? JUDGES_CAPABILITIES : [],
         SecurityOpt: ['no-new-privileges:true'],
-        Tmpfs: { '/box': `exec,mode=775,size=${LIMITS.disk}`, '/tmp': `exec,size=${LIMITS.disk}` },
+        Tmpfs: { '/sandbox': `exec,mode=775,size=${LIMITS.disk}`, '/tmp': `exec,size=${LIMITS.disk}` },
         Memory: LIMITS.memory,
         MemorySwap: LIMITS.memory,
         PidsLimit: LIMITS.processes,
@@ -160,10 +160,10 @@ function inContainer(engine: Engine, images: PackageImages, onHost: string): Box
 }
 
 /**
- * For a machine that's a box itself. Phases take turns, because they share its network.
+ * For a machine that's a sandbox itself. Phases take turns, because they share its network.
  * @throws UserError if Python is missing, or if dsc is root and other users can't run what it needs
  */
-export async function processes(program: string, withPython: boolean, report: Report): Promise<Boxes> {
+export async function processes(program: string, withPython: boolean, report: Report): Promise<Sandboxes> {
   const python = withPython ? await pythonEnvironment(report) : undefined;
   if (canSwitchUser) {
     requireOthersCanRun(process.execPath, packagePath('bin', 'dsc.js'));
@@ -188,7 +188,7 @@ function requireOthersCanRun(program: string, ...args: string[]): void {
   });
 }
 
-function inProcess(program: string, python: string | undefined, folders: PackageFolders): Boxes['run'] {
+function inProcess(program: string, python: string | undefined, folders: PackageFolders): Sandboxes['run'] {
   return async (request, stdout, stderr, signal) => {
     const packages = await folders.variablesFor(request, signal);
     const user = canSwitchUser ? spareUser() : undefined;

@@ -1,4 +1,4 @@
-/** What goes into a box, and what comes out. Each is one line of JSON. */
+/** What goes into a sandbox, and what comes out. Each is one line of JSON. */
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Track } from '../../course/workspace/track.ts';
 import { FROM_SCRATCH, GUIDED, onCall } from '../../course/workspace/track.ts';
@@ -11,7 +11,7 @@ export interface Program {
   language: Language | undefined;
   /** Each file's path, with `/`, and its content in base64. */
   files: [string, string][];
-  /** The functions that the box replaces with our versions. That takes a parser, which hostile code could stall. */
+  /** The functions that the sandbox replaces with our versions. That takes a parser, which hostile code could stall. */
   ours?: string[];
   /** Set if it's a fix for this incident. Then the scenario and the settings are among its files. */
   incident?: string;

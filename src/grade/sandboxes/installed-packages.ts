@@ -23,7 +23,7 @@ const IN_IMAGE: PackagePlace = {
 /** This user and group can neither read dsc's files nor change the image's. */
 const INSTALLER = '10002:10002';
 
-/** For boxes that are containers. */
+/** For sandboxes that are containers. */
 export class PackageImages {
   readonly #engine: Engine;
   readonly #base: string;
@@ -70,7 +70,7 @@ export class PackageImages {
   }
 }
 
-/** For boxes that are processes. */
+/** For sandboxes that are processes. */
 export class PackageFolders {
   readonly #python: string;
   readonly #parent = createTemporaryFolder('packages');
